@@ -23,6 +23,9 @@ tl::expected<void, std::string> check_entity(merged_backups& from, const std::st
       return tl::unexpected{more.error()};
     if (!*more)
       return {};
+    if (part.has_deleted_ms())
+      if (auto taken = entity->add_tombstone({address, part.first(), part.tombstone()}); !taken)
+        return taken;
     storage::write_batch commands;
     for (auto& bytes : part.record()) {
       Record record;
@@ -43,10 +46,10 @@ tl::expected<void, std::string> check_section(const stored_backup& backup, backu
   if (!reader)
     return tl::unexpected{reader.error()};
   while (!stop()) {
-    auto piece = reader->next();
-    if (!piece)
-      return tl::unexpected{piece.error()};
-    if (!*piece)
+    const auto more = reader->skip();
+    if (!more)
+      return tl::unexpected{more.error()};
+    if (!*more)
       return {};
   }
   return tl::unexpected{std::string{"The check was stopped."}};

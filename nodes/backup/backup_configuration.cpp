@@ -2,6 +2,7 @@
 
 #include "nodes/backup/backup_folder.hpp"
 #include "nodes/backup/bucket_settings.hpp"
+#include "nodes/backup/merge_old.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
@@ -22,6 +23,7 @@ std::optional<backup_configuration> read_backup(settings_file& file, std::uint32
   out.folder = with_node_id(std::move(out.folder), node);
   from.optional_time("every", a_minute_ms / 60, a_month_ms, out.every_ms);
   from.optional_number("keep", 1, static_cast<std::int64_t>(max_backups) / 4, out.keep);
+  from.optional_number("expire-after-days", 0, max_expiry_days, out.expire_after_days);
   from.optional_path("key", out.key);
   out.key = with_node_id(out.key.string(), node);
   from.refuse_others();

@@ -17,6 +17,8 @@ struct backup_configuration {
   std::int64_t every_ms = std::int64_t{24} * 3'600'000;
   /// Backups that stay apart; older ones become one.
   std::uint32_t keep = 30;
+  /// Moments that are older than this cannot be restored; 0 keeps them for ever.
+  std::int64_t expire_after_days = 0;
   /// File with the key that they are encrypted with; empty for none.
   std::filesystem::path key;
 };

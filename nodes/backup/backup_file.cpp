@@ -1,6 +1,7 @@
 #include "nodes/backup/backup_file.hpp"
 
 #include "storage/private_files.hpp"
+#include "storage/record_facts.hpp"
 #include "text/program_name.hpp"
 
 #include <xxhash.h>
@@ -10,6 +11,21 @@
 #include <utility>
 
 namespace touchline::nodes {
+
+namespace {
+
+/// Small, because a new backup holds one parsed piece of every earlier index.
+constexpr std::size_t index_piece_bytes = std::size_t{16} << 10;
+
+bool is_whole_part(const BackupEntity& x) {
+  if (x.has_deleted_ms())
+    return x.record().empty() && record_sum(x.tombstone()) == x.last_sum();
+  const auto count = static_cast<std::uint64_t>(x.record_size());
+  return count > 0 && count == x.last() - x.first() + 1
+         && record_sum(*x.record().rbegin()) == x.last_sum();
+}
+
+} // namespace
 
 std::uint64_t record_sum(std::string_view record) {
   return XXH3_64bits(record.data(), record.size());
@@ -35,7 +51,7 @@ tl::expected<std::unique_ptr<backup_file>, std::string> backup_file::create(
   // Some file systems have no owners; the backup is usable all the same.
   if (auto empty = file->written_so_far())
     std::ignore = storage::give_to_owner_of_parent(*empty);
-  auto out = piece_writer::begin(*file, key);
+  auto out = piece_writer::begin(*file, head.format(), key);
   if (!out)
     return tl::unexpected{out.error()};
   if (auto begun = out->begin_section(backup_section::records); !begun)
@@ -48,24 +64,38 @@ tl::expected<std::unique_ptr<backup_file>, std::string> backup_file::create(
                     std::make_unique<piece_writer>(std::move(*out)), std::move(head), key}};
 }
 
-tl::expected<void, std::string> backup_file::add(const std::string& address, std::uint64_t position,
-                                                 const std::string& record) {
-  const auto is_new = address != address_;
-  if (is_new) {
+BackupEntity& backup_file::begin_part(const std::string& address, std::uint64_t position) {
+  if (address != address_) {
     address_ = address;
     head_.set_entities(head_.entities() + 1);
   }
+  auto& part = *piece_.add_entity();
+  part.set_address(address);
+  part.set_first(position);
+  piece_bytes_ += address.size();
+  return part;
+}
+
+tl::expected<void, std::string> backup_file::add(const std::string& address, std::uint64_t position,
+                                                 const std::string& record) {
   head_.set_records(head_.records() + 1);
-  if (is_new || piece_.entity().empty()) {
-    auto& entity = *piece_.add_entity();
-    entity.set_address(address);
-    entity.set_first(position);
-  }
-  auto& entity = *piece_.mutable_entity()->rbegin();
+  const auto continues = address == address_ && !piece_.entity().empty()
+                         && !piece_.entity().rbegin()->has_deleted_ms();
+  auto& entity = continues ? *piece_.mutable_entity()->rbegin() : begin_part(address, position);
   entity.add_record(record);
   entity.set_last(position);
   entity.set_last_sum(record_sum(record));
   piece_bytes_ += record.size();
+  return write_piece(backup_piece_bytes);
+}
+
+tl::expected<void, std::string> backup_file::add_tombstone(const storage::tombstone& x) {
+  auto& part = begin_part(x.address, x.position);
+  part.set_last(x.position);
+  part.set_last_sum(record_sum(x.bytes));
+  part.set_deleted_ms(storage::facts_of(x.bytes).handled_ms);
+  part.set_tombstone(x.bytes);
+  piece_bytes_ += x.bytes.size();
   return write_piece(backup_piece_bytes);
 }
 
@@ -83,7 +113,8 @@ tl::expected<void, std::string> backup_file::write_piece(std::size_t at_least) {
   if (piece_bytes_ < at_least)
     return {};
   auto bytes = piece_.SerializeAsString();
-  piece_.Clear();
+  // Clear() would keep the memory of every record.
+  piece_ = BackupPiece{};
   piece_bytes_ = 0;
   return out_->add(std::move(bytes), false);
 }
@@ -109,18 +140,18 @@ tl::expected<void, std::string> backup_file::write_index() {
     BackupPiece piece;
     auto is_sound = piece.ParseFromString(**bytes);
     for (auto& x : *piece.mutable_entity()) {
-      const auto count = static_cast<std::uint64_t>(x.record_size());
-      is_sound = is_sound && count > 0 && count == x.last() - x.first() + 1
-                 && record_sum(*x.record().rbegin()) == x.last_sum();
-      records += count;
+      is_sound = is_sound && is_whole_part(x);
+      records += static_cast<std::uint64_t>(x.record_size());
       x.clear_record();
+      x.clear_tombstone();
+      // A copy, because `x` still owns the memory of its records.
+      *index.add_entity() = x;
       index_bytes += x.ByteSizeLong();
-      *index.add_entity() = std::move(x);
     }
     if (!is_sound)
       return tl::unexpected{std::string{"The backup read back differently from how it was written. "
                                         "The backup disk may be faulty."}};
-    if (index_bytes < backup_piece_bytes)
+    if (index_bytes < index_piece_bytes)
       continue;
     if (auto done = out_->add(index.SerializeAsString(), false); !done)
       return done;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/backup/backup_place.hpp"
+#include "storage/store.hpp"
 
 #include <tl/expected.hpp>
 
@@ -16,11 +17,11 @@ namespace touchline::nodes {
 /// The checksum by which a backup knows the last record that it has of an entity.
 std::uint64_t record_sum(std::string_view record);
 
-/// Takes records by partition and address, and then dead letters. What is not finished leaves
-/// nothing behind.
+/// Takes records and tombstones by partition and address, and then dead letters. Holds one piece in
+/// memory. An unfinished file is removed.
 class backup_file {
 public:
-  /// `place` outlives it.
+  /// `place` outlives it. The layout is `head.format()`.
   static tl::expected<std::unique_ptr<backup_file>, std::string> create(backup_place& place,
                                                                         BackupHead head,
                                                                         const optional_key& key);
@@ -34,6 +35,8 @@ public:
   /// Adds a record, which follows the one before or is of another entity.
   tl::expected<void, std::string> add(const std::string& address, std::uint64_t position,
                                       const std::string& record);
+  /// Adds a tombstone, which is not before the entity's last record. Only in layout 2.
+  tl::expected<void, std::string> add_tombstone(const storage::tombstone& x);
   tl::expected<void, std::string> add_letter(BackupLetter letter);
 
   /// Reads the file back and publishes it in its place.
@@ -42,6 +45,7 @@ public:
 private:
   backup_file(backup_place& place, std::filesystem::path path, std::unique_ptr<whole_file> file,
               std::unique_ptr<piece_writer> out, BackupHead head, const optional_key& key);
+  BackupEntity& begin_part(const std::string& address, std::uint64_t position);
   tl::expected<void, std::string> write_piece(std::size_t at_least);
   tl::expected<void, std::string> write_index();
 

@@ -15,6 +15,13 @@ std::string numbered_name(const BackupHead& head, const std::string& label) {
   return number + '-' + label + backup_extension;
 }
 
+/// A time without colons and spaces, for a file name.
+std::string time_label(std::string time) {
+  std::ranges::replace(time, ' ', 'T');
+  std::erase(time, ':');
+  return time + 'Z';
+}
+
 } // namespace
 
 tl::expected<void, std::string> read_backup_head(stored_backup& x, const optional_key& key) {
@@ -28,7 +35,7 @@ tl::expected<void, std::string> read_backup_head(stored_backup& x, const optiona
   if (!*first || !piece.ParseFromString(**first) || !piece.has_head())
     return tl::unexpected{"The backup " + x.name
                           + " is damaged: its header is missing or unreadable."};
-  if (piece.head().format() != backup_format)
+  if (piece.head().format() < first_backup_layout || piece.head().format() > backup_layout)
     return tl::unexpected{"The backup " + x.name + " was made by a newer version of Touchline, "
                           + piece.head().version() + ". Use that version to read it."};
   x.head = std::move(*piece.mutable_head());
@@ -36,14 +43,13 @@ tl::expected<void, std::string> read_backup_head(stored_backup& x, const optiona
 }
 
 std::string dated_backup_name(const BackupHead& head) {
-  // Colons and spaces are not for names of files.
-  auto time = time_text(head.moment_ms()).substr(0, std::string_view{"2026-12-23 14:30:00"}.size());
-  std::ranges::replace(time, ' ', 'T');
-  std::erase(time, ':');
-  return numbered_name(head, time + 'Z');
+  constexpr auto with_seconds = std::string_view{"2026-12-23 14:30:00"}.size();
+  return numbered_name(head, time_label(time_text(head.moment_ms()).substr(0, with_seconds)));
 }
 
 std::string fixed_backup_name(const BackupHead& head) {
+  if (head.earliest_ms() != 0)
+    return numbered_name(head, "since-" + time_label(time_text(head.earliest_ms())));
   if (head.since() != 0)
     return numbered_name(head, "merged");
   return numbered_name(head, head.number() == 1 ? "full" : "incremental");

@@ -13,9 +13,6 @@
 
 namespace touchline::nodes {
 
-/// Of the layout of a backup: `BackupHead::format`.
-inline constexpr std::uint32_t backup_format = 1;
-
 /// Backups of one folder: all of them are read at the same time.
 inline constexpr std::size_t max_backups = 1'000;
 
@@ -40,7 +37,9 @@ tl::expected<void, std::string> read_backup_head(stored_backup& x, const optiona
 std::string dated_backup_name(const BackupHead& head);
 
 /// "0001-full.backup", "0002-incremental.backup" or "0031-merged.backup". Two writers of the same
-/// backup choose the same name, so a bucket can accept only one of them.
+/// backup choose the same name, so a bucket can accept only one of them. After an expiry, a merged
+/// backup is named "0031-since-2026-12-23T143000.000Z.backup": of those with one number, the name
+/// that sorts last replaces the others.
 std::string fixed_backup_name(const BackupHead& head);
 
 /// Of `all` those that are needed for a moment: up to the first that covers it. All of them when

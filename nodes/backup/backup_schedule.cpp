@@ -3,7 +3,6 @@
 #include "actors/runtime/clock.hpp"
 #include "nodes/access/beside_access.hpp"
 #include "nodes/backup/backup_check.hpp"
-#include "nodes/backup/merge_old.hpp"
 #include "nodes/backup/new_backup.hpp"
 #include "nodes/cluster/health/backup_age.hpp"
 
@@ -96,7 +95,7 @@ backup_result<void> backup_schedule::back_up_if_due() {
   if (!opened)
     return tl::unexpected{opened.error()};
   auto& place = **opened;
-  const auto series = begin_next_backup(place, key);
+  auto series = begin_next_backup(place, key);
   if (!series)
     return tl::unexpected{series.error()};
   if (auto same = check_same_cluster(place, series->usable, source->birth); !same)
@@ -113,7 +112,8 @@ backup_result<void> backup_schedule::back_up_if_due() {
   newest_ms_ = made->head.moment_ms();
   spdlog::info("backup {} has {} new records: {}", made->head.number(), made->head.records(),
                made->file.filename().string());
-  if (series->usable.size() < 2 * std::size_t{what_.keep} && series->leftovers.empty())
+  series->usable.push_back(*made);
+  if (!plan_merge(series->usable) && series->leftovers.empty())
     return {};
   if (const auto merged = merge_and_clean(place, key);
       !merged && merged.error().cause != backup_error::kind::other_writer && !ending_)
@@ -136,31 +136,40 @@ backup_result<void> backup_schedule::check_now_and_then(const backup_place& plac
   return {};
 }
 
+std::optional<merge_plan> backup_schedule::plan_merge(
+  const std::vector<stored_backup>& series) const {
+  std::optional<merge_plan> out;
+  // An expiry rewrites the whole first backup, so it is done once a day at most.
+  if (what_.expire_after_days > 0)
+    out = plan_expiry(series, now_ms() - what_.expire_after_days * backup_day_ms, backup_day_ms);
+  if (series.size() <= 2 * std::size_t{what_.keep})
+    return out;
+  const auto expiry = out.value_or(merge_plan{});
+  return merge_plan{std::max(expiry.count, series.size() - what_.keep), expiry.earliest_ms};
+}
+
 backup_result<void> backup_schedule::merge_and_clean(backup_place& place, const optional_key& key) {
   auto series = read_complete_series(place, key);
-  if (series && series->usable.size() > 2 * std::size_t{what_.keep}) {
-    auto old = series->usable;
-    old.resize(old.size() - what_.keep);
-    auto merged = merge_old_backups(place, old, key, stop_);
+  if (const auto plan = series ? plan_merge(series->usable) : std::nullopt) {
+    const auto first = series->usable.front().name;
+    auto merged = merge_old_backups(place, series->usable, *plan, key, stop_);
     series = read_complete_series(place, key);
     if (merged)
-      spdlog::info("merged {} old backups into one", old.size());
+      spdlog::info("merged {} old backups into one", plan->count);
     // In a shared bucket another node may have merged and deleted them meanwhile.
-    else if (!series || series->usable.empty() || series->usable.front().name == old.front().name)
+    else if (!series || series->usable.empty() || series->usable.front().name == first)
       return merged;
   }
   if (!series)
     return tl::unexpected{series.error()};
   if (series->leftovers.empty())
     return {};
-  // An upload that failed its read-back is in the bucket too, and must not replace good backups.
   if (const auto& merged = series->usable.front(); !place.is_local() && merged.name != verified_) {
     // Another node may have replaced it already. The next backup looks again.
     if (!place.download({merged}))
       return {};
-    if (auto sound = check_checksums({merged}, key, stop_); !sound)
-      return backup_failure(sound.error() + " Delete " + merged.name
-                            + "; the backups that it replaces still exist.");
+    if (auto sound = check_merged_backup(merged, key, stop_); !sound)
+      return sound;
     verified_ = merged.name;
   }
   const auto removed = remove_leftovers(place, *series, key);

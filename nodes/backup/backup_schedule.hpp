@@ -2,7 +2,7 @@
 #pragma once
 
 #include "nodes/backup/backup_configuration.hpp"
-#include "nodes/backup/backup_series.hpp"
+#include "nodes/backup/merge_old.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 
 #include <atomic>
@@ -10,7 +10,9 @@
 #include <cstdint>
 #include <functional>
 #include <mutex>
+#include <optional>
 #include <thread>
+#include <vector>
 
 namespace touchline::nodes {
 
@@ -38,6 +40,7 @@ private:
   backup_result<void> check_now_and_then(const backup_place& place, const backup_series& series,
                                          const optional_key& key);
   backup_result<void> merge_and_clean(backup_place& place, const optional_key& key);
+  std::optional<merge_plan> plan_merge(const std::vector<stored_backup>& series) const;
   bool is_due() const;
   void show_metrics() const;
 

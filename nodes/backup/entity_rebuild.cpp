@@ -3,6 +3,7 @@
 #include "actors/runtime/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace touchline::nodes {
@@ -26,6 +27,9 @@ tl::expected<void, std::string> entity_rebuild::add(const Record& x, storage::wr
         "Record " + std::to_string(x.position()) + " of " + address_
         + " has an event that this program does not recognise. Use the version that wrote it."};
   position_ = x.position();
+  if (is_deleted_)
+    dropped_until_ms_ = std::max<std::int64_t>(dropped_until_ms_, x.handled_ms());
+  is_deleted_ = x.ends_entity();
   timers_.apply(x);
   const auto& cause = x.cause();
   if (!cause.from().empty())
@@ -37,6 +41,18 @@ tl::expected<void, std::string> entity_rebuild::add(const Record& x, storage::wr
   for (int i = 0; i < x.outgoing_size(); ++i)
     sent_[x.outgoing(i).to()] = sequence_of(position_, i);
   return {};
+}
+
+tl::expected<void, std::string> entity_rebuild::add_tombstone(const storage::tombstone& x) {
+  Record record;
+  if (!record.ParseFromString(x.bytes))
+    return tl::unexpected{"The tombstone of " + address_ + " is damaged."};
+  return begin(address_).map([&](entity_rebuild fresh) {
+    *this = std::move(fresh);
+    position_ = tombstone_position_ = x.position;
+    is_deleted_ = true;
+    dropped_until_ms_ = record.handled_ms();
+  });
 }
 
 void entity_rebuild::put_into(storage::write_batch& to) const {

@@ -4,11 +4,12 @@
 #include "actors/runtime/entity.hpp"
 #include "actors/runtime/timer_table.hpp"
 #include "messages/runtime/record.pb.h"
-#include "storage/write_batch.hpp"
+#include "storage/store.hpp"
 
 #include <tl/expected.hpp>
 
 #include <cstdint>
+#include <limits>
 #include <map>
 #include <memory>
 #include <string>
@@ -25,11 +26,27 @@ public:
   /// has an event that this program does not know.
   tl::expected<void, std::string> add(const Record& x, storage::write_batch& to);
 
+  /// Forgets everything: the entity is deleted, and its stream may continue after the tombstone.
+  /// Fails if the tombstone is damaged.
+  tl::expected<void, std::string> add_tombstone(const storage::tombstone& x);
+
   /// Its state and its deadline, as of the last record.
   void put_into(storage::write_batch& to) const;
 
   const std::string& address() const noexcept { return address_; }
   std::uint64_t position() const noexcept { return position_; }
+
+  /// The number of records after its last tombstone.
+  std::uint64_t records() const noexcept { return position_ - tombstone_position_; }
+
+  /// Whether it has a tombstone and no later record, or its last record ends it.
+  bool is_deleted() const noexcept { return is_deleted_; }
+
+  /// Messages that were sent to it up to this time were meant for a deleted entity, and are never
+  /// delivered. 0 if it was never deleted.
+  std::int64_t dropped_until_ms() const noexcept {
+    return is_deleted_ ? std::numeric_limits<std::int64_t>::max() : dropped_until_ms_;
+  }
 
   /// The number of the last message that it handled of each sender, and that it sent to each
   /// receiver.
@@ -43,6 +60,9 @@ private:
   std::unique_ptr<actors::entity> entity_;
   actors::timer_table timers_;
   std::uint64_t position_ = 0;
+  std::uint64_t tombstone_position_ = 0;
+  bool is_deleted_ = false;
+  std::int64_t dropped_until_ms_ = 0;
   std::map<std::string, std::uint64_t> handled_;
   std::map<std::string, std::uint64_t> sent_;
 };

@@ -3,6 +3,7 @@
 #include "actors/runtime/client.hpp"
 #include "nodes/backup/entity_rebuild.hpp"
 #include "storage/layout.hpp"
+#include "storage/record_facts.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -19,6 +20,10 @@ using verb = storage::write_batch::operation::verb;
 
 constexpr std::size_t transaction_bytes = std::size_t{4} << 20;
 constexpr std::size_t addresses_at_a_time = 1'000;
+
+/// In the notes, in place of a sender: the receiver's `entity_rebuild::dropped_until_ms`.
+constexpr std::string_view dropped_note = "#dropped";
+constexpr auto for_ever_ms = std::numeric_limits<std::int64_t>::max();
 
 tl::unexpected<std::string> failed(const storage::storage_error& why) {
   return tl::unexpected{why.text + '.'};
@@ -90,51 +95,113 @@ private:
     return league_.commit().and_then([this] { return marks_.commit(); });
   }
 
-  /// Of one that is not wanted only what it handled is of interest.
+  /// An entity while its records are copied.
+  struct copied_entity {
+    entity_rebuild state;
+    /// If not, only the messages that it handled are of interest.
+    bool is_wanted = true;
+    std::int64_t until_ms = for_ever_ms;
+    /// Its tombstone, if its last record ends it.
+    std::optional<storage::tombstone> ending = {};
+  };
+
   outcome copy_entity(league_records& from, const std::string& address) {
-    auto entity = entity_rebuild::begin(address);
-    if (!entity)
-      return tl::unexpected{entity.error()};
-    const auto wanted = is_wanted(address);
-    const auto until_ms
-      = is_earlier(address) ? what_.until_ms : std::numeric_limits<std::int64_t>::max();
+    auto begun = entity_rebuild::begin(address);
+    if (!begun)
+      return tl::unexpected{begun.error()};
+    copied_entity entity{std::move(*begun), is_wanted(address),
+                         is_earlier(address) ? what_.until_ms : for_ever_ms};
     for (BackupEntity part;;) {
       if (what_.stop())
         return tl::unexpected{std::string{"The rebuild was stopped."}};
       auto more = from.next_records(part);
+      if (more && *more)
+        more = part.has_deleted_ms() ? copy_tombstone(entity, part) : copy_records(entity, part);
       if (!more)
         return tl::unexpected{more.error()};
       if (!*more)
-        break;
-      for (auto& bytes : part.record()) {
-        Record record;
-        if (!record.ParseFromString(bytes) || record.position() != entity->position() + 1)
-          return tl::unexpected{"Record " + std::to_string(entity->position() + 1) + " of "
-                                + address + " is damaged."};
-        if (record.handled_ms() > until_ms)
-          return end_entity(*entity, wanted);
-        storage::write_batch unwanted;
-        if (auto added = entity->add(record, wanted ? *league_ : unwanted); !added)
-          return added;
-        if (!wanted)
-          continue;
-        league_->append(address, record.position(), bytes);
-        ++out_.records;
-        out_.newest_ms = std::max<std::int64_t>(out_.newest_ms, record.handled_ms());
-        if (auto done = league_.commit_if_full(); !done)
-          return done;
-      }
+        return end_entity(entity);
     }
-    return end_entity(*entity, wanted);
   }
 
-  outcome end_entity(const entity_rebuild& entity, bool wanted) {
-    if (entity.position() == 0)
+  /// False when it has come to a later moment.
+  tl::expected<bool, std::string> copy_records(copied_entity& entity, const BackupEntity& part) {
+    auto& state = entity.state;
+    for (const auto& bytes : part.record()) {
+      Record record;
+      if (!record.ParseFromString(bytes) || record.position() != state.position() + 1)
+        return tl::unexpected{"Record " + std::to_string(state.position() + 1) + " of "
+                              + state.address() + " is damaged."};
+      if (record.handled_ms() > entity.until_ms)
+        return false;
+      if (auto done = copy_record(entity, record, bytes); !done)
+        return tl::unexpected{done.error()};
+    }
+    return true;
+  }
+
+  outcome copy_record(copied_entity& entity, const Record& record, const std::string& bytes) {
+    auto& state = entity.state;
+    if (state.is_deleted()) {
+      // The store accepts a record after a tombstone once that is committed.
+      const auto ending = std::exchange(entity.ending, std::nullopt);
+      auto done = ending ? bury(entity, *ending) : outcome{};
+      if (done = done.and_then([this] { return league_.commit(); }); !done)
+        return done;
+      out_.deleted -= entity.is_wanted ? 1 : 0;
+    }
+    storage::write_batch unwanted;
+    if (auto added = state.add(record, entity.is_wanted ? *league_ : unwanted); !added)
+      return added;
+    if (record.ends_entity())
+      entity.ending = {state.address(), record.position(), storage::without_content(bytes)};
+    if (!entity.is_wanted)
       return {};
-    note(entity);
-    if (wanted) {
+    league_->append(state.address(), record.position(), bytes);
+    ++out_.records;
+    out_.newest_ms = std::max<std::int64_t>(out_.newest_ms, record.handled_ms());
+    return league_.commit_if_full();
+  }
+
+  /// False when it has come to a later moment.
+  tl::expected<bool, std::string> copy_tombstone(copied_entity& entity, const BackupEntity& part) {
+    const auto& state = entity.state;
+    // The ending record is there, and its messages may still have to be sent.
+    if (part.first() == state.position())
+      return true;
+    const auto is_past = part.deleted_ms() <= entity.until_ms;
+    if (is_past || state.is_deleted())
+      return bury(entity, {state.address(), part.first(), part.tombstone()}).map([is_past] {
+        return is_past;
+      });
+    if (entity.is_wanted && part.first() > state.position() + 1) {
+      // For `cover_lost_records`. The notes have no other use for this table.
+      marks_->put_dead_letter(state.address(), part.SerializeAsString());
+      out_.incomplete += state.records() > 0 ? 1 : 0;
+    }
+    return false;
+  }
+
+  outcome bury(copied_entity& entity, const storage::tombstone& x) {
+    if (entity.is_wanted) {
+      out_.records -= entity.state.records();
+      out_.deleted += entity.state.is_deleted() && entity.state.records() == 0 ? 0 : 1;
+      league_->put_tombstone(x.address, x.position, x.bytes);
+      // Archiving erases the hidden rows when it finds a record at the tombstone's position.
+      if (entity.state.records() > 0 && x.position > entity.state.position())
+        league_->put_row(storage::table::streams, storage::key_buffer{x.address, x.position}.view(),
+                         x.bytes);
+    }
+    entity.ending.reset();
+    return entity.state.add_tombstone(x);
+  }
+
+  outcome end_entity(const copied_entity& entity) {
+    if (entity.state.position() > 0)
+      note(entity.state);
+    if (entity.is_wanted && entity.state.records() > 0) {
       ++out_.entities;
-      entity.put_into(*league_);
+      entity.state.put_into(*league_);
     }
     return league_.commit_if_full().and_then([this] { return marks_.commit_if_full(); });
   }
@@ -144,6 +211,9 @@ private:
   void note(const entity_rebuild& entity) {
     for (auto& [from, sequence] : entity.handled())
       marks_->put_command(entity.address(), from, sequence);
+    if (entity.dropped_until_ms() > 0)
+      marks_->put_command(entity.address(), dropped_note,
+                          static_cast<std::uint64_t>(entity.dropped_until_ms()));
     EntitySnapshot sent;
     for (auto& [to, sequence] : entity.sent()) {
       auto& mark = *sent.add_inbox();
@@ -151,6 +221,23 @@ private:
       mark.set_sequence(sequence);
     }
     marks_->put_snapshot(entity.address(), entity.position(), sent.SerializeAsString());
+  }
+
+  tl::expected<std::int64_t, std::string> dropped_until_ms(const std::string& address) const {
+    const auto noted = notes_.find_command(address, dropped_note);
+    if (!noted)
+      return failed(noted.error());
+    return static_cast<std::int64_t>(noted->value_or(0));
+  }
+
+  /// The last position that an entity has used, even if it is deleted.
+  tl::expected<std::uint64_t, std::string> last_used(const std::string& address) const {
+    auto last = to_.last_position(address);
+    if (last && *last == 0)
+      last = to_.read_tombstone(address).map([](const auto& x) { return x ? x->position : 0; });
+    if (!last)
+      return failed(last.error());
+    return *last;
   }
 
   /// Calls `visit` with every address that was built.
@@ -197,10 +284,38 @@ private:
                                               std::uint64_t sequence) {
     if (from.empty() || !is_wanted(from) || (is_earlier(from) && !is_earlier(address)))
       return false;
-    auto last = to_.last_position(from);
-    if (!last)
-      return failed(last.error());
-    return *last < sending_position(sequence);
+    return last_used(from).map([sequence](auto last) { return last < sending_position(sequence); });
+  }
+
+  /// A sender may have been deleted later, before a backup could copy the record at `position`.
+  /// Its receivers keep what they handled, so it must not use those positions again: empty records
+  /// take their place. If no record of it was copied, it stays deleted.
+  outcome cover_lost_records(const std::string& sender, std::uint64_t position) {
+    const auto noted = notes_.read_dead_letter(sender);
+    if (!noted)
+      return failed(noted.error());
+    BackupEntity later;
+    if (const auto& bytes = *noted; !bytes || !later.ParseFromString(*bytes))
+      return {};
+    const auto last = to_.last_position(sender);
+    const auto stored = last.and_then([&](auto x) { return to_.read_record(sender, x); });
+    if (!stored)
+      return failed(stored.error());
+    const auto& last_record = *stored;
+    if (!last_record) {
+      league_->put_tombstone(sender, later.first(), later.tombstone());
+      marks_->put_command(sender, dropped_note, for_ever_ms);
+      ++out_.incomplete;
+      return league_.commit().and_then([this] { return marks_.commit(); });
+    }
+    Record empty;
+    empty.set_handled_ms(storage::facts_of(*last_record).handled_ms);
+    for (auto next = *last + 1; next <= position && next < later.first(); ++next) {
+      empty.set_position(next);
+      league_->append(sender, next, empty.SerializeAsString());
+      ++out_.records;
+    }
+    return league_.commit();
   }
 
   /// The last record that can stay; nothing when all of them can.
@@ -214,7 +329,10 @@ private:
       return tl::unexpected{"The state of " + address + " cannot be read back."};
     auto is_whole = true;
     for (auto& mark : snapshot.inbox()) {
-      auto lacks = lacks_cause(address, mark.from(), mark.sequence());
+      const auto check = [&] { return lacks_cause(address, mark.from(), mark.sequence()); };
+      auto lacks = check();
+      if (lacks && *lacks)
+        lacks = cover_lost_records(mark.from(), sending_position(mark.sequence())).and_then(check);
       if (!lacks)
         return tl::unexpected{lacks.error()};
       is_whole = is_whole && !*lacks;
@@ -266,6 +384,7 @@ private:
     if (stored && *stored && snapshot.ParseFromString((*stored)->bytes))
       for (auto& mark : snapshot.inbox())
         marks_->put_command(address, mark.from(), 0);
+    marks_->put_command(address, dropped_note, 0);
     auto erase = [&](storage::table where, std::string_view key) {
       league_->add_sealed(verb::erase, where, key, {});
     };
@@ -279,27 +398,34 @@ private:
         erase(storage::table::commands, storage::key_buffer{address, late.id()}.view());
       return true;
     });
-    if (last == 0) {
-      erase(storage::table::snapshots, storage::key_buffer{address}.view());
-      league_->clear_deadline(address);
-      marks_->put_snapshot(address, 0, EntitySnapshot{}.SerializeAsString());
-      --out_.entities;
-    }
     out_.records -= records;
     out_.without_cause += records;
-    auto done = erased.and_then([this] { return league_.commit(); });
-    if (!done || last == 0)
-      return done.and_then([this] { return marks_.commit(); });
-    auto entity = entity_rebuild::begin(address);
-    std::string wrong;
-    done = each_record(address, 1, [&](const Record& x, std::string_view) {
-      auto added = entity->add(x, *league_);
-      wrong = added ? std::string{} : added.error();
-      return wrong.empty();
+    return erased.and_then([this] { return league_.commit(); }).and_then([&] {
+      return derive_again(address);
     });
-    if (!done || !wrong.empty())
-      return tl::unexpected{!done ? done.error() : wrong};
-    entity->put_into(*league_);
+  }
+
+  outcome derive_again(const std::string& address) {
+    auto entity = entity_rebuild::begin(address);
+    const auto stored = to_.read_tombstone(address);
+    if (!entity || !stored)
+      return !entity ? tl::unexpected{entity.error()} : failed(stored.error());
+    const auto& tombstone = *stored;
+    auto added = tombstone ? entity->add_tombstone(*tombstone) : outcome{};
+    const auto read = each_record(address, 1, [&](const Record& x, std::string_view) {
+      added = added.and_then([&] { return entity->add(x, *league_); });
+      return added.has_value();
+    });
+    if (!read || !added)
+      return !read ? read : added;
+    if (entity->records() > 0) {
+      entity->put_into(*league_);
+    } else {
+      league_->erase_row(storage::table::snapshots, storage::key_buffer{address}.view());
+      league_->clear_deadline(address);
+      --out_.entities;
+      out_.deleted += tombstone ? 1 : 0;
+    }
     note(*entity);
     return league_.commit().and_then([this] { return marks_.commit(); });
   }
@@ -320,9 +446,9 @@ private:
       for (auto& mark : *snapshot.mutable_inbox()) {
         if (!is_earlier(mark.from()))
           continue;
-        auto last = to_.last_position(mark.from());
+        const auto last = last_used(mark.from());
         if (!last)
-          return failed(last.error());
+          return tl::unexpected{last.error()};
         if (*last >= sending_position(mark.sequence()))
           continue;
         mark.set_sequence(sequence_of(*last + 1, 0) - 1);
@@ -348,6 +474,14 @@ private:
         return tl::unexpected{lowest.error()};
       if (*lowest > 0)
         league_->set_outbox(address, *lowest);
+      const auto dropped_ms = dropped_until_ms(address);
+      if (!dropped_ms)
+        return tl::unexpected{dropped_ms.error()};
+      // Its last record ends it, so it has neither a state nor timers.
+      if (*dropped_ms == for_ever_ms) {
+        league_->erase_row(storage::table::snapshots, storage::key_buffer{address}.view());
+        league_->clear_deadline(address);
+      }
       return league_.commit_if_full();
     });
     return done.and_then([this] { return league_.commit(); });
@@ -367,13 +501,19 @@ private:
       const auto mark = handled->value_or(0);
       if (last.sequence() <= mark)
         continue;
+      const auto dropped_ms = dropped_until_ms(last.from());
+      if (!dropped_ms)
+        return tl::unexpected{dropped_ms.error()};
+      if (*dropped_ms == for_ever_ms)
+        continue;
       auto read = each_record(address, std::max<std::uint64_t>(sending_position(mark), 1),
                               [&](const Record& x, std::string_view) {
                                 if (lowest > 0 && x.position() >= lowest)
                                   return false;
                                 for (int i = 0; i < x.outgoing_size(); ++i)
                                   if (x.outgoing(i).to() == last.from()
-                                      && sequence_of(x.position(), i) > mark) {
+                                      && sequence_of(x.position(), i) > mark
+                                      && (*dropped_ms == 0 || x.handled_ms() > *dropped_ms)) {
                                     lowest = x.position();
                                     return false;
                                   }

@@ -32,6 +32,10 @@ struct rebuilt_league {
   std::uint64_t records = 0;
   /// Records that were left out because what caused them is not there: nobody has heard of them.
   std::uint64_t without_cause = 0;
+  /// Entities that have a tombstone and no later record.
+  std::uint64_t deleted = 0;
+  /// Entities that were deleted later, before a backup could copy their last records.
+  std::uint64_t incomplete = 0;
   /// When the last record was handled.
   std::int64_t newest_ms = 0;
 };
@@ -41,7 +45,8 @@ struct rebuilt_league {
 /// program, or a disk is full.
 ///
 /// The result is consistent: no message was handled that was not sent, and what was sent and not
-/// handled is sent again when the league goes on.
+/// handled is sent again when the league goes on. Deleted entities stay deleted; the rows that a
+/// tombstone hides are left for archiving to erase.
 tl::expected<rebuilt_league, std::string> rebuild_league(league_records& from,
                                                          const rebuild_request& what,
                                                          storage::store& to, storage::store& notes);

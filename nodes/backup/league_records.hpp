@@ -21,6 +21,7 @@ public:
   virtual tl::expected<bool, std::string> next_entity(std::string& address) = 0;
 
   /// The next records of the entity, which begin with its first one; false when there are no more.
+  /// If `out.has_deleted_ms()`, it is a tombstone instead and has no records.
   virtual tl::expected<bool, std::string> next_records(BackupEntity& out) = 0;
 
   /// The next dead letter, when there are no more entities; false when there is none. One may come

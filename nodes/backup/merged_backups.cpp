@@ -28,7 +28,8 @@ tl::expected<void, std::string> merged_backups::refill(source& x) {
     if (!bytes)
       return tl::unexpected{bytes.error()};
     x.next = x.next_letter = 0;
-    x.piece.Clear();
+    // Clear() would keep the memory of every record.
+    x.piece = BackupPiece{};
     x.at_end = !*bytes;
     if (*bytes && !x.piece.ParseFromString(**bytes))
       return tl::unexpected{std::string{"A backup contains a chunk that cannot be parsed."}};
@@ -65,7 +66,10 @@ tl::expected<bool, std::string> merged_backups::next_records(BackupEntity& out) 
     if (!x.has_entity() || x.entity().address() != address_)
       continue;
     out = std::move(*x.piece.mutable_entity(x.next++));
-    if (out.first() != position_ || out.last() < out.first())
+    // A tombstone has the position of the last record, which may never have been copied.
+    const auto follows
+      = out.has_deleted_ms() ? out.first() + 1 >= position_ : out.first() == position_;
+    if (!follows || out.last() < out.first())
       return tl::unexpected{"Records " + std::to_string(position_) + " onwards of " + address_
                             + " are missing from the backups."};
     position_ = out.last() + 1;

@@ -4,18 +4,19 @@
 #include "actors/runtime/placement.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/backup/backup_file.hpp"
-#include "nodes/backup/merged_backups.hpp"
+#include "nodes/backup/known_entities.hpp"
 #include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "nodes/telemetry/program_version.hpp"
+#include "storage/record_facts.hpp"
 
 #include <sodium.h>
 
 #include <algorithm>
 #include <chrono>
-#include <deque>
+#include <optional>
 #include <thread>
 #include <utility>
 
@@ -23,10 +24,10 @@ namespace touchline::nodes {
 
 namespace {
 
-/// Entities that a question says it knows, and bytes that it wants.
-constexpr std::size_t known_at_a_time = 1'024;
+/// The most that one query asks for.
 constexpr std::uint64_t page_bytes = std::uint64_t{1} << 20;
 constexpr std::uint64_t records_at_a_time = 4'096;
+constexpr std::uint64_t tombstones_at_a_time = 512;
 
 /// How long a league is left alone after an answer, at most.
 constexpr std::chrono::milliseconds longest_pause{250};
@@ -67,88 +68,9 @@ private:
   read_channel& channel_;
 };
 
-// -- what earlier backups have --------------------------------------------------------------------
-
-/// The last record of an entity that was copied before.
-struct known_entity {
-  std::string address;
-  std::uint64_t position = 0;
-  std::uint64_t sum = 0;
-};
-
-/// Those of all earlier backups, one partition after the other.
-class known_entities {
-public:
-  static tl::expected<known_entities, std::string> open(const std::vector<stored_backup>& earlier,
-                                                        const optional_key& key) {
-    auto index = merged_backups::open(earlier, backup_section::index, key);
-    if (!index)
-      return tl::unexpected{index.error()};
-    known_entities out;
-    out.index_ = std::move(*index);
-    return out;
-  }
-
-  /// Reads on until there are as many of a partition as a question may name, or no more.
-  tl::expected<void, std::string> refill(std::uint32_t partition, std::uint32_t partitions) {
-    while (ahead_.size() < known_at_a_time) {
-      if (!next_)
-        if (auto read = read_next(); !read)
-          return read;
-      if (!next_ || actors::partition_of(next_->address, partitions) != partition)
-        break;
-      ahead_.push_back(std::move(*next_));
-      next_.reset();
-    }
-    return {};
-  }
-
-  const std::deque<known_entity>& ahead() const { return ahead_; }
-
-  /// What is known of an address. Those before it are done with.
-  known_entity take(const std::string& address) {
-    forget_to(address, false);
-    if (ahead_.empty() || ahead_.front().address != address)
-      return {};
-    auto out = std::move(ahead_.front());
-    ahead_.pop_front();
-    return out;
-  }
-
-  void forget_to(const std::string& address, bool inclusive = true) {
-    while (
-      !ahead_.empty()
-      && (ahead_.front().address < address || (inclusive && ahead_.front().address == address)))
-      ahead_.pop_front();
-  }
-
-private:
-  tl::expected<void, std::string> read_next() {
-    known_entity found;
-    auto there = index_->next_entity(found.address);
-    if (!there)
-      return tl::unexpected{there.error()};
-    for (BackupEntity part; *there;) {
-      auto more = index_->next_records(part);
-      if (!more)
-        return tl::unexpected{more.error()};
-      if (!*more)
-        break;
-      found.position = part.last();
-      found.sum = part.last_sum();
-    }
-    if (*there)
-      next_ = std::move(found);
-    return {};
-  }
-
-  std::unique_ptr<merged_backups> index_;
-  std::deque<known_entity> ahead_;
-  /// Of this partition or of the next one.
-  std::optional<known_entity> next_;
-};
-
 // -- copying --------------------------------------------------------------------------------------
+
+using optional_tombstone = std::optional<storage::tombstone>;
 
 /// Writes the section with the records.
 class league_copy {
@@ -175,16 +97,14 @@ public:
 private:
   /// What was acknowledged before has an earlier time: by the clocks of those who gave it.
   tl::expected<void, std::string> begin() {
-    out_.head().set_moment_ms(
-      std::max<std::int64_t>(out_.head().moment_ms(), actors::system_clock().now_ms()));
+    extend_moment(actors::system_clock().now_ms());
     StoreQuery query;
     query.mutable_entities()->set_after(last_address);
     for (std::uint32_t i = 0; i < from_.partitions && from_.is_in_use; ++i) {
       auto reply = ask(i, query, StoreReply::kEntities);
       if (!reply)
         return tl::unexpected{reply.error()};
-      out_.head().set_moment_ms(
-        std::max<std::int64_t>(out_.head().moment_ms(), reply->entities().time_ms()));
+      extend_moment(reply->entities().time_ms());
     }
     return {};
   }
@@ -221,54 +141,154 @@ private:
         known.set_address(x.address);
         known.set_position(x.position);
       }
-      what.set_known_only(known_.ahead().size() == known_at_a_time);
+      what.set_known_only(known_.ahead().size() == known_entities::at_a_time);
       auto reply = ask(partition, query, StoreReply::kEntities);
       if (!reply)
         return tl::unexpected{reply.error()};
-      auto& page = *reply->mutable_entities();
-      for (auto& entity : *page.mutable_entities())
-        if (auto done = copy_entity(partition, entity); !done)
-          return done;
-      if (page.at_end()) {
-        known_.forget_to(last_address);
-        if (!what.known_only())
-          return {};
-      }
-      if (!page.at_end() && page.looked_to() <= after)
-        return tl::unexpected{"Partition " + std::to_string(partition)
-                              + " stopped making progress while listing its entities."};
-      known_.forget_to(page.looked_to());
-      after = std::move(*page.mutable_looked_to());
+      const auto& page = reply->entities();
+      // The page accounts for every entity up to this address.
+      std::string end = !page.at_end()      ? page.looked_to()
+                        : what.known_only() ? known_.ahead().back().address
+                                            : last_address;
+      if (end <= after)
+        return no_progress(partition);
+      if (auto done = copy_page(partition, page, after, end); !done)
+        return done;
+      known_.take(end);
+      if (end == last_address)
+        return {};
+      after = std::move(end);
     }
   }
 
-  /// The records that are not known, up to the moment of the backup.
-  tl::expected<void, std::string> copy_entity(std::uint32_t partition,
-                                              const StoreReply::Entity& entity) {
-    const auto known = known_.take(entity.address());
-    auto next = known.position + 1;
-    auto is_recognised = known.position == 0;
+  static tl::unexpected<std::string> no_progress(std::uint32_t partition) {
+    return tl::unexpected{"Partition " + std::to_string(partition)
+                          + " stopped making progress while listing its entities."};
+  }
+
+  /// Merges a page with the tombstones in its range. They are listed after the page was read, so
+  /// an entity that is deleted meanwhile is in at least one of the two.
+  tl::expected<void, std::string> copy_page(std::uint32_t partition,
+                                            const StoreReply::Entities& page, std::string after,
+                                            const std::string& end) {
+    auto next = page.entities().begin();
+    const auto copy_before = [&](const std::string& address) {
+      tl::expected<void, std::string> done;
+      for (; done && next != page.entities().end() && next->address() < address; ++next)
+        done = copy_entity(partition, next->address(), &next->stream(), std::nullopt);
+      return done;
+    };
+    while (from_.layout > first_backup_layout && after < end) {
+      StoreQuery query;
+      query.mutable_tombstones()->set_after(after);
+      query.mutable_tombstones()->set_limit(tombstones_at_a_time);
+      const auto reply = ask(partition, query, StoreReply::kList);
+      if (!reply)
+        return tl::unexpected{reply.error()};
+      const auto& list = reply->list();
+      for (const auto& x : list.entries()) {
+        if (x.key() > end)
+          break;
+        auto done = copy_before(x.key()).and_then([&] {
+          const auto is_listed = next != page.entities().end() && next->address() == x.key();
+          return copy_entity(partition, x.key(), is_listed ? &(next++)->stream() : nullptr,
+                             storage::tombstone{x.key(), x.number(), x.bytes()});
+        });
+        if (!done)
+          return done;
+      }
+      if (!list.at_end() && list.looked_to() <= after)
+        return no_progress(partition);
+      after = list.at_end() ? end : list.looked_to();
+    }
+    return copy_before(last_address);
+  }
+
+  /// How far an entity is copied.
+  struct progress {
+    known_entity last;
+    /// The stream is known to continue the one in the earlier backups.
+    bool is_recognised = false;
+    /// The rest belongs to the next backup.
+    bool is_at_moment = false;
+    bool has_ended = false;
+  };
+
+  /// Copies what is new of an entity. `page` has its first records, if it was listed.
+  tl::expected<void, std::string> copy_entity(std::uint32_t partition, const std::string& address,
+                                              const StoreReply::Stream* page,
+                                              optional_tombstone tombstone) {
+    progress at{known_.take(address)};
+    at.is_recognised = at.last.position == 0;
+    if (page && !page->records().empty()) {
+      if (tombstone && page->first() > std::min(tombstone->position, at.last.position + 1))
+        if (auto done = add_tombstone(*tombstone, at); !done)
+          return done;
+      if (auto done = copy_stream(partition, *page, at); !done || at.is_at_moment)
+        return done;
+      // It may have been deleted while its later pages were read.
+      if (!page->at_end() && from_.layout > first_backup_layout) {
+        auto newest = ask_tombstone(partition, address);
+        if (!newest)
+          return tl::unexpected{newest.error()};
+        tombstone = std::move(*newest);
+      }
+    }
+    if (tombstone)
+      if (auto done = add_tombstone(*tombstone, at); !done)
+        return done;
+    if (page && !at.is_recognised)
+      return tl::unexpected{
+        "The cluster's data no longer matches the backups in this folder: in " + address
+        + ", record " + std::to_string(at.last.position)
+        + " has changed or is missing. Use a new folder for further backups of this cluster."};
+    return {};
+  }
+
+  tl::expected<optional_tombstone, std::string> ask_tombstone(std::uint32_t partition,
+                                                              const std::string& address) {
+    StoreQuery query;
+    query.mutable_tombstone()->set_address(address);
+    return ask(partition, query, StoreReply::kSnapshot).map([&address](const StoreReply& reply) {
+      const auto& x = reply.snapshot();
+      return x.has_bytes() ? optional_tombstone{{address, x.position(), x.bytes()}} : std::nullopt;
+    });
+  }
+
+  /// Even if it is of a later moment: the records before it cannot be copied any more.
+  tl::expected<void, std::string> add_tombstone(const storage::tombstone& x, progress& at) {
+    if (x.position < at.last.position)
+      return {};
+    at.is_recognised = true;
+    if (x.position == at.last.position && at.last.is_tombstone)
+      return {};
+    at.last.position = x.position;
+    at.last.is_tombstone = true;
+    if (!from_.is_in_use)
+      extend_moment(storage::facts_of(x.bytes).handled_ms);
+    return out_.add_tombstone(x);
+  }
+
+  /// Copies the records from `first_page` on, up to the moment of the backup.
+  tl::expected<void, std::string> copy_stream(std::uint32_t partition,
+                                              const StoreReply::Stream& first_page, progress& at) {
+    const auto& address = at.last.address;
     StoreReply later;
-    for (const auto* page = &entity.stream();;) {
+    for (const auto* page = &first_page;;) {
       auto position = page->first();
-      for (auto& record : page->records()) {
-        if (position == known.position)
-          is_recognised = record_sum(record) == known.sum;
-        if (position == next && is_recognised) {
-          auto added = add(entity.address(), position, record);
-          if (!added)
-            return tl::unexpected{added.error()};
-          if (!*added)
-            return {};
-          ++next;
-        }
+      for (const auto& record : page->records()) {
+        if (position == at.last.position && !at.last.is_tombstone)
+          at.is_recognised = record_sum(record) == at.last.sum;
+        if (position == at.last.position + 1 && at.is_recognised)
+          if (auto done = add_record(record, at); !done || at.is_at_moment || at.has_ended)
+            return done;
         ++position;
       }
       if (page->at_end())
-        break;
+        return {};
       StoreQuery query;
       auto& more = *query.mutable_stream();
-      more.set_address(entity.address());
+      more.set_address(address);
       more.set_from(position);
       more.set_max_records(records_at_a_time);
       more.set_max_bytes(page_bytes);
@@ -277,29 +297,32 @@ private:
         return tl::unexpected{reply.error()};
       later = std::move(*reply);
       page = &later.stream();
+      // It was deleted and loaded again meanwhile.
+      if (page->first() > position)
+        return {};
       if (page->first() != position || (page->records().empty() && !page->at_end()))
-        return tl::unexpected{"The records of " + entity.address() + " cannot be read."};
+        return tl::unexpected{"The records of " + address + " cannot be read."};
     }
-    if (!is_recognised)
-      return tl::unexpected{
-        "The cluster's data no longer matches the backups in this folder: in " + entity.address()
-        + ", record " + std::to_string(known.position)
-        + " has changed or is missing. Use a new folder for further backups of this cluster."};
-    return {};
   }
 
-  /// False for a record of a later moment.
-  tl::expected<bool, std::string> add(const std::string& address, std::uint64_t position,
-                                      const std::string& bytes) {
+  tl::expected<void, std::string> add_record(const std::string& bytes, progress& at) {
+    const auto position = at.last.position + 1;
     Record record;
     if (!record.ParseFromString(bytes) || record.position() != position)
-      return tl::unexpected{"Record " + std::to_string(position) + " of " + address
+      return tl::unexpected{"Record " + std::to_string(position) + " of " + at.last.address
                             + " is damaged and cannot be backed up."};
-    auto& head = out_.head();
-    if (from_.is_in_use && record.handled_ms() > head.moment_ms())
-      return false;
-    head.set_moment_ms(std::max<std::int64_t>(head.moment_ms(), record.handled_ms()));
-    return out_.add(address, position, bytes).map([] { return true; });
+    at.is_at_moment = from_.is_in_use && record.handled_ms() > out_.head().moment_ms();
+    if (at.is_at_moment)
+      return {};
+    extend_moment(record.handled_ms());
+    at.last.position = position;
+    at.last.is_tombstone = false;
+    at.has_ended = record.ends_entity();
+    return out_.add(at.last.address, position, bytes);
+  }
+
+  void extend_moment(std::int64_t time_ms) {
+    out_.head().set_moment_ms(std::max<std::int64_t>(out_.head().moment_ms(), time_ms));
   }
 
   tl::expected<void, std::string> copy_letters(std::uint32_t partition) {
@@ -331,10 +354,15 @@ private:
   const std::function<bool()>& stop_;
 };
 
+/// Until the upgrade is finished, release 0.2.0 must be able to restore new backups.
+std::uint32_t layout_for(const cluster::ClusterMap& map) {
+  return cluster::has_archive(cluster::revision_in_use(map)) ? backup_layout : first_backup_layout;
+}
+
 /// What the next backup of a folder says of itself.
 BackupHead next_head(const backup_source& from, const std::vector<stored_backup>& earlier) {
   BackupHead head;
-  head.set_format(backup_format);
+  head.set_format(from.layout);
   head.set_number(earlier.empty() ? 1 : earlier.back().head.number() + 1);
   head.set_birth(from.birth);
   head.set_cluster(from.cluster);
@@ -359,8 +387,11 @@ tl::expected<backup_source, std::string> source_of(cluster_access& access) {
   if (!reply)
     return tl::unexpected{reply.error().text};
   return backup_source{std::make_shared<borrowed_channel>(access.reads()),
-                       access.routes().partitions(), reply->map().birth(), reply->map().cluster(),
-                       true};
+                       access.routes().partitions(),
+                       reply->map().birth(),
+                       reply->map().cluster(),
+                       true,
+                       layout_for(reply->map())};
 }
 
 tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage::store> stored) {
@@ -383,8 +414,12 @@ tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage
                               "cluster, and specify one of its nodes with --connect."};
   if (count == 0 || !*kept || !map.ParseFromString((*kept)->bytes))
     return tl::unexpected{std::string{"The data directory has no data yet."}};
-  return backup_source{std::make_shared<stored_channel>(std::move(stored), count), count,
-                       map.birth(), map.cluster(), false};
+  return backup_source{std::make_shared<stored_channel>(std::move(stored), count),
+                       count,
+                       map.birth(),
+                       map.cluster(),
+                       false,
+                       layout_for(map)};
 }
 
 backup_result<void> check_same_cluster(const backup_place& place,

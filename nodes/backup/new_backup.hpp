@@ -25,6 +25,8 @@ struct backup_source {
   std::string cluster;
   /// Others work with it: each answer is followed by a pause as long as it took.
   bool is_in_use = false;
+  /// The first layout until the cluster has finished its upgrade.
+  std::uint32_t layout = first_backup_layout;
 };
 
 /// What a running cluster has; `access` outlives it.

@@ -1,5 +1,6 @@
 #include "nodes/backup/piece_file.hpp"
 
+#include "storage/compression.hpp"
 #include "storage/layout.hpp"
 
 #include <algorithm>
@@ -20,7 +21,6 @@ constexpr std::string_view first_bytes = "TLBACKUP";
 constexpr std::string_view last_bytes = "TLINDEX.";
 
 /// Behind the first bytes: the layout, and how pieces are encrypted.
-constexpr char layout = 1;
 enum class encryption : char { none = 0, secretstream = 1 };
 constexpr std::size_t head_bytes = first_bytes.size() + 2;
 constexpr std::size_t tail_bytes = storage::position_bytes + last_bytes.size();
@@ -117,15 +117,18 @@ private:
 
 // -- writing --------------------------------------------------------------------------------------
 
-piece_writer::piece_writer(whole_file& out, const optional_key& key) : out_{&out}, key_{key} {}
+piece_writer::piece_writer(whole_file& out, std::uint32_t layout, const optional_key& key)
+  : out_{&out},
+    layout_{layout},
+    key_{key} {}
 piece_writer::piece_writer(piece_writer&& other) noexcept = default;
 piece_writer::~piece_writer() = default;
 
-tl::expected<piece_writer, std::string> piece_writer::begin(whole_file& out,
+tl::expected<piece_writer, std::string> piece_writer::begin(whole_file& out, std::uint32_t layout,
                                                             const optional_key& key) {
-  piece_writer writer{out, key};
+  piece_writer writer{out, layout, key};
   std::string head{first_bytes};
-  head += layout;
+  head += static_cast<char>(layout);
   head += static_cast<char>(key ? encryption::secretstream : encryption::none);
   if (auto done = writer.write(head); !done)
     return tl::unexpected{done.error()};
@@ -148,6 +151,8 @@ tl::expected<void, std::string> piece_writer::begin_section(backup_section which
 }
 
 tl::expected<void, std::string> piece_writer::add(std::string piece, bool is_last) {
+  if (layout_ > first_backup_layout)
+    piece = storage::compress(piece);
   if (cipher_)
     piece = cipher_->encrypt(piece, is_last);
   auto head
@@ -228,7 +233,8 @@ tl::expected<piece_reader, std::string> piece_reader::open(const std::filesystem
   auto head = out.read(head_bytes);
   if (!head || !head->starts_with(first_bytes))
     return tl::unexpected{"The file " + name + " is not a Touchline backup."};
-  if ((*head)[first_bytes.size()] != layout)
+  out.layout_ = static_cast<unsigned char>((*head)[first_bytes.size()]);
+  if (out.layout_ < first_backup_layout || out.layout_ > backup_layout)
     return tl::unexpected{
       "The backup " + name
       + " was made by a newer version of Touchline. Use that version to read it."};
@@ -261,6 +267,23 @@ tl::expected<piece_reader, std::string> piece_reader::open(const std::filesystem
 }
 
 tl::expected<std::optional<std::string>, std::string> piece_reader::next() {
+  auto piece = next_stored();
+  if (!piece || layout_ == first_backup_layout)
+    return piece;
+  const auto& frame = *piece;
+  if (!frame)
+    return std::nullopt;
+  auto bytes = storage::decompress(*frame, max_backup_piece_bytes);
+  if (!bytes)
+    return damaged("chunk " + std::to_string(next_piece_) + " cannot be decompressed");
+  return bytes;
+}
+
+tl::expected<bool, std::string> piece_reader::skip() {
+  return next_stored().map([](const auto& piece) { return piece.has_value(); });
+}
+
+tl::expected<std::optional<std::string>, std::string> piece_reader::next_stored() {
   if (at_end_)
     return std::nullopt;
   auto head = read(storage::position_bytes);

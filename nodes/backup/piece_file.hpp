@@ -1,5 +1,5 @@
 // The file of a backup: two sections, what was copied and an index of it, in pieces with a checksum
-// each, encrypted when there is a key. docs/operator/backup.md has the layout.
+// each, compressed, and encrypted when there is a key. docs/operator/upgrade.md has the layout.
 #pragma once
 
 #include "nodes/backup/backup_error.hpp"
@@ -20,10 +20,14 @@
 
 namespace touchline::nodes {
 
-/// Bytes after which a piece is written. A larger record is a piece of its own.
+/// The layout that release 0.2.0 reads, and the one that adds compression, tombstones and expiry.
+inline constexpr std::uint32_t first_backup_layout = 1;
+inline constexpr std::uint32_t backup_layout = 2;
+
+/// Bytes after which a piece is written, before compression. A larger record is a piece of its own.
 inline constexpr std::size_t backup_piece_bytes = std::size_t{128} << 10;
 
-/// A piece that says it is longer is damaged.
+/// A piece that says it is longer, compressed or not, is damaged.
 inline constexpr std::size_t max_backup_piece_bytes = std::size_t{32} << 20;
 
 /// What backups are encrypted with.
@@ -51,7 +55,8 @@ class piece_cipher;
 class piece_writer {
 public:
   /// `out` outlives it, and nothing else is written to it.
-  static tl::expected<piece_writer, std::string> begin(whole_file& out, const optional_key& key);
+  static tl::expected<piece_writer, std::string> begin(whole_file& out, std::uint32_t layout,
+                                                       const optional_key& key);
 
   piece_writer(piece_writer&& other) noexcept;
   piece_writer& operator=(piece_writer&&) = delete;
@@ -67,10 +72,11 @@ public:
   tl::expected<void, std::string> end();
 
 private:
-  piece_writer(whole_file& out, const optional_key& key);
+  piece_writer(whole_file& out, std::uint32_t layout, const optional_key& key);
   tl::expected<void, std::string> write(std::string_view bytes);
 
   whole_file* out_;
+  std::uint32_t layout_;
   optional_key key_;
   std::unique_ptr<piece_cipher> cipher_;
   std::uint64_t bytes_ = 0;
@@ -104,16 +110,21 @@ public:
   /// The next piece; nothing behind the last one. One sentence when it is damaged.
   tl::expected<std::optional<std::string>, std::string> next();
 
+  /// Checks the next piece without decompressing it; false after the last one.
+  tl::expected<bool, std::string> skip();
+
 private:
   struct closing {
     void operator()(std::FILE* file) const noexcept { std::fclose(file); }
   };
 
   piece_reader() = default;
+  tl::expected<std::optional<std::string>, std::string> next_stored();
   tl::expected<std::string, std::string> read(std::size_t bytes);
   tl::unexpected<std::string> damaged(const std::string& what) const;
 
   std::string name_;
+  std::uint32_t layout_ = 0;
   std::unique_ptr<std::FILE, closing> file_;
   std::unique_ptr<piece_cipher> cipher_;
   std::uint64_t next_piece_ = 0;

@@ -1,6 +1,9 @@
 #include "nodes/backup/restored_directory.hpp"
 
+#include "messages/runtime/revision.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/backup/archived_copy.hpp"
+#include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/founded_directory.hpp"
 #include "nodes/records/store_check.hpp"
 #include "storage/data_directory.hpp"
@@ -69,6 +72,25 @@ tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_new(const f
   return std::move(*store);
 }
 
+/// Fills `to`. The new cluster has this program's revision, which may not have an archive.
+tl::expected<rebuilt_league, std::string> build_content(league_records& from,
+                                                        const rebuild_request& what,
+                                                        std::uint32_t partitions,
+                                                        const work_folder& work,
+                                                        storage::store& to) {
+  auto notes = open_new(work / "notes");
+  if (!notes)
+    return tl::unexpected{notes.error()};
+  if (!cluster::has_archive(current_revision()))
+    return rebuild_league(from, what, to, **notes);
+  auto records = open_new(work / "records");
+  if (!records)
+    return tl::unexpected{records.error()};
+  return rebuild_league(from, what, **records, **notes).and_then([&](const rebuilt_league& built) {
+    return copy_archived(**records, to, partitions, what.stop).map([&built] { return built; });
+  });
+}
+
 /// A service cannot open what root has restored unless it owns it. Returns a warning, or nothing.
 std::string give_to_service_user(const fs::path& directory) {
   std::error_code failed;
@@ -111,17 +133,15 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
   auto store = open_new(work / "data");
   if (!store)
     return tl::unexpected{store.error()};
-  auto notes = open_new(work / "notes");
-  if (!notes)
-    return tl::unexpected{notes.error()};
-  auto built = rebuild_league(from, what, **store, **notes);
+  auto built = build_content(from, what, where.partitions, work, **store);
   if (!built)
     return tl::unexpected{built.error()};
   auto problems = extension<store_check>().problems(**store);
   if (!problems)
     return tl::unexpected{problems.error()};
   restored_league out{*built, std::move(*problems), {}};
-  if (built->records == 0 || (!out.problems.empty() && !where.accept_problems))
+  out.is_empty = built->records == 0 && (built->deleted == 0 || what.wanted);
+  if (out.is_empty || (!out.problems.empty() && !where.accept_problems))
     return out;
   if (where.key)
     if (auto kept = where.key->keep_in(where.directory); !kept)

@@ -33,6 +33,8 @@ struct restored_league {
   std::vector<std::string> problems;
   /// Not empty if root could not give the directory to the owner of its parent.
   std::string warning;
+  /// There was nothing to restore. The tombstones of a tenant that is wanted do not count.
+  bool is_empty = false;
 };
 
 /// One sentence when a directory cannot become that of a restored league: it has data.
@@ -40,7 +42,7 @@ tl::expected<void, std::string> check_vacant(const std::filesystem::path& direct
 
 /// Builds a league in a directory that has no data. One sentence why not, and then there is
 /// nothing: it has data, the records are damaged, the disk is full. There is nothing either when
-/// there were no records, and when the store_check found `problems` that are not accepted.
+/// the result `is_empty`, and when the store_check found `problems` that are not accepted.
 tl::expected<restored_league, std::string> restore_directory(league_records& from,
                                                              const rebuild_request& what,
                                                              const directory_request& where);

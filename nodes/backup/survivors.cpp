@@ -11,6 +11,7 @@
 #include "nodes/cluster/replicas/log_reach.hpp"
 #include "nodes/cluster/replicas/stored_content.hpp"
 #include "storage/lmdb_store.hpp"
+#include "storage/record_facts.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -42,34 +43,34 @@ public:
     : stores_{std::move(by_partition)} {}
 
   tl::expected<bool, std::string> next_entity(std::string& address) override {
-    constexpr std::size_t page = 1'000;
-    for (; partition_ < stores_.size(); ++partition_, after_.clear())
-      for (;;) {
-        if (next_ == page_.size()) {
-          auto found = stores_[partition_]->addresses({}, after_, page);
-          if (!found)
-            return tl::unexpected{found.error().text + '.'};
-          page_ = std::move(*found);
-          next_ = 0;
-          if (page_.empty())
-            break;
-          after_ = page_.back();
-        }
-        address_ = std::move(page_[next_++]);
-        if (actors::partition_of(address_, count()) != partition_)
-          continue;
-        position_ = 1;
+    for (; partition_ < stores_.size(); after_.clear()) {
+      auto found = next_in_list();
+      if (!found)
+        return tl::unexpected{found.error().text + '.'};
+      if (*found) {
         address = address_;
+        position_ = 1;
         return true;
       }
+      lists_deleted_ = !lists_deleted_;
+      partition_ += lists_deleted_ ? 0 : 1;
+    }
     partition_ = 0;
-    after_.clear();
     return false;
   }
 
   tl::expected<bool, std::string> next_records(BackupEntity& out) override {
     constexpr storage::read_limits limits{4'096, std::size_t{1} << 20};
     out.Clear();
+    out.set_address(address_);
+    if (auto x = std::exchange(tombstone_, std::nullopt)) {
+      out.set_first(x->position);
+      out.set_last(x->position);
+      out.set_deleted_ms(storage::facts_of(x->bytes).handled_ms);
+      out.set_tombstone(std::move(x->bytes));
+      position_ = x->position + 1;
+      return true;
+    }
     auto progress = stores_[partition_]->read_stream(
       address_, position_, limits, [&out](std::uint64_t, std::string_view record) {
         out.add_record(record.data(), record.size());
@@ -77,7 +78,6 @@ public:
       });
     if (!progress)
       return tl::unexpected{progress.error().text + '.'};
-    out.set_address(address_);
     out.set_first(position_);
     position_ = progress->next_position;
     out.set_last(position_ - 1);
@@ -105,12 +105,57 @@ public:
 private:
   std::uint32_t count() const { return static_cast<std::uint32_t>(stores_.size()); }
 
+  /// The addresses after `after_` that have records, or those that have a tombstone.
+  storage::result<std::vector<std::string>> next_page() const {
+    constexpr std::size_t page = 1'000;
+    if (!lists_deleted_)
+      return stores_[partition_]->addresses({}, after_, page);
+    return stores_[partition_]->tombstones(after_, page).map([](const auto& found) {
+      std::vector<std::string> out;
+      out.reserve(found.size());
+      for (const auto& x : found)
+        out.push_back(x.address);
+      return out;
+    });
+  }
+
+  storage::result<bool> next_in_list() {
+    const auto& from = *stores_[partition_];
+    for (;;) {
+      if (next_ == page_.size()) {
+        auto found = next_page();
+        if (!found)
+          return tl::unexpected{found.error()};
+        page_ = std::move(*found);
+        next_ = 0;
+        if (page_.empty())
+          return false;
+        after_ = page_.back();
+      }
+      address_ = std::move(page_[next_++]);
+      if (actors::partition_of(address_, count()) != partition_)
+        continue;
+      // An entity with records after its tombstone is in both lists.
+      const auto last = lists_deleted_ ? from.last_position(address_) : std::uint64_t{0};
+      if (!last)
+        return tl::unexpected{last.error()};
+      if (*last == 0)
+        return from.read_tombstone(address_).map([this](auto found) {
+          tombstone_ = std::move(found);
+          return true;
+        });
+    }
+  }
+
   std::vector<const storage::store*> stores_;
   std::uint32_t partition_ = 0;
   std::string after_;
   std::vector<std::string> page_;
   std::size_t next_ = 0;
+  bool lists_deleted_ = false;
   std::string address_;
+  /// Comes before the entity's records.
+  std::optional<storage::tombstone> tombstone_;
   std::uint64_t position_ = 1;
 };
 

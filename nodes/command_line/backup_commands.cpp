@@ -1,5 +1,6 @@
 #include "nodes/command_line/backup_commands.hpp"
 
+#include "actors/runtime/clock.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
@@ -9,6 +10,7 @@
 #include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/backup_series.hpp"
 #include "nodes/backup/joined_records.hpp"
+#include "nodes/backup/merge_old.hpp"
 #include "nodes/backup/merged_backups.hpp"
 #include "nodes/backup/moment.hpp"
 #include "nodes/backup/new_backup.hpp"
@@ -44,6 +46,7 @@ struct backup_arguments {
   std::vector<std::string> directories;
   std::string into;
   std::uint32_t node = 0;
+  std::int64_t days = 0;
   bool accept_problems = false;
   bool yes = false;
 };
@@ -79,6 +82,21 @@ tl::expected<some_backups, std::string> find_some(const backup_arguments& args,
     return tl::unexpected{"There are no backups in " + args.folder + ". Create one with `"
                           + program_name() + " backup " + args.folder + "`."};
   return some_backups{std::move(*place), std::move(series->usable), std::move(series->problem)};
+}
+
+tl::expected<std::int64_t, std::string> read_moment(const std::string& option,
+                                                    const std::string& text) {
+  if (const auto moment = parse_moment(text))
+    return *moment;
+  return tl::unexpected{option + " needs a UTC time such as \"2026-12-23 14:30\", not \""
+                        + excerpt(text) + "\"."};
+}
+
+std::string restorable_times(const std::vector<stored_backup>& series) {
+  const auto earliest_ms = series.front().head.earliest_ms();
+  return "You can restore to any time "
+         + (earliest_ms == 0 ? "" : "from " + time_text(earliest_ms) + ' ') + "up to "
+         + time_text(series.back().head.moment_ms()) + " UTC.";
 }
 
 int end_backup_output() {
@@ -175,6 +193,8 @@ int list_backups(const backup_arguments& args, output_format format) {
     for (auto& x : found->all)
       out.push_back({{"number", x.head.number()},
                      {"moment_ms", x.head.moment_ms()},
+                     {"earliest_ms", x.head.earliest_ms()},
+                     {"layout", x.head.format()},
                      {"cluster", x.head.cluster()},
                      {"entities", x.head.entities()},
                      {"records", x.head.records()},
@@ -187,6 +207,8 @@ int list_backups(const backup_arguments& args, output_format format) {
       std::cout << std::setw(6) << x.head.number() << "  " << time_text(x.head.moment_ms())
                 << std::setw(12) << x.head.records() << std::setw(11) << (x.file_bytes >> 10U)
                 << "  " << x.file.filename().string() << '\n';
+    if (found->all.front().head.earliest_ms() != 0)
+      std::cout << "Older backups have expired. " << restorable_times(found->all) << '\n';
   }
   const auto status = end_backup_output();
   return found->problem.empty() ? status : fail(found->problem);
@@ -213,8 +235,56 @@ int verify_backups(const backup_arguments& args) {
     return fail(found.error());
   std::cout << "Verified " << counted(found->records, "record") << " of "
             << counted(found->entities, "entity", "entities") << " in "
-            << counted(all.size(), "backup") << ". You can restore to any time up to "
-            << time_text(all.back().head.moment_ms()) << " UTC.\n";
+            << counted(all.size(), "backup") << ". " << restorable_times(all) << '\n';
+  return end_backup_output();
+}
+
+/// Also deletes the files that an interrupted run left.
+backup_result<backup_series> expire_series(backup_place& place, std::int64_t before_ms,
+                                           const optional_key& key,
+                                           const std::function<bool()>& stop) {
+  auto series = begin_next_backup(place, key);
+  if (const auto plan = series ? plan_expiry(series->usable, before_ms) : std::nullopt)
+    series = merge_old_backups(place, series->usable, *plan, key, stop).and_then([&] {
+      return read_complete_series(place, key);
+    });
+  if (!series || series->leftovers.empty())
+    return series;
+  const auto& merged = series->usable.front();
+  return place.download({merged})
+    .and_then([&] { return check_merged_backup(merged, key, stop); })
+    .and_then([&] { return remove_leftovers(place, *series, key); })
+    .and_then([&] { return series; });
+}
+
+int expire_backups(const backup_arguments& args) {
+  const end_signals signals;
+  const auto before_ms = args.days > 0 ? actors::system_clock().now_ms() - args.days * backup_day_ms
+                                       : read_moment("--before", args.moment);
+  if (!before_ms)
+    return fail(before_ms.error());
+  auto key = find_key(args);
+  if (!key)
+    return fail(key.error());
+  auto some = find_some(args, *key, signals);
+  if (!some)
+    return fail(some.error());
+  if (some->problem.empty() && some->all.back().head.format() == first_backup_layout)
+    return fail("The backups in " + args.folder
+                + " have the layout of version 0.2.0, which cannot "
+                  "expire. Run `"
+                + program_name() + " upgrade finish` and make a new backup first.");
+  const auto series
+    = expire_series(*some->place, *before_ms, *key, [&signals] { return signals.wait(0); });
+  if (!series)
+    return fail(series.error().text);
+  if (series->usable.empty())
+    return fail("There are no backups in " + args.folder + " any more.");
+  const auto earliest_ms = series->usable.front().head.earliest_ms();
+  std::cout << (earliest_ms == some->all.front().head.earliest_ms()
+                  ? "No further backups have expired. "
+                  : "Older backups have expired. ")
+            << restorable_times(series->usable) << '\n';
   return end_backup_output();
 }
 
@@ -248,11 +318,12 @@ void print_next_steps(const directory_request& where, const restored_league& res
 tl::expected<std::int64_t, std::string> find_moment(const backup_arguments& args,
                                                     const some_backups& some) {
   const auto newest = some.all.back().head.moment_ms();
-  const auto moment
-    = args.moment.empty() ? std::optional<std::int64_t>{newest} : parse_moment(args.moment);
+  const auto moment = args.moment.empty() ? newest : read_moment("--at", args.moment);
   if (!moment)
-    return tl::unexpected{"--at needs a UTC time such as \"2026-12-23 14:30\", not \""
-                          + excerpt(args.moment) + "\"."};
+    return tl::unexpected{moment.error()};
+  if (*moment < some.all.front().head.earliest_ms() && some.all.front().head.earliest_ms() != 0)
+    return tl::unexpected{"The backups of " + time_text(*moment) + " UTC in " + args.folder
+                          + " have expired. " + restorable_times(some.all)};
   // An older state is never restored in place of the one that was asked for.
   if (!some.problem.empty() && (args.moment.empty() || *moment > newest))
     return tl::unexpected{some.problem};
@@ -339,12 +410,20 @@ int restore(const common_options& options, const arguments& common, const backup
   auto restored = restore_directory(*from, what, where);
   if (!restored)
     return fail(restored.error());
-  if (restored->league.records == 0)
+  if (restored->is_empty && restored->league.deleted > 0)
+    return fail("The " + extension<tenant_option>().name + ' ' + excerpt(args.tenant)
+                + " had been deleted by " + time_text(*moment)
+                + " UTC. Use --at to restore it as it was earlier.");
+  if (restored->is_empty)
     return fail("The backups in " + args.folder + " contain no records "
                 + (args.tenant.empty() ? ""
                                        : "for the " + extension<tenant_option>().name + ' '
                                            + excerpt(args.tenant) + ' ')
                 + "at or before " + time_text(*moment) + " UTC.");
+  if (const auto count = restored->league.incomplete; count > 0)
+    std::cout << "Warning: recent records of " << counted(count, "entity", "entities")
+              << " may be missing, because a later deletion erased them before they were backed "
+                 "up.\n";
   if (!restored->problems.empty())
     if (auto status = print_problems(restored->problems, args.accept_problems); status != 0)
       return status;
@@ -471,11 +550,25 @@ void add_backup(CLI::App& app, arguments& common, chosen_command& chosen,
   auto* list = backup->add_subcommand("list", "List the backups in a folder");
   auto* verify
     = backup->add_subcommand("verify", "Check that every backup in a folder can be restored");
-  for (auto* command : {list, verify}) {
+  auto* expire = backup->add_subcommand("expire", "Let the old backups in a folder expire");
+  expire->footer("Merges the old backups into one, without the records of entities that were "
+                 "deleted by then. Earlier times can never be restored again. The newest backup "
+                 "can always be restored.");
+  for (auto* command : {list, verify, expire}) {
     add_folder(*command, args)->required();
     add_key(*command, args);
   }
   add_report_output(*list, common);
+  auto* before = expire->add_option("--before", args->moment,
+                                    "Earliest UTC time to keep, such as \"2026-12-23 14:30\"");
+  auto* days = expire->add_option("--after-days", args->days, "Number of days to keep")
+                 ->check(CLI::Range(std::int64_t{1}, max_expiry_days))
+                 ->excludes(before);
+  expire->callback([&chosen, args, before, days] {
+    if (before->count() + days->count() == 0)
+      throw CLI::RequiredError{"--after-days or --before"};
+    chosen = [args] { return expire_backups(*args); };
+  });
   list->callback([&common, &chosen, args] {
     chosen = [&common, args] { return list_backups(*args, *format_named(common.format)); };
   });

@@ -158,6 +158,25 @@ BOOST_AUTO_TEST_CASE(a_key_that_may_not_delete_blocks_neither_backups_nor_restor
   BOOST_TEST(restored_events() == events);
 }
 
+BOOST_AUTO_TEST_CASE(an_expiry_that_may_not_delete_says_so_and_is_completed_later) {
+  const faulty_bucket bucket;
+  const small_league league;
+  out(league.backup());
+  league.add_team("second");
+  out(league.backup());
+  const words expire{"backup", "expire", place, "--before", "2999-01-01 00:00"};
+  bucket.fail(R"([{"method": "DELETE", "status": 403, "code": "AccessDenied"}])");
+  refuses(expire, {"delete"});
+  BOOST_TEST(bucket.objects().size() == 3u);
+  BOOST_TEST(restored_events() == events_in(league.data));
+  bucket.fail("[]");
+  out(expire);
+  BOOST_TEST(bucket.objects().size() == 1u);
+  league.add_team("third");
+  out(league.backup());
+  BOOST_TEST(restored_events() == events_in(league.data));
+}
+
 BOOST_AUTO_TEST_CASE(a_merged_backup_that_was_stored_damaged_replaces_nothing) {
   const faulty_bucket store;
   store.fail(R"([{"method": "PUT", "name": "merged", "action": "corrupt"}])");

@@ -286,6 +286,11 @@ uint32_t required_revision(const ClusterMap& map) {
   return std::max(map.revision(), map.upgraded() ? revision_of_legacy_fields() : first_revision);
 }
 
+bool has_archive(uint32_t revision) {
+  constexpr uint32_t revision_with_archive = 3;
+  return runtime_revision_of(revision) >= revision_with_archive;
+}
+
 uint32_t revision_in_use(const ClusterMap& map) {
   auto revision
     = std::max(map.revision(), map.messages() > 0 ? revision_of_legacy_fields() : first_revision);

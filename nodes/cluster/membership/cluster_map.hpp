@@ -55,6 +55,9 @@ uint32_t required_revision(const ClusterMap& map);
 /// The revision that is switched on and that all nodes know.
 uint32_t revision_in_use(const ClusterMap& map);
 
+/// Whether a revision has store format 7 and backup layout 2, which release 0.2.0 cannot read.
+bool has_archive(uint32_t revision);
+
 /// The map with the revision of `newest` switched on. CONFLICT while a node has an older one;
 /// unchanged when it was done before.
 tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const Node& newest);

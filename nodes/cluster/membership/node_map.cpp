@@ -49,8 +49,7 @@ void node_actor::take_map(ClusterMap map) {
   storage::write_batch batch;
   batch.put_meta(map_row, map_.SerializeAsString());
   // Until the upgrade is finished, release 0.2.0 must be able to take the data directory back.
-  constexpr uint32_t revision_with_archive = 3;
-  if (runtime_revision_of(revision_in_use(map_)) >= revision_with_archive) {
+  if (has_archive(revision_in_use(map_))) {
     batch.put_meta(storage::archive_row, {});
     if (!environment_->alone)
       batch.put_meta(storage::ring_row, {});
