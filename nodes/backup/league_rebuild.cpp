@@ -1,6 +1,7 @@
 #include "nodes/backup/league_rebuild.hpp"
 
 #include "actors/runtime/client.hpp"
+#include "messages/runtime/access_policy.hpp"
 #include "nodes/backup/entity_rebuild.hpp"
 #include "storage/layout.hpp"
 #include "storage/record_facts.hpp"
@@ -506,6 +507,10 @@ private:
         return tl::unexpected{dropped_ms.error()};
       if (*dropped_ms == for_ever_ms)
         continue;
+      // A tenant is loaded as a whole, and its records keep their old times.
+      const auto tenant = policy().tenant_of(address);
+      const auto is_loaded_along = !tenant.empty() && tenant == policy().tenant_of(last.from());
+      const auto after_ms = is_loaded_along ? 0 : *dropped_ms;
       auto read = each_record(address, std::max<std::uint64_t>(sending_position(mark), 1),
                               [&](const Record& x, std::string_view) {
                                 if (lowest > 0 && x.position() >= lowest)
@@ -513,7 +518,7 @@ private:
                                 for (int i = 0; i < x.outgoing_size(); ++i)
                                   if (x.outgoing(i).to() == last.from()
                                       && sequence_of(x.position(), i) > mark
-                                      && (*dropped_ms == 0 || x.handled_ms() > *dropped_ms)) {
+                                      && (after_ms == 0 || x.handled_ms() > after_ms)) {
                                     lowest = x.position();
                                     return false;
                                   }

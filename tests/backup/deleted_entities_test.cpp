@@ -12,7 +12,7 @@ using namespace touchline::testing;
 namespace {
 
 const std::string ash = "team/en/ash";
-const std::string elm = "team/en/elm";
+const std::string elm = "team/de/elm";
 const std::string oak = "team/en/oak";
 
 auto sending(const std::string& to) {
@@ -137,6 +137,10 @@ BOOST_FIXTURE_TEST_CASE(messages_to_a_deleted_entity_are_not_sent_again, backed_
   BOOST_TEST(outbox_of(*restore(29)).empty());
   BOOST_TEST(outbox_of(*restore(35)).empty());
   BOOST_TEST(outbox_of(*restore(40)) == elm + "@3");
+  // A sender of the same league was loaded too, with the times of the file.
+  write(oak, 5, sending(ash));
+  back_up();
+  BOOST_TEST(outbox_of(*restore(35)) == oak + "@1");
 }
 
 BOOST_FIXTURE_TEST_CASE(the_last_messages_of_an_entity_are_sent_before_it_gets_its_tombstone,
