@@ -74,7 +74,7 @@ inline void write_record(storage::store& to, const std::string& address, int64_t
 }
 
 /// Archives everything, and replaces ended entities by their tombstones.
-inline void archive_all(storage::store& store, uint32_t partitions) {
+inline void archive_everything(storage::store& store, uint32_t partitions) {
   storage::memory_store unused;
   succeeded(nodes::copy_archived(store, unused, partitions, never_stop));
 }
@@ -93,7 +93,7 @@ struct backed_up_store {
 
   void remove(const std::string& address, int64_t handled_ms) {
     write(address, handled_ms, ending);
-    archive_all(store, partitions);
+    archive_everything(store, partitions);
   }
 
   /// `answer` takes the place of the store's own answers.

@@ -152,7 +152,7 @@ BOOST_FIXTURE_TEST_CASE(the_last_messages_of_an_entity_are_sent_before_it_gets_i
   });
   back_up();
   write(elm, 30, sent_by(ash, 2));
-  archive_all(store, partitions);
+  archive_everything(store, partitions);
   back_up();
   const auto waiting = restore(25);
   BOOST_TEST(outbox_of(*waiting) == ash + "@2");
@@ -209,7 +209,7 @@ BOOST_FIXTURE_TEST_CASE(many_entities_and_tombstones_are_paged_and_not_read_agai
   back_up();
   for (int i = 0; i < count + 200; i += 2)
     write(team(i), 20, ending);
-  archive_all(store, partitions);
+  archive_everything(store, partitions);
   BOOST_TEST(back_up().entities() == count / 2u + 100);
   int records = 0;
   const auto head = back_up([&](uint32_t partition, const StoreQuery& query) {
@@ -279,7 +279,7 @@ BOOST_AUTO_TEST_CASE(restore_beside_and_recover_keep_tombstones) {
     const auto store = open("data");
     write_record(*store, gone, 10);
     write_record(*store, gone, 20, ending);
-    archive_all(*store, 1);
+    archive_everything(*store, 2);
   }
   call({"backup", folder / "backups", "--data-dir", folder / "data"});
   call({"restore", folder / "backups", "--data-dir", folder / "restored"});

@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(memory_does_not_grow_with_the_size_of_a_backup,
     x.write("team/en/t" + std::to_string(i), 10,
             [](Record& r) { r.set_node(std::string(100'000, 'n')); });
     if (i % 50 == 49)
-      archive_all(x.store, x.partitions);
+      archive_everything(x.store, x.partitions);
   }
   // Resets the peak.
   std::ofstream{"/proc/self/clear_refs"} << "5";

@@ -3,7 +3,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "tests/cluster/real_cluster.hpp"
+#include "nodes/cluster/replicas/stored_content.hpp"
+#include "storage/lmdb_store.hpp"
+#include "tests/backup/backed_up_store.hpp"
 #include "tests/cluster/test_network.hpp"
 
 #include <algorithm>
@@ -51,6 +53,27 @@ std::string restored_events(const std::string& backups, const words& more) {
   return events_in(folder / "copy");
 }
 
+/// The layout of each backup: "112".
+std::string layouts_in(const std::string& backups, const words& key = {}) {
+  std::string layouts;
+  for (const auto& x : json::parse(out({"backup", "list", backups, "--format", "json"}, key)))
+    layouts += x["layout"].dump();
+  return layouts;
+}
+
+void back_up_in_layout_2(const std::string& data, const std::string& backups, const words& key) {
+  using namespace touchline::nodes;
+  touchline::storage::lmdb_options options;
+  options.path = data;
+  auto source = succeeded(source_of(succeeded(
+    touchline::cluster::with_logs(succeeded(touchline::storage::lmdb_store::open(options))))));
+  source.layout = backup_layout;
+  const auto secret = key.empty() ? optional_key{} : succeeded(backup_key::read(key.back()));
+  const auto place = succeeded(backup_place::open(backups, {}));
+  const auto earlier = succeeded(begin_next_backup(*place, secret));
+  succeeded(make_backup(source, *place, earlier.usable, secret, never_stop));
+}
+
 void check_office_backups(const unpacked& office, const std::string& backups, const words& key,
                           size_t count) {
   const auto data = office / "data";
@@ -64,6 +87,18 @@ void check_office_backups(const unpacked& office, const std::string& backups, co
   const auto events = restored_events(backups, key);
   BOOST_TEST(has(events, "Further"));
   BOOST_TEST((events == events_in(data)));
+  BOOST_TEST(layouts_in(backups, key) == std::string(count + 1, '1'));
+  const words expire{"backup", "expire", backups, "--before", "2999-01-01 00:00"};
+  BOOST_TEST(has(ask(expire, key).err, "upgrade finish"));
+
+  out({"send", "team.create", "league=u14", "name=Later", "--id", "later", "--data-dir", data});
+  back_up_in_layout_2(data, backups, key);
+  BOOST_TEST(layouts_in(backups, key) == std::string(count + 1, '1') + '2');
+  out({"backup", "verify", backups}, key);
+  BOOST_TEST((restored_events(backups, key) == events_in(data)));
+  out(expire, key);
+  BOOST_TEST(layouts_in(backups, key) == "2");
+  BOOST_TEST((restored_events(backups, key) == events_in(data)));
 }
 
 } // namespace
@@ -82,10 +117,10 @@ BOOST_AUTO_TEST_CASE(the_office_of_2c41290_has_its_leagues_and_accounts) {
 
 BOOST_AUTO_TEST_CASE(the_full_and_incremental_backups_of_2c41290_are_restored_and_continued) {
   const unpacked office{"2c41290-office.tar.xz"};
-  check_office_backups(office, office / "backups", {}, 2);
   const auto first = restored_events(office / "backups", {"--at", "2026-12-26 10:22:43.627"});
   BOOST_TEST(has(first, "Zofia Quillfeather"));
   BOOST_TEST(!has(first, "Late Comers"));
+  check_office_backups(office, office / "backups", {}, 2);
 }
 
 BOOST_AUTO_TEST_CASE(the_encrypted_backup_of_2c41290_is_restored_and_continued) {
@@ -125,6 +160,12 @@ BOOST_AUTO_TEST_CASE(three_killed_nodes_of_2c41290_have_their_data_go_on_and_are
     return audit.status == 0 && json::parse(audit.out)["messages_on_the_way"] == 0;
   }));
   out({"backup", three / "backups"}, nodes);
+  BOOST_TEST(eventually([&] { return ask({"upgrade", "finish"}, nodes).status == 0; }));
+  BOOST_TEST(eventually([&] {
+    out({"backup", three / "backups"}, nodes);
+    return layouts_in(three / "backups").ends_with('2');
+  }));
+  BOOST_TEST(layouts_in(three / "backups").starts_with('1'));
   BOOST_TEST((restored_events(three / "backups", {}) == out({"export", "-"}, nodes)));
   cluster.send(SIGTERM);
   const auto ended = cluster.wait();
