@@ -311,6 +311,19 @@ result<std::vector<std::string>> remote_store::addresses(std::string_view prefix
     .map([&out] { return std::move(out); });
 }
 
+/// Nodes of release 0.2.0 send no positions.
+result<std::vector<stream_end>> remote_store::list_stream_ends(std::string_view prefix,
+                                                               std::string_view after,
+                                                               std::size_t limit) const {
+  std::vector<stream_end> out;
+  merged_list list{*this, &StoreQuery::mutable_addresses, after, prefix, limit};
+  return list
+    .each([&out](StoreReply::Entry& x) {
+      out.push_back({std::move(*x.mutable_key()), x.number()});
+    })
+    .map([&out] { return std::move(out); });
+}
+
 result<std::vector<storage::tombstone>> remote_store::tombstones(std::string_view after,
                                                                  std::size_t limit) const {
   std::vector<storage::tombstone> out;

@@ -6,6 +6,7 @@
 #include "nodes/access/read_ahead.hpp"
 #include "nodes/access/read_channel.hpp"
 #include "nodes/cluster/store_query.pb.h"
+#include "nodes/records/stream_ends.hpp"
 #include "storage/store.hpp"
 
 #include <tl/expected.hpp>
@@ -18,7 +19,7 @@ namespace touchline::nodes {
 /// Reads what the partitions have committed. One read sees one partition as of one moment; a list
 /// sees each page of each partition as of its own. A partition that does not answer makes the read
 /// fail as `closed`; an answer that breaks the contract, as `damaged`. Nothing can be written.
-class remote_store final : public storage::store {
+class remote_store final : public storage::store, public stream_end_source {
 public:
   /// `channel` must outlive the store. `partitions`: of the cluster, at least 1.
   remote_store(read_channel& channel, std::uint32_t partitions);
@@ -59,6 +60,9 @@ public:
   storage::result<std::vector<std::string>> addresses(std::string_view prefix,
                                                       std::string_view after,
                                                       std::size_t limit) const override;
+  storage::result<std::vector<stream_end>> list_stream_ends(std::string_view prefix,
+                                                            std::string_view after,
+                                                            std::size_t limit) const override;
 
   // Logs and content of groups are each node's own, too: refused.
   storage::result<storage::read_progress> read_log(

@@ -18,8 +18,20 @@ void confirm_undo_with(history_entry& entry, const phrase& question) {
   entry.undo.set_confirmation_phrase(question.json());
 }
 
+std::size_t bytes_of_values(const std::map<std::string, history_value>& values) {
+  std::size_t out = 0;
+  for (const auto& [key, value] : values)
+    out += sizeof(decltype(*values.begin())) + key.size() + (value ? value->SpaceUsedLong() : 0);
+  return out;
+}
+
+void change_stream::begin_event(const Record& record) {
+  record_ = &record;
+  ++serial_;
+}
+
 history_entry change_stream::new_entry() const {
-  auto entry = history_log::entry_for(*record_, address_, serial_, record_->handled_ms());
+  auto entry = entry_for(*record_, serial_, record_->handled_ms());
   if (command_ != 0)
     entry.cause.set_message(command_);
   return entry;
@@ -30,8 +42,8 @@ void change_stream::note(history_fact fact, const change_options& options,
   if (fact.before && fact.after
       && fact.before->SerializeAsString() == fact.after->SerializeAsString())
     return;
-  const auto before = log_.query.with_undo ? compare(fact.before) : 0;
-  const auto after = log_.query.with_undo ? compare(fact.after) : 0;
+  const auto before = compare(fact.before);
+  const auto after = compare(fact.after);
   add(std::move(fact), options, before, after);
 }
 
@@ -44,8 +56,8 @@ void change_stream::note_sum(history_fact fact, const change_options& options, u
 void change_stream::add(history_fact fact, const change_options& options, uint64_t before,
                         uint64_t after) {
   auto entry = new_entry();
-  latest_[{fact.kind, fact.team, fact.key}] = entry.id;
-  if (log_.query.with_undo && options.is_tracked && before != after) {
+  latest_[{fact.kind, fact.team, fact.key}] = {serial_, options.replaced};
+  if (options.is_tracked && before != after) {
     auto subject = options.subject.empty()
                      ? fmt::format("{}/{}/{}", static_cast<int>(fact.kind), fact.team, fact.key)
                      : options.subject;
@@ -57,21 +69,29 @@ void change_stream::add(history_fact fact, const change_options& options, uint64
     entry.leagues.push_back(options.league);
   if (!options.other_league.empty() && options.other_league != options.league)
     entry.leagues.push_back(options.other_league);
-  entry.replaced = options.replaced;
-  fact.names = names_;
   entry.facts.push_back(std::move(fact));
-  log_.add(std::move(entry));
+  keep(entry, group_of_entry(entry));
 }
 
-void change_stream::finish(const undo_maker& offer) {
-  for (auto* entry : log_.entries_of(address_)) {
-    const auto& fact = entry->facts.front();
-    entry->is_latest = latest_[{fact.kind, fact.team, fact.key}] == entry->id;
-    if (!entry->is_latest)
-      entry->replaced = nullptr;
-    if (is_still_undoable(tracker_, *entry))
-      offer(*entry, fact);
-  }
+std::shared_ptr<const history_names> change_stream::names_for(const history_fact&,
+                                                              history_log& log) const {
+  return team_names_of(log, owner());
+}
+
+void change_stream::complete(history_entry& entry, history_log& log) const {
+  auto& fact = entry.facts.front();
+  fact.names = names_for(fact, log);
+  const auto latest = latest_.find({fact.kind, fact.team, fact.key});
+  entry.is_latest = latest != latest_.end() && latest->second.serial == entry.serial;
+  if (entry.is_latest)
+    entry.replaced = latest->second.replaced;
+  if (log.query.with_undo && is_still_undoable(tracker_, entry))
+    offer(entry, fact, log);
+}
+
+std::size_t change_stream::state_bytes() const {
+  constexpr std::size_t bytes_per_thing = 256;
+  return tracker_.bytes() + ((latest_.size() + sums_.size()) * bytes_per_thing) + own_bytes();
 }
 
 } // namespace touchline::nodes

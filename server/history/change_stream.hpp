@@ -45,29 +45,16 @@ struct change_options {
   bool is_tracked = true;
 };
 
-class change_stream {
+class change_stream : public history_stream {
 public:
   /// Kind, team and key.
   using thing = std::tuple<HistoryEntry::Kind, std::string, std::string>;
-  using undo_maker = std::function<void(history_entry&, const history_fact&)>;
 
-  change_stream(history_log& log, std::string address, std::shared_ptr<const history_names> names)
-    : log_{log},
-      address_{std::move(address)},
-      names_{std::move(names)} {}
+  using history_stream::history_stream;
 
-  /// Calls `take` for each event. The `note` functions may be called from there.
-  template <class Event, class Take>
-  void read(const Take& take) {
-    log_.read<Event>(address_, [&](const Record& record, const std::vector<Event>& events) {
-      record_ = &record;
-      for (const auto& event : events) {
-        ++serial_;
-        take(event);
-      }
-    });
-  }
+  void complete(history_entry& entry, history_log& log) const final;
 
+  /// This and the following functions are for use while an event is being read.
   const Record& record() const { return *record_; }
   bool is_from_outside() const { return record_->cause().from().empty(); }
 
@@ -86,25 +73,57 @@ public:
   void note_sum(history_fact fact, const change_options& options, uint64_t added);
 
   /// Something that has no entry here has happened to a thing.
-  void overtake(const thing& changed) { latest_[changed].clear(); }
+  void overtake(const thing& changed) { latest_.erase(changed); }
 
-  /// Completes the stream's entries. `offer` is called for each that nothing has overtaken.
-  void finish(const undo_maker& offer);
+protected:
+  /// Moves on to the next event, which belongs to `record`.
+  void begin_event(const Record& record);
+
+  /// The names that an entry's text uses. By default those of the tenant's teams.
+  virtual std::shared_ptr<const history_names> names_for(const history_fact& fact,
+                                                         history_log& log) const;
+
+  /// Offers the undo of an entry that nothing in this stream has overtaken.
+  virtual void offer(history_entry& entry, const history_fact& fact, history_log& log) const = 0;
+
+  /// An estimate of the memory of the derived class.
+  virtual std::size_t own_bytes() const = 0;
 
 private:
-  void add(history_fact fact, const change_options& options, uint64_t before, uint64_t after);
+  struct latest_change {
+    uint64_t serial = 0;
+    history_value replaced;
+  };
 
-  history_log& log_;
-  std::string address_;
-  std::shared_ptr<const history_names> names_;
+  void add(history_fact fact, const change_options& options, uint64_t before, uint64_t after);
+  std::size_t state_bytes() const final;
+
   const Record* record_ = nullptr;
   /// Events so far.
   uint64_t serial_ = 0;
   uint32_t command_ = 0;
   undo_tracker tracker_;
   std::map<std::string, uint64_t> sums_;
-  /// The id of the last change of each thing.
-  std::map<thing, std::string> latest_;
+  std::map<thing, latest_change> latest_;
 };
+
+template <class Event>
+class change_stream_of : public change_stream {
+public:
+  using change_stream::change_stream;
+
+  void take(const Record& record) final {
+    for (const auto& event : events_in<Event>(record)) {
+      begin_event(record);
+      take_event(event);
+    }
+  }
+
+private:
+  virtual void take_event(const Event& event) = 0;
+};
+
+/// An estimate of the memory of a map whose values are messages.
+std::size_t bytes_of_values(const std::map<std::string, history_value>& values);
 
 } // namespace touchline::nodes

@@ -82,7 +82,10 @@ struct history_entry {
   /// Of its record.
   std::string address;
   std::uint64_t position = 0;
+  /// Orders the entries of a stream.
+  std::uint64_t serial = 0;
   std::int64_t handled_ms = 0;
+  /// Only its `message`, `from` and `by`.
   Cause cause;
   /// Keys of the divisions that it is about; none for the whole league.
   std::vector<std::string> leagues;

@@ -1,99 +1,122 @@
-// What the parts of the history reader share: reading a stream, and keeping a page of entries.
+// One read of the history: it brings streams up to date and merges their entries into a page.
 #pragma once
 
-#include "messages/runtime/catalogue.hpp"
-#include "nodes/records/whole_stream.hpp"
 #include "server/history/history_reader.hpp"
-#include "server/history/undo_tracker.hpp"
+#include "server/history/history_stream.hpp"
 
-#include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 namespace touchline::nodes {
 
+/// After a failure of the store all streams appear empty, and `finish` returns the failure.
 class history_log {
 public:
   /// The arguments must outlive it.
-  history_log(const storage::store& from, const history_query& asked) : query{asked}, from_{from} {}
+  history_log(history_reader& reader, const history_query& asked) : query{asked}, reader_{reader} {}
 
-  /// Calls `visit(record, events)` for each record of a stream that has events.
-  template <class Event, class Visit>
-  void read(const std::string& address, const Visit& visit) {
-    if (failure_)
-      return;
-    Record record;
-    std::vector<Event> events;
-    const auto done = read_whole_stream(from_, address, 1, [&](uint64_t, std::string_view bytes) {
-      if (!record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
-        return true;
-      events.clear();
-      for (const auto& event : record.event())
-        if (!events.emplace_back().ParseFromString(event))
-          events.pop_back();
-      if (!events.empty())
-        visit(record, events);
-      return true;
-    });
-    if (!done)
-      failure_ = done.error();
+  /// A stream as it is now. All calls for one address must name the same type.
+  template <class Stream>
+  std::shared_ptr<const Stream> open(const std::string& address) {
+    return std::static_pointer_cast<const Stream>(open(address, &make<Stream>));
   }
 
-  /// At most `max_entities_with_changes` addresses that begin with `prefix`.
-  std::vector<std::string> addresses(const std::string& prefix);
+  /// Makes a stream one of the page's sources.
+  template <class Stream>
+  void include(const std::string& address) {
+    sources_.push_back({address, &make<Stream>});
+  }
 
-  /// An entry without facts. `serial` orders the entries of a stream that have the same time.
-  static history_entry entry_for(const Record& record, const std::string& address, uint64_t serial,
-                                 int64_t order_ms);
+  /// The same for all streams whose address begins with `prefix`.
+  template <class Stream>
+  void include_all(const std::string& prefix) {
+    for (const auto& address : addresses(prefix))
+      include<Stream>(address);
+  }
 
-  /// Keeps an entry if it is wanted and among the newest.
+  /// Finds the newest wanted entries of the sources so far. It opens only the streams that have new
+  /// records or may have entries for the page.
+  void collect();
+
+  /// Null unless `collect` has seen the stream as it is now. Valid until the next `collect`.
+  const stream_summary* summary_of(const std::string& address);
+
+  /// Whether an entry with this id would be on the page, as far as is known so far.
+  bool is_in_range(const std::string& id) const;
+
+  /// Adds an entry that is complete, if it is wanted and among the newest.
   void add(history_entry entry);
-
-  /// The entries of a stream that are kept so far.
-  std::vector<history_entry*> entries_of(const std::string& address);
 
   storage::result<history_page> finish();
 
   const history_query& query;
 
-  /// Names by team id, of the tenants that were read so far.
-  std::shared_ptr<history_names> names = std::make_shared<history_names>();
-  /// The same by tenant and key.
-  std::map<std::string, std::shared_ptr<const history_names>> tenant_names;
-
-  /// What a schedule.change did to one division.
-  struct schedule_part {
-    history_entry entry;
-    /// None of its matches has changed since.
-    bool is_untouched = false;
-  };
-  /// By the change's number, and whether it is the undo of that change.
-  std::map<std::pair<uint32_t, bool>, std::vector<schedule_part>> schedule_parts;
+  /// The names of all tenants' teams by team id. Filled in when it is first needed.
+  std::shared_ptr<const history_names> league_names;
 
 private:
-  const storage::store& from_;
-  std::map<std::string, history_entry> kept_;
-  history_page page_;
+  using maker = std::shared_ptr<stream_fold> (*)(const std::string& address);
+
+  struct source {
+    std::string address;
+    maker make = nullptr;
+  };
+
+  /// Either `stream` and `packed` are set, or `entry`.
+  struct candidate {
+    std::shared_ptr<const history_stream> stream;
+    packed_entry packed;
+    std::unique_ptr<history_entry> entry = nullptr;
+  };
+
+  template <class Stream>
+  static std::shared_ptr<stream_fold> make(const std::string& address) {
+    return std::make_shared<Stream>(address);
+  }
+
+  std::shared_ptr<const stream_fold> open(const std::string& address, maker make_stream);
+  std::vector<std::string> addresses(const std::string& prefix);
+  uint64_t last_position(const std::string& address);
+  bool is_wanted(const entry_group& group) const;
+  bool may_contribute(const stream_summary& summary) const;
+  void collect(const source& from);
+  void keep(const std::string& id, candidate found);
+
+  history_reader& reader_;
+  std::vector<source> sources_;
+  /// Each is read once, so that a page sees each stream as of one moment.
+  std::unordered_map<std::string, uint64_t> last_positions_;
+  /// By id. It has one more than the page if there are more.
+  std::map<std::string, candidate> kept_;
+  /// The streams that `finish` has opened, in case the cache is too small for them.
+  std::optional<std::unordered_map<std::string, std::shared_ptr<const stream_fold>>> pinned_;
   std::optional<storage::storage_error> failure_;
 };
 
-/// Sets the state of an entry that is undone or has been overtaken. True if it is neither.
-bool is_still_undoable(const undo_tracker& tracker, history_entry& entry);
+/// What a schedule.change did to one division.
+struct schedule_part {
+  history_entry entry;
+  /// None of its matches has changed since.
+  bool is_untouched = false;
+};
 
-/// Makes a message of the catalogue the undo of an entry.
-void offer_undo(history_entry& entry, uint32_t number, const google::protobuf::Message& command);
+/// The parts of a change, or of its undo, in the order of the query's divisions.
+std::vector<schedule_part> schedule_parts_of(history_log& log, uint32_t change, bool is_undo);
 
-template <class Message>
-void offer_undo(history_entry& entry, const Message& command) {
-  offer_undo(entry, number_of<Message>, command);
-}
+/// The present names of a tenant's teams, by key.
+std::shared_ptr<const history_names> team_names_of(history_log& log, const std::string& tenant);
 
-/// The parts of the reader, in the order in which they must be called.
-void read_tenant_history(history_log& log, const std::string& tenant);
-void read_desk_history(history_log& log, const std::string& division);
-void read_season_history(history_log& log, const std::string& division);
-void read_structure_history(history_log& log);
+/// These add sources to the log.
+void include_tenant_history(history_log& log, const std::string& tenant);
+void include_desk_history(history_log& log, const std::string& division);
+void include_season_history(history_log& log, const std::string& division);
+void include_structure_history(history_log& log);
+
+/// Adds one entry for each change of several divisions' matches. Call it after `collect`.
+void add_schedule_changes(history_log& log);
 
 } // namespace touchline::nodes

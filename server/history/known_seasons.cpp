@@ -10,6 +10,9 @@ namespace {
 /// Records without a fact that may follow one another at the end of a season.
 constexpr uint64_t max_silent_records = 16;
 
+/// Years have four digits.
+constexpr std::size_t max_season_keys = 10'000;
+
 } // namespace
 
 storage::result<bool> has_season(const storage::store& from, const std::string& address) {
@@ -47,6 +50,37 @@ storage::result<std::vector<std::string>> seasons_of(const storage::store& from,
       return tl::unexpected{exists.error()};
     if (*exists)
       out.push_back(address.substr(prefix.size()));
+  }
+  return out;
+}
+
+storage::result<std::vector<std::string>> season_keys_of(const storage::store& from,
+                                                         const std::string& league) {
+  const auto prefix = "fixture-manager/" + league + '/';
+  auto keys = from.addresses(prefix, {}, max_season_keys);
+  if (keys)
+    for (auto& address : *keys)
+      address.erase(0, prefix.size());
+  return keys;
+}
+
+storage::result<std::vector<std::string>> newest_seasons_of(const storage::store& from,
+                                                            const std::string& league,
+                                                            std::size_t count,
+                                                            const std::string& before) {
+  const auto prefix = "fixture-manager/" + league + '/';
+  auto keys = season_keys_of(from, league);
+  if (!keys)
+    return keys;
+  std::vector<std::string> out;
+  for (auto at = keys->rbegin(); at != keys->rend() && out.size() < count; ++at) {
+    if (!before.empty() && *at >= before)
+      continue;
+    const auto exists = has_season(from, prefix + *at);
+    if (!exists)
+      return tl::unexpected{exists.error()};
+    if (*exists)
+      out.insert(out.begin(), std::move(*at));
   }
   return out;
 }

@@ -16,4 +16,15 @@ storage::result<bool> has_season(const storage::store& from, const std::string& 
 storage::result<std::vector<std::string>> seasons_of(const storage::store& from,
                                                      const std::string& league, std::size_t limit);
 
+/// The keys under which a league has records, in order. Some may have no season: see `has_season`.
+storage::result<std::vector<std::string>> season_keys_of(const storage::store& from,
+                                                         const std::string& league);
+
+/// The newest `count` seasons of a league, the newest last. Only those with a key less than
+/// `before`, unless that is empty. It reads no records of older seasons.
+storage::result<std::vector<std::string>> newest_seasons_of(const storage::store& from,
+                                                            const std::string& league,
+                                                            std::size_t count,
+                                                            const std::string& before = {});
+
 } // namespace touchline::nodes

@@ -1,11 +1,9 @@
 #include "server/history/league_history.hpp"
 
 #include "messages/field_names.hpp"
-#include "messages/match_desk.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/history/history_reader.hpp"
 #include "server/history/history_text.hpp"
 #include "server/history/known_seasons.hpp"
 #include "server/history/undo_tracker.hpp"
@@ -30,28 +28,6 @@ std::string stored_key_of(const storage::store& from, const Division& division,
   return division.league();
 }
 
-/// Whether an entry says something that no other one does.
-bool is_worth_listing(const history_entry& entry) {
-  if (!entry.address.starts_with("fixture-manager/"))
-    return true;
-  const auto is_asked
-    = entry.cause.from().empty() || entry.cause.message() == number_of<ResultSettle>;
-  return std::ranges::any_of(entry.facts, [is_asked](const history_fact& fact) {
-    switch (fact.kind) {
-      case HistoryEntry::FILE_IMPORTED:
-        return !fact.before;
-      case HistoryEntry::FIXTURES_CREATED:
-      case HistoryEntry::PLAY_OFF_DRAWN:
-      case HistoryEntry::DIVISION_SPLIT:
-      case HistoryEntry::SEASON_COMPLETED:
-      case HistoryEntry::TEAM_RELEGATED:
-        return true;
-      default:
-        return is_asked;
-    }
-  });
-}
-
 tl::expected<std::set<HistoryEntry::Kind>, refusal> kinds_named(const std::string& names) {
   std::set<HistoryEntry::Kind> out;
   std::istringstream list{names};
@@ -70,7 +46,7 @@ void set_obstacle(const phrase& why, HistoryEntry& out) {
 
 } // namespace
 
-tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& from,
+tl::expected<LeagueHistory, refusal> read_league_history(history_reader& reader,
                                                          const League& league,
                                                          const HistoryRequest& request) {
   if (auto wrong = check_key(field_names::season_key, request.season()))
@@ -85,7 +61,7 @@ tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& f
   history_query query{.season = request.season(),
                       .tenants = {league.pyramid()},
                       .pyramid = league.pyramid(),
-                      .before = request.before(),
+                      .before = request.after().empty() ? request.before() : request.after(),
                       .limit = request.limit() > 0 ? request.limit() : usual_league_history_entries,
                       .with_former_goals = true,
                       .with_undo = true};
@@ -96,7 +72,7 @@ tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& f
     present_keys[division.league()] = division.league();
     for (const auto& former : division.former_keys())
       present_keys[former] = division.league();
-    const auto key = stored_key_of(from, division, request.season());
+    const auto key = stored_key_of(reader.store(), division, request.season());
     const std::string tenant{pyramid_of(key)};
     query.seasons_of.push_back(key);
     if (std::ranges::count(query.tenants, tenant) == 0)
@@ -118,17 +94,17 @@ tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& f
     return refuse(NOT_FOUND,
                   phrase("history.no-division", "This league has no division \"{division}\".",
                          {{"division", excerpt(only)}}));
-  query.is_wanted = [&](const history_entry& entry) {
-    return is_worth_listing(entry) && (kinds->empty() || kinds->contains(kind_of_entry(entry)))
-           && (only.empty() || std::ranges::count(entry.leagues, only, present_key) > 0);
+  query.is_wanted_group = [&](const entry_group& group) {
+    return group.is_listed && (kinds->empty() || kinds->contains(group.kind))
+           && (only.empty() || std::ranges::count(group.leagues, only, present_key) > 0);
   };
-  const auto page = read_history(from, query);
+  const auto page = reader.read(query);
   if (!page)
     return refuse(UNAVAILABLE,
                   phrase("history.unavailable",
                          "The history cannot be loaded at the moment. Try again shortly."));
   LeagueHistory out;
-  out.set_complete(page->is_complete);
+  out.set_complete(true);
   if (page->has_more)
     out.set_next(page->entries.back().id);
   for (const auto& entry : page->entries) {

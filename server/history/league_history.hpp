@@ -4,7 +4,7 @@
 #include "messages/history.pb.h"
 #include "messages/leagues.pb.h"
 #include "messages/runtime/error.hpp"
-#include "storage/store.hpp"
+#include "server/history/history_reader.hpp"
 
 #include <tl/expected.hpp>
 
@@ -18,7 +18,7 @@ inline constexpr std::size_t usual_league_history_entries = 100;
 
 /// One page. Matches, decisions and the calendar are those of the request's season. Teams, players,
 /// money, accounts and settings belong to no season, and all of their changes are listed.
-tl::expected<LeagueHistory, refusal> read_league_history(const storage::store& from,
+tl::expected<LeagueHistory, refusal> read_league_history(history_reader& reader,
                                                          const League& league,
                                                          const HistoryRequest& request);
 

@@ -6,7 +6,6 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/undo.hpp"
 #include "server/history/cup_entries.hpp"
-#include "server/history/history_reader.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -175,28 +174,38 @@ std::vector<minute> minutes_of(const history_entry& entry, const minute_filter& 
 
 } // namespace
 
-storage::result<std::deque<minute>> read_minutes(const storage::store& from,
-                                                 const std::string& address,
-                                                 const minute_filter& wanted) {
+storage::result<minute_page> read_minutes(history_reader& reader, const std::string& address,
+                                          const minute_filter& wanted) {
   const auto first = address.find('/') + 1;
   const auto last = address.rfind('/');
-  std::deque<minute> out;
-  // The minutes are taken as the entries go by, so the reader has to keep none.
-  const auto take = [&](const history_entry& entry) {
-    if (wanted.before > 0 && entry.position >= wanted.before)
-      return false;
-    for (auto& x : minutes_of(entry, wanted)) {
-      out.push_back(std::move(x));
-      if (out.size() > wanted.limit)
-        out.pop_front();
-    }
-    return false;
+  std::map<uint64_t, std::vector<minute>> by_position;
+  const auto has_minutes = [&](const history_entry& entry) {
+    auto& found = by_position[entry.position] = minutes_of(entry, wanted);
+    if (entry.position == wanted.before.position)
+      found.resize(std::min(found.size(), wanted.before.index));
+    return !found.empty();
   };
-  const auto done = read_history(from, {.season = address.substr(last + 1),
-                                        .seasons_of = {address.substr(first, last - first)},
-                                        .is_wanted = take});
-  if (!done)
-    return tl::unexpected{done.error()};
+  const auto until = wanted.before.position;
+  const auto page = reader.read({.season = address.substr(last + 1),
+                                 .seasons_of = {address.substr(first, last - first)},
+                                 .before_position = until > 0 ? until + 1 : 0,
+                                 .limit = wanted.limit,
+                                 .is_wanted = has_minutes});
+  if (!page)
+    return tl::unexpected{page.error()};
+  minute_page out;
+  minute_place oldest;
+  auto has_more = page->has_more;
+  for (const auto& entry : page->entries) {
+    auto& rest = by_position[entry.position];
+    for (; !rest.empty() && out.minutes.size() < wanted.limit; rest.pop_back()) {
+      out.minutes.push_front(std::move(rest.back()));
+      oldest = {entry.position, rest.size() - 1};
+    }
+    has_more = has_more || !rest.empty();
+  }
+  if (has_more)
+    out.next = oldest;
   return out;
 }
 

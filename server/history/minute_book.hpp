@@ -3,11 +3,12 @@
 #pragma once
 
 #include "messages/runtime/record.pb.h"
-#include "storage/store.hpp"
+#include "server/history/history_reader.hpp"
 
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,20 +36,32 @@ struct minute {
   bool has_private_reason = false;
 };
 
+/// A place in the minute book: before the entry `index` of the record at `position`.
+struct minute_place {
+  std::uint64_t position = 0;
+  std::size_t index = 0;
+};
+
 /// Which entries are wanted.
 struct minute_filter {
   /// Number of a match; 0 for all.
   std::uint32_t match = 0;
   /// Key of a team; empty for all.
   std::string team = {};
-  /// Only those of earlier records; 0 for the newest.
-  std::uint64_t before = 0;
+  /// Only those before this place; position 0 for the newest.
+  minute_place before = {};
   std::size_t limit = max_minutes;
 };
 
-/// The newest entries of a season, the newest last. `address` is that of its fixture manager.
-storage::result<std::deque<minute>> read_minutes(const storage::store& from,
-                                                 const std::string& address,
-                                                 const minute_filter& wanted);
+struct minute_page {
+  /// The newest last.
+  std::deque<minute> minutes;
+  /// Set if there are earlier ones.
+  std::optional<minute_place> next;
+};
+
+/// The newest entries of a season. `address` is that of its fixture manager.
+storage::result<minute_page> read_minutes(history_reader& reader, const std::string& address,
+                                          const minute_filter& wanted);
 
 } // namespace touchline::nodes

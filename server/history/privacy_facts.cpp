@@ -9,6 +9,7 @@
 #include "messages/runtime/text.hpp"
 #include "messages/transfers.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "nodes/records/stream_folds.hpp"
 #include "nodes/records/whole_stream.hpp"
 
 #include <vector>
@@ -18,15 +19,6 @@ namespace touchline::nodes {
 namespace {
 
 constexpr const char* season_prefix = "fixture-manager/";
-
-template <class Event>
-std::vector<Event> events_in(const Record& record) {
-  std::vector<Event> out;
-  for (const auto& bytes : record.event())
-    if (!out.emplace_back().ParseFromString(bytes))
-      out.pop_back();
-  return out;
-}
 
 void add_copies(const std::vector<actors::FixtureManagerEvent>& events, copied_reasons& out) {
   for (const auto& answered : events) {
@@ -93,14 +85,18 @@ std::shared_ptr<const Value> privacy_facts::summarise(summaries<Value>& cache,
     from_, address, known.position + 1, [&](uint64_t position, std::string_view bytes) {
       Record record;
       is_readable = record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
+      // An entity that was deleted and loaded again starts from nothing.
+      if (known.has_ended || position != known.position + 1)
+        *value = {};
       if (is_readable)
         add(record, *value);
       known.position = position;
+      known.has_ended = record.ends_entity();
       return is_readable;
     });
   if (!done || !is_readable)
     return nullptr;
-  return cache.put(address, {known.position, std::move(value)}).value;
+  return cache.put(address, {known.position, std::move(value), known.has_ended}).value;
 }
 
 std::shared_ptr<const privacy_facts::season_facts> privacy_facts::season_at(

@@ -63,6 +63,7 @@ private:
   struct summary {
     uint64_t position = 0;
     std::shared_ptr<const Value> value = std::make_shared<const Value>();
+    bool has_ended = false;
   };
 
   template <class Value>

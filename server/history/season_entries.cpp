@@ -3,6 +3,7 @@
 #include "actors/fixture_manager/fixture_manager.hpp"
 #include "actors/fixture_manager/undo.hpp"
 #include "actors/stats_manager/stats_manager.pb.h"
+#include "messages/match_desk.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
@@ -63,32 +64,93 @@ bool is_undo_message(uint32_t number) {
   return number == number_of<SeasonRestore> || number == number_of<DecisionUndo>;
 }
 
-class season_history_reader {
-public:
-  season_history_reader(history_log& log, const std::string& division)
-    : log_{log},
-      division_{division},
-      key_{division + '/' + log.query.season},
-      address_{"fixture-manager/" + key_} {}
-
-  void read() {
-    log_.read<actors::FixtureManagerEvent>(
-      address_, [this](const Record& record, const auto& events) { take(record, events); });
-    const auto kept = log_.entries_of(address_);
-    if (log_.query.with_former_goals)
-      add_former_goals(kept);
-    if (!log_.query.with_undo)
-      return;
-    follower_.finish();
-    for (auto* entry : kept)
-      offer(*entry);
-    for (auto& [change, entry] : schedule_parts_) {
-      const auto is_untouched = tracker_.is_current(*entry.mark);
-      log_.schedule_parts[change].push_back({std::move(entry), is_untouched});
+/// Whether an entry says something that no other one does.
+bool is_worth_listing(const history_entry& entry) {
+  const auto is_asked
+    = entry.cause.from().empty() || entry.cause.message() == number_of<ResultSettle>;
+  return std::ranges::any_of(entry.facts, [is_asked](const history_fact& fact) {
+    switch (fact.kind) {
+      case HistoryEntry::FILE_IMPORTED:
+        return !fact.before;
+      case HistoryEntry::FIXTURES_CREATED:
+      case HistoryEntry::PLAY_OFF_DRAWN:
+      case HistoryEntry::DIVISION_SPLIT:
+      case HistoryEntry::SEASON_COMPLETED:
+      case HistoryEntry::TEAM_RELEGATED:
+        return true;
+      default:
+        return is_asked;
     }
+  });
+}
+
+/// Scorers are in the statistics' records alone.
+class scorers_stream final : public stream_fold {
+public:
+  using goals = google::protobuf::RepeatedPtrField<Goal>;
+
+  explicit scorers_stream(const std::string&) {}
+
+  /// The scorers of the revision of a match before this one.
+  goals before(const Fixture& match) const {
+    const auto next = scorers_.lower_bound({match.number(), match.revision()});
+    const auto is_known
+      = next != scorers_.begin() && std::prev(next)->first.first == match.number();
+    return is_known ? std::prev(next)->second : goals{};
+  }
+
+  void take(const Record& record) override {
+    for (const auto& event : events_in<actors::StatsManagerEvent>(record))
+      if (const auto& scored = event.scored(); event.has_scored()) {
+        scorers_[{scored.fixture(), scored.revision()}] = scored.goals();
+        bytes_ += scored.SpaceUsedLong();
+      } else if (event.removed()) {
+        scorers_.clear();
+      }
+  }
+
+  std::size_t bytes() const override { return bytes_; }
+
+private:
+  /// By match and revision.
+  std::map<std::pair<uint32_t, uint32_t>, goals> scorers_;
+  std::size_t bytes_ = sizeof(*this);
+};
+
+class season_stream final : public history_stream {
+public:
+  using history_stream::history_stream;
+
+  void take(const Record& record) override {
+    if (const auto events = events_in<actors::FixtureManagerEvent>(record); !events.empty())
+      take_events(record, events);
+  }
+
+  void caught_up() override { follower_.finish(); }
+
+  void complete(history_entry& entry, history_log& log) const override {
+    if (log.query.with_former_goals)
+      add_former_goals(entry, log);
+    if (log.query.with_undo)
+      offer(entry);
+  }
+
+  std::vector<uint32_t> schedule_changes() const override {
+    std::vector<uint32_t> out;
+    out.reserve(schedule_parts_.size());
+    for (const auto& [change, part] : schedule_parts_)
+      out.push_back(change.first);
+    return out;
+  }
+
+  void add_schedule_parts(uint32_t change, bool is_undo, std::vector<schedule_part>& out) const {
+    for (auto [at, end] = schedule_parts_.equal_range({change, is_undo}); at != end; ++at)
+      out.push_back({entries().unpack(at->second), tracker_.is_current(*at->second.mark)});
   }
 
 private:
+  std::size_t state_bytes() const override { return season().SpaceUsedLong() + tracker_.bytes(); }
+
   const actors::FixtureManagerState& season() const { return follower_.state(); }
 
   std::optional<uint32_t> present_revision(uint32_t number) const {
@@ -97,7 +159,7 @@ private:
     return season().fixtures(static_cast<int>(number) - 1).revision();
   }
 
-  void take(const Record& record, const std::vector<actors::FixtureManagerEvent>& events) {
+  void take_events(const Record& record, const std::vector<actors::FixtureManagerEvent>& events) {
     std::vector<history_fact> facts;
     std::string reason;
     const ScheduleMark* schedule = nullptr;
@@ -121,19 +183,20 @@ private:
       if (is_match_change(fact.kind)
           && copied_.contains({history_as<Fixture>(fact.after).number(), fact.reason}))
         fact.has_private_reason = true;
-    auto entry = history_log::entry_for(record, address_, record.position(), order_ms_);
-    entry.leagues = {division_};
+    auto entry = entry_for(record, record.position(), order_ms_);
+    entry.leagues = {owner()};
     entry.facts = std::move(facts);
     entry.reason = std::move(reason);
-    if (log_.query.with_undo)
-      track(entry, has_new_rules);
+    track(entry, has_new_rules);
     if (is_silent)
       return;
-    if (log_.query.with_undo && schedule)
-      schedule_parts_.emplace_back(std::pair{schedule->change(), schedule->undone()},
-                                   std::move(entry));
-    else
-      log_.add(std::move(entry));
+    auto group = group_of_entry(entry);
+    group.is_listed = !schedule && is_worth_listing(entry);
+    keep(entry, group);
+    // A season's ids only grow, so the entry is the last of its group.
+    if (schedule)
+      schedule_parts_.emplace(std::pair{schedule->change(), schedule->undone()},
+                              entries().groups().at(group).back());
   }
 
   void track(history_entry& entry, bool has_new_rules) {
@@ -207,32 +270,14 @@ private:
     }
   }
 
-  /// Scorers are in the statistics' records alone.
-  void add_former_goals(const std::vector<history_entry*>& entries) {
-    const auto had_result = [](const history_fact& x) {
-      return is_match_change(x.kind) && history_as<Fixture>(x.before).has_score();
-    };
-    if (std::ranges::none_of(entries,
-                             [&](auto* x) { return std::ranges::any_of(x->facts, had_result); }))
-      return;
-    std::map<std::pair<uint32_t, uint32_t>, google::protobuf::RepeatedPtrField<Goal>> scorers;
-    log_.read<actors::StatsManagerEvent>("stats-manager/" + key_, [&](auto&, const auto& events) {
-      for (const auto& event : events)
-        if (event.has_scored())
-          scorers[{event.scored().fixture(), event.scored().revision()}] = event.scored().goals();
-        else if (event.removed())
-          scorers.clear();
-    });
-    for (auto* entry : entries)
-      for (const auto& fact : entry->facts) {
-        if (!had_result(fact))
-          continue;
-        const auto& after = history_as<Fixture>(fact.after);
-        const auto next = scorers.lower_bound({after.number(), after.revision()});
-        auto& goals = entry->former_goals[after.number()];
-        if (next != scorers.begin() && std::prev(next)->first.first == after.number())
-          goals = std::prev(next)->second;
-      }
+  void add_former_goals(history_entry& entry, history_log& log) const {
+    for (const auto& fact : entry.facts) {
+      if (!is_match_change(fact.kind) || !history_as<Fixture>(fact.before).has_score())
+        continue;
+      const auto& after = history_as<Fixture>(fact.after);
+      const auto address = std::string{"stats-manager/"}.append(owner()).append("/").append(key());
+      entry.former_goals[after.number()] = log.open<scorers_stream>(address)->before(after);
+    }
   }
 
   void offer_import_undo(history_entry& entry, const history_fact& fact) const {
@@ -246,8 +291,8 @@ private:
     entry.undo.set_message("season.import");
     entry.undo.set_method("POST");
     entry.undo.set_path("/v1/imports?undo=" + front::percent_encoded(fact.key)
-                        + "&into=" + front::percent_encoded(division_)
-                        + "&season=" + front::percent_encoded(log_.query.season));
+                        + "&into=" + front::percent_encoded(owner())
+                        + "&season=" + front::percent_encoded(key()));
     confirm_undo_with(entry,
                       phrase("history.confirm-import", "Undo everything that this file changed?"));
   }
@@ -355,8 +400,8 @@ private:
         about != entry.facts.end())
       return offer_cup_undo(season(), *about, entry);
     SeasonRestore command;
-    command.set_league(division_);
-    command.set_season(log_.query.season);
+    command.set_league(owner());
+    command.set_season(key());
     if (entry.facts.empty() || entry.id < list_id_
         || !std::ranges::all_of(entry.facts,
                                 [&](auto& x) { return add_opposite(entry, x, command); })
@@ -383,10 +428,6 @@ private:
     }
   }
 
-  history_log& log_;
-  const std::string& division_;
-  const std::string key_;
-  const std::string address_;
   season_follower follower_;
   copied_reasons copied_;
   int64_t order_ms_ = 0;
@@ -396,13 +437,29 @@ private:
   std::string list_id_;
   /// How often each adjustment is in force.
   std::map<std::string, uint64_t> adjustments_;
-  std::vector<std::pair<std::pair<uint32_t, bool>, history_entry>> schedule_parts_;
+  /// By the change's number, and whether it is the undo of that change.
+  std::multimap<std::pair<uint32_t, bool>, packed_entry> schedule_parts_;
 };
+
+std::string season_stream_address(const history_log& log, const std::string& division) {
+  return std::string{"fixture-manager/"}.append(division).append("/").append(log.query.season);
+}
 
 } // namespace
 
-void read_season_history(history_log& log, const std::string& division) {
-  season_history_reader{log, division}.read();
+void include_season_history(history_log& log, const std::string& division) {
+  log.include<season_stream>(season_stream_address(log, division));
+}
+
+std::vector<schedule_part> schedule_parts_of(history_log& log, uint32_t change, bool is_undo) {
+  std::vector<schedule_part> out;
+  for (const auto& division : log.query.seasons_of) {
+    const auto address = season_stream_address(log, division);
+    if (const auto* summary = log.summary_of(address);
+        !summary || std::ranges::binary_search(summary->schedule_changes, change))
+      log.open<season_stream>(address)->add_schedule_parts(change, is_undo, out);
+  }
+  return out;
 }
 
 } // namespace touchline::nodes

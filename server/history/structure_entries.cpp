@@ -15,6 +15,18 @@ namespace touchline::nodes {
 
 namespace {
 
+std::shared_ptr<const history_names> league_names_of(history_log& log) {
+  if (log.league_names)
+    return log.league_names;
+  const auto names = std::make_shared<history_names>();
+  for (const auto& tenant : log.query.tenants) {
+    const auto own = team_names_of(log, tenant);
+    for (const auto& [team, name] : *own)
+      (*names)[team_id(log.query.pyramid, tenant, team)] = name;
+  }
+  return log.league_names = names;
+}
+
 // -- settings and divisions -----------------------------------------------------------------------
 
 /// The command that a task carries out. Its own records are caused by other entities' answers.
@@ -49,57 +61,73 @@ void note_description(change_stream& stream, const history_value& before, const 
               }));
 }
 
-void read_league_entity(history_log& log) {
-  const auto& query = log.query;
-  change_stream stream{log, "pyramid/" + query.pyramid, log.names};
-  history_value league;
-  actors::PyramidTask task;
-  const auto add = [&](history_fact fact, std::vector<std::string> divisions) {
-    auto entry = stream.new_entry();
-    fact.names = log.names;
-    entry.facts.push_back(std::move(fact));
-    entry.leagues = std::move(divisions);
-    log.add(std::move(entry));
-  };
-  stream.read<actors::PyramidEvent>([&](const actors::PyramidEvent& event) {
+class league_stream final : public change_stream_of<actors::PyramidEvent> {
+public:
+  using change_stream_of::change_stream_of;
+
+private:
+  void take_event(const actors::PyramidEvent& event) override {
     if (event.has_task_started())
-      task = event.task_started();
+      task_ = event.task_started();
     if (event.has_task_ended())
-      task.Clear();
-    const auto has_task = task.request_case() != actors::PyramidTask::REQUEST_NOT_SET;
-    stream.set_command(has_task ? command_of_task(task) : 0);
+      task_.Clear();
+    const auto has_task = task_.request_case() != actors::PyramidTask::REQUEST_NOT_SET;
+    set_command(has_task ? command_of_task(task_) : 0);
     if (event.has_described()) {
-      const auto before = std::exchange(league, history_copy(event.described()));
-      note_description(stream, before, event.described(), !has_task || task.has_update());
+      const auto before = std::exchange(league_, history_copy(event.described()));
+      note_description(*this, before, event.described(), !has_task || task_.has_update());
     }
-    if (const auto& move = event.team_moved(); move.season() == query.season)
-      add({HistoryEntry::TEAM_MOVE, nullptr, history_copy(move), move.team(),
-           team_id(query.pyramid, move.from_league(), move.team()), move.reason()},
-          {move.from_league(), move.to_league()});
-    const auto& ended = task.has_next() ? task.next().season() : task.rollover().season();
-    if (const auto& plan = event.rolled_over();
-        event.has_rolled_over() && (plan.next_season() == query.season || ended == query.season)) {
-      std::vector<std::string> divisions;
-      for (const auto& division : plan.divisions())
-        divisions.push_back(division.league());
-      add({HistoryEntry::ROLLOVER, nullptr, history_copy(plan)}, std::move(divisions));
-    }
-  });
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    if (const auto& move = event.team_moved(); !move.season().empty())
+      add_to_season({HistoryEntry::TEAM_MOVE, nullptr, history_copy(move), move.team(),
+                     team_id(owner(), move.from_league(), move.team()), move.reason()},
+                    {move.from_league(), move.to_league()}, move.season());
+    if (!event.has_rolled_over())
+      return;
+    const auto& plan = event.rolled_over();
+    std::vector<std::string> divisions;
+    for (const auto& division : plan.divisions())
+      divisions.push_back(division.league());
+    const auto& ended = task_.has_next() ? task_.next().season() : task_.rollover().season();
+    for (const auto& season : std::set{ended, plan.next_season()})
+      if (!season.empty())
+        add_to_season({HistoryEntry::ROLLOVER, nullptr, history_copy(plan)}, divisions, season);
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
     const auto& before = history_as<League>(fact.before);
-    const auto& present = history_as<League>(league);
+    const auto& present = history_as<League>(league_);
     // Adding or dropping a division depends on its teams, and Settings does that.
     if (before.joined_to() != present.joined_to() || !has_divisions_of(before, present)
         || !has_divisions_of(present, before))
       return;
     PyramidUpdate command;
-    command.set_pyramid(query.pyramid);
+    command.set_pyramid(owner());
     *command.mutable_settings() = before.settings();
     *command.mutable_divisions() = before.divisions();
     command.set_revision(present.revision());
     offer_undo(entry, command);
-  });
-}
+  }
+
+  std::shared_ptr<const history_names> names_for(const history_fact&,
+                                                 history_log& log) const override {
+    return league_names_of(log);
+  }
+
+  void add_to_season(history_fact fact, std::vector<std::string> divisions,
+                     const std::string& season) {
+    auto entry = new_entry();
+    entry.facts.push_back(std::move(fact));
+    entry.leagues = std::move(divisions);
+    auto group = group_of_entry(entry);
+    group.season = season;
+    keep(entry, group);
+  }
+
+  std::size_t own_bytes() const override { return history_as<League>(league_).SpaceUsedLong(); }
+
+  history_value league_;
+  actors::PyramidTask task_;
+};
 
 // -- clubs and grounds ----------------------------------------------------------------------------
 
@@ -175,36 +203,36 @@ void offer_group_undo(history_entry& entry, const std::string& pyramid, const Gr
 }
 
 /// `Item` is Club or Ground.
-template <class Item, class Event>
-void read_team_groups(history_log& log, const std::string& context, HistoryEntry::Kind kind) {
-  change_stream stream{log, context + '/' + log.query.pyramid, log.names};
-  std::map<std::string, history_value> items;
-  // Records that took a team from another item, which one command does not put back.
-  std::set<uint64_t> with_taken_teams;
-  int in_record = 0;
-  stream.read<Event>([&](const Event& event) {
+template <class Item, class Event, HistoryEntry::Kind Kind>
+class team_group_stream final : public change_stream_of<Event> {
+public:
+  using change_stream_of<Event>::change_stream_of;
+
+private:
+  void take_event(const Event& event) override {
     const auto& key = group_key(event.has_saved() ? event.saved() : event.removed());
     const auto after = event.has_saved() ? history_copy(event.saved()) : nullptr;
     // The item that the command was about comes last.
-    const auto is_last = ++in_record == stream.record().event_size();
-    in_record = is_last ? 0 : in_record;
+    const auto is_last = ++in_record_ == this->record().event_size();
+    in_record_ = is_last ? 0 : in_record_;
     if (!is_last)
-      with_taken_teams.insert(stream.record().position());
-    stream.note({kind, std::exchange(items[key], after), after, {}, key}, {.is_shown = is_last},
-                compared_as<Item>([](Item x) {
-                  x.clear_revision();
-                  return x;
-                }));
-  });
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
-    if (with_taken_teams.contains(entry.position)) {
+      with_taken_teams_.insert(this->record().position());
+    this->note({Kind, std::exchange(items_[key], after), after, {}, key}, {.is_shown = is_last},
+               compared_as<Item>([](Item x) {
+                 x.clear_revision();
+                 return x;
+               }));
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
+    if (with_taken_teams_.contains(entry.position)) {
       entry.obstacle
         = phrase("history.team-taken", "This cannot be undone, because it took a team from another "
                                        "club or ground. Move the team back instead.");
       return;
     }
     const auto& before = history_as<Item>(fact.before);
-    for (const auto& [key, value] : items) {
+    for (const auto& [key, value] : items_) {
       const auto& other = history_as<Item>(value);
       const auto has_team
         = std::ranges::find_first_of(other.teams(), before.teams()) != other.teams().end();
@@ -216,21 +244,32 @@ void read_team_groups(history_log& log, const std::string& context, HistoryEntry
             "This cannot be undone, because {name} now has the same name or one of the same teams.",
             {{"name", other.name()}}));
     }
-    const auto& present = items[fact.key];
-    offer_group_undo(entry, log.query.pyramid, fact.before ? &before : nullptr,
+    const auto& present = items_.at(fact.key);
+    offer_group_undo(entry, this->owner(), fact.before ? &before : nullptr,
                      present ? &history_as<Item>(present) : nullptr);
-  });
-}
+  }
+
+  std::shared_ptr<const history_names> names_for(const history_fact&,
+                                                 history_log& log) const override {
+    return league_names_of(log);
+  }
+
+  std::size_t own_bytes() const override { return bytes_of_values(items_); }
+
+  std::map<std::string, history_value> items_;
+  /// Records that took a team from another item, which one command does not put back.
+  std::set<uint64_t> with_taken_teams_;
+  int in_record_ = 0;
+};
+
+using club_stream = team_group_stream<Club, actors::ClubManagerEvent, HistoryEntry::CLUB>;
+using ground_stream = team_group_stream<Ground, actors::GroundManagerEvent, HistoryEntry::GROUND>;
 
 // -- the calendar ---------------------------------------------------------------------------------
 
 /// Gives the entry of a schedule.change or of its undo the matches of all divisions.
-void add_schedule_parts(const history_log& log, std::pair<uint32_t, bool> change,
-                        history_entry& entry) {
-  const auto parts = log.schedule_parts.find(change);
-  if (parts == log.schedule_parts.end())
-    return;
-  for (const auto& part : parts->second) {
+void add_schedule_parts(const std::vector<schedule_part>& parts, history_entry& entry) {
+  for (const auto& part : parts) {
     const auto& division = part.entry.leagues.front();
     // A division has a second part only where an undo had to be rolled back.
     if (std::ranges::count(entry.leagues, division) > 0)
@@ -245,11 +284,9 @@ void add_schedule_parts(const history_log& log, std::pair<uint32_t, bool> change
 }
 
 void offer_schedule_undo(const history_log& log, const actors::CalendarState& state,
-                         uint32_t change, history_entry& entry) {
-  const auto found = log.schedule_parts.find({change, false});
-  const auto all = [&](auto holds) {
-    return found == log.schedule_parts.end() || std::ranges::all_of(found->second, holds);
-  };
+                         uint32_t change, const std::vector<schedule_part>& parts,
+                         history_entry& entry) {
+  const auto all = [&parts](auto holds) { return std::ranges::all_of(parts, holds); };
   if (entry.mark->is_undone
       || (!entry.leagues.empty() && all([](auto& x) { return x.entry.mark->is_undone; }))) {
     entry.state = HistoryEntry::UNDONE;
@@ -268,66 +305,103 @@ void offer_schedule_undo(const history_log& log, const actors::CalendarState& st
   }
 }
 
-void read_calendar(history_log& log) {
-  const auto address = "calendar/" + log.query.pyramid + '/' + log.query.season;
-  change_stream stream{log, address, log.names};
-  actors::CalendarState state;
-  std::map<uint32_t, std::shared_ptr<undo_mark>> marks;
-  std::map<std::string, uint32_t> changes;
-  stream.read<actors::CalendarEvent>([&](const actors::CalendarEvent& event) {
+class calendar_stream final : public change_stream_of<actors::CalendarEvent> {
+public:
+  using change_stream_of::change_stream_of;
+
+  void add_changes(history_log& log) const {
+    for (auto change = changes_.rbegin(); change != changes_.rend(); ++change) {
+      if (!log.is_in_range(change->entry.id))
+        continue;
+      auto entry = change->entry;
+      const auto parts = schedule_parts_of(log, change->number, change->is_undo);
+      add_schedule_parts(parts, entry);
+      if (!change->is_undo)
+        offer_schedule_undo(log, state_, change->number, parts, entry);
+      log.add(std::move(entry));
+    }
+  }
+
+private:
+  void take_event(const actors::CalendarEvent& event) override {
     if (!event.has_stored() && !event.has_changed() && !event.has_undone())
       return;
-    const auto before = state.calendar().revision() > 0 ? history_copy(state.calendar()) : nullptr;
-    actors::season_calendar::apply(state, event);
-    if (state.calendar().revision() > 0)
-      stream.note({HistoryEntry::CALENDAR, before, history_copy(state.calendar())},
-                  {.is_shown = event.has_stored(), .is_tracked = before != nullptr},
-                  compared_as<Calendar>([](Calendar x) {
-                    x.clear_revision();
-                    return x;
-                  }));
+    const auto before
+      = state_.calendar().revision() > 0 ? history_copy(state_.calendar()) : nullptr;
+    actors::season_calendar::apply(state_, event);
+    if (state_.calendar().revision() > 0)
+      note({HistoryEntry::CALENDAR, before, history_copy(state_.calendar())},
+           {.is_shown = event.has_stored(), .is_tracked = before != nullptr},
+           compared_as<Calendar>([](Calendar x) {
+             x.clear_revision();
+             return x;
+           }));
     if (event.has_stored())
       return;
     const auto number = event.has_changed() ? event.changed().number() : event.undone();
-    auto entry = stream.new_entry();
-    entry.address += "/changes";
+    auto entry = new_entry();
     entry.cause.set_message(event.has_changed() ? number_of<ScheduleChange>
                                                 : number_of<ScheduleUndo>);
     entry.reason = event.changed().reason();
     for (const auto& dates : event.changed().closed())
       entry.facts.push_back({HistoryEntry::MATCHES_CHANGED, nullptr, history_copy(dates)});
-    add_schedule_parts(log, {number, event.has_undone()}, entry);
     entry.mark = std::make_shared<undo_mark>();
     entry.mark->id = entry.id;
     if (event.has_changed()) {
-      marks[number] = entry.mark;
-      changes[entry.id] = number;
-    } else if (const auto& undone = marks[number]) {
+      marks_[number] = entry.mark;
+    } else if (const auto& undone = marks_[number]) {
       undone->is_undone = true;
       entry.mark->undoes = undone;
     }
-    log.add(std::move(entry));
-  });
-  for (auto* entry : log.entries_of(address + "/changes"))
-    if (const auto change = changes.find(entry->id); change != changes.end())
-      offer_schedule_undo(log, state, change->second, *entry);
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    changes_.push_back({std::move(entry), number, event.has_undone()});
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
     CalendarSet command;
-    command.set_pyramid(log.query.pyramid);
-    command.set_season(log.query.season);
+    command.set_pyramid(owner());
+    command.set_season(key());
     *command.mutable_calendar() = history_as<Calendar>(fact.before);
-    command.set_revision(state.calendar().revision());
+    command.set_revision(state_.calendar().revision());
     offer_undo(entry, command);
-  });
+  }
+
+  std::shared_ptr<const history_names> names_for(const history_fact&,
+                                                 history_log& log) const override {
+    return league_names_of(log);
+  }
+
+  std::size_t own_bytes() const override {
+    return state_.SpaceUsedLong() + (2 * changes_.size() * sizeof(schedule_change));
+  }
+
+  struct schedule_change {
+    /// Without the matches, which are in the divisions' streams.
+    history_entry entry;
+    uint32_t number = 0;
+    bool is_undo = false;
+  };
+
+  actors::CalendarState state_;
+  std::map<uint32_t, std::shared_ptr<undo_mark>> marks_;
+  std::vector<schedule_change> changes_;
+};
+
+std::string calendar_address(const history_query& query) {
+  return std::string{"calendar/"}.append(query.pyramid).append("/").append(query.season);
 }
 
 } // namespace
 
-void read_structure_history(history_log& log) {
-  read_league_entity(log);
-  read_team_groups<Club, actors::ClubManagerEvent>(log, "club-manager", HistoryEntry::CLUB);
-  read_team_groups<Ground, actors::GroundManagerEvent>(log, "ground-manager", HistoryEntry::GROUND);
-  read_calendar(log);
+void include_structure_history(history_log& log) {
+  const auto& pyramid = log.query.pyramid;
+  log.include<league_stream>("pyramid/" + pyramid);
+  log.include<club_stream>("club-manager/" + pyramid);
+  log.include<ground_stream>("ground-manager/" + pyramid);
+  log.include<calendar_stream>(calendar_address(log.query));
+}
+
+void add_schedule_changes(history_log& log) {
+  log.open<calendar_stream>(calendar_address(log.query))->add_changes(log);
 }
 
 } // namespace touchline::nodes

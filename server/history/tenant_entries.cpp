@@ -19,14 +19,10 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <set>
 
 namespace touchline::nodes {
 
 namespace {
-
-/// The keys of each team's players, as they are now.
-using squad_keys = std::map<std::string, std::set<std::string>>;
 
 // -- teams and their rules ------------------------------------------------------------------------
 
@@ -53,13 +49,14 @@ void offer_team_undo(history_entry& entry, const actors::TeamManagerState& teams
   offer_undo(entry, command);
 }
 
-/// Returns the teams' names by key.
-std::shared_ptr<const history_names> read_teams(history_log& log, const std::string& tenant) {
-  const auto names = std::make_shared<history_names>();
-  change_stream stream{log, "team-manager/" + tenant, names};
-  actors::TeamManagerState teams;
-  std::map<std::string, history_value> known;
-  stream.read<actors::TeamManagerEvent>([&](const actors::TeamManagerEvent& event) {
+class team_list_stream final : public change_stream_of<actors::TeamManagerEvent> {
+public:
+  using change_stream_of::change_stream_of;
+
+  std::shared_ptr<const history_names> names() const { return names_; }
+
+private:
+  void take_event(const actors::TeamManagerEvent& event) override {
     if (event.has_entered() || event.has_updated()) {
       const auto& entry = event.has_entered() ? event.entered() : event.updated();
       TeamUpdate team;
@@ -69,37 +66,42 @@ std::shared_ptr<const history_names> read_teams(history_log& log, const std::str
       team.set_stadium(entry.stadium());
       team.set_league(entry.league());
       const auto after = history_copy(team);
-      const auto before = std::exchange(known[entry.team()], after);
-      (*names)[entry.team()] = entry.name();
-      stream.note({HistoryEntry::TEAM, before, after, entry.team()},
-                  {.league = entry.league(),
-                   .is_shown = stream.is_from_outside(),
-                   .is_tracked = before != nullptr},
-                  compared_as<TeamUpdate>([](TeamUpdate x) {
-                    x.clear_league();
-                    return x;
-                  }));
+      const auto before = std::exchange(known_[entry.team()], after);
+      (*names_)[entry.team()] = entry.name();
+      note(
+        {HistoryEntry::TEAM, before, after, entry.team()},
+        {.league = entry.league(), .is_shown = is_from_outside(), .is_tracked = before != nullptr},
+        compared_as<TeamUpdate>([](TeamUpdate x) {
+          x.clear_league();
+          return x;
+        }));
     }
     if (event.has_configured())
-      stream.note(
-        {HistoryEntry::SQUAD_RULES, history_copy(teams.rules()), history_copy(event.configured())},
+      note(
+        {HistoryEntry::SQUAD_RULES, history_copy(teams_.rules()), history_copy(event.configured())},
         {}, compared_as<LeagueRules>(comparable_rules));
     if (!event.has_resized())
-      actors::team_manager::apply(teams, event);
-  });
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
+      actors::team_manager::apply(teams_, event);
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
     if (fact.kind == HistoryEntry::TEAM)
-      return offer_team_undo(entry, teams);
+      return offer_team_undo(entry, teams_);
     LeagueConfigure command;
-    command.set_league(tenant);
+    command.set_league(owner());
     *command.mutable_rules() = comparable_rules(history_as<LeagueRules>(fact.before));
-    command.set_revision(teams.rules().revision());
+    command.set_revision(teams_.rules().revision());
     offer_undo(entry, command);
-  });
-  for (const auto& [team, name] : *names)
-    (*log.names)[team_id(log.query.pyramid, tenant, team)] = name;
-  return names;
-}
+  }
+
+  std::size_t own_bytes() const override {
+    return teams_.SpaceUsedLong() + bytes_of_values(known_);
+  }
+
+  actors::TeamManagerState teams_;
+  std::map<std::string, history_value> known_;
+  std::shared_ptr<history_names> names_ = std::make_shared<history_names>();
+};
 
 // -- players and fines ----------------------------------------------------------------------------
 
@@ -145,53 +147,59 @@ void offer_player_undo(history_entry& entry, const history_fact& fact, const Tea
   offer_undo(entry, command);
 }
 
-void read_team(history_log& log, const std::string& address,
-               const std::shared_ptr<const history_names>& names, squad_keys& squads) {
-  change_stream stream{log, address, names};
-  actors::TeamState state;
-  const auto& team = *state.mutable_details();
-  const auto note_player = [&](const Player* before, const history_value& after) {
-    const auto& key = before ? before->player() : history_as<Player>(after).player();
-    stream.note(
-      {HistoryEntry::PLAYER, before ? history_copy(*before) : nullptr, after, team.team(), key},
-      {.league = team.league()});
-  };
-  stream.read<actors::TeamEvent>([&](const actors::TeamEvent& event) {
+class team_stream final : public change_stream_of<actors::TeamEvent> {
+public:
+  using change_stream_of::change_stream_of;
+
+  const TeamDetails& team() const { return state_.details(); }
+
+private:
+  void take_event(const actors::TeamEvent& event) override {
     if (event.has_fixture_changed() || event.has_season_opened())
       return;
     if (event.has_player_added())
       note_player(nullptr, history_copy(event.player_added()));
-    if (const auto* before = actors::find_shirt(team, event.player_updated().shirt_number());
+    if (const auto* before = actors::find_shirt(team(), event.player_updated().shirt_number());
         before && event.has_player_updated())
       note_player(before, history_copy(event.player_updated().player()));
-    if (const auto* before = actors::find_shirt(team, event.player_removed());
+    if (const auto* before = actors::find_shirt(team(), event.player_removed());
         before && event.has_player_removed())
       note_player(before, nullptr);
     if (event.transferred().has_player())
-      stream.overtake({HistoryEntry::PLAYER, team.team(), event.transferred().player().player()});
+      overtake({HistoryEntry::PLAYER, team().team(), event.transferred().player().player()});
     // Fines for cards go with their cards.
-    if (const auto& fine = event.fined(); event.has_fined() && stream.is_from_outside()) {
+    if (const auto& fine = event.fined(); event.has_fined() && is_from_outside()) {
       const auto amount = fine.amount().minor_units();
-      stream.note_sum({HistoryEntry::FINE, nullptr, history_copy(fine), team.team(), fine.reason(),
-                       fine.reason()},
-                      {.league = team.league(),
-                       .subject = fmt::format("fine/{}/{}/{}", std::abs(amount),
-                                              fine.amount().currency(), fine.reason())},
-                      static_cast<uint64_t>(amount));
+      note_sum({HistoryEntry::FINE, nullptr, history_copy(fine), team().team(), fine.reason(),
+                fine.reason()},
+               {.league = team().league(),
+                .subject = fmt::format("fine/{}/{}/{}", std::abs(amount), fine.amount().currency(),
+                                       fine.reason())},
+               static_cast<uint64_t>(amount));
     }
-    actors::team::apply(state, event);
-  });
-  for (const auto& player : team.squad())
-    squads[team.team()].insert(player.player());
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    actors::team::apply(state_, event);
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
     if (fact.kind == HistoryEntry::PLAYER)
-      return offer_player_undo(entry, fact, team);
+      return offer_player_undo(entry, fact, team());
     auto command = history_as<TeamFine>(fact.after);
     command.mutable_amount()->set_minor_units(-command.amount().minor_units());
-    command.set_revision(actors::ledger_revision(team));
+    command.set_revision(actors::ledger_revision(team()));
     offer_undo(entry, command);
-  });
-}
+  }
+
+  void note_player(const Player* before, const history_value& after) {
+    const auto& player = before ? before->player() : history_as<Player>(after).player();
+    note({HistoryEntry::PLAYER, before ? history_copy(*before) : nullptr, after, team().team(),
+          player},
+         {.league = team().league()});
+  }
+
+  std::size_t own_bytes() const override { return state_.SpaceUsedLong(); }
+
+  actors::TeamState state_;
+};
 
 // -- transfers ------------------------------------------------------------------------------------
 
@@ -208,12 +216,8 @@ Command opposite_terms(const TransferDetails& done, const std::string& team, uin
   return command;
 }
 
-void offer_transfer_undo(history_entry& entry, const history_fact& fact, const squad_keys& squads,
-                         uint32_t revision) {
+void offer_transfer_undo(history_entry& entry, const history_fact& fact, uint32_t revision) {
   const auto& done = history_as<TransferDetails>(fact.after);
-  if (const auto squad = squads.find(done.to_team());
-      !done.to_team().empty() && (squad == squads.end() || !squad->second.contains(fact.key)))
-    return note_overtaken(entry, {});
   if (done.from_team().empty()) {
     auto command = opposite_terms<TransferOut>(done, done.to_team(), revision);
     command.set_player(fact.key);
@@ -230,36 +234,46 @@ void offer_transfer_undo(history_entry& entry, const history_fact& fact, const s
   offer_undo(entry, command);
 }
 
-void read_transfers(history_log& log, const std::string& tenant,
-                    const std::shared_ptr<const history_names>& names, const squad_keys& squads) {
-  change_stream stream{log, "transfer-manager/" + tenant, names};
-  actors::TransferManagerState state;
-  stream.read<actors::TransferManagerEvent>([&](const actors::TransferManagerEvent& event) {
-    const auto open = std::ranges::find(state.open(), event.confirmed().transfer(),
+class transfer_stream final : public change_stream_of<actors::TransferManagerEvent> {
+public:
+  using change_stream_of::change_stream_of;
+
+private:
+  void take_event(const actors::TransferManagerEvent& event) override {
+    const auto open = std::ranges::find(state_.open(), event.confirmed().transfer(),
                                         [](auto& x) { return x.details().transfer(); });
-    const auto sides = open == state.open().end() ? actors::OpenTransfer{} : *open;
-    const auto completed = state.completed();
-    actors::transfer_manager::apply(state, event);
-    if (state.completed() == completed)
+    const auto sides = open == state_.open().end() ? actors::OpenTransfer{} : *open;
+    const auto completed = state_.completed();
+    actors::transfer_manager::apply(state_, event);
+    if (state_.completed() == completed)
       return;
-    const auto& done = *state.closed().rbegin();
+    const auto& done = *state_.closed().rbegin();
     const auto released = sides.has_released() ? history_copy(sides.released()) : nullptr;
     // The opposite transfer for the same fee brings the sum back to what it was.
     const auto weight = [&done](const std::string& team) {
       return std::hash<std::string>{}(fmt::format("{}/{}", team, done.fee().minor_units()));
     };
-    stream.note_sum(
-      {HistoryEntry::TRANSFER, released, history_copy(done), {}, done.player().player()},
-      {.league = sides.buyer().league(),
-       .other_league = sides.seller().league(),
-       .subject = done.player().name(),
-       .replaced = released},
-      weight(done.to_team()) - weight(done.from_team()));
-  });
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
-    offer_transfer_undo(entry, fact, squads, actors::transfers_revision(state));
-  });
-}
+    note_sum({HistoryEntry::TRANSFER, released, history_copy(done), {}, done.player().player()},
+             {.league = sides.buyer().league(),
+              .other_league = sides.seller().league(),
+              .subject = done.player().name(),
+              .replaced = released},
+             weight(done.to_team()) - weight(done.from_team()));
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log& log) const override {
+    if (const auto& buyer = history_as<TransferDetails>(fact.after).to_team(); !buyer.empty()) {
+      const auto stream = log.open<team_stream>(fmt::format("team/{}/{}", owner(), buyer));
+      if (std::ranges::count(stream->team().squad(), fact.key, &Player::player) == 0)
+        return note_overtaken(entry, {});
+    }
+    offer_transfer_undo(entry, fact, actors::transfers_revision(state_));
+  }
+
+  std::size_t own_bytes() const override { return state_.SpaceUsedLong(); }
+
+  actors::TransferManagerState state_;
+};
 
 // -- sponsors -------------------------------------------------------------------------------------
 
@@ -306,57 +320,63 @@ void offer_sponsor_undo(history_entry& entry, const history_fact& fact,
   offer(command);
 }
 
-void read_sponsors(history_log& log, const std::string& tenant,
-                   const std::shared_ptr<const history_names>& names) {
-  change_stream stream{log, "sponsor-manager/" + tenant, names};
-  actors::SponsorManagerState state;
-  stream.read<actors::SponsorManagerEvent>([&](const actors::SponsorManagerEvent& event) {
+class sponsor_stream final : public change_stream_of<actors::SponsorManagerEvent> {
+public:
+  using change_stream_of::change_stream_of;
+
+private:
+  void take_event(const actors::SponsorManagerEvent& event) override {
     const auto& deal = event.has_created() ? event.created().details() : event.updated();
     const auto& sponsor = event.has_removed() ? event.removed() : deal.sponsor();
-    const auto before = terms_of_deal(state, sponsor);
-    actors::sponsor_manager::apply(state, event);
-    const auto after = terms_of_deal(state, sponsor);
+    const auto before = terms_of_deal(state_, sponsor);
+    actors::sponsor_manager::apply(state_, event);
+    const auto after = terms_of_deal(state_, sponsor);
     if (before || after)
-      stream.note({HistoryEntry::SPONSOR, before, after, {}, sponsor},
-                  {.league = history_as<SponsorCreate>(after ? after : before).league()});
-  });
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
-    offer_sponsor_undo(entry, fact, state);
-  });
-}
+      note({HistoryEntry::SPONSOR, before, after, {}, sponsor},
+           {.league = history_as<SponsorCreate>(after ? after : before).league()});
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
+    offer_sponsor_undo(entry, fact, state_);
+  }
+
+  std::size_t own_bytes() const override { return state_.SpaceUsedLong(); }
+
+  actors::SponsorManagerState state_;
+};
 
 // -- accounts -------------------------------------------------------------------------------------
 
 /// Of an account's events only its rights leave here: never a password or a token.
-/// Returns the name of the account's holder.
-std::string read_account(history_log& log, const std::string& address,
-                         const std::shared_ptr<const history_names>& names) {
-  change_stream stream{log, address, names};
-  const auto account = address.substr(address.find('/') + 1);
-  actors::IdentityState state;
-  history_value rights;
-  stream.read<actors::IdentityEvent>([&](const actors::IdentityEvent& event) {
+class account_stream final : public change_stream_of<actors::IdentityEvent> {
+public:
+  using change_stream_of::change_stream_of;
+
+  bool exists() const { return rights_ != nullptr; }
+  const std::string& holder() const { return state_.rights().name(); }
+
+private:
+  void take_event(const actors::IdentityEvent& event) override {
     if (event.has_created() || event.has_changed()) {
-      auto shown = *state.mutable_rights()
+      auto shown = *state_.mutable_rights()
         = event.has_created() ? event.created() : event.changed();
       shown.clear_without_mail();
       shown.clear_language();
-      const auto before = std::exchange(rights, history_copy(shown));
+      const auto before = std::exchange(rights_, history_copy(shown));
       // Records name an account for good, so the undo of a new one suspends it.
       shown.set_suspended(true);
-      stream.note({HistoryEntry::ACCOUNT, before, rights, {}, account},
-                  {.is_shown = stream.is_from_outside()}, [&shown](const history_value& x) {
-                    return x ? value_of(x) : content_hash(0, shown);
-                  });
+      note({HistoryEntry::ACCOUNT, before, rights_, {}, account()}, {.is_shown = is_from_outside()},
+           [&shown](const history_value& x) { return x ? value_of(x) : content_hash(0, shown); });
     }
-    if (event.has_invited() && stream.record().cause().message() == number_of<AccountInvite>)
-      stream.note({HistoryEntry::INVITATION, nullptr, rights, {}, account}, {.is_tracked = false});
-  });
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    if (event.has_invited() && record().cause().message() == number_of<AccountInvite>)
+      note({HistoryEntry::INVITATION, nullptr, rights_, {}, account()}, {.is_tracked = false});
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
     const auto& before = history_as<actors::AccountRights>(fact.before);
     AccountUpdate command;
-    command.set_account(account);
-    command.set_revision(content_revision(state.rights()));
+    command.set_account(account());
+    command.set_revision(content_revision(state_.rights()));
     if (!fact.before) {
       command.set_suspended(true);
       confirm_undo_with(
@@ -371,31 +391,52 @@ std::string read_account(history_log& log, const std::string& address,
     command.set_contact(before.contact());
     command.set_mail(before.mail());
     offer_undo(entry, command);
-  });
-  return state.rights().name();
-}
+  }
 
-/// `people` has the name of each account's holder.
-void read_availability(history_log& log, const std::string& tenant,
-                       const std::shared_ptr<const history_names>& people) {
-  change_stream stream{log, "referee-manager/" + tenant, people};
-  actors::RefereeManagerState state;
-  stream.read<actors::RefereeManagerEvent>([&](const actors::RefereeManagerEvent& event) {
+  std::string account() const { return owner() + '/' + key(); }
+
+  std::size_t own_bytes() const override { return 2 * state_.SpaceUsedLong(); }
+
+  actors::IdentityState state_;
+  history_value rights_;
+};
+
+class availability_stream final : public change_stream_of<actors::RefereeManagerEvent> {
+public:
+  using change_stream_of::change_stream_of;
+
+private:
+  void take_event(const actors::RefereeManagerEvent& event) override {
     const auto& account = event.saved().account();
-    const auto before = history_copy(actors::availability_of(state, account));
-    actors::referee_manager::apply(state, event);
-    const auto after = history_copy(actors::availability_of(state, account));
-    stream.note({HistoryEntry::AVAILABILITY, before, after, {}, account}, {});
-  });
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    const auto before = history_copy(actors::availability_of(state_, account));
+    actors::referee_manager::apply(state_, event);
+    const auto after = history_copy(actors::availability_of(state_, account));
+    note({HistoryEntry::AVAILABILITY, before, after, {}, account}, {});
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
     AvailabilitySet command;
-    command.set_pyramid(tenant);
+    command.set_pyramid(owner());
     command.set_account(fact.key);
     *command.mutable_unavailable() = history_as<Availability>(fact.before).unavailable();
-    command.set_revision(actors::availability_of(state, fact.key).revision());
+    command.set_revision(actors::availability_of(state_, fact.key).revision());
     offer_undo(entry, command);
-  });
-}
+  }
+
+  std::shared_ptr<const history_names> names_for(const history_fact& fact,
+                                                 history_log& log) const override {
+    if (!fact.key.starts_with(owner() + '/'))
+      return nullptr;
+    const auto account = log.open<account_stream>("identity/" + fact.key);
+    if (!account->exists())
+      return nullptr;
+    return std::make_shared<history_names>(history_names{{fact.key, account->holder()}});
+  }
+
+  std::size_t own_bytes() const override { return state_.SpaceUsedLong(); }
+
+  actors::RefereeManagerState state_;
+};
 
 // -- public pages ---------------------------------------------------------------------------------
 
@@ -435,63 +476,77 @@ void offer_site_undo(history_entry& entry, const history_fact& fact, const std::
     }
 }
 
-void read_site(history_log& log, const std::string& tenant,
-               const std::shared_ptr<const history_names>& names) {
-  change_stream stream{log, "site/" + tenant, names};
-  actors::SiteState state;
-  history_value former_crest;
-  // Pictures by the number that Site gives them, and their hashes.
-  std::map<uint32_t, std::string> crests;
-  std::map<uint32_t, uint32_t> crest_values;
-  const auto note_person = [&](HiddenPerson person, bool is_hidden) {
-    const auto value = history_copy(person);
-    const auto key = std::to_string(person.person());
-    person.clear_person();
-    stream.note_sum({HistoryEntry::HIDDEN_PERSON,
-                     is_hidden ? nullptr : value,
-                     is_hidden ? value : nullptr,
-                     {},
-                     key},
-                    {.subject = person.SerializeAsString()}, is_hidden ? 1 : ~uint64_t{0});
-  };
-  stream.read<actors::SiteEvent>([&](const actors::SiteEvent& event) {
-    const auto before = history_copy(state.look());
+class site_stream final : public change_stream_of<actors::SiteEvent> {
+public:
+  using change_stream_of::change_stream_of;
+
+private:
+  void take_event(const actors::SiteEvent& event) override {
+    const auto before = history_copy(state_.look());
     if (event.changed().has_crest()) {
       Crest former;
-      former.set_image(state.crest());
-      former_crest = history_copy(former);
+      former.set_image(state_.crest());
+      former_crest_ = history_copy(former);
     }
-    if (const auto shown = std::ranges::find(state.hidden(), event.shown(), &HiddenPerson::person);
-        shown != state.hidden().end())
+    if (const auto shown = std::ranges::find(state_.hidden(), event.shown(), &HiddenPerson::person);
+        shown != state_.hidden().end())
       note_person(*shown, false);
-    note_notice_event(stream, state, event);
-    actors::site::apply(state, event);
+    note_notice_event(*this, state_, event);
+    actors::site::apply(state_, event);
     if (event.has_hidden())
       note_person(event.hidden(), true);
-    if (!event.changed().crest().empty() && log.query.with_undo) {
-      crests[state.look().crest()] = state.crest();
-      crest_values[state.look().crest()]
-        = static_cast<uint32_t>(std::hash<std::string>{}(state.crest()));
-      if (crests.size() > max_undo_depth)
-        crests.erase(crests.begin());
+    if (!event.changed().crest().empty()) {
+      crests_[state_.look().crest()] = state_.crest();
+      crest_values_[state_.look().crest()]
+        = static_cast<uint32_t>(std::hash<std::string>{}(state_.crest()));
+      if (crests_.size() > max_undo_depth)
+        crests_.erase(crests_.begin());
     }
     if (event.has_changed())
-      stream.note({HistoryEntry::SITE, before, history_copy(state.look())},
-                  {.replaced = former_crest}, compared_as<Site>([&crest_values](Site look) {
-                    look.set_crest(crest_values[look.crest()]);
-                    return look;
-                  }));
-  });
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
+      note({HistoryEntry::SITE, before, history_copy(state_.look())}, {.replaced = former_crest_},
+           compared_as<Site>([this](Site look) {
+             look.set_crest(crest_values_[look.crest()]);
+             return look;
+           }));
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
     if (is_about_notice(fact))
-      return offer_notice_undo(entry, fact, tenant, state);
+      return offer_notice_undo(entry, fact, owner(), state_);
     const auto earlier = history_as<Site>(fact.before).crest();
     const auto has_new_crest = earlier != history_as<Site>(fact.after).crest();
-    if (has_new_crest && earlier != 0 && !crests.contains(earlier))
+    const auto crest = crests_.find(earlier);
+    if (has_new_crest && earlier != 0 && crest == crests_.end())
       return;
-    offer_site_undo(entry, fact, tenant, state, has_new_crest ? &crests[earlier] : nullptr);
-  });
-}
+    const auto picture = has_new_crest && earlier != 0 ? crest->second : std::string{};
+    offer_site_undo(entry, fact, owner(), state_, has_new_crest ? &picture : nullptr);
+  }
+
+  void note_person(HiddenPerson person, bool is_hidden) {
+    const auto value = history_copy(person);
+    const auto number = std::to_string(person.person());
+    person.clear_person();
+    note_sum({HistoryEntry::HIDDEN_PERSON,
+              is_hidden ? nullptr : value,
+              is_hidden ? value : nullptr,
+              {},
+              number},
+             {.subject = person.SerializeAsString()}, is_hidden ? 1 : ~uint64_t{0});
+  }
+
+  std::size_t own_bytes() const override {
+    auto out = state_.SpaceUsedLong();
+    for (const auto& [number, picture] : crests_)
+      out += picture.size();
+    return out;
+  }
+
+  actors::SiteState state_;
+  history_value former_crest_;
+  /// Pictures by the number that Site gives them, and their hashes.
+  std::map<uint32_t, std::string> crests_;
+  std::map<uint32_t, uint32_t> crest_values_;
+};
 
 // -- the match desk -------------------------------------------------------------------------------
 
@@ -511,71 +566,49 @@ uint64_t suspension_value(const history_value& value) {
   return std::hash<std::string>{}(fmt::format("{}/{}", x.matches(), x.reason()));
 }
 
-} // namespace
+class desk_stream final : public change_stream_of<actors::MatchDeskEvent> {
+public:
+  using change_stream_of::change_stream_of;
 
-void read_tenant_history(history_log& log, const std::string& tenant) {
-  const auto names = read_teams(log, tenant);
-  squad_keys squads;
-  for (const auto& address : log.addresses("team/" + tenant + '/'))
-    read_team(log, address, names, squads);
-  read_transfers(log, tenant, names, squads);
-  read_sponsors(log, tenant, names);
-  read_site(log, tenant, names);
-  const auto people = std::make_shared<history_names>();
-  for (const auto& address : log.addresses("identity/" + tenant + '/'))
-    (*people)[address.substr(address.find('/') + 1)] = read_account(log, address, names);
-  read_availability(log, tenant, people);
-  log.tenant_names[tenant] = names;
-}
-
-void read_desk_history(history_log& log, const std::string& division) {
-  change_stream stream{log, "match-desk/" + division + '/' + log.query.season,
-                       log.tenant_names[std::string{pyramid_of(division)}]};
-  actors::MatchDeskState state;
-  std::map<std::string, history_value> suspensions;
-  stream.read<actors::MatchDeskEvent>([&](const actors::MatchDeskEvent& event) {
+private:
+  void take_event(const actors::MatchDeskEvent& event) override {
     // A cup's settings follow its division's.
     if (event.has_linked() || event.has_shared())
-      actors::match_desk::apply(state, event);
+      actors::match_desk::apply(state_, event);
     // Ordinary approvals are too many to list.
     if (const auto& x = event.registered(); x.dispensation() || x.state() == REJECTED)
-      stream.note({HistoryEntry::REGISTRATION, nullptr, history_copy(x), x.team(), x.player(),
-                   x.reason(), true},
-                  {.league = division, .is_tracked = false});
+      note({HistoryEntry::REGISTRATION, nullptr, history_copy(x), x.team(), x.player(), x.reason(),
+            true},
+           {.league = owner(), .is_tracked = false});
     if (!event.has_ruled() && !event.has_suspended())
       return;
-    const auto rules = history_copy(actors::rules_of(state));
-    actors::match_desk::apply(state, event);
+    const auto rules = history_copy(actors::rules_of(state_));
+    actors::match_desk::apply(state_, event);
     if (event.has_ruled())
-      return stream.note({HistoryEntry::DESK_RULES, rules, history_copy(actors::rules_of(state))},
-                         {.league = division}, compared_as<DeskRules>(comparable_desk_rules));
+      return note({HistoryEntry::DESK_RULES, rules, history_copy(actors::rules_of(state_))},
+                  {.league = owner()}, compared_as<DeskRules>(comparable_desk_rules));
     const auto& x = event.suspended();
-    const auto key = fmt::format("{}/{}/{}", x.number(), x.player(), x.name());
+    const auto subject = fmt::format("{}/{}/{}", x.number(), x.player(), x.name());
     const auto after = history_copy(x);
-    stream.note({HistoryEntry::SUSPENSION, std::exchange(suspensions[x.team() + '/' + key], after),
-                 after, x.team(), key, x.reason()},
-                {.league = division}, suspension_value);
-  });
-  const auto offer = [&](history_entry& entry, auto command, uint32_t revision) {
-    command.set_league(division);
-    command.set_season(log.query.season);
-    command.set_revision(revision);
-    offer_undo(entry, command);
-  };
-  stream.finish([&](history_entry& entry, const history_fact& fact) {
+    note({HistoryEntry::SUSPENSION, std::exchange(suspensions_[x.team() + '/' + subject], after),
+          after, x.team(), subject, x.reason()},
+         {.league = owner()}, suspension_value);
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
     if (fact.kind == HistoryEntry::DESK_RULES) {
       DeskUpdate command;
       auto& rules = *command.mutable_rules() = history_as<DeskRules>(fact.before);
       // An absent fine would stay as it is.
-      if (state.rules().has_yellow_card_fine())
+      if (state_.rules().has_yellow_card_fine())
         rules.mutable_yellow_card_fine();
-      if (state.rules().has_red_card_fine())
+      if (state_.rules().has_red_card_fine())
         rules.mutable_red_card_fine();
-      if (state.rules().has_age_limits())
+      if (state_.rules().has_age_limits())
         rules.mutable_age_limits();
-      if (actors::rules_of(state).has_suspension_scope())
+      if (actors::rules_of(state_).has_suspension_scope())
         rules.set_suspension_scope(rules.suspension_scope());
-      return offer(entry, command, content_revision(actors::rules_of(state)));
+      return offer_at(entry, command, content_revision(actors::rules_of(state_)));
     }
     const auto& after = history_as<Suspension>(fact.after);
     const auto& before = history_as<Suspension>(fact.before);
@@ -594,8 +627,48 @@ void read_desk_history(history_log& log, const std::string& division) {
       confirm_undo_with(entry,
                         phrase("history.confirm-suspension",
                                "The earlier suspension will start again from today. Continue?"));
-    offer(entry, command, actors::suspensions_revision(state));
-  });
+    offer_at(entry, command, actors::suspensions_revision(state_));
+  }
+
+  std::shared_ptr<const history_names> names_for(const history_fact&,
+                                                 history_log& log) const override {
+    return team_names_of(log, std::string{pyramid_of(owner())});
+  }
+
+  template <class Command>
+  void offer_at(history_entry& entry, Command command, uint32_t revision) const {
+    command.set_league(owner());
+    command.set_season(key());
+    command.set_revision(revision);
+    offer_undo(entry, command);
+  }
+
+  std::size_t own_bytes() const override {
+    return state_.SpaceUsedLong() + bytes_of_values(suspensions_);
+  }
+
+  actors::MatchDeskState state_;
+  std::map<std::string, history_value> suspensions_;
+};
+
+} // namespace
+
+std::shared_ptr<const history_names> team_names_of(history_log& log, const std::string& tenant) {
+  return log.open<team_list_stream>("team-manager/" + tenant)->names();
+}
+
+void include_tenant_history(history_log& log, const std::string& tenant) {
+  log.include<team_list_stream>("team-manager/" + tenant);
+  log.include<transfer_stream>("transfer-manager/" + tenant);
+  log.include<sponsor_stream>("sponsor-manager/" + tenant);
+  log.include<site_stream>("site/" + tenant);
+  log.include<availability_stream>("referee-manager/" + tenant);
+  log.include_all<team_stream>("team/" + tenant + '/');
+  log.include_all<account_stream>("identity/" + tenant + '/');
+}
+
+void include_desk_history(history_log& log, const std::string& division) {
+  log.include<desk_stream>(fmt::format("match-desk/{}/{}", division, log.query.season));
 }
 
 } // namespace touchline::nodes

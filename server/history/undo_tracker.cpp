@@ -20,6 +20,7 @@ std::shared_ptr<undo_mark> undo_tracker::note(std::string id, std::vector<touche
   auto change = std::make_shared<undo_mark>();
   change->id = std::move(id);
   change->touched = std::move(touched);
+  ++marks_;
   if (change->touched.empty())
     return change;
   const auto& log = logs_[change->touched.front().subject];
@@ -52,6 +53,12 @@ bool undo_tracker::is_current(const undo_mark& change) const {
   return !change.is_undone && (is_last(change) || is_on_top(change));
 }
 
+std::size_t undo_tracker::bytes() const {
+  constexpr std::size_t bytes_per_mark = 288;
+  constexpr std::size_t bytes_per_subject = 176;
+  return (marks_ * bytes_per_mark) + (logs_.size() * bytes_per_subject);
+}
+
 bool undo_tracker::is_on_top(const undo_mark& change) const {
   return std::ranges::all_of(change.touched, [&](const touched_subject& x) {
     const auto& standing = logs_.at(x.subject).standing;
@@ -70,7 +77,7 @@ void undo_tracker::push(const std::shared_ptr<undo_mark>& change) {
     auto& standing = logs_[x.subject].standing;
     standing.push_back(change);
     if (standing.size() > max_undo_depth)
-      standing.pop_front();
+      standing.erase(standing.begin());
   }
 }
 

@@ -4,7 +4,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <memory>
 #include <string>
@@ -44,10 +43,13 @@ public:
   /// of that was undone.
   bool is_current(const undo_mark& change) const;
 
+  /// An estimate of its memory.
+  std::size_t bytes() const;
+
 private:
   struct subject_log {
     /// Changes that are in force, the newest last.
-    std::deque<std::shared_ptr<undo_mark>> standing;
+    std::vector<std::shared_ptr<undo_mark>> standing;
     std::shared_ptr<undo_mark> last;
   };
 
@@ -56,6 +58,7 @@ private:
   void push(const std::shared_ptr<undo_mark>& change);
 
   std::map<std::string, subject_log> logs_;
+  std::size_t marks_ = 0;
 };
 
 } // namespace touchline::nodes

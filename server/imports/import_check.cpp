@@ -17,17 +17,24 @@ bool is_season_stated(const imported_season& season) {
   return !season.choice.season.empty() || season.file.season_basis == league::basis::stated;
 }
 
-/// The most addresses of seasons that are searched for the parts of a division.
-constexpr size_t max_part_addresses = 256;
+/// The most keys that are searched for the parts of a division.
+constexpr size_t max_part_keys = 256;
 
 /// The keys that begin with `key`, as those of its groups and age groups do.
 std::set<std::string> keys_of_parts(league_access& access, const std::string& key) {
   const std::string kind = "fixture-manager/";
   std::set<std::string> out;
   front::wait_for_records_of_kind(access, kind + key + "-*");
-  if (const auto found = access.store().addresses(kind + key + '-', {}, max_part_addresses))
-    for (const auto& x : *found)
-      out.insert(x.substr(kind.size(), x.find('/', kind.size()) - kind.size()));
+  const auto prefix = kind + key + '-';
+  for (std::string after; out.size() < max_part_keys;) {
+    const auto found = access.store().addresses(prefix, after, 1);
+    if (!found || found->empty())
+      break;
+    const auto competition = found->front().substr(0, found->front().find('/', kind.size()));
+    out.insert(competition.substr(kind.size()));
+    // No address contains 0xff, so this skips the competition's other seasons.
+    after = competition + "/\xff";
+  }
   return out;
 }
 

@@ -14,21 +14,27 @@
 
 namespace touchline::nodes {
 
-namespace {
-
-/// Years have four digits.
-constexpr size_t max_season_keys_read = 10'000;
-
-} // namespace
-
 stored_seasons::stored_seasons(league_access& access, std::string league)
-  : league_{std::move(league)},
+  : store_{access.store()},
+    league_{std::move(league)},
     reads_{access} {
   front::wait_for_records_of_kind(access, "fixture-manager/" + league_);
-  if (auto keys = seasons_of(access.store(), league_, max_season_keys_read))
+  if (auto keys = season_keys_of(store_, league_))
     keys_ = std::move(*keys);
   else
     failure_ = refusal{UNAVAILABLE, league_unreadable()};
+  while (!keys_.empty() && !exists(keys_.back()))
+    keys_.pop_back();
+}
+
+bool stored_seasons::exists(const std::string& season) {
+  if (failure_)
+    return false;
+  const auto found = has_season(
+    store_, std::string{"fixture-manager/"}.append(league_).append("/").append(season));
+  if (!found)
+    failure_ = refusal{UNAVAILABLE, league_unreadable()};
+  return found.value_or(false);
 }
 
 bool stored_seasons::is_called(const std::string& name) {
@@ -46,8 +52,13 @@ void stored_seasons::read_around(int year) {
   };
   std::vector<std::string> keys{keys_.rbegin(), keys_.rend()};
   std::ranges::stable_sort(keys, {}, distance);
-  keys.resize(std::min(keys.size(), max_compared_seasons));
+  size_t compared = 0;
   for (const auto& key : keys) {
+    if (compared == max_compared_seasons)
+      break;
+    if (!exists(key))
+      continue;
+    ++compared;
     const auto list = reads_.of_season<FixtureList, FixtureListGet>(league_, key);
     if (nearest_.empty())
       time_zone_ = actors::time_zone_of(list.rules());

@@ -37,8 +37,12 @@ public:
                                               const import_choice& choice);
 
 private:
+  bool exists(const std::string& season);
+
+  const storage::store& store_;
   std::string league_;
   optional_reads reads_;
+  /// The last has a season. Others may have been removed.
   std::vector<std::string> keys_;
   std::vector<league::stored_season> nearest_;
   std::string time_zone_;

@@ -99,7 +99,7 @@ tl::expected<std::vector<calendar_part>, problem> other_competitions(nodes::leag
                                                                      const FixtureList& own,
                                                                      const std::string& team) {
   const std::string pyramid{pyramid_of(own.league())};
-  wait_for_records_of_kind(access, "fixture-manager");
+  wait_for_records_of_kind(access, "fixture-manager/" + pyramid + '*');
   const auto keys = nodes::stored_competitions(access, pyramid);
   if (!keys)
     return tl::unexpected{problem_of(keys.error())};

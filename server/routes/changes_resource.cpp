@@ -7,11 +7,9 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
 #include "nodes/records/message_json.hpp"
-#include "server/history/history_reader.hpp"
 #include "server/routes/league_services.hpp"
 
 #include <nlohmann/json.hpp>
@@ -37,8 +35,8 @@ const char* released_kind(HistoryEntry::Kind kind) {
   return known == names.end() ? nullptr : known->second;
 }
 
-bool has_released_kind(const nodes::history_entry& entry) {
-  return released_kind(entry.facts.front().kind) != nullptr;
+bool has_released_kind(const nodes::entry_group& group) {
+  return released_kind(group.kind) != nullptr;
 }
 
 json change_json(const nodes::history_entry& entry) {
@@ -62,7 +60,7 @@ json change_json(const nodes::history_entry& entry) {
 
 http_response list_changes(const http_request& request, const Grant& holder,
                            const std::string& league, const std::string& season,
-                           nodes::league_access& access) {
+                           nodes::league_access& access, nodes::history_reader& reader) {
   if (!sees_all(holder, pyramid_of(league)))
     return response_of(administrators_only());
   for (const auto& why :
@@ -74,28 +72,28 @@ http_response list_changes(const http_request& request, const Grant& holder,
     return response_of(wrong(INVALID_ARGUMENT, "The URL's query string cannot be decoded."));
   std::string before;
   for (auto& [name, value] : *parameters) {
-    if (name != "before")
-      return response_of(wrong(
-        INVALID_ARGUMENT, "Unknown parameter " + excerpt(name) + ". The only parameter is before.",
-        excerpt(name)));
+    if (name != "after" && name != "before")
+      return response_of(
+        wrong(INVALID_ARGUMENT,
+              "Unknown parameter " + excerpt(name) + ". The parameters are after and before.",
+              excerpt(name)));
     before = value;
   }
   wait_for_all_records(access);
-  const auto found
-    = nodes::read_history(access.store(), {.season = season,
-                                           .desks_of = {league},
-                                           .tenants = {std::string{pyramid_of(league)}},
-                                           .before = before,
-                                           .limit = max_league_changes,
-                                           .is_wanted = has_released_kind});
+  const auto found = reader.read({.season = season,
+                                  .desks_of = {league},
+                                  .tenants = {std::string{pyramid_of(league)}},
+                                  .before = before,
+                                  .limit = max_league_changes,
+                                  .is_wanted_group = has_released_kind});
   if (!found)
     return response_of(wrong(UNAVAILABLE, records_unavailable()));
-  json out{{"changes", json::array()}, {"next", nullptr}, {"complete", found->is_complete}};
+  json out{{"changes", json::array()}, {"next", nullptr}, {"complete", true}};
   for (auto& x : found->entries)
     out["changes"].push_back(change_json(x));
   if (found->has_more)
     out["next"] = found->entries.back().id;
-  return json_response(out);
+  return history_response(out, request);
 }
 
 } // namespace touchline::front

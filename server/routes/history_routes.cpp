@@ -21,7 +21,8 @@ namespace {
 
 json minutes_view_schema() {
   auto entry = object_of(
-    {{"position", number("The record's position. Pass it as `before` to get earlier entries.")},
+    {{"position",
+      number("The record's position. Pass it as `before` to get the entries of earlier records.")},
      {"time_ms", number("The time, in milliseconds since the Unix epoch.")},
      {"by", text("The account that made the change. Only administrators see it.")},
      {"text", text()},
@@ -29,7 +30,11 @@ json minutes_view_schema() {
      {"match", number("The match number, or 0 if the entry is not about a match.")},
      {"teams", list_of(text())}});
   return object_of(
-    {{"league", text()}, {"season", text()}, {"minutes", list_of(std::move(entry))}});
+    {{"league", text()},
+     {"season", text()},
+     {"minutes", list_of(std::move(entry))},
+     {"next",
+      or_null("string", "Pass this as `after` to get earlier entries. Null on the last page.")}});
 }
 
 /// A match before a decision and after it.
@@ -60,7 +65,7 @@ json history_view_schema() {
   return object_of(
     {{"entries", list_of(std::move(entry))},
      {"next",
-      or_null("integer", "Pass this as `before` to get the next page. Null on the last page.")}});
+      or_null("integer", "Pass this as `after` to get the next page. Null on the last page.")}});
 }
 
 json changes_view_schema() {
@@ -83,8 +88,8 @@ json changes_view_schema() {
   return object_of(
     {{"changes", std::move(changes)},
      {"next",
-      or_null("string", "Pass this as `before` to get the next page. Null on the last page.")},
-     {"complete", flag("False if there are too many teams or accounts to include them all.")}});
+      or_null("string", "Pass this as `after` to get the next page. Null on the last page.")},
+     {"complete", flag("Always true.")}});
 }
 
 } // namespace
@@ -93,13 +98,14 @@ json changes_view_schema() {
 
 namespace {
 
-tl::expected<LeagueHistory, refusal> serve_league_history(nodes::league_access& access,
+tl::expected<LeagueHistory, refusal> serve_league_history(nodes::history_reader& reader,
+                                                          nodes::league_access& access,
                                                           const HistoryRequest& request) {
   wait_for_all_records(access);
   const auto league = nodes::read_league(access, request.pyramid());
   if (!league)
     return tl::unexpected{league.error()};
-  return nodes::read_league_history(access.store(), *league, request);
+  return nodes::read_league_history(reader, *league, request);
 }
 
 http_response serve_minutes_view(league_services& services, const exchange& x) {
@@ -118,36 +124,37 @@ http_response serve_minutes_view(league_services& services, const exchange& x) {
   if (!services.is_shown(*x.holder, address))
     return response_of(removed_league());
   wait_for_records(services.base.access, address);
-  return list_minutes(x.request, league, season, *x.holder, rules, services.base.access.store());
+  return list_minutes(x.request, league, season, *x.holder, rules, services.histories.minutes);
 }
 
 http_response serve_history_view(league_services& services, const exchange& x) {
   const auto league = x.path.field("league");
   const auto season = x.path.field("season");
   wait_for_records(services.base.access, "fixture-manager/" + league + '/' + season);
-  return season_history(x.request, *x.holder, league, season, services.base.access.store());
+  return season_history(x.request, *x.holder, league, season, services.histories.history);
 }
 
 http_response serve_changes_view(league_services& services, const exchange& x) {
   return list_changes(x.request, *x.holder, x.path.field("league"), x.path.field("season"),
-                      services.base.access);
+                      services.base.access, services.histories.history);
 }
 
 } // namespace
 
 void add_history_routes(route_list& routes, league_services& services) {
-  auto from_store = [&services](auto* serve) {
-    return on_worker(services.historian, std::bind_front(serve, std::ref(services)));
+  auto& histories = services.histories;
+  const auto from_store = [&services](worker& thread, auto* serve) {
+    return on_worker(thread, std::bind_front(serve, std::ref(services)));
   };
   add_league_route<HistoryRequest, LeagueHistory>(
-    routes, services, services.historian,
+    routes, services, histories.history_thread,
     {"GET", "/v1/pyramids/{pyramid}/seasons/{season}/history", "league.history",
      "List a league's changes, newest first, with the command that undoes each one. "
-     "Set `league` to select one division, and `before` to the previous page's `next`"},
-    serve_league_history);
+     "Set `league` to select one division, and `after` to the previous page's `next`"},
+    std::bind_front(serve_league_history, std::ref(histories.history)));
   routes.add(
     {"GET", season_path("minutes"), "minutes.get", permission::reader,
-     from_store(serve_minutes_view),
+     from_store(histories.minutes_thread, serve_minutes_view),
      route_description{
        .summary
        = "List what happened in a season, when and why. Administrators also see who did it",
@@ -156,30 +163,33 @@ void add_history_routes(route_list& routes, league_services& services) {
           season_in_path,
           {"match", "query", "Only entries about the match with this number", "integer"},
           {"team", "query", "Only entries about this team"},
+          {"after", "query", "The value of `next` from the previous page"},
           {"before", "query", "Only entries before this position", "integer"},
           {"limit", "query", "The maximum number of entries, from 1 to 1000", "integer"}},
        .response = {"Minutes", json_schema::minutes_view_schema()}}});
   routes.add(
     {"GET", season_path("history"), "history.get", permission::signed_in,
-     from_store(serve_history_view),
+     from_store(histories.history_thread, serve_history_view),
      route_description{
        .summary = "List a season's decisions, newest first, with who made them, when and why",
        .parameters
        = {league_in_path,
           season_in_path,
-          {"before", "query", "The value of `next` from the previous page", "integer"},
+          {"after", "query", "The value of `next` from the previous page", "integer"},
+          {"before", "query", "Another name for `after`", "integer"},
           {"limit", "query", "The maximum number of entries, from 1 to 200", "integer"}},
        .response = {"History", json_schema::history_view_schema()},
        .messages = {Fixture::descriptor(), Adjustment::descriptor(), Withdrawal::descriptor(),
                     Goal::descriptor()}}});
   routes.add(
     {"GET", season_path("changes"), "changes.get", permission::signed_in,
-     from_store(serve_changes_view),
+     from_store(histories.history_thread, serve_changes_view),
      route_description{
        .summary = "List changes to teams, players, finances, accounts and settings, newest first",
        .parameters = {league_in_path,
                       season_in_path,
-                      {"before", "query", "The value of `next` from the previous page"}},
+                      {"after", "query", "The value of `next` from the previous page"},
+                      {"before", "query", "Another name for `after`"}},
        .response = {"LeagueChanges", json_schema::changes_view_schema()}}});
 }
 

@@ -255,12 +255,14 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
   nodes::show_total(system, "front-pages-without-content",
                     "Pages that were sent without their content, which the browser then reads.",
                     services_.pages_without_content);
+  services_.histories.show_metrics(system);
 }
 
 void league_hooks::close() {
   services_.page_writer.close();
   services_.league_reader.close();
   services_.account_match_reader.close();
+  services_.histories.close();
   services_.homes.close();
   services_.published.close();
 }

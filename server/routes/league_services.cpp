@@ -13,7 +13,8 @@ league_services::league_services(gateway& runtime)
     published{base.access, shown, base.time},
     joined{base.client, base.time},
     open_to_all{base, shown, index},
-    homes{base, published} {}
+    homes{base, published},
+    histories{base.access} {}
 
 void league_services::when_shown(const shared_exchange& x, const std::string& address,
                                  std::function<void()> then) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/front/dispatch/gateway.hpp"
+#include "server/routes/history_services.hpp"
 #include "server/routes/joined_leagues.hpp"
 #include "server/routes/league_directory.hpp"
 #include "server/routes/league_home.hpp"
@@ -52,8 +53,7 @@ public:
   worker league_reader{max_waiting_league_reads};
   /// Reads the matches of club officials and referees, so that they do not delay administrators.
   worker account_match_reader{max_waiting_league_reads};
-  /// Reads the history of leagues.
-  worker historian;
+  history_services histories;
   /// Counts the pages that were sent without content, because of a limit or a failure.
   std::atomic<uint64_t> pages_without_content = 0;
   /// Writes the HTML of pages.

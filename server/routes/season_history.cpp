@@ -11,11 +11,9 @@
 #include "messages/runtime/text.hpp"
 #include "messages/seasons.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
 #include "nodes/records/message_json.hpp"
-#include "server/history/history_reader.hpp"
 #include "server/routes/league_services.hpp"
 
 #include <nlohmann/json.hpp>
@@ -41,12 +39,14 @@ tl::expected<page_request, problem> read_request(const http_request& request) {
     return tl::unexpected{wrong(INVALID_ARGUMENT, "The URL's query string cannot be decoded.")};
   page_request out;
   for (auto& [name, value] : *parameters) {
-    auto* to = name == "before" ? &out.before : name == "limit" ? &out.limit : nullptr;
+    auto* to = name == "after" || name == "before" ? &out.before
+               : name == "limit"                   ? &out.limit
+                                                   : nullptr;
     const auto* end = value.data() + value.size();
     if (!to || std::from_chars(value.data(), end, *to).ptr != end || *to == 0)
       return tl::unexpected{
         wrong(INVALID_ARGUMENT,
-              "The only parameters are before and limit, and both must be positive numbers.",
+              "The parameters are after, before and limit, and each must be a positive number.",
               excerpt(name))};
   }
   out.limit = std::min<uint64_t>(out.limit, max_history_entries);
@@ -148,20 +148,19 @@ json decision_json(const nodes::history_entry& entry) {
 
 http_response season_history(const http_request& request, const Grant& holder,
                              const std::string& league, const std::string& season,
-                             const storage::store& store) {
+                             nodes::history_reader& reader) {
   auto asked = read_request(request);
   if (!asked)
     return response_of(asked.error());
   if (!sees_all(holder, pyramid_of(league)))
     return response_of(administrators_only());
-  const auto is_wanted = [&asked](const nodes::history_entry& x) {
-    return decision_of(x) != 0 && (asked->before == 0 || x.position < asked->before);
-  };
-  const auto page = nodes::read_history(store, {.season = season,
-                                                .seasons_of = {league},
-                                                .limit = asked->limit,
-                                                .is_wanted = is_wanted,
-                                                .with_former_goals = true});
+  const auto is_wanted = [](const nodes::history_entry& x) { return decision_of(x) != 0; };
+  const auto page = reader.read({.season = season,
+                                 .seasons_of = {league},
+                                 .before_position = asked->before,
+                                 .limit = asked->limit,
+                                 .is_wanted = is_wanted,
+                                 .with_former_goals = true});
   if (!page)
     return response_of(wrong(UNAVAILABLE, records_unavailable()));
   json out{{"entries", json::array()}, {"next", nullptr}};
@@ -169,7 +168,7 @@ http_response season_history(const http_request& request, const Grant& holder,
     out["entries"].push_back(decision_json(entry));
   if (page->has_more)
     out["next"] = page->entries.back().position;
-  return json_response(out);
+  return history_response(out, request);
 }
 
 } // namespace touchline::front

@@ -4,7 +4,7 @@
 
 #include "messages/runtime/accounts.hpp"
 #include "nodes/front/http/http_message.hpp"
-#include "storage/store.hpp"
+#include "server/history/history_reader.hpp"
 
 #include <cstddef>
 #include <string>
@@ -17,10 +17,10 @@ inline constexpr std::size_t max_history_entries = 200;
 inline constexpr std::size_t max_history_fixtures = 4;
 
 /// `{"entries":[…],"next":…}`, the newest first: what came from outside, with each match as it was
-/// before and as it is after. The parameters are `before`, the position to go on from, and `limit`.
-/// FORBIDDEN to who does not see everything of the league. Reads the whole stream of the season.
+/// before and as it is after. The parameters are `after`, the position to go on from, and `limit`.
+/// FORBIDDEN to who does not see everything of the league.
 http_response season_history(const http_request& request, const Grant& holder,
                              const std::string& league, const std::string& season,
-                             const storage::store& store);
+                             nodes::history_reader& reader);
 
 } // namespace touchline::front

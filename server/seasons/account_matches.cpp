@@ -22,9 +22,6 @@ namespace touchline::nodes {
 
 namespace {
 
-/// Years have four digits.
-constexpr size_t max_searched_seasons = 10'000;
-
 template <class Message>
 Message season_question(const FixtureList& list) {
   Message question;
@@ -99,14 +96,13 @@ private:
     std::set<std::string> recent;
     for (const auto* competitions : {&league.divisions(), &league.cups()})
       for (const auto& x : *competitions) {
-        const auto seasons = seasons_of(access_.store(), x.league(), max_searched_seasons);
+        const auto seasons = newest_seasons_of(access_.store(), x.league(), 2);
         if (!seasons)
           return false;
-        for (auto i = seasons->size() - std::min<size_t>(seasons->size(), 2); i < seasons->size();
-             ++i) {
-          stored.emplace_back(x.league(), (*seasons)[i]);
+        for (const auto& season : *seasons) {
+          stored.emplace_back(x.league(), season);
           if (!x.cup() || league.divisions().empty())
-            recent.insert((*seasons)[i]);
+            recent.insert(season);
         }
       }
     for (const auto& [key, season] : stored) {

@@ -292,18 +292,16 @@ void keep_remaining(const LeagueSeason& season, Calendar& calendar) {
 /// The latest season before this one that any division has; empty for none.
 tl::expected<std::string, refusal> season_before(league_access& access,
                                                  const LeagueSeason& season) {
-  constexpr size_t any_number = 10'000;
   std::string latest;
   for (const auto& division : season.league().divisions()) {
     std::vector keys{division.league()};
     keys.insert(keys.end(), division.former_keys().begin(), division.former_keys().end());
     for (const auto& key : keys) {
-      const auto known = seasons_of(access.store(), key, any_number);
+      const auto known = newest_seasons_of(access.store(), key, 1, season.season());
       if (!known)
         return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
       for (const auto& x : *known)
-        if (x < season.season())
-          latest = std::max(latest, x);
+        latest = std::max(latest, x);
     }
   }
   return latest;

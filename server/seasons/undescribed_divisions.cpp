@@ -15,9 +15,6 @@ namespace {
 
 constexpr std::string_view season_kind = "fixture-manager/";
 
-/// Years have four digits.
-constexpr size_t most_seasons = 10'000;
-
 } // namespace
 
 std::vector<std::string> agreed_tenants(optional_reads& reads, const League& league) {
@@ -65,7 +62,7 @@ tl::expected<void, refusal> add_undescribed_divisions(league_access& access, opt
     for (const auto& key : *keys) {
       if (actors::lists_key(described, key))
         continue;
-      const auto seasons = seasons_of(access.store(), key, most_seasons);
+      const auto seasons = newest_seasons_of(access.store(), key, 1);
       if (!seasons)
         return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
       if (seasons->empty())

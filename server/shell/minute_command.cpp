@@ -61,19 +61,19 @@ result show_minutes(session& with, const invocation& how) {
   wanted.match = static_cast<uint32_t>(how.number("--match", 0));
   wanted.team = how.value("--team");
   wanted.limit = std::clamp<uint64_t>(how.number("--limit", usual_minutes), 1, nodes::max_minutes);
-  auto minutes
-    = nodes::read_minutes(with.store(), "fixture-manager/" + league + '/' + *season, wanted);
+  nodes::history_reader reader{with.store()};
+  auto minutes = nodes::read_minutes(reader, "fixture-manager/" + league + '/' + *season, wanted);
   if (!minutes)
     return tl::unexpected{with.explain(minutes.error())};
   report out{
     json::array(),
     text_table{
       {{"When (UTC)", false, 12}, {"Who", false, 8}, {"What", false, 24}, {"Why", false, 12}}, {}}};
-  for (auto& x : *minutes) {
+  for (auto& x : minutes->minutes) {
     out.data.push_back(minute_json(x));
     out.table->rows.push_back({nodes::time_text(x.handled_ms), name_of(x.by), x.text, x.reason});
   }
-  if (minutes->empty())
+  if (minutes->minutes.empty())
     out.after = "There are no matching changes in " + league + ' ' + *season + ".\n";
   return out;
 }

@@ -41,6 +41,34 @@ test('minutes, history and changes answer as that release did', async () => {
     assert.deepEqual(reduced(await server.must('op', 'GET', path), answer), answer, path);
 });
 
+test('each list is paged with `next` and `after`, and compressed', async () => {
+  const division = '/v1/leagues/u12/seasons/2024-25';
+  for (const [path, field] of [
+    [division + '/minutes', 'minutes'],
+    [division + '/history', 'entries'],
+    ['/v1/pyramids/u12/seasons/2024-25/history', 'entries']
+  ]) {
+    const whole = await server.must('op', 'GET', path + '?limit=200');
+    const pages = [await server.must('op', 'GET', path + '?limit=2')];
+    while (pages.at(-1).next)
+      pages.push(await server.must('op', 'GET', `${path}?limit=2&after=${encodeURIComponent(pages.at(-1).next)}`));
+    assert.ok(pages.length > 2, path);
+    // Minutes are listed oldest first.
+    if (field === 'minutes') pages.reverse();
+    assert.deepEqual(pages.flatMap(x => x[field]), whole[field], path);
+  }
+  const { changes } = await server.must('op', 'GET', division + '/changes');
+  const rest = await server.must('op', 'GET', `${division}/changes?after=${encodeURIComponent(changes[1].id)}`);
+  assert.deepEqual(rest.changes, changes.slice(2));
+  assert.equal((await server.ask('op', 'GET', division + '/minutes?after=7')).status, 422);
+  for (const view of ['minutes', 'history', 'changes']) {
+    const headers = { authorization: `Bearer ${server.tokens.op}`, 'accept-encoding': 'gzip' };
+    const reply = await fetch(`${front.base}${division}/${view}`, { headers });
+    assert.deepEqual([reply.headers.get('content-encoding'), reply.headers.get('cache-control')], ['gzip', 'no-store']);
+    await reply.json();
+  }
+});
+
 test('every sentence of the history has a phrase that gives the same English', async () => {
   const path = '/v1/pyramids/u12/seasons/2024-25/history?limit=200';
   const { entries } = await server.must('op', 'GET', path);

@@ -2,6 +2,7 @@
 // state, and one that is out of date is refused and changes nothing. TOUCHLINE_SEED repeats a run.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { Server } from '../api/privacy_league.mjs';
 import { eventually } from '../page/real_cluster.mjs';
 import { RealFront } from '../page/real_front.mjs';
 import { addAccount } from '../joining/old_leagues.mjs';
@@ -426,4 +427,19 @@ test('a team move and a rollover are one entry each, and close the old season', 
   assert.equal((await league.entry('The 2025-26 season was started')).kind, 'ROLLOVER');
   await eventually(async () => (await league.history({ kinds: 'RESULT_ENTERED', limit: 1 })).entries[0].state === 'CLOSED', 'a closed season');
   assert.equal((await league.undo(last.undo)).status, 409);
+});
+
+test('a restarted server reads the same history as the one that followed each change', async () => {
+  const read = async () => {
+    const pages = [await league.history({ limit: 200 })];
+    while (pages.at(-1).next) pages.push(await league.history({ limit: 200, after: pages.at(-1).next }));
+    return pages.flatMap(x => x.entries);
+  };
+  const followed = await read();
+  await front.kill();
+  await front.start('--config', front.folder + '/front.conf');
+  league.server = new Server(front.base);
+  await league.server.signIn('op');
+  // The rollover's last steps may have added entries since.
+  assert.deepEqual((await read()).slice(-followed.length), followed);
 });

@@ -46,9 +46,10 @@ FixtureListGenerate small_list() {
 /// "ann: Ash v Elm finished 2-1. (fog)" for each entry.
 std::vector<std::string> lines_of(test_node& node, const nodes::minute_filter& wanted = {}) {
   std::vector<std::string> out;
-  auto minutes = nodes::read_minutes(node.runtime().store(), address, wanted);
+  nodes::history_reader reader{node.runtime().store()};
+  auto minutes = nodes::read_minutes(reader, address, wanted);
   BOOST_TEST_REQUIRE(minutes.has_value());
-  for (auto& x : *minutes)
+  for (auto& x : minutes->minutes)
     out.push_back(x.by.account() + ": " + x.text + (x.reason.empty() ? "" : " (" + x.reason + ')'));
   return out;
 }
@@ -92,8 +93,9 @@ BOOST_AUTO_TEST_CASE(a_season_has_a_minute_book) {
   BOOST_TEST(lines_of(node, {.team = "elm"}) == (std::vector{all[1], all[2], all[3]}),
              per_element());
   BOOST_TEST(lines_of(node, {.limit = 1}) == std::vector{all[3]}, per_element());
-  auto last = nodes::read_minutes(node.runtime().store(), address, {.limit = 1});
-  BOOST_TEST(lines_of(node, {.before = last->front().position}).size() == 3u);
+  nodes::history_reader reader{node.runtime().store()};
+  auto last = nodes::read_minutes(reader, address, {.limit = 1});
+  BOOST_TEST(lines_of(node, {.before = {last->minutes.front().position}}).size() == 3u);
 }
 
 BOOST_AUTO_TEST_CASE(a_season_that_was_removed_or_only_asked_for_is_not_there) {

@@ -135,9 +135,9 @@ export class DisciplinePage extends Component {
         match.cause !== 'TEAM_WITHDREW' &&
         (match.tie > 0 || countsInTable(match, rulesOf(division)))
     );
-    const fines = (readHistory(where, { kinds: 'FINE' }).data?.entries ?? []).filter(
-      x => x.state !== 'UNDONE' && !x.undoes
-    );
+    const { finePages = 1 } = this.state;
+    const pages = readHistory(where, { kinds: 'FINE' }, finePages);
+    const fines = pages.flatMap(x => x.data?.entries ?? []).filter(x => x.state !== 'UNDONE' && !x.undoes);
     const lists = [
       listed(texts.points.list, ofAll((x, place) => this.pointRows(x, place))),
       listed(texts.suspension.list, ofAll((x, place) => this.suspensionRows(x, place))),
@@ -168,7 +168,8 @@ export class DisciplinePage extends Component {
           })
         ),
         a({ href: toLeague(where, 'money') }, texts.fine.totals)
-      )
+      ),
+      pages.at(-1).data?.next && action(texts.fine.older, () => this.setState({ finePages: finePages + 1 }))
     ];
     if (!lists.some(Boolean)) return empty(texts.nothing, texts.nothingYet);
     return div({}, ...lists, a({ href: toLeague(where, 'history') }, texts.toHistory));

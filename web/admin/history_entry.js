@@ -22,11 +22,22 @@ const mostOpenDetails = 3;
  * One page of a league's history, as `read` gives it.
  * @param {Record<string, string>} query Empty values are left out.
  */
-export function readHistory(where, query) {
+function readPage(where, query) {
   const given = Object.entries({ ...query, limit: String(pageSize) }).filter(([, value]) => value);
   const source = read(`${seasonPath(where)}/history?${new URLSearchParams(given)}`);
   // A copy from before the last change would offer undo commands that the server refuses.
   return source.at === 0 ? { ...source, data: null } : source;
+}
+
+/**
+ * The first `count` pages of a league's history, as far as they have arrived.
+ * @param {Record<string, string>} query
+ */
+export function readHistory(where, query, count) {
+  const pages = [readPage(where, query)];
+  while (pages.length < count && pages.at(-1).data?.next)
+    pages.push(readPage(where, { ...query, after: pages.at(-1).data.next }));
+  return pages;
 }
 
 /** @param {{text: string, text_phrase: string}} entry */

@@ -1,5 +1,5 @@
 // Who did what in a league, when and why, with Undo.
-import { action, hint, selectField } from '../components/controls.js';
+import { action, selectField } from '../components/controls.js';
 import { Component, div, el, h2, section, ul } from '../components/elements.js';
 import { timeOfMinute } from '../components/formats.js';
 import { empty, heading, instead } from '../components/pieces.js';
@@ -11,14 +11,6 @@ import { grouped } from './league_matches.js';
 import { readLeagueSeason } from './league_season.js';
 import { texts } from './texts/history.js';
 import { texts as shared } from './texts/shared.js';
-
-/** The first `count` pages, as far as they have arrived. */
-function readPages(where, league, count) {
-  const pages = [readHistory(where, { league })];
-  while (pages.length < count && pages.at(-1).data?.next)
-    pages.push(readHistory(where, { league, before: pages.at(-1).data.next }));
-  return pages;
-}
 
 /** @param {Map<string, string>} names Of the competitions, by key. */
 function days(entries, names) {
@@ -42,12 +34,11 @@ export class HistoryPage extends Component {
 
   list(names) {
     const { league, count } = this.state;
-    const pages = readPages(this.props.where, league, count);
+    const pages = readHistory(this.props.where, { league }, count);
     const entries = pages.flatMap(x => x.data?.entries ?? []);
     const last = pages.at(-1);
     return div(
       {},
-      pages[0].data?.complete === false && hint(texts.incomplete),
       last.data && !entries.length && empty(texts.none, texts.noneYet, nextStep(this.props.where, 'results')),
       days(entries, names),
       instead(last, texts.theHistory),

@@ -213,6 +213,22 @@ private:
 /// The first records of an entity that come with it; who wants more asks for them.
 constexpr std::size_t entity_bytes = std::size_t{256} << 10;
 
+/// Each address comes with its last position, which saves a reader's cache one query for each.
+template <class IsOurs>
+StoreReply list_addresses(const storage::store& from, const StoreQuery::Listing& query,
+                          const query_bounds& bounds, const IsOurs& is_ours) {
+  auto reply = page{query, bounds}.fill(
+    chunk,
+    [&](const std::string& after, std::size_t n) {
+      return from.addresses(query.prefix(), after, n);
+    },
+    is_ours);
+  if (reply.has_list())
+    for (auto& entry : *reply.mutable_list()->mutable_entries())
+      entry.set_number(from.last_position(entry.key()).value_or(0));
+  return reply;
+}
+
 /// What one entity has from a record on, as the single reads would say it. False when the store
 /// failed.
 bool add_entity(const storage::store& from, const std::string& address, bool with_state,
@@ -382,12 +398,7 @@ StoreReply list(const storage::store& from, const StoreQuery& query, std::uint32
     case StoreQuery::kEntities:
       return entities_page{from, query.entities(), bounds}.fill(is_ours);
     default:
-      return page{query.addresses(), bounds}.fill(
-        chunk,
-        [&](const std::string& after, std::size_t n) {
-          return from.addresses(query.addresses().prefix(), after, n);
-        },
-        is_ours);
+      return list_addresses(from, query.addresses(), bounds, is_ours);
   }
 }
 

@@ -72,6 +72,7 @@ export const texts = translated('discipline', {
     submit: 'Issue fine',
     done: (team, amount) => `${team} were fined ${amount}.`,
     list: 'Latest fines',
+    older: 'Show older fines',
     totals: 'See each team’s total, including fines for cards, under Money'
   },
 

@@ -8,7 +8,6 @@ export const texts = translated('history', {
   allDivisions: 'Whole league',
   none: 'No changes yet',
   noneYet: 'Results, decisions and other changes will be listed here.',
-  incomplete: 'This league is very large, so changes to some teams or accounts are not listed.',
   older: 'Show older entries',
   unknownAccount: 'Command line',
   reason: reason => `Reason: ${reason}`,

@@ -79,6 +79,7 @@ export const discipline = {
     submit: 'Geldstrafe verhängen',
     done: (team, amount) => `Gegen ${team} wurde eine Geldstrafe von ${amount} verhängt.`,
     list: 'Letzte Geldstrafen',
+    older: 'Ältere Geldstrafen anzeigen',
     totals: 'Summen je Mannschaft samt Geldstrafen für Karten unter „Finanzen“ ansehen'
   },
 

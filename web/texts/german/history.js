@@ -10,8 +10,6 @@ export const history = {
   allDivisions: 'Ganze Liga',
   none: 'Noch keine Änderungen',
   noneYet: 'Hier werden Ergebnisse, Entscheidungen und andere Änderungen aufgeführt.',
-  incomplete:
-    'Diese Liga ist sehr groß. Änderungen an einigen Mannschaften oder Konten sind deshalb nicht aufgeführt.',
   older: 'Ältere Einträge anzeigen',
   unknownAccount: 'Kommandozeile',
   reason: reason => `Grund: ${reason}`,

@@ -1,0 +1,50 @@
+// The gateway's readers of histories and minutes, each with its own cache and thread.
+#pragma once
+
+#include "nodes/access/league_access.hpp"
+#include "nodes/front/client/worker.hpp"
+#include "nodes/front/http/http_message.hpp"
+#include "server/history/history_reader.hpp"
+
+#include <nlohmann/json_fwd.hpp>
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace touchline::front {
+
+/// The memory of the cache of minute books.
+inline constexpr std::size_t max_minutes_cache_bytes = std::size_t{16} << 20;
+
+/// A league whose list of teams has this many records is read into the cache at start-up.
+inline constexpr std::uint64_t min_preloaded_records = 1'000;
+
+class history_services {
+public:
+  /// Starts to read the oldest leagues in the background, until the cache is half full.
+  explicit history_services(nodes::league_access& access);
+
+  void show_metrics(caf::actor_system& system) const;
+  void close();
+
+  /// Only jobs of `history_thread` may use it.
+  nodes::history_reader history;
+  /// Only jobs of `minutes_thread` may use it. Visitors read minutes, so they must neither wait for
+  /// a league's history nor push it out of the cache.
+  nodes::history_reader minutes;
+  worker history_thread;
+  worker minutes_thread;
+
+private:
+  void find_old_leagues();
+  void preload(std::vector<std::string> pyramids);
+
+  nodes::league_access& access_;
+};
+
+/// Like `json_response`, but compressed if the client accepts that.
+http_response history_response(const nlohmann::json& body, const http_request& request);
+
+} // namespace touchline::front
