@@ -1,5 +1,6 @@
 #include "messages/league_policy.hpp"
 
+#include "messages/league_deletion.hpp"
 #include "messages/publication.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
@@ -148,7 +149,21 @@ std::optional<std::string_view> league_policy::key_part(std::string_view functio
 }
 
 std::string league_policy::tenant_of(std::string_view address) const {
+  const auto kind = kind_of(address);
+  if (kind == "identity")
+    return std::string{pyramid_of(tenant_of_account(address.substr(address.find('/') + 1)))};
+  // A request to delete a league outlives the league, and is not moved or restored with it.
+  const auto* context = catalogue_data::context_of_kind(kind);
+  if (kind == "league-deletion" || (context && context->is_built_in))
+    return {};
   return pyramid_of_address(address);
+}
+
+phrase league_policy::deleted_tenant_text(const std::string& tenant) const {
+  return phrase("league.deleted",
+                "The league with the key \"{key}\" has been deleted. To start again, create a new "
+                "league with another key.",
+                {{"key", tenant}});
 }
 
 std::optional<phrase> league_policy::check_tenant(std::string_view tenant) const {
@@ -232,6 +247,11 @@ std::optional<refusal> league_policy::check_consent(const Grant& who, const Mess
       phrase("access.transfer-needs-agreement",
              "Both clubs must agree to a transfer. Offer it to {team, team} instead{hint, api}.",
              {{"hint", " (transfer.propose)"}, {"team", excerpt(other)}})};
+  const auto* deletion = dynamic_cast<const PyramidDelete*>(&body);
+  if (who.role() != OPERATOR && deletion && deletion->has_grace_days())
+    return refusal{FORBIDDEN, phrase("access.grace-period-needs-operator",
+                                     "Only a server administrator can choose the grace period. "
+                                     "Send the request without \"grace_days\".")};
   const auto* deal = dynamic_cast<const SponsorUpdate*>(&body);
   if (who.role() == SPONSOR && deal
       && (deal->has_amount_per_season() || !deal->bonuses().empty() || deal->without_bonuses()

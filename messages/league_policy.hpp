@@ -21,6 +21,7 @@ public:
                                            std::string_view value) const override;
   std::string tenant_of(std::string_view address) const override;
   std::optional<phrase> check_tenant(std::string_view tenant) const override;
+  phrase deleted_tenant_text(const std::string& tenant) const override;
   std::optional<phrase> check_rights(const std::string& account, Role role, const key_list& teams,
                                      const key_list& sponsors) const override;
 

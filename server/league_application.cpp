@@ -5,6 +5,7 @@
 #include "actors/ground_manager/ground_manager.hpp"
 #include "actors/import_settings/import_settings.hpp"
 #include "actors/league_accounts/league_accounts.hpp"
+#include "actors/league_deletion/league_deletion.hpp"
 #include "actors/line_ups/line_ups.hpp"
 #include "actors/mail_manager/mail_manager.hpp"
 #include "actors/match_desk/match_desk.hpp"
@@ -52,6 +53,7 @@ application league_application() {
   app.entity<actors::season_calendar>();
   app.entity<actors::referee_manager>();
   app.entity<actors::import_settings>();
+  app.entity<actors::league_deletion>();
 
   app.extend<access_policy>(std::make_shared<league_policy>());
   app.extend<nodes::answer_review>(std::make_shared<nodes::clash_review>());

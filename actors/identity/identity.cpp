@@ -587,6 +587,16 @@ decided<event> identity::decide(const state& now, const TokenCheck& message, con
   return decision<event>{}.answer_with(grant_of(now, message.account(), *open));
 }
 
+decided<event> identity::decide(const state& now, const EntityDelete& message, const header&) {
+  if (now.rights().role() == OPERATOR)
+    return refuse(CONFLICT, "The account " + message.key()
+                              + " is an operator. Give it another role before you delete it.");
+  decision<event> result;
+  for (auto& link : email_index_changes(message.key(), now.rights().mail(), {}))
+    result.send(std::move(link));
+  return result;
+}
+
 void identity::apply(state& now, const event& fact) {
   switch (fact.event_case()) {
     case event::kCreated:

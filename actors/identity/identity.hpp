@@ -9,6 +9,7 @@
 #include "actors/identity/identity.pb.h"
 #include "actors/identity/password_costs.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "messages/runtime/deletion.hpp"
 #include "touchline/entity.hpp"
 
 #include <set>
@@ -69,7 +70,7 @@ struct identity {
   using event = IdentityEvent;
   using messages = message_list<AccountCreate, AccountUpdate, AccountInvite, AccountUnlock,
                                 AccountActivate, AccountSetPassword, AccountChallenge, AccountGet,
-                                TokenIssue, TokenRevoke, TokenCheck>;
+                                TokenIssue, TokenRevoke, TokenCheck, EntityDelete>;
 
   /// Refuses bad names, roles that do not fit their teams and sponsors, and an account that is
   /// there already.
@@ -108,6 +109,10 @@ struct identity {
   /// What the account may do now. Refuses a token that is revoked or expired, and an account
   /// without rights.
   static decided<event> decide(const state&, const TokenCheck&, const header&);
+
+  /// Removes the account from the email index. Refuses an operator's account: a cluster that lost
+  /// its last operator would be open to everyone.
+  static decided<event> decide(const state&, const EntityDelete&, const header&);
 
   static void apply(state&, const event&);
 

@@ -198,6 +198,14 @@ decided<event> league_accounts::decide(const state& now, const AccountInvite& me
   return with_mail(now, message.account(), identity::decide(now, message, head));
 }
 
+decided<event> league_accounts::decide(const state& now, const EntityDelete& message,
+                                       const header& head) {
+  auto result = identity::decide(now, message, head);
+  if (result)
+    tell_of_mail(now, {}, message.key(), *result);
+  return result;
+}
+
 decided<event> league_accounts::decide(const state& now, const AccountSetMail& message,
                                        const header& head) {
   std::set<int> without{now.rights().without_mail().begin(), now.rights().without_mail().end()};

@@ -17,7 +17,7 @@ struct league_accounts : identity {
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, AccountCreate, AccountUpdate,
                    AccountInvite, AccountUnlock, AccountActivate, AccountSetPassword,
                    AccountSetMail, AccountLosePassword, AccountChallenge, AccountGet, TokenIssue,
-                   TokenRevoke, TokenCheck, InfoTeamCarried, InfoClubTeams>;
+                   TokenRevoke, TokenCheck, InfoTeamCarried, InfoClubTeams, EntityDelete>;
 
   using identity::decide;
 
@@ -48,6 +48,7 @@ struct league_accounts : identity {
   static decided<event> decide(const state&, const AccountCreate&, const header&);
   static decided<event> decide(const state&, const AccountUpdate&, const header&);
   static decided<event> decide(const state&, const AccountInvite&, const header&);
+  static decided<event> decide(const state&, const EntityDelete&, const header&);
 
   /// Refuses what is no address.
   static decided<event> decide(const state&, const AccountSetMail&, const header&);

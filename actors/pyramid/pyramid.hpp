@@ -7,6 +7,7 @@
 #include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
 #include "messages/joining.hpp"
+#include "messages/league_deletion.hpp"
 #include "messages/leagues.hpp"
 #include "messages/seasons.hpp"
 #include "messages/sponsors.hpp"
@@ -31,7 +32,7 @@ struct pyramid {
     = message_list<PyramidUpdate, PyramidDescribe, PyramidJoin, PyramidSurvey, ScheduleDivisions,
                    RolloverConfirm, RolloverStart, TeamMove, PyramidReport, InfoTeamCarried,
                    PyramidCreate, PyramidGet, SponsorDistribute, SeasonSettled, InfoTeamRelegated,
-                   InfoTeamPromoted>;
+                   InfoTeamPromoted, PyramidDelete>;
 
   /// Changes settings and divisions, and passes names, time zone and promotion paths on to the
   /// seasons. Refuses what `check_league` does, an outdated revision, and dropping a division that
@@ -44,6 +45,10 @@ struct pyramid {
   /// Records which league this one has joined. Refuses a league that has joined another, that
   /// others have joined, or that rolls over automatically.
   static decided<event> decide(const state&, const PyramidJoin&, const header&);
+
+  /// Schedules the league's deletion. Refuses a league that has joined another, or is busy with a
+  /// task.
+  static decided<event> decide(const state&, const PyramidDelete&, const header&);
 
   static decided<event> decide(const state&, const PyramidSurvey&, const header&);
 

@@ -37,15 +37,15 @@ archiver::archiver(const runtime_options& options, uint32_t partition, int64_t s
   next_pass_ms_ = next_expiry_ms_ = steady_ms + pause_ms();
 }
 
-void archiver::hurry() noexcept {
+void archiver::hurry(uint64_t ticket) noexcept {
+  awaited_ticket_ = std::max(awaited_ticket_, ticket);
   has_work_ = true;
   next_pass_ms_ = 0;
 }
 
 void archiver::archive_everything(uint64_t ticket) noexcept {
-  awaited_ticket_ = std::max(awaited_ticket_, ticket);
   wants_everything_ = true;
-  hurry();
+  hurry(ticket);
 }
 
 bool archiver::has_archived_everything(uint64_t applied_ticket) const noexcept {

@@ -29,8 +29,8 @@ public:
   /// A new record is in the store.
   void note_record() noexcept { has_work_ = true; }
 
-  /// The next pass starts without a pause.
-  void hurry() noexcept;
+  /// The next pass starts without a pause, once `ticket` is in the store.
+  void hurry(uint64_t ticket = 0) noexcept;
 
   /// The next pass starts without a pause, and archives records whatever their age. It waits until
   /// `ticket` is in the store.

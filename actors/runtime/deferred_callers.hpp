@@ -32,6 +32,16 @@ public:
     return out;
   }
 
+  /// Takes out everybody who waits for an answer of this entity.
+  std::vector<waiting> take_of(const std::string& address) {
+    std::vector<waiting> out;
+    for (auto at = callers_.lower_bound({address, {}});
+         at != callers_.end() && at->first.first == address; at = callers_.erase(at))
+      for (auto& x : at->second)
+        out.emplace_back(at->first.second, std::move(x.caller));
+    return out;
+  }
+
   /// Takes out who has waited until this tick.
   std::vector<waiting> take_late(uint64_t tick) {
     std::vector<waiting> out;

@@ -1,5 +1,7 @@
 #include "actors/runtime/entity.hpp"
 
+#include "messages/runtime/deletion.hpp"
+
 #include <algorithm>
 
 namespace touchline::actors {
@@ -22,7 +24,7 @@ void install_kinds(std::vector<entity_kind> kinds) {
 }
 
 bool entity_kind::can_handle(uint32_t number) const {
-  return std::ranges::find(handles, number) != handles.end();
+  return std::ranges::find(handles, number) != handles.end() || number == number_of<EntityDelete>;
 }
 
 const entity_kind* entity_kinds::find(std::string_view name) const {

@@ -7,6 +7,7 @@
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/deletion.hpp"
 #include "messages/runtime/redact.hpp"
 #include "messages/runtime/revision.hpp"
 
@@ -157,7 +158,10 @@ tl::expected<void, refusal> entity_actor::activate() {
   tl::expected<void, refusal> replayed;
   for (;;) {
     auto progress = environment_->store->read_stream(
-      address_, position_ + 1, {}, [this, &replayed](uint64_t, std::string_view bytes) {
+      address_, position_ + 1, {}, [this, &replayed](uint64_t position, std::string_view bytes) {
+        // A stream that was loaded after a deletion starts after the tombstone.
+        if (position_ == 0 || ending_)
+          position_ = position - 1;
         replayed = replay(bytes);
         return replayed.has_value();
       });
@@ -168,8 +172,9 @@ tl::expected<void, refusal> entity_actor::activate() {
     if (progress->at_end)
       break;
   }
+  auto checked = apply_tombstone();
   deadline_ms_ = next_deadline_ms();
-  return {};
+  return checked;
 }
 
 tl::expected<void, refusal> entity_actor::replay(std::string_view bytes) {
@@ -187,6 +192,9 @@ tl::expected<void, refusal> entity_actor::replay(std::string_view bytes) {
   timers_.apply(x);
   if (!x.cause().from().empty())
     inbox_[x.cause().from()] = x.cause().sequence();
+  ending_.reset();
+  if (x.ends_entity())
+    become_deleted(std::move(x));
   return {};
 }
 
@@ -231,6 +239,8 @@ void entity_actor::fail(ErrorCode code, std::string text, bool while_activating)
 
 void entity_actor::handle(const header& head, uint32_t number,
                           const google::protobuf::Message& body) {
+  if (auto current = ending_ ? reactivate_if_loaded() : tl::expected<void, refusal>{}; !current)
+    return fail(current.error().code, current.error().text, true);
   if (is_known(head, number, body))
     return;
   if (auto dropped = check_letter(*environment_->store, head, number, body)) {
@@ -274,6 +284,8 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
   if (passed && !fired)
     return encoded_decision{};
   const auto handle = [&](const header& with) {
+    if (number == number_of<EntityDelete>)
+      return decide_deletion(with, body);
     return fired ? entity_->fire(with, {*fired}) : entity_->decide(with, number, body);
   };
   const auto revision = environment_->routes->revision();
@@ -282,7 +294,11 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
                    : handle(head);
   if (auto mistake = decided ? check_reply_types(*decided, number) : std::nullopt)
     return tl::unexpected{std::move(*mistake)};
-  if (!decided || decided->timers.empty())
+  if (decided
+      && (decided->ends_entity
+          || number == number_of<TenantMark>)&&!environment_->routes->uses_archive())
+    return tl::unexpected{needs_finished_upgrade("deletion")};
+  if (!decided || decided->timers.empty() || decided->ends_entity)
     return decided;
   if (!kind_.has_timers)
     return refuse(HANDLER_FAILED, "The entity type " + kind_.name
@@ -338,7 +354,9 @@ void entity_actor::set_aside(const set_aside_request& request) {
 bool entity_actor::is_known(const header& head, uint32_t number,
                             const google::protobuf::Message& body) {
   if (head.from_outside())
-    return is_known_command(head, number, body);
+    return is_known_command(head, number, body) || is_gone(head, number);
+  if (is_gone(head, number))
+    return true;
   auto mark = inbox_.find(head.from);
   auto seen = mark == inbox_.end() ? 0 : mark->second;
   if (head.sequence <= seen)
@@ -388,6 +406,8 @@ bool entity_actor::is_known_command(const header& head, uint32_t number,
 tl::expected<std::optional<entity_actor::answered_command>, refusal> entity_actor::find_command(
   const std::string& id) {
   using found_t = std::optional<answered_command>;
+  if (ending_)
+    return command_in(*ending_, id);
   if (auto at = recent_.find(id); at != recent_.end())
     return found_t{at->second};
   auto position = environment_->store->find_command(address_, id);
@@ -402,12 +422,20 @@ tl::expected<std::optional<entity_actor::answered_command>, refusal> entity_acto
   if (!*bytes || !x.ParseFromString(**bytes))
     return refuse(DAMAGED, "Record " + std::to_string(**position) + " of " + address_
                              + " is missing. Restore the data directory from a backup.");
-  for (auto& late : x.late_answer())
+  return command_in(x, id);
+}
+
+std::optional<entity_actor::answered_command> entity_actor::command_in(const Record& x,
+                                                                       const std::string& id) {
+  for (const auto& late : x.late_answer())
     if (late.id() == id)
-      return found_t{{x.position(), late.command_hash(), to_answer(late.answer(), x.position()),
-                      false, sender_of(late, x)}};
-  return found_t{{x.position(), x.command_hash(), to_answer(x.answer(), x.position()), x.deferred(),
-                  x.cause().by().account(), x.cause().message()}};
+      return answered_command{x.position(), late.command_hash(),
+                              to_answer(late.answer(), x.position()), false, sender_of(late, x)};
+  if (x.cause().id() != id)
+    return std::nullopt;
+  return answered_command{
+    x.position(), x.command_hash(),         to_answer(x.answer(), x.position()),
+    x.deferred(), x.cause().by().account(), x.cause().message()};
 }
 
 void entity_actor::record(const header& head, uint32_t number,
@@ -428,6 +456,9 @@ void entity_actor::record(const header& head, uint32_t number,
   outcome.reply = {{}, OK, {}, std::move(decided.reply), position_ + 1, false};
   if (decided.refused)
     outcome.reply = refused(*decided.refused, position_ + 1);
+  x.set_ends_entity(decided.ends_entity);
+  // A deleted entity cannot answer later.
+  decided.deferred = decided.deferred && !decided.ends_entity;
   if (head.from_outside()) {
     outcome.deferred = decided.deferred;
     x.set_deferred(decided.deferred);
@@ -478,6 +509,8 @@ void entity_actor::add_late_answers(std::vector<deferred_answer> late, Record& r
 }
 
 int64_t entity_actor::next_deadline_ms() const {
+  if (ending_)
+    return 0;
   return kind_.has_timers ? timers_.deadline_ms() : entity_->deadline_ms();
 }
 
@@ -549,7 +582,6 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
 void entity_actor::commit(const header& head, Record x, entity_outcome outcome) {
   position_ = x.position();
   timers_.apply(x);
-  note_deadline(outcome);
   x.set_handled_ms(environment_->time->now_ms());
   x.set_node(environment_->node);
   if (!head.dead_letter.empty() && outcome.dead_letter.empty())
@@ -562,10 +594,14 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
     inbox_[head.from] = head.sequence;
   }
   outcome.batch.append(address_, position_, x.SerializeAsString());
-  if (position_ - snapshot_position_ >= environment_->options.snapshot_every) {
+  if (x.ends_entity()) {
+    become_deleted(std::move(x));
+  } else if (position_ - snapshot_position_ >= environment_->options.snapshot_every) {
     outcome.batch.put_snapshot(address_, position_, snapshot());
     snapshot_position_ = position_;
   }
+  note_deadline(outcome);
+  outcome.is_deleted = ending_.has_value();
   outcome.slot = slot_;
   outcome.incarnation = incarnation_;
   outcome.kind = outcome_kind::recorded;
@@ -602,6 +638,7 @@ void entity_actor::respond(outcome_kind kind, answer reply) {
   outcome.incarnation = incarnation_;
   outcome.kind = kind;
   outcome.position = reply.position;
+  outcome.is_deleted = ending_.has_value();
   outcome.reply = std::move(reply);
   send(partition_, std::move(outcome));
 }

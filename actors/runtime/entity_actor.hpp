@@ -45,6 +45,9 @@ struct entity_environment {
   std::shared_ptr<std::atomic<int64_t>> running = std::make_shared<std::atomic<int64_t>>(0);
 };
 
+/// The refusal of a command to a deleted entity.
+refusal entity_deleted(const std::string& address);
+
 /// The actor of one entity. Lives within one partition, knows nothing of the others.
 class entity_actor : public caf::event_based_actor {
 public:
@@ -112,6 +115,18 @@ private:
   void remember(const std::string& id, answered_command command);
   void forget_oldest();
   void forget_stored();
+  static std::optional<answered_command> command_in(const Record& record, const std::string& id);
+
+  // -- deletion -----------------------------------------------------------------------------------
+
+  tl::expected<encoded_decision, refusal> decide_deletion(const header& head,
+                                                          const google::protobuf::Message& body);
+  void become_deleted(Record ending);
+  tl::expected<void, refusal> apply_tombstone();
+  tl::expected<void, refusal> reactivate_if_loaded();
+  tl::expected<std::optional<refusal>, refusal> deletion_refusal() const;
+  /// Responds, and returns true, if the entity or its tenant is deleted and this is not a read.
+  bool is_gone(const header& head, uint32_t number);
 
   std::shared_ptr<const entity_environment> environment_;
   const entity_kind& kind_;
@@ -125,6 +140,8 @@ private:
   read_cache cached_;
   uint64_t position_ = 0;
   uint64_t snapshot_position_ = 0;
+  /// The record that deleted the entity, without its events and messages.
+  std::optional<Record> ending_;
   /// The deadline that is on disk.
   int64_t deadline_ms_ = 0;
   std::map<std::string, uint64_t> inbox_;

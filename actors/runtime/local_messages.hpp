@@ -51,6 +51,8 @@ struct entity_outcome {
   std::string dead_letter;
   /// The command is recorded, and its answer comes later.
   bool deferred = false;
+  /// The entity is deleted, by this record or an earlier one.
+  bool is_deleted = false;
   /// Answers to commands that were deferred, each with its command's id.
   std::vector<answer> late_answers;
   /// The entity's deadline, when the record changed it; 0 for none any more.

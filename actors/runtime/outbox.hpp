@@ -63,6 +63,9 @@ public:
   /// Whether `from` has messages of a flow that began at a front, which are not acknowledged.
   bool is_telling(const std::string& from, const std::string& flow) const;
 
+  /// Whether an entity has a mark that `take_mark_changes` has yet to clear.
+  bool has_mark(const std::string& from) const { return senders_.contains(from); }
+
   /// Senders and flows for which `is_telling` has ended since the last call.
   std::vector<std::pair<std::string, std::string>> take_told() { return std::exchange(told_, {}); }
 

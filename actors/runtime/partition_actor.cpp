@@ -5,6 +5,7 @@
 #include "actors/runtime/storage_refusal.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/deletion.hpp"
 #include "messages/runtime/log_context.hpp"
 #include "messages/runtime/operations.hpp"
 #include "messages/runtime/trace_context.hpp"
@@ -296,6 +297,11 @@ void partition_actor::finish(entity_outcome& outcome) {
   ++x->handled;
   x->position = std::max(x->position, outcome.position);
   touch(*x);
+  if (outcome.is_deleted) {
+    // It leaves memory at the next tick at which it is idle.
+    x->last_active_ms -= options_.idle_ms;
+    ages_.splice(ages_.begin(), ages_, x->age);
+  }
   if (outcome.kind == outcome_kind::out_of_order)
     return;
   const auto& head = message.content.get_as<header>(0);
@@ -311,6 +317,7 @@ void partition_actor::finish(entity_outcome& outcome) {
   entry.position = outcome.position;
   entry.number = number_of_message(message.content);
   entry.is_record = outcome.kind == outcome_kind::recorded;
+  entry.ends_entity = entry.is_record && outcome.is_deleted;
   entry.from_outside = message.from_outside;
   entry.from = std::move(message.from);
   entry.reply = std::move(outcome.reply);
@@ -338,10 +345,14 @@ void partition_actor::finish(entity_outcome& outcome) {
         outcome.batch.set_outbox(x->address, *mark);
     entry.messages = std::move(outcome.messages);
     entry.ticket = last_ticket_ + 1;
-    auto awaited = is_about_letter(entry);
+    auto awaited = is_read_at_once(entry);
+    if (outcome.is_deleted && outbox_.has_mark(x->address))
+      deleted_senders_.insert(x->address);
     in_flight_.push_back(std::move(entry));
     submit(std::move(outcome.batch));
-    if (awaited)
+    if (outcome.is_deleted)
+      hurry_archiving();
+    else if (awaited)
       submit({});
     return;
   }
@@ -446,13 +457,14 @@ void partition_actor::committed(const commit_notice& notice) {
   continue_archiving();
 }
 
-bool partition_actor::is_about_letter(const in_flight& entry) {
-  return entry.set_aside || !entry.settled_letter.empty();
+/// Dead letters and tenants' markers are read from the store as soon as they are known, so they
+/// must be there by then.
+bool partition_actor::is_read_at_once(const in_flight& entry) {
+  return entry.set_aside || !entry.settled_letter.empty() || entry.number == number_of<TenantMark>;
 }
 
-/// Who hears of a dead letter may ask for it at once: it must be there.
 bool partition_actor::may_be_released(const in_flight& entry) const {
-  return entry.ticket <= (is_about_letter(entry) ? applied_ticket_ : durable_ticket_);
+  return entry.ticket <= (is_read_at_once(entry) ? applied_ticket_ : durable_ticket_);
 }
 
 void partition_actor::note_applied() {
@@ -551,6 +563,11 @@ void partition_actor::release(in_flight entry, std::vector<acknowledgement>& ent
     answer_when_told(entry.address, std::move(entry.from), std::move(entry.reply));
   for (auto& late : entry.late_answers)
     answer_late(entry.address, std::move(late));
+  if (!entry.ends_entity)
+    return;
+  const auto why = entity_deleted(entry.address);
+  for (auto& [id, from] : deferred_.take_of(entry.address))
+    answer_one(from, {id, why.code, why.text, {}, entry.position, false});
 }
 
 // -- answers that come later, deadlines -----------------------------------------------------------
@@ -979,13 +996,18 @@ void partition_actor::update_marks() {
   if (changes.empty())
     return;
   storage::write_batch batch;
+  size_t erasable = 0;
   for (auto& change : changes) {
-    if (change.lowest_position)
+    if (change.lowest_position) {
       batch.set_outbox(change.from, *change.lowest_position);
-    else
+    } else {
       batch.clear_outbox(change.from);
+      erasable += deleted_senders_.erase(change.from);
+    }
   }
   submit(std::move(batch));
+  if (erasable > 0)
+    hurry_archiving();
 }
 
 activity partition_actor::current_activity(int64_t begun_until_ms) {

@@ -29,6 +29,7 @@
 #include <optional>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 namespace touchline::actors {
@@ -132,6 +133,7 @@ private:
     uint64_t position = 0;
     uint32_t number = 0;
     bool is_record = false;
+    bool ends_entity = false;
     /// What a flow waits for when the message was set aside.
     std::optional<overdue_flow> set_aside;
     int64_t flow_deadline_ms = 0;
@@ -180,7 +182,7 @@ private:
   void submit(storage::write_batch batch);
   void flush_backlog();
   void committed(const commit_notice& notice);
-  static bool is_about_letter(const in_flight& entry);
+  static bool is_read_at_once(const in_flight& entry);
   bool may_be_released(const in_flight& entry) const;
   void note_applied();
   void open();
@@ -239,6 +241,7 @@ private:
   // -- archiving ----------------------------------------------------------------------------------
 
   void continue_archiving();
+  void hurry_archiving();
   void take_archive_step(archiving_planned& planned);
   caf::response_promise archive_everything();
 
@@ -286,6 +289,8 @@ private:
   restart_tracker restarts_;
   awaited_flows awaited_;
   archiver archiver_;
+  /// Deleted entities that cannot be erased until their messages are acknowledged.
+  std::unordered_set<std::string> deleted_senders_;
   std::vector<caf::response_promise> archive_waiters_;
 
   size_t commands_ = 0;

@@ -39,6 +39,12 @@ void partition_actor::continue_archiving() {
     job();
 }
 
+void partition_actor::hurry_archiving() {
+  // A barrier, so that the replica applies what was submitted without its usual delay.
+  submit({});
+  archiver_.hurry(last_ticket_);
+}
+
 void partition_actor::take_archive_step(archiving_planned& planned) {
   if (failed_)
     return;

@@ -64,6 +64,10 @@ std::optional<phrase> access_policy::check_tenant(std::string_view) const {
   return "An account's name cannot contain a slash.";
 }
 
+phrase access_policy::deleted_tenant_text(const std::string& tenant) const {
+  return "The tenant " + tenant + " has been deleted.";
+}
+
 std::optional<phrase> access_policy::check_rights(const std::string&, Role, const key_list& teams,
                                                   const key_list& sponsors) const {
   if (teams.empty() && sponsors.empty())

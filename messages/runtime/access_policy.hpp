@@ -66,6 +66,9 @@ public:
   /// What is wrong with the part of an account's name before the slash, if anything.
   virtual std::optional<phrase> check_tenant(std::string_view tenant) const;
 
+  /// Why a deleted tenant accepts no commands.
+  virtual phrase deleted_tenant_text(const std::string& tenant) const;
+
   /// What is wrong with the teams and sponsors of an account in a role, if anything.
   virtual std::optional<phrase> check_rights(const std::string& account, Role role,
                                              const key_list& teams, const key_list& sponsors) const;

@@ -156,6 +156,15 @@ bool append_key(const google::protobuf::Message& body, std::string_view key, std
   return true;
 }
 
+/// The kind is a placeholder too in entity.delete, which goes to entities of any kind.
+bool append_address(const google::protobuf::Message& body, const message_receiver& receiver,
+                    std::string& out) {
+  if (!append_key(body, receiver.kind, out))
+    return false;
+  out += '/';
+  return append_key(body, receiver.key_template, out);
+}
+
 } // namespace
 
 bool message_info::is_sent_by(std::string_view sender) const {
@@ -213,8 +222,8 @@ std::vector<std::string> addresses_of(const message_info& info,
                                       const google::protobuf::Message& body) {
   std::vector<std::string> result;
   for (auto& receiver : info.receivers) {
-    std::string address = receiver.kind + '/';
-    if (append_key(body, receiver.key_template, address))
+    std::string address;
+    if (append_address(body, receiver, address))
       result.push_back(std::move(address));
   }
   return result;
@@ -225,12 +234,13 @@ tl::expected<std::string, refusal> first_address_of(const message_info& info,
   if (info.receivers.empty())
     return tl::unexpected<refusal>{{INVALID_ARGUMENT, info.name + " has no receiver."}};
   const auto& receiver = info.receivers.front();
-  std::string address = receiver.kind + '/';
-  if (!append_key(body, receiver.key_template, address))
+  std::string address;
+  if (!append_address(body, receiver, address))
     return tl::unexpected<refusal>{
       {INVALID_ARGUMENT,
        info.name + " is missing a field that identifies its receiver. Fill in every field of "
-         + receiver.key_template + '.'}};
+         + (receiver.kind.starts_with('{') ? receiver.kind + '/' : "") + receiver.key_template
+         + '.'}};
   return address;
 }
 

@@ -4,6 +4,7 @@
 #include "actors/runtime/placement.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue_check.hpp"
+#include "messages/runtime/deletion.hpp"
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -82,6 +83,8 @@ mistake check_since(const Descriptor& type) {
 }
 
 mistake check_receiver(const message_info& info, const message_receiver& receiver) {
+  if (info.number == number_of<EntityDelete>)
+    return std::nullopt;
   const auto* kind = actors::installed_kinds().find(receiver.kind);
   if (!kind)
     return fmt::format(R"({} goes to entities of the kind "{}", but there is no such entity type. )"
@@ -126,8 +129,10 @@ mistake check_kind(const actors::entity_kind& kind) {
       return fmt::format(R"(The entity type "{}" handles message {}, which is not in the )"
                          "application's catalogue. Add its file to touchline_catalogue().",
                          kind.name, number);
-    if (std::ranges::find(info->receivers, kind.name, &message_receiver::kind)
-        == info->receivers.end())
+    if (
+      number
+        != number_of<
+          EntityDelete> && std::ranges::count(info->receivers, kind.name, &message_receiver::kind) == 0)
       return fmt::format(
         R"(The entity type "{}" handles {}, but is not among its receivers. Add a )"
         "`receiver` to the message.",

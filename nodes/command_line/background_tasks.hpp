@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/runtime/runtime.hpp"
+#include "nodes/access/league_access.hpp"
 #include "nodes/configuration/configuration.hpp"
 #include "nodes/security/identity_key.hpp"
 
@@ -17,6 +18,9 @@ struct task_host {
   actors::runtime& runtime;
   /// The cluster's signing key; nothing until the node knows it.
   std::function<std::optional<identity_key>()> key;
+  /// Opens the whole cluster with an operator's rights. Its waits end when `stop` says so.
+  std::function<tl::expected<std::shared_ptr<league_access>, refusal>(std::function<bool()> stop)>
+    connect;
 };
 
 /// Pass a derived class to `application::extend<background_tasks>`. By default there are none.

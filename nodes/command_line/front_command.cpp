@@ -83,8 +83,12 @@ int serve(const nodes::common_options& options, const front_configuration& confi
   if (!running)
     return nodes::fail(running.error().text);
   auto tasks = nodes::extension<nodes::background_tasks>().start(
-    options.config, {(*league)->system(), (*league)->node().runtime(),
-                     [key = *key] { return std::optional{key}; }});
+    options.config,
+    {(*league)->system(), (*league)->node().runtime(), [key = *key] { return std::optional{key}; },
+     [&league](const std::function<bool()>&) {
+       // The pointer owns nothing: the node outlives its tasks.
+       return std::shared_ptr<nodes::league_access>{std::shared_ptr<void>{}, league->get()};
+     }});
   served = running->get();
   spdlog::info("serving http{}://{}", config.server.certificate.empty() ? "" : "s",
                to_string(config.server.listen));

@@ -47,18 +47,27 @@ void read_anew(const cluster_configuration& cluster, uint32_t id,
   spdlog::info("reopened the log file and reloaded the certificates");
 }
 
-/// What the whole cluster has stored, through a connection that lives as long as it is read.
-whole_store_opener::result_type connect_to_store(const cluster_node_options& options,
-                                                 cluster_node& node, std::function<bool()> stop) {
+/// A connection to the node's own cluster. The audit log calls its user ROLE-of-node-ID.
+tl::expected<std::shared_ptr<league_access>, refusal> connect_as(
+  const std::string& role, const cluster_node_options& options, cluster_node& node,
+  std::function<bool()> stop) {
   const auto key = node.key();
   if (!key)
     return tl::unexpected{refusal{UNAVAILABLE, "The node has not joined its cluster yet."}};
   auto opened = connect_beside(options.config, options.id, *key,
-                               "reader-of-node-" + std::to_string(options.id), std::move(stop));
+                               role + "-of-node-" + std::to_string(options.id), std::move(stop));
   if (!opened)
     return tl::unexpected{opened.error()};
-  const std::shared_ptr<league_access> access = std::move(*opened);
-  return std::shared_ptr<const storage::store>{access, &access->store()};
+  return std::shared_ptr<league_access>{std::move(*opened)};
+}
+
+/// What the whole cluster has stored, through a connection that lives as long as it is read.
+whole_store_opener::result_type connect_to_store(const cluster_node_options& options,
+                                                 cluster_node& node, std::function<bool()> stop) {
+  const auto access = connect_as("reader", options, node, std::move(stop));
+  if (!access)
+    return tl::unexpected{access.error()};
+  return std::shared_ptr<const storage::store>{*access, &(*access)->store()};
 }
 
 /// A service is ready when its front serves, or after this time: without a majority of its cluster
@@ -97,7 +106,10 @@ std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_
   std::shared_ptr<companion> beside = options.beside ? options.beside(**node) : nullptr;
   served = beside;
   auto tasks = extension<background_tasks>().start(
-    options.config, {(*node)->system(), (*node)->runtime(), [&node] { return (*node)->key(); }});
+    options.config, {(*node)->system(), (*node)->runtime(), [&node] { return (*node)->key(); },
+                     [&](std::function<bool()> stop) {
+                       return connect_as("tasks", options, **node, std::move(stop));
+                     }});
   std::optional<backup_schedule> backups;
   if (options.backups)
     backups.emplace(**node, options.config, options.id, *options.backups);

@@ -46,6 +46,8 @@ json record_json(const std::string& address, const Record& record, const fact_fi
   for (const auto& x : record.timer())
     out["timers"].push_back(x.due_ms() == 0 ? json{{"name", x.name()}, {"removed", true}}
                                             : json{{"name", x.name()}, {"due_ms", x.due_ms()}});
+  if (record.ends_entity())
+    out["ends_entity"] = true;
   if (!record.dead_letter().empty())
     out["dead_letter"] = record.dead_letter();
   return out;

@@ -57,8 +57,12 @@ tl::expected<bool, refusal> state_replay::step(size_t max_records) {
   if (until_ > 0)
     limits.max_records = std::min<uint64_t>(max_records, until_ - position_);
   bool readable = true;
+  bool starts_later = false;
   auto progress = from_.read_stream(address_, position_ + 1, limits,
                                     [&](uint64_t position, std::string_view bytes) {
+                                      starts_later = until_ > 0 && position > until_;
+                                      if (starts_later)
+                                        return false;
                                       readable = apply(bytes);
                                       position_ = position;
                                       return readable;
@@ -67,6 +71,10 @@ tl::expected<bool, refusal> state_replay::step(size_t max_records) {
     return tl::unexpected{read_failed(progress.error())};
   if (!readable)
     return tl::unexpected{damaged()};
+  if (starts_later)
+    return tl::unexpected<refusal>{{NOT_FOUND, "Record " + std::to_string(until_) + " of "
+                                                 + address_
+                                                 + " was erased when the entity was deleted."}};
   if (until_ > 0 && position_ == until_)
     return true;
   if (progress->at_end && until_ > 0)
@@ -81,6 +89,11 @@ bool state_replay::apply(std::string_view bytes) {
   Record record;
   if (!record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
     return false;
+  if (record.ends_entity()) {
+    entity_ = kind_.create();
+    timers_ = {};
+    return true;
+  }
   timers_.apply(record);
   return std::ranges::all_of(record.event(), [this](auto& event) { return entity_->apply(event); });
 }

@@ -274,13 +274,19 @@ result show_history(session& with, const invocation& how) {
   auto last = with.store().last_position(address);
   if (!last)
     return tl::unexpected{with.explain(last.error())};
+  const auto tombstone = with.store().read_tombstone(address);
+  if (!tombstone)
+    return tl::unexpected{with.explain(tombstone.error())};
+  const auto first = tombstone->value_or(storage::tombstone{}).position + 1;
+  if (*last == 0 && first > 1)
+    return tl::unexpected{address + " has been deleted, and its records have been erased."};
   if (*last == 0)
     return tl::unexpected{"There is no entity " + address + ". Use `actors " + address
                           + "*` to look for similar addresses."};
   auto limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records);
   auto to = std::min(how.number("--to", *last), *last);
   // Without a beginning the newest records are shown.
-  auto from = std::max<uint64_t>(how.number("--from", to >= limit ? to - limit + 1 : 1), 1);
+  auto from = std::max<uint64_t>(how.number("--from", to >= limit ? to - limit + 1 : 1), first);
   auto is_audit = address.starts_with(audit_kind);
   report out{json::array(), is_audit ? audit_table() : history_table()};
   for (auto next = from; next <= to && out.data.size() < limit;) {
@@ -305,7 +311,7 @@ result show_history(session& with, const invocation& how) {
   }
   add_timer_column(out.data, *out.table);
   auto shown_to = from + out.data.size();
-  if (from > 1 || shown_to <= *last)
+  if (from > first || shown_to <= *last)
     out.after = "Records " + std::to_string(from) + " to " + std::to_string(shown_to - 1) + " of "
                 + std::to_string(*last) + ". Use --from N, --to N or --limit N to see others.\n";
   return out;

@@ -1,6 +1,7 @@
 #include "nodes/shell/session.hpp"
 
 #include "actors/runtime/clock.hpp"
+#include "actors/runtime/entity.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/security/authentication.hpp"
@@ -41,9 +42,8 @@ std::string user_and_host() {
 /// What addresses begin with: "team/".
 std::vector<std::string> kinds() {
   std::set<std::string> out;
-  for (auto& message : catalogue_data::messages())
-    for (auto& receiver : message.receivers)
-      out.insert(receiver.kind + '/');
+  for (const auto& kind : actors::installed_kinds().all())
+    out.insert(kind.name + '/');
   return {out.begin(), out.end()};
 }
 

@@ -7,6 +7,7 @@
 #include "server/commands/fixtures_command.hpp"
 #include "server/commands/forecast_command.hpp"
 #include "server/commands/league_command_line.hpp"
+#include "server/deletion/league_deleter.hpp"
 #include "server/mail/mail_sender.hpp"
 #include "server/settings/league_settings.hpp"
 
@@ -56,15 +57,21 @@ public:
   }
 };
 
-/// Sends the leagues' email if the configuration has a section `mail`.
-class mail_task final : public background_tasks {
+/// Deletes leagues after their grace period, and sends the leagues' email if the configuration has
+/// a section `mail`.
+class league_tasks final : public background_tasks {
 public:
   std::shared_ptr<void> start(const configuration& config, const task_host& host) const override {
-    const auto& settings = league_settings_of(config).mail;
-    if (!settings)
-      return nullptr;
-    return std::make_shared<mail::mail_sender>(
-      mail::sender_surroundings{host.system, host.runtime, host.key}, *settings);
+    struct running {
+      std::optional<league_deleter> deleter;
+      std::optional<mail::mail_sender> sender;
+    };
+    auto tasks = std::make_shared<running>();
+    tasks->deleter.emplace(host);
+    if (const auto& settings = league_settings_of(config).mail)
+      tasks->sender.emplace(mail::sender_surroundings{host.system, host.runtime, host.key},
+                            *settings);
+    return tasks;
   }
 };
 
@@ -75,5 +82,5 @@ public:
 void touchline::add_commands(application& app) {
   nodes::add_settings(app);
   app.extend<nodes::application_commands>(std::make_shared<nodes::league_commands>());
-  app.extend<nodes::background_tasks>(std::make_shared<nodes::mail_task>());
+  app.extend<nodes::background_tasks>(std::make_shared<nodes::league_tasks>());
 }

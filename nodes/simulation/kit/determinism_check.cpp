@@ -147,6 +147,8 @@ determinism_check::effects determinism_check::effects_of(const decision_result& 
   }
   append_field(answers, result->deferred ? "deferred" : "decided");
   append_field(answers, stable_reply(number, result->reply));
+  if (result->ends_entity)
+    out["deletions"] = "deleted";
   if (result->refused)
     add_refusal(*result->refused);
   for (const auto& late : result->late_answers) {

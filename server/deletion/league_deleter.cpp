@@ -1,0 +1,200 @@
+#include "server/deletion/league_deleter.hpp"
+
+#include "actors/league_deletion/league_deletion.hpp"
+#include "actors/pyramid/league_description.hpp"
+#include "nodes/access/tenant_deletion.hpp"
+#include "nodes/records/stored_state.hpp"
+#include "nodes/security/password.hpp"
+
+#include <caf/actor_system.hpp>
+#include <caf/telemetry/metric_registry.hpp>
+#include <spdlog/spdlog.h>
+
+#include <chrono>
+
+namespace touchline::nodes {
+
+namespace {
+
+constexpr std::chrono::milliseconds deletion_look_interval{500};
+constexpr int64_t deletion_retry_ms = 5'000;
+constexpr int64_t deletion_command_timeout_ms = 5'000;
+
+template <class Reply, class Message>
+tl::expected<Reply, refusal> ask_for(actors::client& client, Message message) {
+  constexpr size_t id_bytes = 16;
+  const auto reply = client.ask(random_hex(id_bytes), std::move(message));
+  if (!reply.ok())
+    return refuse(reply.code, reply.text);
+  Reply out;
+  out.ParseFromString(reply.body);
+  return out;
+}
+
+tl::expected<League, refusal> league_described(actors::client& client, const std::string& pyramid) {
+  PyramidDescribe question;
+  question.set_pyramid(pyramid);
+  return ask_for<League>(client, std::move(question));
+}
+
+/// The league's key, and those of the leagues that say they have joined it. None if it has joined
+/// another league itself, whose divisions would go with it.
+tl::expected<std::vector<std::string>, refusal> keys_to_delete(actors::client& client,
+                                                               const std::string& pyramid) {
+  const auto league = league_described(client, pyramid);
+  if (!league)
+    return tl::unexpected{league.error()};
+  if (!league->joined_to().empty())
+    return {};
+  std::vector<std::string> keys{pyramid};
+  for (auto& key : actors::member_pyramids(*league)) {
+    const auto member = league_described(client, key);
+    if (!member)
+      return tl::unexpected{member.error()};
+    if (member->joined_to() == pyramid && key != pyramid)
+      keys.push_back(std::move(key));
+  }
+  return keys;
+}
+
+tl::expected<LeagueDeletion, refusal> end_grace_period(actors::client& client,
+                                                       const std::string& pyramid) {
+  const auto keys = keys_to_delete(client, pyramid);
+  if (!keys)
+    return tl::unexpected{keys.error()};
+  if (keys->empty()) {
+    spdlog::warn("cancelling the deletion of {}, because it has joined another league", pyramid);
+    DeletionCancel cancel;
+    cancel.set_pyramid(pyramid);
+    return ask_for<LeagueDeletion>(client, std::move(cancel));
+  }
+  DeletionAdvance advance;
+  advance.set_pyramid(pyramid);
+  advance.set_completed(GRACE_PERIOD);
+  advance.mutable_keys()->Add(keys->begin(), keys->end());
+  return ask_for<LeagueDeletion>(client, std::move(advance));
+}
+
+} // namespace
+
+league_deleter::league_deleter(task_host host, const actors::clock& time)
+  : host_{std::move(host)},
+    time_{time},
+    deleted_{host_.system.metrics().counter_singleton(
+      "touchline", "leagues-deleted", "Leagues that were deleted after their grace period.", "1",
+      true)},
+    failures_{host_.system.metrics().counter_singleton(
+      "touchline", "league-deletion-failures",
+      "Failed attempts to delete a league, which will be retried.", "1", true)},
+    thread_{[this] { run(); }} {}
+
+league_deleter::~league_deleter() {
+  {
+    const std::lock_guard guard{mutex_};
+    ending_ = true;
+  }
+  ending_came_.notify_one();
+  thread_.join();
+}
+
+bool league_deleter::is_ending() {
+  const std::lock_guard guard{mutex_};
+  return ending_;
+}
+
+bool league_deleter::is_here(const std::string& address) const {
+  const auto& routes = host_.runtime.routes();
+  return static_cast<bool>(routes.here(routes.index_of(address)));
+}
+
+void league_deleter::run() {
+  actors::client client{
+    host_.system, host_.runtime.routes(), time_, {.deadline_ms = deletion_command_timeout_ms}};
+  std::unique_lock guard{mutex_};
+  while (!ending_came_.wait_for(guard, deletion_look_interval, [this] { return ending_; })) {
+    guard.unlock();
+    if (host_.runtime.routes().suspension().empty())
+      look(client);
+    guard.lock();
+  }
+}
+
+/// Visits only the leagues whose deletion was ever requested.
+void league_deleter::look(actors::client& client) {
+  std::erase_if(known_, [this](const auto& x) { return !is_here(x.first); });
+  const auto addresses
+    = addresses_with(host_.runtime.store(), std::string{actors::league_deletion::kind} + '/');
+  if (!addresses)
+    return;
+  for (const auto& address : *addresses)
+    if (is_here(address) && !is_ending())
+      look_at(address, client);
+}
+
+void league_deleter::look_at(const std::string& address, actors::client& client) {
+  const auto pyramid = address.substr(address.find('/') + 1);
+  auto& known = known_[address];
+  const auto position = host_.runtime.store().last_position(address).value_or(0);
+  if (position != known.position) {
+    DeletionGet question;
+    question.set_pyramid(pyramid);
+    auto request = ask_for<LeagueDeletion>(client, std::move(question));
+    if (!request)
+      return;
+    known.position = position;
+    known.request = std::move(*request);
+  }
+  const auto is_due = known.request.stage() == GRACE_PERIOD
+                        ? time_.now_ms() >= known.request.due_ms()
+                        : known.request.stage() != NO_DELETION;
+  if (!is_due || time_.steady_ms() < known.retry_ms)
+    return;
+  const auto done = carry_out(pyramid, known.request, client);
+  // The store can lag behind the entity, so the entity is asked again.
+  known = {};
+  if (done || is_ending())
+    return;
+  known.retry_ms = time_.steady_ms() + deletion_retry_ms;
+  failures_->inc();
+  spdlog::warn("the deletion of {} will be retried: {}", pyramid, done.error().text);
+}
+
+tl::expected<void, refusal> league_deleter::carry_out(const std::string& pyramid,
+                                                      LeagueDeletion request,
+                                                      actors::client& client) {
+  const auto access = host_.connect([this] { return is_ending(); });
+  if (!access)
+    return tl::unexpected{access.error()};
+  while (request.stage() != NO_DELETION) {
+    DeletionAdvance advance;
+    advance.set_pyramid(pyramid);
+    advance.set_completed(request.stage());
+    auto next = request.stage() == GRACE_PERIOD ? end_grace_period(client, pyramid)
+                                                : do_stage(request, **access).and_then([&] {
+                                                    return ask_for<LeagueDeletion>(client, advance);
+                                                  });
+    if (!next)
+      return tl::unexpected{std::move(next.error())};
+    if (request.stage() == ERASING_DATA) {
+      deleted_->inc();
+      spdlog::info("the deletion of the league {} is complete", pyramid);
+    }
+    request = std::move(*next);
+  }
+  return {};
+}
+
+tl::expected<void, refusal> league_deleter::do_stage(const LeagueDeletion& request,
+                                                     league_access& access) {
+  for (const auto& key : request.keys()) {
+    const auto done
+      = request.stage() == CLOSING_KEYS
+          ? close_tenant(access, key)
+          : erase_closed_tenant(access, key, [this] { return is_ending(); }).map([](size_t) {});
+    if (!done)
+      return done;
+  }
+  return {};
+}
+
+} // namespace touchline::nodes
