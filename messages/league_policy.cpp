@@ -153,8 +153,8 @@ std::string league_policy::tenant_of(std::string_view address) const {
   if (kind == "identity")
     return std::string{pyramid_of(tenant_of_account(address.substr(address.find('/') + 1)))};
   // A request to delete a league outlives the league, and is not moved or restored with it.
-  const auto* context = catalogue_data::context_of_kind(kind);
-  if (kind == "league-deletion" || (context && context->is_built_in))
+  const auto* owner = catalogue_data::context_of_kind(kind);
+  if (kind == "league-deletion" || (owner && owner->is_built_in))
     return {};
   return pyramid_of_address(address);
 }

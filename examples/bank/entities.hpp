@@ -32,10 +32,12 @@ struct transfer {
   static constexpr std::string_view kind = "transfer";
   using state = Transfer;
   using event = TransferEvent;
-  using messages = touchline::message_list<StartTransfer, CancelTransfer, GetTransfer, Booked>;
+  using messages
+    = touchline::message_list<StartTransfer, CancelTransfer, DeleteTransfer, GetTransfer, Booked>;
 
   static decided<event> decide(const state&, const StartTransfer&, const header&);
   static decided<event> decide(const state&, const CancelTransfer&, const header&);
+  static decided<event> decide(const state&, const DeleteTransfer&, const header&);
   static decided<event> decide(const state&, const GetTransfer&, const header&);
   static decided<event> decide(const state&, const Booked&, const header&);
   static decided<event> decide(const state&, const touchline::timer_fired&, const header&);

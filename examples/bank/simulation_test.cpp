@@ -24,7 +24,9 @@ std::vector<std::string> run_transfers(uint64_t seed) {
                                   "transfer: 'refunded' to: 'nobody' cents: 100"})
     cluster.ask<StartTransfer>("account: 'ann' " + order).value();
   cluster.ask<CancelTransfer>("account: 'ann' transfer: 'cancelled'").value();
+  cluster.ask<StartTransfer>("account: 'ann' transfer: 'deleted' to: 'bob' cents: 9000").value();
   cluster.run_for(std::chrono::hours{25});
+  cluster.ask<DeleteTransfer>("account: 'ann' transfer: 'deleted'").value();
 
   auto problems = cluster.finish();
   const auto expect = [&problems](bool holds, const char* what) {
@@ -38,6 +40,7 @@ std::vector<std::string> run_transfers(uint64_t seed) {
   expect(stage("ann/cancelled") == CANCELLED, "The cancelled transfer was not stopped.");
   expect(stage("ann/too-much") == FAILED, "A transfer overdrew the account.");
   expect(stage("ann/refunded") == FAILED, "A transfer to a missing account did not fail.");
+  expect(stage("ann/deleted") == UNKNOWN, "The deleted transfer is still there.");
   return problems;
 }
 

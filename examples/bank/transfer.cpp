@@ -63,6 +63,14 @@ decided<TransferEvent> transfer::decide(const state& current, const CancelTransf
   return decision{}.record(reached(CANCELLED)).cancel_timer(start_timer);
 }
 
+// A deleted entity drops its messages, so a transfer that waits for a booking must stay.
+decided<TransferEvent> transfer::decide(const state& current, const DeleteTransfer&,
+                                        const header&) {
+  if (current.stage() != COMPLETED && current.stage() != FAILED && current.stage() != CANCELLED)
+    return refuse(touchline::CONFLICT, "Only a transfer that has ended can be deleted.");
+  return decision{}.delete_entity();
+}
+
 decided<TransferEvent> transfer::decide(const state& current, const GetTransfer&, const header&) {
   if (current.stage() == UNKNOWN)
     return refuse(touchline::NOT_FOUND, "There is no such transfer.");

@@ -10,6 +10,7 @@
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/records/record_json.hpp"
+#include "nodes/records/state_replay.hpp"
 #include "text/program_name.hpp"
 
 #include <iostream>
@@ -85,7 +86,7 @@ int print_history(const common_options& options, const std::string& address) {
     next = progress->next_position;
   }
   return next == 1 && (*store)->last_position(address).value_or(0) == 0
-           ? fail("There is no entity " + address + ".")
+           ? fail(no_entity_text(**store, address))
            : 0;
 }
 

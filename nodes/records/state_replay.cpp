@@ -19,6 +19,12 @@ refusal read_failed(const storage::storage_error& why) {
 
 } // namespace
 
+std::string no_entity_text(const storage::store& from, const std::string& address) {
+  if (from.read_tombstone(address).value_or(std::nullopt))
+    return address + " has been deleted, and its records have been erased.";
+  return "There is no entity " + address + '.';
+}
+
 state_replay::state_replay(const storage::store& from, std::string address, uint64_t until,
                            const actors::entity_kind& kind)
   : from_{from},

@@ -16,6 +16,9 @@
 
 namespace touchline::nodes {
 
+/// Why an entity has no records: it was deleted, or it never existed.
+std::string no_entity_text(const storage::store& from, const std::string& address);
+
 /// One entity on its way to a position. `from` outlives it.
 class state_replay {
 public:

@@ -82,6 +82,22 @@ result send(session& with, const invocation& how) {
   return out;
 }
 
+result delete_entity(session& with, const invocation& how) {
+  const auto& address = how.argument(0);
+  const std::string kind{kind_of(address)};
+  if (kind.size() + 1 >= address.size())
+    return tl::unexpected{'"' + address + "\" is not an address. Write it as KIND/KEY."};
+  auto out
+    = send(with, {{"entity.delete", "kind=" + kind, "key=" + address.substr(kind.size() + 1)}, {}});
+  if (out)
+    out->before = "Deleted " + address + ".\n";
+  return out;
+}
+
+std::string ask_delete_entity(const invocation& how) {
+  return "Permanently delete " + how.argument(0) + " and all of its records?";
+}
+
 /// The application's first message that can be typed, with the fields that name its receiver.
 std::string send_example() {
   for (const auto& info : catalogue_data::messages()) {
@@ -111,6 +127,15 @@ std::vector<command> action_family() {
      send_example(),
      nullptr,
      send},
+    {"delete",
+     {{"ADDRESS", word_kind::address}},
+     {},
+     "Permanently delete an entity",
+     "Its records are erased on every node, and its address cannot be used again. Other entities\n"
+     "may still refer to it.",
+     "delete identity/KEY",
+     ask_delete_entity,
+     delete_entity},
   };
 }
 

@@ -24,8 +24,8 @@ help_contents overview_contents(const command_table& commands) {
       {"nodes", "partitions", "actors", "inspect", "at", "supervisors", "metrics", "tail"}},
      {"Trace messages", {"history", "flows", "flow", "dead-letters", "dead-letters show"}},
      {"Make changes",
-      {"send", "dead-letters retry", "dead-letters drop", "transfer", "drain", "undrain", "join",
-       "remove", "restart", "passivate", "log-level", "snapshot"}},
+      {"send", "delete", "dead-letters retry", "dead-letters drop", "transfer", "drain", "undrain",
+       "join", "remove", "restart", "passivate", "log-level", "snapshot"}},
      {"Use the shell", {"help", "login", "whoami", "exit"}}},
     "`help messages` lists the messages that you can send. `help MESSAGE` lists their fields.\n"};
   application_shell().change_help(out);

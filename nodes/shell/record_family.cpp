@@ -4,6 +4,7 @@
 #include "nodes/records/flow_json.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/record_json.hpp"
+#include "nodes/records/state_replay.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/flow_drawing.hpp"
 #include "nodes/shell/session.hpp"
@@ -279,7 +280,7 @@ result show_history(session& with, const invocation& how) {
     return tl::unexpected{with.explain(tombstone.error())};
   const auto first = tombstone->value_or(storage::tombstone{}).position + 1;
   if (*last == 0 && first > 1)
-    return tl::unexpected{address + " has been deleted, and its records have been erased."};
+    return tl::unexpected{nodes::no_entity_text(with.store(), address)};
   if (*last == 0)
     return tl::unexpected{"There is no entity " + address + ". Use `actors " + address
                           + "*` to look for similar addresses."};

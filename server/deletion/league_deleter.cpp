@@ -165,6 +165,7 @@ tl::expected<void, refusal> league_deleter::carry_out(const std::string& pyramid
   const auto access = host_.connect([this] { return is_ending(); });
   if (!access)
     return tl::unexpected{access.error()};
+  spdlog::info("deleting the league {}", pyramid);
   while (request.stage() != NO_DELETION) {
     DeletionAdvance advance;
     advance.set_pyramid(pyramid);

@@ -117,6 +117,8 @@ std::vector<example> commands() {
                              + "import: 'first' file: 'nl.csv' before { number: 1 } added: 2 "
                                "said { number: 1 score { home: 2 away: 1 } }"},
          {"interpretation.save", "league: 'nl' statements { parameter: 'dates' value: 'day' }"},
+         {"pyramid.delete", "pyramid: 'nl' confirm: 'nl'"},
+         {"deletion.cancel", "pyramid: 'nl'"},
          {"team.withdraw", decided_text + "team: 'yew' reason: 'no players'"},
          {"season.close", decided_text + "how: WITHOUT_RESULT reason: 'flood'"},
          {"season.reopen", decided_text + "reason: 'it has dried'"},
@@ -237,6 +239,7 @@ std::vector<example> reads() {
           {"alias.list", "league: 'de.1'"},
           {"import.list", decided_text},
           {"interpretation.get", "league: 'nl'"},
+          {"deletion.get", "pyramid: 'nl'"},
           {"desk.get", below_text},
           {"referee.get", below_text + "account: 'nl/ref'"},
           {"lineup.get", below_text},

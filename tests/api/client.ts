@@ -602,6 +602,11 @@ async function nameClubs(client: League) {
   const statements = [{ parameter: 'dates', value: 'day' }];
   await done(client.PUT(choices, { params: ofLeague, body: { statements } }));
   const saved = await done(client.GET(choices, { params: ofLeague }));
+  const deletion = '/v1/pyramids/{pyramid}/deletion';
+  const ofPyramid = { path: { pyramid: 'unwanted' } };
+  await done(client.POST(deletion, { params: ofPyramid, body: { confirm: 'unwanted' } }));
+  await done(client.GET(deletion, { params: ofPyramid }));
+  await done(client.DELETE(deletion, { params: ofPyramid }));
   return {
     remembered: saved.statements?.map(x => x.value),
     drafted: draft.list?.fixtures?.length,

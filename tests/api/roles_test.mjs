@@ -46,6 +46,8 @@ const rights = rowsOf(`
   cup.update           pyramid  -        -         -        all
   cup.updateround      pyramid  -        -         -        all
   decision.undo        pyramid  -        -         -        all
+  deletion.cancel      pyramid  -        -         -        all
+  deletion.get         pyramid  -        -         -        all
   desk.get             pyramid  teams    -         -        all
   desk.update          pyramid  -        -         -        all
   fixture.add          pyramid  -        -         -        all
@@ -94,6 +96,7 @@ const rights = rowsOf(`
   player.suspend       pyramid  -        -         -        all
   player.update        pyramid  teams    -         -        all
   pyramid.create       pyramid  -        -         -        all
+  pyramid.delete       pyramid  -        -         -        all
   pyramid.describe     all      all      all       all      all
   pyramid.get          all      all      all       all      all
   pyramid.update       pyramid  -        -         -        all
@@ -396,6 +399,7 @@ function bodyOf(name, scope, n) {
       start: '08-06',
       end: '05-28'
     },
+    'pyramid.delete': { confirm: scope.pyramid },
     'result.correct': { ...result, score: { home: 2, away: n % 9 } },
     'result.create': result,
     'result.report': { team: scope.team, number: matchOf[scope.team], score: { home: 1, away: 1 } },

@@ -7,6 +7,7 @@ import { CupsPage } from './cups_page.js';
 import { DisciplinePage } from './discipline_page.js';
 import { HistoryPage } from './history_page.js';
 import { JoinPage } from './join_page.js';
+import { DeletionBanner } from './league_deletion.js';
 import { MoneyPage } from './money_page.js';
 import { MorePage } from './more_page.js';
 import { NoticesPage } from './notice_board.js';
@@ -51,4 +52,9 @@ const formerNames = { accounts: 'people', mend: 'schedule' };
 export const AdminPage = ({ where }) =>
   where.area === 'office'
     ? el(SetupPage, {})
-    : el(SignedInPage, { where, page: pages[formerNames[where.page] ?? where.page], isForAdmins: true });
+    : el(SignedInPage, {
+        where,
+        page: pages[formerNames[where.page] ?? where.page],
+        banner: DeletionBanner,
+        isForAdmins: true
+      });

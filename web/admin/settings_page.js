@@ -4,6 +4,7 @@ import { a, el, p } from '../components/elements.js';
 import { card, instead, linkButton, notice } from '../components/pieces.js';
 import { to, toLeague } from '../route.js';
 import { AgeLimitsForm } from './age_limits_form.js';
+import { DeletionForm } from './league_deletion.js';
 import { DetailsForm, DivisionsForm } from './league_forms.js';
 import { readLeagueSeason } from './league_season.js';
 import { OtherActions } from './other_actions.js';
@@ -24,7 +25,13 @@ const EndSeason = ({ where, season }) =>
       );
 
 /** By the name after "settings" in the address. */
-const subPages = { details: DetailsForm, divisions: DivisionsForm, ages: AgeLimitsForm, end: EndSeason };
+const subPages = {
+  details: DetailsForm,
+  divisions: DivisionsForm,
+  ages: AgeLimitsForm,
+  end: EndSeason,
+  delete: DeletionForm
+};
 
 function showImport(event) {
   event.preventDefault();
@@ -59,7 +66,7 @@ export function SettingsPage({ where }) {
   return page(
     texts.title,
     el(PublicSwitch, { where }),
-    card(texts.league, links(where, 'details', 'divisions', 'site', 'join', 'new')),
+    card(texts.league, links(where, 'details', 'divisions', 'site', 'join', 'new', 'delete')),
     card(texts.season, links(where, 'calendar', 'rules', 'ages', 'cups', 'import', 'history', 'end', 'rollover')),
     el(OtherActions, { where })
   );

@@ -51,6 +51,9 @@ export async function reserveKey(key, { attempt, names }) {
     body: { attempt, names },
     label: texts.title
   });
+  // A deleted league keeps its key, so that it can be restored.
+  if (outcome.body.phrase?.code === 'league.deleted')
+    return { ...outcome, status: 409, body: { ...outcome.body, code: 'already-exists' } };
   if (outcome.body.code !== 'unsupported') return outcome;
   // A cluster takes no reservations until its upgrade is finished. Asking is the next best thing.
   const found = await ask({ method: 'GET', path: path + 'teams' });

@@ -9,8 +9,8 @@ import { readUsualLeagues } from '../start.js';
 import { catalogue, isOfficial } from './catalogue.js';
 import { texts } from './texts.js';
 
-/** @param {{where: any, page: any, isForAdmins?: boolean}} properties */
-export function SignedInPage({ where, page, isForAdmins }) {
+/** @param {{where: any, page: any, banner?: any, isForAdmins?: boolean}} properties */
+export function SignedInPage({ where, page, banner, isForAdmins }) {
   const words = texts.office;
   const only = body => div({}, heading(words.title), body);
   const now = holder();
@@ -26,5 +26,5 @@ export function SignedInPage({ where, page, isForAdmins }) {
   if (!leagues.data && !leagues.problem) return only(instead(leagues, words.theOffice, 8));
   if (isForAdmins && !isOfficial(own.data, where.league))
     return only(empty(texts.form.notAllowed, texts.form.askOfficial, linkButton(frameTexts.missing.another, '#/account')));
-  return el(page, { where });
+  return [banner && el(banner, { where }), el(page, { where })];
 }

@@ -230,7 +230,7 @@ void node_inspection::replay(const std::shared_ptr<nodes::state_replay>& state,
   if (!at_end)
     then(failed(at_end.error()));
   else if (*at_end && state->position() == 0)
-    then(failed(NOT_FOUND, "There is no entity " + state->address() + "."));
+    then(failed(NOT_FOUND, nodes::no_entity_text(*environment_->store, state->address())));
   else if (*at_end)
     add_row(state, then);
   else

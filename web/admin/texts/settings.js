@@ -20,7 +20,23 @@ export const texts = translated('settings', {
     site: ['Public pages', 'Colours, crest and players’ names'],
     import: ['Import', 'Fixtures and results from a file or a message'],
     join: ['Join another league', 'Bring separate leagues together as divisions'],
-    new: ['New league', 'Set up a separate league']
+    new: ['New league', 'Set up a separate league'],
+    delete: ['Delete league', 'Permanently delete the league after 30 days']
+  },
+
+  deletion: {
+    whatGoes: name =>
+      `Deleting ${name} permanently removes all of its divisions, cups, seasons, teams, players and accounts.`,
+    keepCopy: 'Download the league’s data first if you may need it again.',
+    gracePeriod:
+      'The league keeps working for 30 days. During that time, any of its administrators can cancel the deletion.',
+    typeName: name => `To confirm, type the league’s name: ${name}`,
+    wrongName: name => `The name does not match. Type “${name}” to delete this league.`,
+    submit: 'Delete league in 30 days',
+    due: date => `This league will be deleted on ${date}`,
+    untilThen: account =>
+      `${account ? `Requested by ${account}. ` : ''}The league keeps working until then.`,
+    cancel: 'Cancel deletion'
   },
 
   name: 'League name',

@@ -22,7 +22,23 @@ export const settings = {
     site: ['Öffentliche Seiten', 'Farben, Wappen und Spielernamen'],
     import: ['Import', 'Spielplan und Ergebnisse aus einer Datei oder Nachricht'],
     join: ['Mit anderer Liga verbinden', 'Getrennte Ligen als Staffeln zusammenführen'],
-    new: ['Neue Liga', 'Eine weitere, eigenständige Liga anlegen']
+    new: ['Neue Liga', 'Eine weitere, eigenständige Liga anlegen'],
+    delete: ['Liga löschen', 'Die Liga nach 30 Tagen endgültig löschen']
+  },
+
+  deletion: {
+    whatGoes: name =>
+      `Wenn Sie ${name} löschen, werden alle Staffeln, Pokale, Saisons, Mannschaften, Spieler und Konten endgültig entfernt.`,
+    keepCopy: 'Laden Sie zuerst die Daten der Liga herunter, falls Sie sie noch einmal brauchen.',
+    gracePeriod:
+      'Die Liga läuft noch 30 Tage weiter. In dieser Zeit kann jeder ihrer Administratoren die Löschung abbrechen.',
+    typeName: name => `Geben Sie zur Bestätigung den Namen der Liga ein: ${name}`,
+    wrongName: name => `Der Name stimmt nicht. Geben Sie „${name}“ ein, um diese Liga zu löschen.`,
+    submit: 'Liga in 30 Tagen löschen',
+    due: date => `Diese Liga wird am ${date} gelöscht`,
+    untilThen: account =>
+      `${account ? `Beantragt von ${account}. ` : ''}Bis dahin läuft die Liga wie gewohnt weiter.`,
+    cancel: 'Löschung abbrechen'
   },
 
   name: 'Name der Liga',
