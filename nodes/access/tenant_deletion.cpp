@@ -131,8 +131,11 @@ tl::expected<size_t, refusal> erase_closed_tenant(league_access& access, const s
   return refuse(UNAVAILABLE, "The deletion of " + tenant + " was interrupted. Repeat it.");
 }
 
-tl::expected<size_t, refusal> delete_tenant(league_access& access, const std::string& tenant) {
-  return close_tenant(access, tenant).and_then([&] { return erase_closed_tenant(access, tenant); });
+tl::expected<size_t, refusal> delete_tenant(league_access& access, const std::string& tenant,
+                                            const std::function<bool()>& stop) {
+  return close_tenant(access, tenant).and_then([&] {
+    return erase_closed_tenant(access, tenant, stop);
+  });
 }
 
 tl::expected<void, refusal> reopen_tenant(league_access& access, const std::string& tenant) {

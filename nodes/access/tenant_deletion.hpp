@@ -22,7 +22,8 @@ tl::expected<size_t, refusal> erase_closed_tenant(league_access& access, const s
                                                   const std::function<bool()>& stop = {});
 
 /// Both of them.
-tl::expected<size_t, refusal> delete_tenant(league_access& access, const std::string& tenant);
+tl::expected<size_t, refusal> delete_tenant(league_access& access, const std::string& tenant,
+                                            const std::function<bool()>& stop = {});
 
 /// Lets a closed tenant have new entities again. Call it after loading or restoring the tenant.
 /// Changes nothing if the tenant is not closed.

@@ -63,11 +63,11 @@ tl::expected<bool, refusal> state_replay::step(size_t max_records) {
   if (until_ > 0)
     limits.max_records = std::min<uint64_t>(max_records, until_ - position_);
   bool readable = true;
-  bool starts_later = false;
+  bool is_past_until = false;
   auto progress = from_.read_stream(address_, position_ + 1, limits,
                                     [&](uint64_t position, std::string_view bytes) {
-                                      starts_later = until_ > 0 && position > until_;
-                                      if (starts_later)
+                                      is_past_until = until_ > 0 && position > until_;
+                                      if (is_past_until)
                                         return false;
                                       readable = apply(bytes);
                                       position_ = position;
@@ -77,7 +77,7 @@ tl::expected<bool, refusal> state_replay::step(size_t max_records) {
     return tl::unexpected{read_failed(progress.error())};
   if (!readable)
     return tl::unexpected{damaged()};
-  if (starts_later)
+  if (is_past_until && position_ < until_)
     return tl::unexpected<refusal>{{NOT_FOUND, "Record " + std::to_string(until_) + " of "
                                                  + address_
                                                  + " was erased when the entity was deleted."}};

@@ -1,10 +1,11 @@
 // Deleting a league: the form in Settings, and the banner that its administrators see until then.
 import { action, problem, textField } from '../components/controls.js';
 import { load, read } from '../components/data.js';
-import { Component, div, el, p } from '../components/elements.js';
+import { a, Component, div, el, p } from '../components/elements.js';
 import { dates } from '../components/formats.js';
 import { instead, notice } from '../components/pieces.js';
 import { ask } from '../office/outbox.js';
+import { toLeague } from '../route.js';
 import { Form } from './forms.js';
 import { pyramidPath } from './league_season.js';
 import { refused } from './setup_pieces.js';
@@ -81,7 +82,7 @@ export class DeletionForm extends Component {
     return div(
       { class: 'card stack' },
       p({}, texts.whatGoes(name)),
-      p({}, texts.keepCopy),
+      p({}, a({ href: toLeague(where, 'settings', 'data') }, texts.keepCopy)),
       !isRequested(deletion.data) && [
         p({}, texts.gracePeriod),
         el(Form, { save, done, submit: texts.submit }, field)
