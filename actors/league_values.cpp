@@ -51,6 +51,30 @@ std::string comparable_name(std::string_view name) {
   return out.empty() ? std::string{name} : out;
 }
 
+bool is_same_name(std::string_view a, std::string_view b) {
+  // In ASCII, only case and characters other than letters and digits can differ.
+  constexpr unsigned char last_ascii = 0x7f;
+  const auto take = [](std::string_view& text) -> int {
+    while (!text.empty()) {
+      const auto next = static_cast<unsigned char>(text.front());
+      text.remove_prefix(1);
+      if (next >= 'A' && next <= 'Z')
+        return next - 'A' + 'a';
+      if (next > last_ascii || (next >= 'a' && next <= 'z') || (next >= '0' && next <= '9'))
+        return next;
+    }
+    return 0;
+  };
+  for (auto rest_a = a, rest_b = b;;) {
+    const auto x = take(rest_a);
+    const auto y = take(rest_b);
+    if (x > last_ascii || y > last_ascii || (x == 0 && y == 0))
+      return comparable_name(a) == comparable_name(b);
+    if (x != y)
+      return false;
+  }
+}
+
 void remove_all(text_list& ids, const text_list& gone) {
   const auto is_gone = [&gone](const auto& id) { return std::ranges::count(gone, id) > 0; };
   ids.erase(std::remove_if(ids.begin(), ids.end(), is_gone), ids.end());

@@ -28,6 +28,9 @@ bool is_in_range(const DateRange& range, const std::string& date);
 /// A name without case, accents and punctuation: two names with the same result are the same name.
 std::string comparable_name(std::string_view name);
 
+/// Whether two names have the same comparable name. Quick for most names that differ.
+bool is_same_name(std::string_view a, std::string_view b);
+
 /// Removes the team ids or accounts in `gone` from `ids`.
 void remove_all(text_list& ids, const text_list& gone);
 

@@ -67,7 +67,6 @@ public:
           check_team_ids(item.teams())})
       if (wrong)
         return refuse(INVALID_ARGUMENT, *wrong);
-    const auto name = comparable_name(item.name());
     decision<Event> result;
     for (const auto& other : all_) {
       if (key(other) == key(item)) {
@@ -75,18 +74,19 @@ public:
           return decision<Event>{}.answer_with(item);
         continue;
       }
-      if (comparable_name(other.name()) == name)
+      if (is_same_name(other.name(), item.name()))
         return refuse(ALREADY_EXISTS,
                       phrase("season.club-or-ground-name-taken",
                              "{kind, select, club {The league already has a club called {name}.} "
                              "other {The league already has a ground called {name}.}}",
                              {{"kind", noun_}, {"name", other.name()}}));
+      if (!overlaps(other, item))
+        continue;
       auto rest = other;
       remove_all(*rest.mutable_teams(), item.teams());
       if constexpr (requires { item.officials(); })
         remove_all(*rest.mutable_officials(), item.officials());
-      if (rest.ByteSizeLong() != other.ByteSizeLong())
-        result.record(saved(std::move(rest)));
+      result.record(saved(std::move(rest)));
     }
     result.record(saved(std::move(item)));
     return std::move(result.answer_with(result.events.back().saved()));
@@ -138,6 +138,17 @@ private:
   bool is_club() const { return noun_ == "club"; }
 
   static const std::string& key(const Item& item) { return (item.*key_of)(); }
+
+  /// Whether two items have a team or an official in common.
+  static bool overlaps(const Item& a, const Item& b) {
+    const auto intersect = [](const text_list& x, const text_list& y) {
+      return std::ranges::find_first_of(x, y) != x.end();
+    };
+    if constexpr (requires { a.officials(); })
+      if (intersect(a.officials(), b.officials()))
+        return true;
+    return intersect(a.teams(), b.teams());
+  }
 
   static Event saved(Item item) {
     item.set_revision(item.revision() + 1);

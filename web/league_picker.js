@@ -10,6 +10,8 @@ const ofWholeLeague = ['weekend', 'schedule', 'office', 'teams', 'settings', 'ca
 
 /** With more leagues than this, only the current one is listed, and the search finds the others. */
 const mostLeagues = 12;
+/** In a larger league those pages show one division and its neighbours. */
+const mostShownAtOnce = 64;
 const searchValue = '?';
 
 /**
@@ -55,7 +57,7 @@ export function Picker({ where, page }) {
   const options = listed.map(([key, all]) => {
     const name = all[0].pyramid_name || nameOf(all[0]);
     const one = (x, words) => option({ key: x.league, value: x.league }, words);
-    if (ofWholeLeague.includes(page) || (all.length === 1 && name === nameOf(all[0])))
+    if ((ofWholeLeague.includes(page) && all.length <= mostShownAtOnce) || (all.length === 1 && name === nameOf(all[0])))
       return one(all.includes(shown) ? shown : all[0], name);
     return el('optgroup', { key, label: name }, ...all.map(x => one(x, nameOf(x))));
   });

@@ -4,6 +4,8 @@
 #include "messages/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 
+#include <unordered_set>
+
 namespace touchline::actors {
 
 namespace {
@@ -101,9 +103,13 @@ decided<event> club_manager::decide(const state& present, const ClubRemove& mess
   return clubs_of(present).find(message.club(), message).and_then(clubs::remove);
 }
 
-decided<event> club_manager::decide(const state& present, const ClubList&, const header&) {
+decided<event> club_manager::decide(const state& present, const ClubList& message, const header&) {
+  const std::unordered_set<std::string_view> teams{message.teams().begin(), message.teams().end()};
   Clubs reply;
-  *reply.mutable_clubs() = present.clubs();
+  for (const auto& x : present.clubs())
+    if (teams.empty()
+        || std::ranges::any_of(x.teams(), [&teams](const auto& id) { return teams.contains(id); }))
+      *reply.add_clubs() = x;
   return decision<event>{}.answer_with(reply);
 }
 

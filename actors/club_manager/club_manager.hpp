@@ -10,7 +10,7 @@
 namespace touchline::actors {
 
 /// Clubs of one league, and officials of one club.
-inline constexpr int max_clubs = 2'048;
+inline constexpr int max_clubs = 25'000;
 inline constexpr int max_club_officials = 16;
 
 /// The context "club-manager".

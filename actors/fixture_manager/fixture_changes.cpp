@@ -4,6 +4,7 @@
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
+#include "actors/fixture_manager/season_room.hpp"
 #include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/text.hpp"
@@ -291,13 +292,10 @@ decided<event> update_list(const state& now, const FixtureListGenerate& asked,
                            "Nothing was changed, because this season's league matches are over.")));
     return result;
   }
-  if (now.teams_size() + joining->size() > static_cast<int>(league::max_teams)
-      || now.fixtures_size() + changes.added > max_fixtures)
-    return refuse(
-      INVALID_ARGUMENT,
-      phrase("season.too-large",
-             "A division can have at most {teams} teams and {matches} matches in a season.",
-             {{"teams", league::max_teams}, {"matches", max_fixtures}}));
+  for (const auto& wrong : {check_season_team_room(now.teams_size(), joining->size()),
+                            check_match_room(now.fixtures_size(), changes.added)})
+    if (wrong)
+      return refuse(INVALID_ARGUMENT, *wrong);
   result.answer_with(answer_of(changes, kept_names(now, message)));
   if (now.rules().deciders_size() != message.rules().deciders_size()) {
     event fact;
@@ -382,11 +380,8 @@ decided<event> fixture_manager::decide(const state& now, const FixtureAdd& messa
     return refuse(INVALID_ARGUMENT, *wrong);
   if (message.date().empty() && !message.time().empty())
     return refuse(INVALID_ARGUMENT, time_needs_date());
-  if (now.fixtures_size() >= max_fixtures)
-    return refuse(INVALID_ARGUMENT,
-                  phrase("season.too-many-matches",
-                         "A division can have at most {most} matches in a season.",
-                         {{"most", max_fixtures}}));
+  if (auto wrong = check_match_room(now.fixtures_size(), 1))
+    return refuse(INVALID_ARGUMENT, *wrong);
   added.set_number(static_cast<uint32_t>(now.fixtures_size()) + 1);
   added.set_home(message.home());
   added.set_away(message.away());

@@ -5,6 +5,7 @@
 #include "actors/fixture_manager/match_moves.hpp"
 #include "actors/fixture_manager/season_course.hpp"
 #include "actors/fixture_manager/season_end.hpp"
+#include "actors/fixture_manager/season_room.hpp"
 #include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
 #include "messages/runtime/text.hpp"
@@ -19,9 +20,6 @@ namespace {
 
 using event = FixtureManagerEvent;
 using state = FixtureManagerState;
-
-/// The most adjustments of a season.
-constexpr int max_adjustments = 256;
 
 /// Why there is nothing to decide about a season, if so. `Message` has a league, a season and a
 /// reason.
@@ -126,11 +124,8 @@ decided<event> fixture_manager::decide(const state& now, const TableAdjust& mess
   if (!AdjustmentCause_IsValid(message.cause()))
     return refuse(INVALID_ARGUMENT,
                   "The cause of a points adjustment must be LEAGUE_DECISION or SPLIT_HALVING.");
-  if (now.rules().adjustments_size() >= max_adjustments)
-    return refuse(INVALID_ARGUMENT,
-                  phrase("table.too-many-adjustments",
-                         "A division can have at most {most} points adjustments in a season.",
-                         {{"most", max_adjustments}}));
+  if (auto wrong = check_adjustment_room(now.rules().adjustments_size(), 1))
+    return refuse(INVALID_ARGUMENT, *wrong);
   auto rules = now.rules();
   auto& entry = *rules.add_adjustments();
   entry.set_team(message.team());

@@ -6,6 +6,7 @@
 #include "messages/pyramid.hpp"
 
 #include <set>
+#include <unordered_set>
 
 namespace touchline::actors {
 
@@ -108,9 +109,19 @@ decided<event> ground_manager::decide(const state& present, const GroundRemove& 
   return grounds_of(present).find(message.ground_id(), message).and_then(grounds::remove);
 }
 
-decided<event> ground_manager::decide(const state& present, const GroundList&, const header&) {
+decided<event> ground_manager::decide(const state& present, const GroundList& message,
+                                      const header&) {
+  const std::unordered_set<std::string_view> teams{message.teams().begin(), message.teams().end()};
+  std::unordered_set<std::string> names{message.grounds().begin(), message.grounds().end()};
+  // A ground's ID is usually made from its name, so this also finds another spelling of the name.
+  for (const auto& x : message.grounds())
+    names.insert(league::team_key(x));
   Grounds reply;
-  *reply.mutable_grounds() = present.grounds();
+  for (const auto& x : present.grounds())
+    if ((teams.empty() && names.empty()) || names.contains(x.ground_id())
+        || names.contains(x.name())
+        || std::ranges::any_of(x.teams(), [&teams](const auto& id) { return teams.contains(id); }))
+      *reply.add_grounds() = x;
   return decision<event>{}.answer_with(reply);
 }
 

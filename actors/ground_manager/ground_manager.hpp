@@ -9,7 +9,7 @@
 namespace touchline::actors {
 
 /// Grounds of one league, and pitches and ranges of closed dates of one ground.
-inline constexpr int max_grounds = 1'024;
+inline constexpr int max_grounds = 25'000;
 inline constexpr int max_pitches = 100;
 inline constexpr int max_ground_closures = 128;
 

@@ -6,7 +6,7 @@
 namespace touchline::actors {
 
 /// Accounts that get mail, and letters that wait or could not be sent.
-inline constexpr int max_subscribers = 4'096;
+inline constexpr int max_subscribers = 50'000;
 inline constexpr int max_waiting_letters = 4'096;
 inline constexpr int max_failed_letters = 256;
 /// Matches or items that one email is about. Further ones start another email.

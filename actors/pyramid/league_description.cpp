@@ -70,10 +70,19 @@ std::optional<phrase> check_division_values(const Division& division) {
   return std::nullopt;
 }
 
+DivisionTerms terms_without_relegation(const League& league, const Division& division) {
+  DivisionTerms terms;
+  terms.set_described(true);
+  terms.set_name(division.name());
+  terms.set_time_zone(league.settings().time_zone());
+  terms.set_promoted(division.promotion().up());
+  terms.set_play_offs(division.promotion().play_offs());
+  return terms;
+}
+
 /// Every path leads to a smaller tier, so there can be no cycle.
-std::optional<phrase> check_promotion_path(const League& league, const Division& division) {
+std::optional<phrase> check_promotion_path(const Division& division, const Division* upper) {
   const auto& path = division.promotion();
-  const auto* upper = find_division(league, path.league());
   if (!upper)
     return phrase("league.promotion-to-unknown",
                   "Promotion from {division} leads to \"{key}\", which is not one of the league's "
@@ -100,6 +109,15 @@ std::optional<phrase> check_promotion_path(const League& league, const Division&
 
 } // namespace
 
+std::optional<phrase> check_room_for_divisions(size_t present, size_t added) {
+  if (added == 0 || present + added <= max_divisions)
+    return std::nullopt;
+  return phrase("league.too-many-divisions",
+                "A league can have at most {limit} divisions. This one has {present}, and this "
+                "would add {added}. Put the new divisions in another league.",
+                {{"limit", max_divisions}, {"present", present}, {"added", added}});
+}
+
 League league_of(const PyramidState& state, const std::string& pyramid) {
   auto league = state.league();
   league.set_pyramid(pyramid);
@@ -121,6 +139,16 @@ const Division* find_division(const League& league, const std::string& key) {
   return at == league.divisions().end() ? nullptr : &*at;
 }
 
+division_finder::division_finder(const League& league) {
+  for (const auto& x : league.divisions())
+    by_key_.emplace(x.league(), &x);
+}
+
+const Division* division_finder::operator()(const std::string& key) const {
+  const auto at = by_key_.find(key);
+  return at == by_key_.end() ? nullptr : at->second;
+}
+
 bool has_key(const Division& division, const std::string& key) {
   return division.league() == key || std::ranges::count(division.former_keys(), key) > 0;
 }
@@ -128,6 +156,15 @@ bool has_key(const Division& division, const std::string& key) {
 bool lists_key(const League& league, const std::string& key) {
   return std::ranges::any_of(league.divisions(),
                              [&key](const Division& x) { return has_key(x, key); });
+}
+
+std::set<std::string> listed_keys(const League& league) {
+  std::set<std::string> keys;
+  for (const auto& x : league.divisions()) {
+    keys.insert(x.league());
+    keys.insert(x.former_keys().begin(), x.former_keys().end());
+  }
+  return keys;
 }
 
 bool is_joined(const League& league, const Division& division) {
@@ -154,16 +191,21 @@ std::vector<std::string> member_pyramids(const League& league) {
 }
 
 DivisionTerms terms_of(const League& league, const Division& division) {
-  DivisionTerms terms;
-  terms.set_described(true);
-  terms.set_name(division.name());
-  terms.set_time_zone(league.settings().time_zone());
-  terms.set_promoted(division.promotion().up());
-  terms.set_play_offs(division.promotion().play_offs());
+  auto terms = terms_without_relegation(league, division);
   for (const auto& lower : league.divisions())
     if (lower.promotion().league() == division.league())
       terms.set_relegated(terms.relegated() + lower.promotion().down());
   return terms;
+}
+
+std::map<std::string, DivisionTerms> terms_by_key(const League& league) {
+  std::map<std::string, DivisionTerms> all;
+  for (const auto& x : league.divisions())
+    all.emplace(x.league(), terms_without_relegation(league, x));
+  for (const auto& x : league.divisions())
+    if (const auto upper = all.find(x.promotion().league()); upper != all.end())
+      upper->second.set_relegated(upper->second.relegated() + x.promotion().down());
+  return all;
 }
 
 division_keys::division_keys(const League& league, const TeamDirectory& known)
@@ -196,9 +238,6 @@ std::optional<phrase> check_league(const League& league) {
       return wrong;
   if (auto wrong = check_league_settings(league.settings()))
     return wrong;
-  if (league.divisions_size() > max_divisions)
-    return phrase("league.too-many-divisions", "A league can have at most {limit} divisions.",
-                  {{"limit", max_divisions}});
   std::set<std::string> keys;
   std::set<std::pair<std::string, std::string>> names;
   for (const auto& x : league.divisions())
@@ -215,8 +254,10 @@ std::optional<phrase> check_league(const League& league) {
                     "Two divisions are called {division}. Give them different names.",
                     {{"division", x.name()}});
   }
+  const division_finder find{league};
   for (const auto& x : league.divisions())
-    if (auto wrong = x.has_promotion() ? check_promotion_path(league, x) : std::nullopt)
+    if (auto wrong
+        = x.has_promotion() ? check_promotion_path(x, find(x.promotion().league())) : std::nullopt)
       return wrong;
   return std::nullopt;
 }

@@ -6,16 +6,21 @@
 #include "messages/leagues.hpp"
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 namespace touchline::actors {
 
 /// Divisions of one league.
-inline constexpr int max_divisions = 32;
-/// The lowest tier.
-inline constexpr uint32_t max_division_tier = 99;
+inline constexpr int max_divisions = 1'200;
+/// The lowest tier. An undescribed division's tier is the number in its key.
+inline constexpr uint32_t max_division_tier = 9'999;
+
+/// Why a league with `present` divisions cannot take `added` more, if so.
+std::optional<phrase> check_room_for_divisions(size_t present, size_t added);
 
 /// The league of an entity's state. One that pyramid.create made is read as a ladder of divisions.
 League league_of(const PyramidState& state, const std::string& pyramid);
@@ -23,11 +28,25 @@ League league_of(const PyramidState& state, const std::string& pyramid);
 /// The division with this key; null if the league does not list one.
 const Division* find_division(const League& league, const std::string& key);
 
+/// The same for many keys. The league must outlive it.
+class division_finder {
+public:
+  explicit division_finder(const League& league);
+
+  const Division* operator()(const std::string& key) const;
+
+private:
+  std::map<std::string_view, const Division*> by_key_;
+};
+
 /// Whether this is the division's key, or one that it had earlier.
 bool has_key(const Division& division, const std::string& key);
 
 /// Whether a division is or was listed under this key.
 bool lists_key(const League& league, const std::string& key);
+
+/// All keys for which that is true.
+std::set<std::string> listed_keys(const League& league);
 
 /// Whether a division still has the key that it had as a separate league.
 bool is_joined(const League& league, const Division& division);
@@ -40,6 +59,9 @@ std::vector<std::string> member_pyramids(const League& league);
 
 /// What a division's seasons take from the league.
 DivisionTerms terms_of(const League& league, const Division& division);
+
+/// The same for all divisions, by key.
+std::map<std::string, DivisionTerms> terms_by_key(const League& league);
 
 /// Gives out keys for new divisions: PYRAMID.N, with numbers that no division has ever had
 /// and no cup has.
@@ -58,8 +80,8 @@ private:
   uint64_t last_ = 0;
 };
 
-/// What is wrong with a league, if anything: a name, time zone or address; too many divisions, or
-/// two with one key or name; a path that does not lead up, within an age group, to a listed
+/// What is wrong with a league, if anything: a name, time zone or address; two divisions
+/// with one key or name; a path that does not lead up, within an age group, to a listed
 /// division.
 std::optional<phrase> check_league(const League& league);
 

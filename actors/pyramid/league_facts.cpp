@@ -18,6 +18,18 @@ const TeamDirectory::Team* find_registered(const TeamDirectory& directory,
   return at == directory.teams().end() ? nullptr : &*at;
 }
 
+registered_teams::registered_teams(const LeagueFacts& facts) {
+  for (const auto& directory : facts.directories())
+    for (const auto& x : directory.teams())
+      by_key_.try_emplace({directory.pyramid(), x.team()}, &x);
+}
+
+const TeamDirectory::Team* registered_teams::find(std::string_view division,
+                                                  std::string_view team) const {
+  const auto at = by_key_.find({pyramid_of(division), team});
+  return at == by_key_.end() ? nullptr : at->second;
+}
+
 const TeamDirectory::Seasons& seasons_in(const LeagueFacts& facts, const std::string& division) {
   const auto& all = directory_of(facts, division).divisions();
   const auto at = std::ranges::find(all, division, &TeamDirectory::Seasons::league);

@@ -42,11 +42,13 @@ phrase in_division(const std::string& division, const phrase& problem) {
 
 std::vector<phrase> short_list(const std::vector<std::string>& names) {
   constexpr size_t max_names = 6;
-  std::vector<phrase> list(names.begin(), names.end());
-  if (list.size() > max_names) {
-    list.resize(max_names - 1);
-    list.push_back(
-      phrase("league.more-names", "{count} more", {{"count", names.size() - list.size()}}));
+  return short_list(std::vector<phrase>(names.begin(), names.end()), max_names);
+}
+
+std::vector<phrase> short_list(std::vector<phrase> list, size_t most) {
+  if (const auto all = list.size(); all > most) {
+    list.resize(most - 1);
+    list.push_back(phrase("league.more-names", "{count} more", {{"count", all - list.size()}}));
   }
   return list;
 }

@@ -21,5 +21,6 @@ phrase in_division(const std::string& division, const phrase& problem);
 
 /// Names for a `list` placeholder. A long list is cut short and ends with "3 more".
 std::vector<phrase> short_list(const std::vector<std::string>& names);
+std::vector<phrase> short_list(std::vector<phrase> list, size_t most);
 
 } // namespace touchline::actors::league_phrases

@@ -48,12 +48,16 @@ league_task::league_task(PyramidState state, const std::string& pyramid, const h
 
 void league_task::start(PyramidTask task) {
   const auto needs_clubs = !task.has_update() && league_.settings().separate_club_teams();
-  PyramidEvent event;
-  *event.mutable_task_started() = std::move(task);
-  record(std::move(event));
   TeamSurvey own;
   own.set_league(league_.pyramid());
   own.set_pyramid(league_.pyramid());
+  // The report is stored twice, and only a rollover needs every team.
+  own.set_brief(task.has_update() || task.has_move());
+  own.set_division(task.move().to_league());
+  own.set_team(task.move().team());
+  PyramidEvent event;
+  *event.mutable_task_started() = std::move(task);
+  record(std::move(event));
   ask(std::move(own));
   for (const auto& key : member_pyramids(league_)) {
     PyramidSurvey joined;

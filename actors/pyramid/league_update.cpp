@@ -24,6 +24,11 @@ bool is_same_message(const google::protobuf::Message& a, const google::protobuf:
 /// The league as a message asks for it. `known` is its own directory.
 tl::expected<League, refusal> updated_league(const League& before, const PyramidUpdate& message,
                                              const TeamDirectory& known) {
+  const auto added = std::max(message.divisions_size() - before.divisions_size(), 0);
+  if (auto wrong = check_room_for_divisions(static_cast<size_t>(before.divisions_size()),
+                                            static_cast<size_t>(added)))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  const division_finder find_before{before};
   auto league = before;
   if (message.has_settings()) {
     auto settings = with_masked(before.settings(), message.settings(), message.mask());
@@ -39,11 +44,11 @@ tl::expected<League, refusal> updated_league(const League& before, const Pyramid
     for (auto& division : *league.mutable_divisions()) {
       division.clear_former_keys();
       division.clear_cup();
-      if (const auto* old = find_division(before, division.league()))
+      if (const auto* old = find_before(division.league()))
         *division.mutable_former_keys() = old->former_keys();
       if (division.league().empty())
         division.set_league(keys.next());
-      if (!find_division(before, division.league())
+      if (!find_before(division.league())
           && std::ranges::count(known.cups(), division.league()) > 0)
         return refuse(ALREADY_EXISTS,
                       phrase("league.key-of-cup",
@@ -90,8 +95,9 @@ bool lists_league(const League& league, std::string_view pyramid) {
 std::optional<refusal> check_dropped_divisions(const League& before, const League& after,
                                                const LeagueFacts& facts) {
   const auto& known = directory_of(facts, before.pyramid());
+  const division_finder find_after{after};
   for (const auto& division : before.divisions()) {
-    if (find_division(after, division.league()))
+    if (find_after(division.league()))
       continue;
     // Only a league that has joined reports its directory.
     if (lists_league(after, directory_of(facts, division.league()).pyramid()))
@@ -120,9 +126,11 @@ std::optional<refusal> check_dropped_divisions(const League& before, const Leagu
   return std::nullopt;
 }
 
-DivisionTerms terms_under_key(const League& league, const std::string& key) {
-  if (const auto* division = find_division(league, key))
-    return terms_of(league, *division);
+DivisionTerms terms_under_key(const League& league,
+                              const std::map<std::string, DivisionTerms>& described,
+                              const std::string& key) {
+  if (const auto at = described.find(key); at != described.end())
+    return at->second;
   DivisionTerms terms;
   if (pyramid_of(key) == league.pyramid())
     terms.set_time_zone(league.settings().time_zone());
@@ -137,12 +145,14 @@ void configure_changed_divisions(const League& before, const TeamDirectory& know
       keys.insert(x.league());
   for (const auto& x : known.divisions())
     keys.insert(x.league());
+  const auto old_terms = terms_by_key(before);
+  const auto new_terms = terms_by_key(work.league());
   for (const auto& key : keys) {
     DivisionConfigure message;
     message.set_league(key);
     message.set_pyramid(before.pyramid());
-    *message.mutable_terms() = terms_under_key(work.league(), key);
-    if (!is_same_message(message.terms(), terms_under_key(before, key)))
+    *message.mutable_terms() = terms_under_key(work.league(), new_terms, key);
+    if (!is_same_message(message.terms(), terms_under_key(before, old_terms, key)))
       work.ask(std::move(message));
   }
 }

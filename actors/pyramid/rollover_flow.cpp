@@ -11,6 +11,8 @@
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 namespace touchline::actors {
 
@@ -52,14 +54,16 @@ tl::expected<rollover_input, refusal> input_of_task(const league_task& work) {
   return input_for_league(work.league(), task.facts(), std::move(request));
 }
 
-Succession succession_of(const RolloverPlan& plan, const RolloverPlan::Entry& own) {
-  Succession succession;
-  if (!own.teams().empty())
-    succession.set_next_league(own.league());
-  const auto add = [&](const PlannedTeam& team, const std::string& to) {
-    if (team.from_league() != own.from_league() || to == own.from_league())
+/// By the key that each division had.
+std::map<std::string, Succession> successions_of(const RolloverPlan& plan) {
+  std::map<std::string, Succession> all;
+  for (const auto& entry : plan.divisions())
+    if (!entry.teams().empty())
+      all[entry.from_league()].set_next_league(entry.league());
+  const auto add = [&all](const PlannedTeam& team, const std::string& to) {
+    if (to == team.from_league())
       return;
-    auto& moved = *succession.add_teams();
+    auto& moved = *all[team.from_league()].add_teams();
     moved.set_team(team.from_team());
     moved.set_to_league(to);
     moved.set_to_team(team.team());
@@ -69,10 +73,11 @@ Succession succession_of(const RolloverPlan& plan, const RolloverPlan::Entry& ow
       add(team, entry.league());
   for (const auto& team : plan.leaving())
     add(team, {});
-  return succession;
+  return all;
 }
 
 void hand_over_seasons(const rollover_input& input, const RolloverPlan& plan, league_task& work) {
+  auto successions = successions_of(plan);
   for (size_t i = 0; i < input.divisions.size(); ++i) {
     const auto& outcome = input.divisions[i].outcome;
     if (outcome.summary().teams().empty())
@@ -82,7 +87,7 @@ void hand_over_seasons(const rollover_input& input, const RolloverPlan& plan, le
     release.set_season(outcome.season());
     release.set_pyramid(input.league.pyramid());
     release.set_next_season(plan.next_season());
-    *release.mutable_succession() = succession_of(plan, plan.divisions(static_cast<int>(i)));
+    *release.mutable_succession() = successions[plan.divisions(static_cast<int>(i)).from_league()];
     work.ask(std::move(release));
   }
 }
@@ -195,13 +200,14 @@ void start_seasons(league_task& work) {
 void rename_teams(league_task& work) {
   const auto& task = work.task();
   const auto& directory = directory_of(task.facts(), work.league().pyramid());
-  const auto is_chosen = [&task](const PlannedTeam& team) {
-    return std::ranges::count(task.rollover().placements(), team.name(), &Placement::name) > 0;
-  };
+  std::set<std::string_view> chosen;
+  for (const auto& x : task.rollover().placements())
+    chosen.insert(x.name());
   for (const auto& entry : task.plan().divisions())
     for (const auto& team : entry.teams()) {
-      const auto* known = find_registered(directory, team.team());
-      if (!known || known->name() == team.name() || !is_chosen(team))
+      const auto* known
+        = chosen.contains(team.name()) ? find_registered(directory, team.team()) : nullptr;
+      if (!known || known->name() == team.name())
         continue;
       TeamUpdate update;
       update.set_league(entry.league());

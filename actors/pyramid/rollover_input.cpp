@@ -35,9 +35,10 @@ DivisionOutcome last_outcome(const LeagueFacts& facts, const std::string& divisi
 }
 
 std::vector<std::string> undescribed_keys(const League& league, const LeagueFacts& facts) {
+  const auto listed = listed_keys(league);
   std::vector<std::string> keys;
   for (const auto& x : directory_of(facts, league.pyramid()).divisions())
-    if (!lists_key(league, x.league()))
+    if (!listed.contains(x.league()))
       keys.push_back(x.league());
   return keys;
 }

@@ -100,7 +100,7 @@ FixtureListGenerate list_for(const RolloverPlan::Entry& entry, const SeasonOutco
 std::vector<registration_move> registration_moves(const rollover_input& input,
                                                   const RolloverPlan& plan) {
   const auto& pyramid = input.league.pyramid();
-  const auto& directory = directory_of(input.facts, pyramid);
+  const registered_teams registered{input.facts};
   std::vector<registration_move> moves;
   // A team that was typed into two divisions has one registration.
   std::set<std::string> playing;
@@ -112,7 +112,7 @@ std::vector<registration_move> registration_moves(const rollover_input& input,
         continue;
       // An undescribed division has relegated its last teams out of the league already, and a
       // removed season leaves teams where its rollover put them.
-      const auto* known = find_registered(directory, team.team());
+      const auto* known = registered.find(pyramid, team.team());
       const auto& from = known ? known->league() : team.from_league();
       if (!from.empty() && (from != entry.league() || (known && known->former())))
         moves.push_back({team.team(), from, entry.league(), team.position(),
@@ -121,8 +121,7 @@ std::vector<registration_move> registration_moves(const rollover_input& input,
   for (const auto& team : plan.leaving()) {
     if (pyramid_of(team.from_league()) == pyramid && playing.contains(team.from_team()))
       continue;
-    const auto* known
-      = find_registered(directory_of(input.facts, team.from_league()), team.from_team());
+    const auto* known = registered.find(team.from_league(), team.from_team());
     moves.push_back(
       {team.from_team(), known ? known->league() : team.from_league(), {}, team.position(), true});
   }
@@ -155,8 +154,12 @@ Changes rollover_summary(const RolloverPlan& plan) {
     if (!x.teams().empty())
       divisions.push_back(phrase("rollover.division-size", "{division} with {teams} teams",
                                  {{"division", x.name()}, {"teams", x.teams_size()}}));
-  auto text = phrase("rollover.started", "The {season} season has started: {divisions}.",
-                     {{"season", plan.next_season()}, {"divisions", divisions}});
+  const auto playing = divisions.size();
+  constexpr size_t max_named_divisions = 32;
+  auto text = phrase(
+    "rollover.started", "The {season} season has started: {divisions}.",
+    {{"season", plan.next_season()},
+     {"divisions", league_phrases::short_list(std::move(divisions), max_named_divisions)}});
   std::vector<std::string> gone;
   for (const auto& x : plan.leaving())
     gone.push_back(x.name());
@@ -164,7 +167,7 @@ Changes rollover_summary(const RolloverPlan& plan) {
     text = followed_by(text, phrase("rollover.teams-left", "{teams, list} have left the league.",
                                     {{"teams", league_phrases::short_list(gone)}}));
   Changes reply;
-  reply.set_changed(static_cast<uint32_t>(divisions.size()));
+  reply.set_changed(static_cast<uint32_t>(playing));
   reply.set_text(text);
   reply.set_phrase(text.json());
   return reply;

@@ -67,7 +67,6 @@ next_team& add_staying(rollover_draft& draft, size_t division, const std::string
   team.planned.set_from_league(league);
   team.planned.set_from_team(key);
   team.from = team.to = division;
-  team.club = find_club_of(draft.input.facts, team_id(draft.input.league.pyramid(), league, key));
   return team;
 }
 
@@ -87,23 +86,34 @@ void add_listed_teams(rollover_draft& draft, size_t division) {
   }
 }
 
-/// The teams that are registered in a division and are not in the draft under that key.
-std::vector<const TeamDirectory::Team*> unlisted_teams(const rollover_draft& draft,
-                                                       size_t division) {
-  const auto& league = draft.input.divisions[division].division.league();
-  const auto is_own = pyramid_of(league) == draft.input.league.pyramid();
-  std::set<std::string_view> listed;
+using teams_by_division = std::map<std::string_view, std::vector<const TeamDirectory::Team*>>;
+
+/// The teams that are registered in each division and are not in the draft under their keys.
+teams_by_division unlisted_teams(const rollover_draft& draft) {
+  std::set<std::pair<std::string_view, std::string_view>> listed;
   for (const auto& x : draft.teams) {
-    if (pyramid_of(x.planned.from_league()) == pyramid_of(league))
-      listed.insert(x.planned.from_team());
-    if (is_own && !x.from)
-      listed.insert(x.planned.team());
+    listed.emplace(pyramid_of(x.planned.from_league()), x.planned.from_team());
+    if (!x.from)
+      listed.emplace(draft.input.league.pyramid(), x.planned.team());
   }
-  std::vector<const TeamDirectory::Team*> unlisted;
-  for (const auto& x : directory_of(draft.input.facts, league).teams())
-    if (!x.former() && x.league() == league && !listed.contains(x.team()))
-      unlisted.push_back(&x);
+  teams_by_division unlisted;
+  for (const auto& directory : draft.input.facts.directories())
+    for (const auto& x : directory.teams())
+      if (!x.former() && !listed.contains({directory.pyramid(), x.team()}))
+        unlisted[x.league()].push_back(&x);
   return unlisted;
+}
+
+void find_clubs(rollover_draft& draft) {
+  std::map<std::string_view, const Club*> clubs;
+  for (const auto& club : draft.input.facts.clubs())
+    for (const auto& id : club.teams())
+      clubs.emplace(id, &club);
+  for (auto& x : draft.teams)
+    if (const auto at = clubs.find(
+          team_id(draft.input.league.pyramid(), x.planned.from_league(), x.planned.from_team()));
+        at != clubs.end())
+      x.club = at->second;
 }
 
 bool start_in_same_year(const std::string& a, const std::string& b) {
@@ -127,10 +137,12 @@ void add_teams(rollover_draft& draft) {
   for (size_t i = 0; i < divisions.size(); ++i)
     add_listed_teams(draft, i);
   const auto keeps_all = repeats_join(draft.input);
+  auto unlisted = unlisted_teams(draft);
   for (size_t i = 0; i < divisions.size(); ++i)
     if (keeps_all || !has_played(divisions[i]))
-      for (const auto* x : unlisted_teams(draft, i))
+      for (const auto* x : unlisted[divisions[i].division.league()])
         add_staying(draft, i, x->team(), x->name());
+  find_clubs(draft);
 }
 
 /// A division may be named by its present key or its next one; an empty key is none.
@@ -300,14 +312,14 @@ void check_division_size(rollover_draft& draft, size_t division) {
                             {"relegated", rules.relegated()}}));
 }
 
-void check_duplicates(rollover_draft& draft, size_t division) {
+void check_duplicates(rollover_draft& draft, size_t division,
+                      const std::vector<const next_team*>& members) {
   std::set<std::string> keys;
   std::set<std::string> names;
   // By the club's key, so that the issues are in the same order everywhere.
   std::map<std::string, std::vector<const next_team*>> clubs;
-  for (const auto& x : draft.teams) {
-    if (x.to != division)
-      continue;
+  for (const auto* member : members) {
+    const auto& x = *member;
     // `name_teams` has checked new teams.
     if (x.from && (!keys.insert(x.planned.team()).second || !names.insert(x.planned.name()).second))
       draft.add_issue(NAME_TAKEN, division, true,
@@ -332,9 +344,10 @@ void check_duplicates(rollover_draft& draft, size_t division) {
   }
 }
 
-void check_unlisted(rollover_draft& draft, size_t division) {
+void check_unlisted(rollover_draft& draft, size_t division,
+                    const std::vector<const TeamDirectory::Team*>& unlisted) {
   std::vector<std::string> names;
-  for (const auto* x : unlisted_teams(draft, division))
+  for (const auto* x : unlisted)
     names.push_back(x->name());
   if (!names.empty())
     draft.add_issue(TEAM_NOT_INCLUDED, division, false,
@@ -370,9 +383,17 @@ tl::expected<RolloverPlan, refusal> plan_rollover(const rollover_input& input) {
   move_by_tables(draft);
   name_teams(draft);
   sort_teams(draft);
-  for (size_t i = 0; i < input.divisions.size(); ++i)
-    for (const auto step : {add_rules, check_division_size, check_duplicates, check_unlisted})
-      step(draft, i);
+  auto unlisted = unlisted_teams(draft);
+  std::vector<std::vector<const next_team*>> members(input.divisions.size());
+  for (const auto& x : draft.teams)
+    if (x.to)
+      members[*x.to].push_back(&x);
+  for (size_t i = 0; i < input.divisions.size(); ++i) {
+    add_rules(draft, i);
+    check_division_size(draft, i);
+    check_duplicates(draft, i, members[i]);
+    check_unlisted(draft, i, unlisted[input.divisions[i].division.league()]);
+  }
   auto decisions = draft.plan;
   decisions.clear_issues();
   draft.plan.set_fingerprint(std::to_string(content_hash(0, decisions)));

@@ -10,8 +10,8 @@
 
 namespace touchline::actors {
 
-/// Placements of one rollover: every team of the largest league.
-inline constexpr int max_placements = 2'048;
+/// Placements of one rollover.
+inline constexpr int max_placements = 4'096;
 
 /// Plans the next season. Each division has those who stay, in the order of its old list; then the
 /// relegated and the promoted teams, best first; then the others.

@@ -16,9 +16,13 @@ using team_pointers = std::vector<next_team*>;
 class table_moves {
 public:
   explicit table_moves(rollover_draft& draft) : draft_{draft}, divisions_{draft.input.divisions} {
+    by_division_.resize(divisions_.size());
     for (auto& team : draft.teams)
-      if (team.from)
+      if (team.from) {
         by_key_[{*team.from, team.planned.from_team()}] = &team;
+        by_division_[*team.from].push_back(&team);
+        by_club_[team.club].push_back(&team);
+      }
   }
 
   /// From the top down: who may go up into a division depends on who leaves it.
@@ -101,10 +105,10 @@ private:
   const next_team* club_mate(const next_team& team, std::optional<size_t> division) const {
     if (!team.club || !division)
       return nullptr;
-    const auto at = std::ranges::find_if(draft_.teams, [&](const next_team& other) {
-      return &other != &team && other.club == team.club && other.to == division;
-    });
-    return at == draft_.teams.end() ? nullptr : &*at;
+    const auto& mates = by_club_.at(team.club);
+    const auto at = std::ranges::find_if(
+      mates, [&](const next_team* other) { return other != &team && other->to == division; });
+    return at == mates.end() ? nullptr : *at;
   }
 
   void move(next_team& team, std::optional<size_t> to, MoveKind kind, size_t order) {
@@ -203,9 +207,9 @@ private:
       std::vector<std::string> names;
       auto is_split = false;
       auto is_decided = false;
-      for (auto& team : draft_.teams) {
-        if (team.from != division || place_of(team) != place || team.has_withdrawn
-            || barred_.contains(&team))
+      for (auto* member : by_division_[division]) {
+        auto& team = *member;
+        if (place_of(team) != place || team.has_withdrawn || barred_.contains(&team))
           continue;
         names.push_back(team.planned.name());
         is_split = is_split || std::ranges::count(chosen, &team) == 0;
@@ -227,6 +231,8 @@ private:
   rollover_draft& draft_;
   const std::vector<rollover_division>& divisions_;
   std::map<std::pair<size_t, std::string>, next_team*> by_key_;
+  std::vector<team_pointers> by_division_;
+  std::map<const Club*, team_pointers> by_club_;
   /// Teams that have taken up a place for promotion or relegation.
   std::set<const next_team*> moved_;
   /// Teams whose promotion was passed on.

@@ -30,6 +30,9 @@ constexpr size_t answers_between_checks = 16;
 /// bits.
 constexpr size_t max_messages_per_record = 65'535;
 
+/// A large state is stored less often, so that snapshots add no more than this to each record.
+constexpr size_t snapshot_bytes_per_record = 1'024;
+
 StoredAnswer to_stored(const answer& x) {
   StoredAnswer result;
   result.set_code(static_cast<uint32_t>(x.code));
@@ -151,6 +154,7 @@ tl::expected<void, refusal> entity_actor::activate() {
       return refuse(DAMAGED, "The snapshot of " + address_ + " is not valid for the entity type "
                                + kind_.name + ". Restore the data directory from a backup.");
     position_ = snapshot_position_ = x.position();
+    snapshot_bytes_ = (*stored)->bytes.size();
     timers_.load(x);
     for (auto& mark : x.inbox())
       inbox_[mark.from()] = mark.sequence();
@@ -211,22 +215,33 @@ std::string entity_actor::snapshot() const {
   return x.SerializeAsString();
 }
 
+std::optional<std::string> entity_actor::take_snapshot() {
+  if (position_ == snapshot_position_)
+    return std::nullopt;
+  auto bytes = snapshot();
+  snapshot_position_ = position_;
+  snapshot_bytes_ = bytes.size();
+  if (bytes.size() > storage::max_value_bytes)
+    return std::nullopt;
+  return bytes;
+}
+
 void entity_actor::passivate() {
   entity_passivated last{slot_, incarnation_, {}};
-  if (position_ > snapshot_position_ && environment_->routes->uses_archive())
-    last.batch.put_compressed_snapshot(address_, position_, snapshot());
-  else if (position_ > snapshot_position_)
-    last.batch.put_snapshot(address_, position_, snapshot());
+  if (const auto bytes = take_snapshot(); bytes && environment_->routes->uses_archive())
+    last.batch.put_compressed_snapshot(address_, position_, *bytes);
+  else if (bytes)
+    last.batch.put_snapshot(address_, position_, *bytes);
   send(partition_, std::move(last));
   quit();
 }
 
 void entity_actor::write_snapshot() {
-  if (position_ == snapshot_position_)
+  const auto bytes = take_snapshot();
+  if (!bytes)
     return;
   entity_snapshot out{slot_, incarnation_, {}};
-  out.batch.put_snapshot(address_, position_, snapshot());
-  snapshot_position_ = position_;
+  out.batch.put_snapshot(address_, position_, *bytes);
   send(partition_, std::move(out));
 }
 
@@ -594,11 +609,13 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
     inbox_[head.from] = head.sequence;
   }
   outcome.batch.append(address_, position_, x.SerializeAsString());
+  const auto interval = std::max<uint64_t>(environment_->options.snapshot_every,
+                                           snapshot_bytes_ / snapshot_bytes_per_record);
   if (x.ends_entity()) {
     become_deleted(std::move(x));
-  } else if (position_ - snapshot_position_ >= environment_->options.snapshot_every) {
-    outcome.batch.put_snapshot(address_, position_, snapshot());
-    snapshot_position_ = position_;
+  } else if (position_ - snapshot_position_ >= interval) {
+    if (const auto bytes = take_snapshot())
+      outcome.batch.put_snapshot(address_, position_, *bytes);
   }
   note_deadline(outcome);
   outcome.is_deleted = ending_.has_value();

@@ -80,6 +80,8 @@ private:
   tl::expected<void, refusal> replay(std::string_view record);
   void passivate();
   void write_snapshot();
+  /// Nothing if the state is too large to store; the entity is then loaded from its records.
+  std::optional<std::string> take_snapshot();
   void fail(ErrorCode code, std::string text, bool while_activating);
   std::string snapshot() const;
 
@@ -140,6 +142,7 @@ private:
   read_cache cached_;
   uint64_t position_ = 0;
   uint64_t snapshot_position_ = 0;
+  size_t snapshot_bytes_ = 0;
   /// The record that deleted the entity, without its events and messages.
   std::optional<Record> ending_;
   /// The deadline that is on disk.

@@ -16,7 +16,7 @@ inline constexpr int max_scheduling_rules = 500;
 /// Kick-off times of one match day.
 inline constexpr int max_kick_offs = 16;
 /// Divisions with match days of their own, and divisions of one schedule.change.
-inline constexpr int max_calendar_divisions = 64;
+inline constexpr int max_calendar_divisions = 1'200;
 /// How long a match may occupy its pitch, in minutes.
 inline constexpr uint32_t min_match_minutes = 10;
 inline constexpr uint32_t max_match_minutes = 720;

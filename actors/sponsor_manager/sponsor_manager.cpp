@@ -158,8 +158,8 @@ decided<event> record_and_show(SponsorDetails after) {
 // -- which seasons are paid -----------------------------------------------------------------------
 
 const state::PaidLeague* find_league(const state& now, const std::string& league) {
-  auto at = std::ranges::find(now.paid(), league, &state::PaidLeague::league);
-  return at == now.paid().end() ? nullptr : &*at;
+  const auto at = std::ranges::lower_bound(now.paid(), league, {}, &state::PaidLeague::league);
+  return at == now.paid().end() || at->league() != league ? nullptr : &*at;
 }
 
 bool is_paid(const state::PaidLeague* league, const std::string& season) {
@@ -185,11 +185,13 @@ std::optional<refusal> check_season(const state& now, const state::PaidLeague* l
 /// Keeps leagues and seasons in the order of their keys, whichever was paid first.
 void remember_season(state& now, const std::string& league, const std::string& season) {
   auto& all = *now.mutable_paid();
+  const auto place
+    = std::ranges::lower_bound(all, league, {}, &state::PaidLeague::league) - all.begin();
   if (!find_league(now, league)) {
     all.Add()->set_league(league);
-    std::ranges::sort(all, {}, &state::PaidLeague::league);
+    std::rotate(all.pointer_begin() + place, all.pointer_end() - 1, all.pointer_end());
   }
-  auto& paid = *std::ranges::find(all, league, &state::PaidLeague::league);
+  auto& paid = all[static_cast<int>(place)];
   paid.add_seasons(season);
   std::ranges::sort(*paid.mutable_seasons());
   if (paid.seasons_size() > max_paid_seasons) {

@@ -25,7 +25,7 @@ inline constexpr int max_bonuses = 64;
 /// stream.
 inline constexpr int max_kept_payments = 512;
 /// Leagues of a pyramid that money is paid for.
-inline constexpr int max_paid_leagues = 64;
+inline constexpr int max_paid_leagues = 4'096;
 /// Paid seasons that are remembered for each league, those with the largest keys. A season before
 /// all of them is refused, because nobody knows any more whether it was paid.
 inline constexpr int max_paid_seasons = 256;

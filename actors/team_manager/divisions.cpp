@@ -1,5 +1,6 @@
 #include "actors/team_manager/divisions.hpp"
 
+#include "actors/team_manager/entered_cups.hpp"
 #include "messages/pyramid.hpp"
 
 #include <algorithm>
@@ -31,14 +32,32 @@ SeasonConfigure terms_for_season(const DivisionConfigure& division, const std::s
   return message;
 }
 
+/// Keeps what a brief survey asks for.
+void shorten_directory(const TeamSurvey& survey, TeamDirectory& directory) {
+  using team = TeamDirectory::Team;
+  std::map<std::pair<std::string_view, bool>, const team*> samples;
+  google::protobuf::RepeatedPtrField<team> kept;
+  for (const auto& x : directory.teams())
+    if (x.league() == survey.division() || x.team() == survey.team())
+      *kept.Add() = x;
+    else if (auto& sample = samples[{x.league(), x.guest()}]; !sample || sample->former())
+      sample = &x;
+  for (const auto& [key, sample] : samples)
+    (*kept.Add() = *sample).clear_name();
+  directory.mutable_teams()->Swap(&kept);
+}
+
 } // namespace
 
 TeamDirectory team_directory(const TeamManagerState& state, const std::string& pyramid) {
   TeamDirectory directory;
   directory.set_pyramid(pyramid);
+  std::set<std::string_view> carried;
+  for (const auto& x : state.carried())
+    carried.insert(x.team());
   for (const auto& x : state.teams()) {
     // A carried team is in the directory of the league that it joined.
-    if (std::ranges::count(state.carried(), x.team(), &CarriedTeam::team) > 0)
+    if (carried.contains(x.team()))
       continue;
     auto& team = *directory.add_teams();
     team.set_team(x.team());
@@ -47,9 +66,7 @@ TeamDirectory team_directory(const TeamManagerState& state, const std::string& p
     team.set_former(x.relegated());
     team.set_guest(x.guest());
   }
-  std::set<std::string> cups;
-  for (const auto& x : state.cups())
-    cups.insert(x.league());
+  const auto cups = cup_keys(state);
   directory.mutable_cups()->Add(cups.begin(), cups.end());
   // A Protobuf map has a different order in every process.
   const std::map<std::string, std::string> seasons{state.seasons().begin(), state.seasons().end()};
@@ -83,6 +100,8 @@ decided<TeamManagerEvent> survey_teams(const TeamManagerState& state, const Team
   report.set_pyramid(message.pyramid());
   if (!message.only_confirm())
     *report.mutable_directory() = team_directory(state, std::string{pyramid_of(message.league())});
+  if (message.brief())
+    shorten_directory(message, *report.mutable_directory());
   return decision<TeamManagerEvent>{}.send(std::move(report));
 }
 

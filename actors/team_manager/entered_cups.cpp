@@ -1,5 +1,7 @@
 #include "actors/team_manager/entered_cups.hpp"
 
+#include "actors/team_manager/team_index.hpp"
+
 #include <algorithm>
 #include <set>
 #include <tuple>
@@ -12,40 +14,6 @@ template <class Predicate>
 const EnteredCup* last_cup_where(const TeamManagerState& state, const Predicate& is_wanted) {
   const auto at = std::find_if(state.cups().rbegin(), state.cups().rend(), is_wanted);
   return at == state.cups().rend() ? nullptr : &*at;
-}
-
-/// What all desks of a season are told.
-DeskLink competitions_in(const TeamManagerState& state, const std::string& season) {
-  DeskLink link;
-  link.set_season(season);
-  for (const auto& cup : state.cups())
-    if (cup.season() == season && link.cups_size() < max_linked_cups)
-      *link.add_cups() = cup;
-  std::set<std::string> divisions;
-  for (const auto* seasons : {&state.seasons(), &state.earlier_seasons()})
-    for (const auto& [key, played] : *seasons)
-      if (played == season)
-        divisions.insert(key);
-  link.mutable_divisions()->Add(divisions.begin(), divisions.end());
-  return link;
-}
-
-DeskLink link_for(const TeamManagerState& state, DeskLink link, const std::string& key) {
-  link.set_league(key);
-  const auto next = std::ranges::find_if(state.cups(), [&link](const EnteredCup& x) {
-    return x.league() == link.league() && x.season() > link.season();
-  });
-  if (next != state.cups().end())
-    link.set_next_season(next->season());
-  return link;
-}
-
-void send_links(const TeamManagerState& state, const DeskLink& link,
-                decision<TeamManagerEvent>& result) {
-  for (const auto& key : link.divisions())
-    result.send(link_for(state, link, key));
-  for (const auto& cup : link.cups())
-    result.send(link_for(state, link, cup.league()));
 }
 
 } // namespace
@@ -88,28 +56,33 @@ bool is_team_of(const TeamManagerState& state, const TeamEntry& team, const std:
   return cup && has_entered(*cup, team.team());
 }
 
-void link_desks(const TeamManagerState& state, const std::string& season,
-                decision<TeamManagerEvent>& result) {
-  if (const auto link = competitions_in(state, season); !link.cups().empty())
-    send_links(state, link, result);
+std::vector<const TeamEntry*> teams_of_competition(const TeamManagerState& state,
+                                                   const std::string& key) {
+  const auto* cup = latest_cup(state, key);
+  if (!cup)
+    return teams_under(state, key);
+  const std::set<std::string_view> entered{cup->teams().begin(), cup->teams().end()};
+  std::vector<const TeamEntry*> teams;
+  for (const auto& x : state.teams())
+    if (x.league() == key || entered.contains(x.team()))
+      teams.push_back(&x);
+  return teams;
 }
 
-void unlink_desk(const TeamManagerState& state, const std::string& key, const std::string& season,
-                 decision<TeamManagerEvent>& result) {
-  send_links(state, competitions_in(state, season), result);
-  DeskLink none;
-  none.set_league(key);
-  none.set_season(season);
-  result.send(std::move(none));
+std::set<std::string> cup_keys(const TeamManagerState& state) {
+  std::set<std::string> keys;
+  for (const auto& x : state.cups())
+    keys.insert(x.league());
+  return keys;
 }
 
-void link_previous_season(const TeamManagerState& state, const EnteredCup& cup,
-                          decision<TeamManagerEvent>& result) {
-  const auto* previous = last_cup_where(state, [&cup](const EnteredCup& x) {
-    return x.league() == cup.league() && x.season() < cup.season();
-  });
-  if (previous)
-    result.send(link_for(state, competitions_in(state, previous->season()), cup.league()));
+std::optional<phrase> check_room_for_cups(size_t present, size_t added) {
+  if (added == 0 || present + added <= max_known_cups)
+    return std::nullopt;
+  return phrase("league.too-many-cups",
+                "A league can have at most {limit} cups. This one has {present}, and this would "
+                "add {added}. Remove old cups, or put the new ones in another league.",
+                {{"limit", max_known_cups}, {"present", present}, {"added", added}});
 }
 
 void store_cup_entry(const TeamManagerEvent::CupEntered& entry, TeamManagerState& state) {

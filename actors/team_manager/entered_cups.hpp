@@ -5,15 +5,15 @@
 #include "messages/cup_links.hpp"
 #include "touchline/entity.hpp"
 
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 namespace touchline::actors {
 
 /// Cups that a league remembers, over all seasons. Those of the oldest season are forgotten first.
-inline constexpr int max_known_cups = 128;
-/// Cups of one season whose match desks are linked to the divisions' and to each other.
-inline constexpr int max_linked_cups = 32;
+inline constexpr int max_known_cups = 1'024;
 
 /// Null if the league has no such cup.
 const EnteredCup* find_cup(const TeamManagerState& state, const std::string& key,
@@ -33,17 +33,14 @@ bool has_entered(const EnteredCup& cup, const std::string& team);
 /// Whether a team is or was registered under this key, or has entered the latest cup that has it.
 bool is_team_of(const TeamManagerState& state, const TeamEntry& team, const std::string& key);
 
-/// Tells the match desks of a season about each other. Sends nothing if the season has no cups.
-void link_desks(const TeamManagerState& state, const std::string& season,
-                decision<TeamManagerEvent>& result);
+/// All teams for which that is true, oldest first.
+std::vector<const TeamEntry*> teams_of_competition(const TeamManagerState& state,
+                                                   const std::string& key);
 
-/// The same after the competition `key` was removed from the season, which also unlinks its desk.
-void unlink_desk(const TeamManagerState& state, const std::string& key, const std::string& season,
-                 decision<TeamManagerEvent>& result);
+std::set<std::string> cup_keys(const TeamManagerState& state);
 
-/// Tells the previous season of a cup, if there is one, that `cup` follows it.
-void link_previous_season(const TeamManagerState& state, const EnteredCup& cup,
-                          decision<TeamManagerEvent>& result);
+/// Why a league with `present` cups cannot take `added` more, if so. Each key counts once.
+std::optional<phrase> check_room_for_cups(size_t present, size_t added);
 
 /// Apply the events about cups.
 void store_cup_entry(const TeamManagerEvent::CupEntered& entry, TeamManagerState& state);

@@ -2,6 +2,7 @@
 
 #include "actors/pyramid/league_phrases.hpp"
 #include "actors/team_manager/entered_cups.hpp"
+#include "actors/team_manager/team_index.hpp"
 #include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
@@ -27,10 +28,10 @@ void drop_reservations(TeamManagerState& pyramid, const Predicate& is_dropped) {
 /// names one of them, it is creating the same league again.
 bool has_other_teams(const TeamManagerState& pyramid, const LeagueReserve& message) {
   auto has_teams = false;
-  for (auto& team : pyramid.teams()) {
-    if (team.relegated() || team.league() != message.league())
+  for (const auto* team : teams_under(pyramid, message.league())) {
+    if (team->relegated())
       continue;
-    if (std::ranges::count(message.names(), team.name()) > 0)
+    if (std::ranges::count(message.names(), team->name()) > 0)
       return false;
     has_teams = true;
   }

@@ -14,7 +14,7 @@ namespace touchline::actors {
 /// How long a reservation lasts after it was made or renewed.
 inline constexpr int64_t reservation_ms = 3'600'000;
 /// Reservations that one pyramid holds at the same time.
-inline constexpr int max_reservations = 1'024;
+inline constexpr int max_reservations = 2'048;
 
 /// The team manager's decision about `league.reserve`.
 decided<TeamManagerEvent> reserve_league(const TeamManagerState& pyramid,

@@ -1,5 +1,6 @@
 // Names under which teams stand in files.
 #include "actors/team_manager/entered_cups.hpp"
+#include "actors/team_manager/team_index.hpp"
 #include "actors/team_manager/team_manager.hpp"
 #include "actors/team_manager/team_phrases.hpp"
 #include "messages/runtime/text.hpp"
@@ -34,16 +35,15 @@ const TeamEntry* owner_of(const state& now, const std::string& name, const std::
 } // namespace
 
 decided<event> team_manager::decide(const state& now, const TeamAlias& message, const header&) {
-  auto team = std::ranges::find_if(now.teams(), [&](auto& x) {
-    return x.team() == message.team() && is_team_of(now, x, message.league());
-  });
-  if (team == now.teams().end())
+  const auto* team = find_team(now, message.team());
+  if (!team || !is_team_of(now, *team, message.league()))
     return refuse(NOT_FOUND, team_phrases::not_in_division(message.team(), message.league()));
   auto entry = *team;
   for (auto& name : message.remove())
     entry.mutable_aliases()->erase(
       std::remove(entry.mutable_aliases()->begin(), entry.mutable_aliases()->end(), name),
       entry.mutable_aliases()->end());
+  const auto kept = static_cast<size_t>(entry.aliases_size());
   constexpr field_name alias{"team.alias-name", "The alternative name"};
   for (auto& name : message.add()) {
     if (auto wrong = check_name(alias, name))
@@ -55,10 +55,9 @@ decided<event> team_manager::decide(const state& now, const TeamAlias& message, 
     if (name != entry.name() && std::ranges::count(entry.aliases(), name) == 0)
       entry.add_aliases(name);
   }
-  if (entry.aliases_size() > max_aliases)
-    return refuse(INVALID_ARGUMENT, phrase("team.too-many-aliases",
-                                           "A team can have at most {limit} alternative names.",
-                                           {{"limit", max_aliases}}));
+  if (auto wrong
+      = check_alias_room(entry.name(), kept, static_cast<size_t>(entry.aliases_size()) - kept))
+    return refuse(INVALID_ARGUMENT, *wrong);
   decision<event> result;
   result.answer_with(names_of(entry));
   if (entry.SerializeAsString() == team->SerializeAsString())
@@ -71,9 +70,8 @@ decided<event> team_manager::decide(const state& now, const TeamAlias& message, 
 decided<event> team_manager::decide(const state& now, const AliasList& message, const header&) {
   Aliases reply;
   reply.set_league(message.league());
-  for (auto& x : now.teams())
-    if (is_team_of(now, x, message.league()))
-      *reply.add_teams() = names_of(x);
+  for (const auto* x : teams_of_competition(now, message.league()))
+    *reply.add_teams() = names_of(*x);
   return decision<event>{}.answer_with(reply);
 }
 

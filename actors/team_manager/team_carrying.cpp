@@ -1,6 +1,7 @@
 // Carrying a team from a joined league into the league that it joined (messages/joining.proto).
 #include "actors/team_manager/squad.hpp"
 #include "actors/team_manager/team.hpp"
+#include "actors/team_manager/team_index.hpp"
 #include "actors/team_manager/team_manager.hpp"
 #include "messages/pyramid.hpp"
 
@@ -10,11 +11,6 @@
 namespace touchline::actors {
 
 namespace {
-
-const TeamEntry* entry_with_key(const TeamManagerState& state, const std::string& key) {
-  const auto at = std::ranges::find(state.teams(), key, &TeamEntry::team);
-  return at == state.teams().end() ? nullptr : &*at;
-}
 
 CarriedTeam destination_of(const TeamCarry& carry) {
   CarriedTeam result;
@@ -65,7 +61,7 @@ TeamEntry adopted_entry(const TeamManagerState& state, const TeamAdopt& message)
   const auto& carry = message.carry();
   const auto& belongings = message.belongings();
   TeamEntry entry;
-  if (const auto* before = entry_with_key(state, carry.to_team())) {
+  if (const auto* before = find_team(state, carry.to_team())) {
     entry = *before;
     entry.set_revision(entry.revision() + 1);
   }
@@ -101,7 +97,7 @@ decided<TeamManagerEvent> team_manager::decide(const state& now, const TeamCarry
   result.record(std::move(carried));
   TeamBelongings belongings;
   *belongings.mutable_disclosure() = now.rules().disclosure();
-  const auto* entry = entry_with_key(now, message.team());
+  const auto* entry = find_team(now, message.team());
   // A fixture list may name a team that was never created.
   if (!entry)
     return std::move(result.send(carrying_step<PrivacyHandOver>(message, belongings)));

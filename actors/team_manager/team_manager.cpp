@@ -4,6 +4,8 @@
 #include "actors/team_manager/divisions.hpp"
 #include "actors/team_manager/entered_cups.hpp"
 #include "actors/team_manager/league_reservations.hpp"
+#include "actors/team_manager/linked_desks.hpp"
+#include "actors/team_manager/team_index.hpp"
 #include "actors/team_manager/team_phrases.hpp"
 #include "league/team_names.hpp"
 #include "messages/field_mask.hpp"
@@ -24,20 +26,6 @@ using event = TeamManagerEvent;
 using state = TeamManagerState;
 
 // -- the index of teams ---------------------------------------------------------------------------
-
-const TeamEntry* find_team(const state& now, const std::string& team) {
-  auto at = std::ranges::find(now.teams(), team, &TeamEntry::team);
-  return at == now.teams().end() ? nullptr : &*at;
-}
-
-const TeamEntry* find_name(const state& now, const std::string& name) {
-  auto at = std::ranges::find(now.teams(), name, &TeamEntry::name);
-  return at == now.teams().end() ? nullptr : &*at;
-}
-
-bool plays_in(const TeamEntry& x, const std::string& league) {
-  return !x.relegated() && x.league() == league;
-}
 
 /// The team, present or former, of the league; or why there is none.
 tl::expected<const TeamEntry*, refusal> find_in(const state& now, const std::string& league,
@@ -127,23 +115,19 @@ std::optional<phrase> check_team_key(const std::string& key) {
 
 /// A cup has its own limit on teams.
 std::optional<refusal> check_room(const state& now, const std::string& league,
-                                  const std::string& key, bool is_cup) {
-  auto current = std::ranges::count_if(now.teams(), [&](auto& x) { return plays_in(x, league); });
-  if ((current < max_league_teams || is_cup)
-      && (find_team(now, key) || now.teams_size() < max_known_teams))
-    return std::nullopt;
-  return refusal{
-    INVALID_ARGUMENT,
-    phrase("team.no-room",
-           "No more teams can be added to {division, division}. The limit is {division_limit} "
-           "teams per division, and {league_limit} per league including former teams.",
-           {{"division", league},
-            {"division_limit", max_league_teams},
-            {"league_limit", max_known_teams}})};
+                                  const std::string& key, bool is_cup, const header& head) {
+  const auto present = std::ranges::count(teams_under(now, league), false, &TeamEntry::relegated);
+  for (const auto& wrong :
+       {check_division_room(league, static_cast<size_t>(present), is_cup ? 0 : 1),
+        check_league_room(static_cast<size_t>(now.teams_size()), find_team(now, key) ? 0 : 1,
+                          team_limit(head))})
+    if (wrong)
+      return refusal{INVALID_ARGUMENT, *wrong};
+  return std::nullopt;
 }
 
 std::optional<refusal> check_new_team(const state& now, const TeamCreate& message,
-                                      const std::string& key) {
+                                      const std::string& key, const header& head) {
   constexpr field_name opening_balance{"team.opening-balance", "The opening balance"};
   for (auto& wrong :
        {check_key(field_names::division_key, message.league()),
@@ -162,9 +146,9 @@ std::optional<refusal> check_new_team(const state& now, const TeamCreate& messag
                           "{team} in {division, division} already have the key \"{key}\". Choose a "
                           "different name or key.",
                           {{"team", known->name()}, {"division", known->league()}, {"key", key}})};
-  if (const auto* known = find_name(now, message.name()); known && known->team() != key)
+  if (const auto* known = find_team_named(now, message.name()); known && known->team() != key)
     return name_taken_by(*known);
-  return check_room(now, message.league(), key, is_cup);
+  return check_room(now, message.league(), key, is_cup, head);
 }
 
 // -- messages -------------------------------------------------------------------------------------
@@ -194,13 +178,15 @@ bool is_entered_again(const TeamEntry& team, const InfoFixtureListGenerated& mes
 
 /// The entry of a team that a fixture list names, if that says something new. A name that another
 /// team has, and a key that team.create would refuse, are left to people.
-std::optional<TeamEntry> listed_team(const state& now, const InfoFixtureListGenerated& message) {
+std::optional<TeamEntry> listed_team(const state& now, const InfoFixtureListGenerated& message,
+                                     const header& head) {
   const auto* known = find_team(now, message.team());
   const auto is_cup = message.rules().cup();
   if (known && !is_entered_again(*known, message))
     return std::nullopt;
-  const auto* namesake = find_name(now, message.name());
-  if (check_team_key(message.team()) || check_room(now, message.league(), message.team(), is_cup)
+  const auto* namesake = find_team_named(now, message.name());
+  if (check_team_key(message.team())
+      || check_room(now, message.league(), message.team(), is_cup, head)
       || (namesake && namesake != known))
     return std::nullopt;
   auto result = known ? *known : TeamEntry{};
@@ -383,8 +369,9 @@ void release_team(const TeamEntry& team, const EnteredCup* cup, const std::strin
 /// team.create has registered stays as long as the key has a cup.
 void release_guests(const state& now, const std::string& key, const std::string& season,
                     decision<event>& result) {
-  for (const auto& team : now.teams()) {
-    if (!team.guest() || !plays_in(team, key))
+  for (const auto* registered : teams_under(now, key)) {
+    const auto& team = *registered;
+    if (!team.guest() || team.relegated())
       continue;
     const auto* cup = latest_cup_of(now, team.team());
     const auto stays = cup ? cup->league() == key : team.listed().empty() && latest_cup(now, key);
@@ -394,7 +381,8 @@ void release_guests(const state& now, const std::string& key, const std::string&
 }
 
 /// A cup sends its teams in order, so its list is complete with the last one.
-decision<event> enter_cup(const state& now, const InfoFixtureListGenerated& message) {
+decision<event> enter_cup(const state& now, const InfoFixtureListGenerated& message,
+                          const header& head) {
   decision<event> result;
   const auto* before = find_cup(now, message.league(), message.season());
   const auto index = static_cast<int>(message.index());
@@ -409,13 +397,12 @@ decision<event> enter_cup(const state& now, const InfoFixtureListGenerated& mess
     entered.set_teams(message.teams());
     result.record(std::move(fact));
   }
-  if (auto entry = listed_team(now, message))
+  if (auto entry = listed_team(now, message, head))
     enter_team(std::move(*entry), result);
   if (message.index() + 1 < message.teams())
     return result;
   const auto after = state_after(now, result);
-  link_desks(after, message.season(), result);
-  link_previous_season(after, *find_cup(after, message.league(), message.season()), result);
+  link_cup(after, *find_cup(after, message.league(), message.season()), result);
   return result;
 }
 
@@ -427,7 +414,7 @@ decision<event> remove_cup(const state& now, const EnteredCup& cup) {
   result.record(std::move(fact));
   const auto after = state_after(now, result);
   release_guests(after, cup.league(), cup.season(), result);
-  unlink_desk(after, cup.league(), cup.season(), result);
+  unlink_desk(after, cup, result);
   return result;
 }
 
@@ -442,11 +429,11 @@ event resized(const std::string& team, int32_t change) {
 
 // -- teams ----------------------------------------------------------------------------------------
 
-decided<event> team_manager::decide(const state& now, const TeamCreate& given, const header&) {
+decided<event> team_manager::decide(const state& now, const TeamCreate& given, const header& head) {
   auto message = given;
   number_squad(*message.mutable_squad());
   auto key = message.team().empty() ? league::team_key(message.name()) : message.team();
-  if (auto wrong = check_new_team(now, message, key))
+  if (auto wrong = check_new_team(now, message, key, head))
     return tl::unexpected{*wrong};
   event fact;
   auto& entry = *fact.mutable_entered();
@@ -495,7 +482,8 @@ decided<event> team_manager::decide(const state& now, const TeamUpdate& message,
     entry.set_stadium(message.stadium());
   if (auto wrong = check_names(entry.name(), entry.short_name(), entry.stadium()))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (const auto* other = find_name(now, entry.name()); other && entry.name() != (*known)->name())
+  if (const auto* other = find_team_named(now, entry.name());
+      other && entry.name() != (*known)->name())
     return tl::unexpected{name_taken_by(*other)};
   decision<event> result;
   result.answer_with(reference_to(entry))
@@ -525,15 +513,14 @@ decided<event> team_manager::decide(const state& now, const TeamList& message, c
   reply.set_season(cup ? cup->season() : season_of(now, message.league()));
   if (now.has_rules())
     *reply.mutable_rules() = now.rules();
-  for (auto& x : now.teams())
-    if (is_team_of(now, x, message.league())) {
-      const auto is_former
-        = cup ? !has_entered(*cup, x.team()) && (x.relegated() || !x.listed().empty())
-              : x.relegated();
-      auto& reference = *(is_former ? reply.add_former() : reply.add_teams());
-      reference = reference_to(x);
-      reference.set_players(x.players());
-    }
+  for (const auto* x : teams_of_competition(now, message.league())) {
+    const auto is_former
+      = cup ? !has_entered(*cup, x->team()) && (x->relegated() || !x->listed().empty())
+            : x->relegated();
+    auto& reference = *(is_former ? reply.add_former() : reply.add_teams());
+    reference = reference_to(*x);
+    reference.set_players(x->players());
+  }
   if (reply.teams().empty() && reply.former().empty() && reply.season().empty())
     return refuse(NOT_FOUND, phrase("team.unknown-division", "There is no division \"{key}\".",
                                     {{"key", excerpt(message.league())}}));
@@ -550,7 +537,7 @@ decided<event> team_manager::decide(const state& now, const EnteredCupList&, con
 decided<event> team_manager::decide(const state& now, const InfoFixtureListGenerated& message,
                                     const header& head) {
   if (message.rules().cup())
-    return enter_cup(now, message);
+    return enter_cup(now, message, head);
   decision<event> result;
   if (auto before = season_of(now, message.league()); before != message.season()) {
     event fact;
@@ -560,11 +547,12 @@ decided<event> team_manager::decide(const state& now, const InfoFixtureListGener
       result.send(succeeded_by(message.league(), before, message.season()));
     configure_new_season(now, message.league(), message.season(), result);
     result.record(std::move(fact));
-    if (!now.cups().empty())
+    if (is_fully_linked(now, message.season()))
       link_desks(state_after(now, result), message.season(), result);
   }
-  if (auto entry = listed_team(now, message))
+  if (auto entry = listed_team(now, message, head))
     enter_team(std::move(*entry), result);
+  link_team(now, message.league(), message.season(), message.team(), result);
   return result;
 }
 
@@ -577,9 +565,9 @@ decided<event> team_manager::decide(const state& now, const InfoSeasonChanged& m
   if (const auto* cup = find_cup(now, league, message.season()))
     return remove_cup(now, *cup);
   // No other division's list ever named them.
-  for (auto& x : now.teams())
-    if (plays_in(x, league) && x.listed() == message.season())
-      release_team(x, latest_cup_of(now, x.team()), message.season(), result);
+  for (const auto* x : teams_under(now, league))
+    if (!x->relegated() && x->listed() == message.season())
+      release_team(*x, latest_cup_of(now, x->team()), message.season(), result);
   const auto before = now.earlier_seasons().find(league);
   const auto has_earlier = before != now.earlier_seasons().end();
   const auto is_played = season_of(now, league) == message.season();
@@ -591,8 +579,14 @@ decided<event> team_manager::decide(const state& now, const InfoSeasonChanged& m
   if (is_played && has_earlier)
     result.send(succeeded_by(league, before->second, {}));
   result.record(std::move(fact));
-  if (std::ranges::count(now.cups(), message.season(), &EnteredCup::season) > 0)
-    unlink_desk(state_after(now, result), league, message.season(), result);
+  if (std::ranges::count(now.cups(), message.season(), &EnteredCup::season) > 0) {
+    EnteredCup removed;
+    removed.set_league(league);
+    removed.set_season(message.season());
+    for (const auto* x : teams_under(now, league))
+      removed.add_teams(x->team());
+    unlink_desk(state_after(now, result), removed, result);
+  }
   return result;
 }
 
@@ -722,27 +716,26 @@ decided<event> team_manager::decide(const state& now, const InfoPlayerTransferre
 // -- applying -------------------------------------------------------------------------------------
 
 void team_manager::apply(state& now, const event& fact) {
-  auto entry_of = [&now](const std::string& team) -> TeamEntry& {
-    for (auto& x : *now.mutable_teams())
-      if (x.team() == team)
-        return x;
-    return *now.add_teams();
+  const auto entry_of = [&now](const std::string& team) {
+    const auto* known = find_team(now, team);
+    return known ? *known : TeamEntry{};
   };
   switch (fact.event_case()) {
     case event::kEntered:
-      entry_of(fact.entered().team()) = fact.entered();
+      store_team(fact.entered().team(), fact.entered(), now);
       break;
     case event::kUpdated:
-      entry_of(fact.updated().team()) = fact.updated();
+      store_team(fact.updated().team(), fact.updated(), now);
       break;
     case event::kMoved: {
-      auto& entry = entry_of(fact.moved().team());
+      auto entry = entry_of(fact.moved().team());
       entry.set_relegated(fact.moved().to_league().empty());
       entry.set_left_after(fact.moved().season());
       if (!fact.moved().to_league().empty()) {
         entry.set_league(fact.moved().to_league());
         entry.clear_guest();
       }
+      store_team(fact.moved().team(), std::move(entry), now);
       break;
     }
     case event::kCupEntered:
@@ -787,8 +780,9 @@ void team_manager::apply(state& now, const event& fact) {
       *now.mutable_rules() = fact.configured();
       break;
     case event::kResized: {
-      auto& entry = entry_of(fact.resized().team());
+      auto entry = entry_of(fact.resized().team());
       entry.set_players(entry.players() + static_cast<uint32_t>(fact.resized().change()));
+      store_team(fact.resized().team(), std::move(entry), now);
       break;
     }
     case event::EVENT_NOT_SET:

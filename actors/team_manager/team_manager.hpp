@@ -4,6 +4,7 @@
 
 #include "actors/team_manager/squad_rules.hpp"
 #include "actors/team_manager/team_manager.pb.h"
+#include "actors/team_manager/team_room.hpp"
 #include "messages/cup_links.hpp"
 #include "messages/divisions.hpp"
 #include "messages/fixtures.hpp"
@@ -16,13 +17,6 @@
 
 namespace touchline::actors {
 
-/// Teams that a league has at the same time: as many as a fixture list can be made for.
-inline constexpr int max_league_teams = 64;
-/// Teams that a pyramid remembers, former ones included.
-inline constexpr int max_known_teams = 4'096;
-/// Other names of one team.
-inline constexpr int max_aliases = 32;
-
 /// The context "team-manager". All teams of a pyramid are in one state, so that a team that moves
 /// between leagues is in one of them at every moment.
 struct team_manager {
@@ -34,7 +28,8 @@ struct team_manager {
                    LeagueUpdate, LeagueGet, PlayerAdd, PlayerUpdate, PlayerDelete, SquadChanged,
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, InfoFixtureListGenerated,
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
-                   CarriedTeamList, TeamSurvey, DivisionConfigure, EnteredCupList>;
+                   CarriedTeamList, TeamSurvey, DivisionConfigure, EnteredCupList, LeagueSizeGet,
+                   NeighbourList>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
   /// squads, names and keys that are taken in the pyramid, and a 65th team of a league.
@@ -55,6 +50,9 @@ struct team_manager {
   static decided<event> decide(const state&, const TeamList&, const header&);
 
   static decided<event> decide(const state&, const EnteredCupList&, const header&);
+
+  static decided<event> decide(const state&, const LeagueSizeGet&, const header&);
+  static decided<event> decide(const state&, const NeighbourList&, const header&);
 
   /// Reserves the key of a new league. Refuses the key of a league that exists or that another
   /// attempt has reserved.

@@ -23,6 +23,7 @@ constexpr size_t max_part_keys = 256;
 /// The keys that begin with `key`, as those of its groups and age groups do.
 std::set<std::string> keys_of_parts(league_access& access, const std::string& key) {
   const std::string kind = "fixture-manager/";
+  front::wait_for_records_of_kind(access, kind + key + "-*");
   std::set<std::string> out;
   front::wait_for_records_of_kind(access, kind + key + "-*");
   const auto prefix = kind + key + '-';

@@ -80,7 +80,14 @@ private:
 
 std::vector<Clash> previewed_clashes(league_access& access, const season_update& update,
                                      changed_matches changed) {
-  auto season = read_league_season(access, changed.pyramid, changed.season);
+  auto focus = focus_on(changed);
+  if (const auto& list = update.list)
+    for (const auto& x : list->fixtures()) {
+      auto& match = focus.matches.emplace_back();
+      match.set_league(update.league);
+      *match.mutable_after() = x;
+    }
+  auto season = read_league_season(access, changed.pyramid, changed.season, focus);
   if (!season)
     return {unchecked_warning()};
   auto& entry = division_in(*season, update.league);

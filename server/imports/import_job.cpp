@@ -7,6 +7,7 @@
 #include "messages/runtime/text.hpp"
 #include "server/imports/import_check.hpp"
 #include "server/imports/import_clashes.hpp"
+#include "server/imports/import_limits.hpp"
 #include "server/imports/remembered_choices.hpp"
 #include "server/imports/report_phrases.hpp"
 
@@ -209,7 +210,9 @@ void import_job::review(league_access& access, season_importer& importer) {
   check_new_divisions(access, seasons_, request_.check_permission, how_);
   check_file(seasons_, how_);
   if (auto wrong = check_distinct_targets(seasons_))
-    refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");
+    return refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");
+  if (auto excess = check_league_limits(access, seasons_))
+    refuse(std::move(*excess));
 }
 
 bool import_job::has_questions() const {

@@ -89,6 +89,8 @@ struct season_update {
   std::string league;
   std::string season;
   std::string league_name;
+  /// The keys of the teams that are registered in the division before the import.
+  std::vector<std::string> registered;
   std::vector<TeamCreate> teams;
   std::vector<TeamAlias> aliases;
   /// Teams meet more often than the season knew, it is divided, or teams go or come back.

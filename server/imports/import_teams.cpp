@@ -82,6 +82,9 @@ void plan_teams(league::season_file& file, const known_season& known, const impo
     plan.report.questions = std::move(matches.questions);
     plan.report.team_questions = std::move(matches.choices);
   }
+  for (const auto& x : (known.teams ? *known.teams : Aliases::default_instance()).teams())
+    if (!x.former())
+      plan.registered.push_back(x.team());
   std::set<std::string> keys;
   for (const auto& x : teams)
     keys.insert(x.key);

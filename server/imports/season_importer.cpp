@@ -7,11 +7,13 @@
 #include "server/imports/cup_import_planner.hpp"
 #include "server/imports/cup_sender.hpp"
 #include "server/imports/import_clashes.hpp"
+#include "server/imports/import_limits.hpp"
 #include "server/seasons/league_season.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <set>
 #include <utility>
 
 #include <xxhash.h>
@@ -259,6 +261,9 @@ tl::expected<void, refusal> season_importer::place_in_league(const league::seaso
   }
   // Any of the league's teams can enter.
   Aliases all = to.known.teams.value_or(Aliases{});
+  std::set<std::string> keys;
+  for (const auto& x : all.teams())
+    keys.insert(x.team());
   for (const auto* competitions : {&league->divisions(), &league->cups()})
     for (const auto& competition : *competitions) {
       if (pyramid_of(competition.league()) != pyramid)
@@ -269,7 +274,7 @@ tl::expected<void, refusal> season_importer::place_in_league(const league::seaso
       if (!teams)
         return tl::unexpected{teams.error()};
       for (const auto& x : teams->teams())
-        if (std::ranges::count(all.teams(), x.team(), &TeamNames::team) == 0)
+        if (keys.insert(x.team()).second)
           *all.add_teams() = x;
     }
   to.known.teams = std::move(all);
@@ -299,11 +304,17 @@ tl::expected<season_update, refusal> season_importer::preview(const league::seas
   const auto to = find_destination(file, choice);
   if (!to)
     return tl::unexpected{to.error()};
-  if (to->is_cup)
-    return plan_cup_import(file, to->target, to->known, choice, file_name).map(preview_cup);
+  if (to->is_cup) {
+    auto cup = plan_cup_import(file, to->target, to->known, choice, file_name);
+    if (auto excess = cup ? check_cup_limits(*cup) : std::nullopt)
+      return tl::unexpected{std::move(*excess)};
+    return std::move(cup).map(preview_cup);
+  }
   auto plan = plan_update(file, to->target, to->known, choice, id_of(file), file_name);
   if (to->known.list)
     *plan.record.mutable_rules_before() = to->known.list->rules();
+  if (auto excess = check_season_limits(plan, to->known))
+    return tl::unexpected{std::move(*excess)};
   return plan;
 }
 

@@ -41,9 +41,11 @@ route_description describe_league_route(const league_route& route,
     const auto& field = *request.field(i);
     const bool is_in_path = route.path.find('{' + field.name() + '}') != std::string::npos;
     const bool is_text = field.cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_STRING;
+    const bool is_flag = field.cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_BOOL;
+    const auto* const other_type = is_flag ? "boolean" : "integer";
     if (is_in_path || !has_body)
       out.parameters.push_back({field.name().c_str(), is_in_path ? "path" : "query",
-                                text_of_field(field), is_text ? "string" : "integer"});
+                                text_of_field(field), is_text ? "string" : other_type});
   }
   if (has_body) {
     out.request = {request.name()};

@@ -11,8 +11,11 @@ namespace touchline::front {
 namespace {
 
 tl::expected<LeagueSeason, refusal> serve_league_season(nodes::league_access& access,
-                                                        const CalendarGet& asked) {
-  auto season = nodes::read_league_season(access, asked.pyramid(), asked.season());
+                                                        const LeagueSeasonRequest& asked) {
+  nodes::season_focus focus{.lists_all = asked.all_divisions()};
+  if (!asked.league().empty())
+    focus.competitions.push_back(asked.league());
+  auto season = nodes::read_league_season(access, asked.pyramid(), asked.season(), focus);
   if (season && season->divisions().empty())
     return tl::unexpected{
       refusal{NOT_FOUND, phrase("route.league-not-found", "This league does not exist.")}};
@@ -23,7 +26,8 @@ tl::expected<Matchday, refusal> serve_matchday(nodes::league_access& access,
                                                const MatchdayRequest& asked) {
   if (!actors::parse_date(asked.date()))
     return tl::unexpected{refusal{INVALID_ARGUMENT, actors::not_a_date(asked.date())}};
-  CalendarGet whole;
+  LeagueSeasonRequest whole;
+  whole.set_league(asked.league());
   whole.set_pyramid(asked.pyramid());
   whole.set_season(asked.season());
   return serve_league_season(access, whole).map([&asked](const LeagueSeason& season) {
@@ -34,12 +38,12 @@ tl::expected<Matchday, refusal> serve_matchday(nodes::league_access& access,
 } // namespace
 
 void add_league_season_routes(route_list& routes, league_services& services) {
-  add_league_route<CalendarGet, LeagueSeason>(routes, services, services.league_reader,
-                                              {"GET", "/v1/pyramids/{pyramid}/seasons/{season}",
-                                               "leagueseason.get",
-                                               "Get a season across a league's divisions and cups, "
-                                               "with grounds, referees and double bookings"},
-                                              serve_league_season);
+  add_league_route<LeagueSeasonRequest, LeagueSeason>(
+    routes, services, services.league_reader,
+    {"GET", "/v1/pyramids/{pyramid}/seasons/{season}", "leagueseason.get",
+     "Get a season across a league's divisions and cups, "
+     "with grounds, referees and double bookings"},
+    serve_league_season);
   add_league_route<MatchdayRequest, Matchday>(
     routes, services, services.league_reader,
     {"GET", "/v1/pyramids/{pyramid}/seasons/{season}/matchdays/{date}", "matchday.get",

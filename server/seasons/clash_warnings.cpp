@@ -108,6 +108,27 @@ std::vector<Clash> clashes_after(LeagueSeason season, const changed_matches& cha
                  phrase("clash.more", "Not shown: {count} more. The Fixtures page lists them all.",
                         {{"count", all - max_clash_warnings}}));
   }
+  if (season.incomplete_clashes())
+    out.push_back(partly_checked_warning());
+  return out;
+}
+
+season_focus focus_on(const changed_matches& changed) {
+  season_focus focus{.competitions = changed.divisions, .matches = changed.matches};
+  if (!changed.moved_team.empty())
+    focus.teams.push_back(changed.moved_team);
+  if (const auto& cup = changed.previewed_cup)
+    for (const auto& x : cup->teams())
+      focus.teams.push_back(x.team());
+  return changed.is_about_all ? season_focus{} : focus;
+}
+
+Clash partly_checked_warning() {
+  Clash out;
+  set_sentence(out, phrase("clash.partly-checked",
+                           "Only {most} divisions and cups were checked for double bookings. Look "
+                           "for others on each division's Fixtures page.",
+                           {{"most", max_read_competitions}}));
   return out;
 }
 
@@ -120,7 +141,7 @@ Clash unchecked_warning() {
 }
 
 std::vector<Clash> read_clash_warnings(league_access& access, const changed_matches& changed) {
-  auto season = read_league_season(access, changed.pyramid, changed.season);
+  auto season = read_league_season(access, changed.pyramid, changed.season, focus_on(changed));
   return season ? clashes_after(std::move(*season), changed) : std::vector{unchecked_warning()};
 }
 

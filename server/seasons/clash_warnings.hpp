@@ -4,6 +4,7 @@
 #include "messages/schedules.hpp"
 #include "nodes/access/answer_review.hpp"
 #include "server/seasons/commanded_matches.hpp"
+#include "server/seasons/season_focus.hpp"
 
 #include <string>
 #include <vector>
@@ -17,12 +18,18 @@ inline constexpr size_t max_clash_warnings = 20;
 /// matches that names a pitch that its ground does not have. Pure.
 std::vector<Clash> clashes_after(LeagueSeason season, const changed_matches& changed);
 
+/// What to read of a large league's season to find those clashes.
+season_focus focus_on(const changed_matches& changed);
+
 /// Reads the season and finds those clashes. If it cannot be read, the only warning says so.
 /// Blocks.
 std::vector<Clash> read_clash_warnings(league_access& access, const changed_matches& changed);
 
 /// The warning that double bookings could not be checked.
 Clash unchecked_warning();
+
+/// The warning that only some of a large league's related competitions were checked.
+Clash partly_checked_warning();
 
 /// Fills `warnings` in the answers to the commands that give a match a date, a ground or a referee.
 class clash_review final : public answer_review {

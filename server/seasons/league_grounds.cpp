@@ -122,7 +122,8 @@ void add_other_division(const LeagueSeason& season, const LeagueSeason::Entry& e
 tl::expected<wished_season, refusal> read_wished_season(league_access& access,
                                                         const std::string& league,
                                                         const std::string& season) {
-  auto whole = read_league_season(access, std::string{pyramid_of(league)}, season);
+  auto whole = read_league_season(access, std::string{pyramid_of(league)}, season,
+                                  {.competitions = {league}});
   if (!whole)
     return tl::unexpected{whole.error()};
   for (const auto& cup : whole->league().cups())

@@ -1,6 +1,7 @@
 #include "server/seasons/league_season.hpp"
 
 #include "actors/league_values.hpp"
+#include "actors/pyramid/league_description.hpp"
 #include "league/team_names.hpp"
 #include "messages/calendars.hpp"
 #include "messages/clubs.hpp"
@@ -25,8 +26,7 @@ namespace touchline::nodes {
 
 namespace {
 
-tl::expected<League, refusal> read_divisions(league_access& access, optional_reads& reads,
-                                             const std::string& pyramid) {
+tl::expected<League, refusal> read_description(optional_reads& reads, const std::string& pyramid) {
   if (auto wrong = check_key(field_names::league_key, pyramid))
     return tl::unexpected{refusal{INVALID_ARGUMENT, *wrong}};
   auto key = pyramid;
@@ -36,7 +36,12 @@ tl::expected<League, refusal> read_divisions(league_access& access, optional_rea
     out = reads.of_league<League, PyramidDescribe>(key);
   }
   out.set_pyramid(key);
-  const auto added = add_undescribed_divisions(access, reads, out);
+  return out;
+}
+
+tl::expected<League, refusal> with_undescribed(league_access& access, optional_reads& reads,
+                                               League out, const std::vector<std::string>* only) {
+  const auto added = add_undescribed_divisions(access, reads, out, only);
   if (const auto& failure = reads.failure())
     return tl::unexpected{*failure};
   if (!added)
@@ -164,19 +169,49 @@ void add_entry(optional_reads& reads, ground_index& grounds, LeagueSeason::Entry
   *season.add_divisions() = std::move(entry);
 }
 
-/// Keeps only the league's cups that have this season, under the names that they have in it.
-void add_cups(optional_reads& reads, ground_index& grounds, LeagueSeason& season) {
-  google::protobuf::RepeatedPtrField<Division> all;
-  all.Swap(season.mutable_league()->mutable_cups());
-  for (const auto& cup : all) {
-    auto entry = read_entry(reads, cup, season.season());
+/// The divisions, then the cups that have this season, under the names that they have in it. The
+/// league keeps only those cups.
+std::vector<LeagueSeason::Entry> read_entries(optional_reads& reads,
+                                              const std::optional<league_part>& part,
+                                              LeagueSeason& season) {
+  const auto is_wanted = [&part](const Division& x) {
+    return !part || std::ranges::any_of(part->keys, [&x](const std::string& key) {
+      return actors::has_key(x, key);
+    });
+  };
+  std::vector<LeagueSeason::Entry> entries;
+  for (const auto& division : season.league().divisions())
+    if (is_wanted(division))
+      entries.push_back(read_entry(reads, division, season.season()));
+  google::protobuf::RepeatedPtrField<Division> cups;
+  cups.Swap(season.mutable_league()->mutable_cups());
+  for (const auto& cup : cups) {
+    auto entry = is_wanted(cup) ? read_entry(reads, cup, season.season()) : LeagueSeason::Entry{};
     if (entry.list().teams().empty())
       continue;
     entry.mutable_division()->set_name(entry.list().league_name());
     if (entry.division().cup())
       *season.mutable_league()->add_cups() = entry.division();
-    add_entry(reads, grounds, std::move(entry), season);
+    entries.push_back(std::move(entry));
   }
+  return entries;
+}
+
+/// Only those that the entries' teams and matches use.
+void add_used_clubs_and_grounds(optional_reads& reads,
+                                const std::vector<LeagueSeason::Entry>& entries,
+                                const season_focus& focus, LeagueSeason& season) {
+  const auto& pyramid = season.league().pyramid();
+  std::vector<const FixtureList*> lists;
+  ClubList question;
+  for (const auto& x : entries) {
+    lists.push_back(&x.list());
+    for (const auto& team : x.list().teams())
+      question.add_teams(team_id(pyramid, x.list().league(), team.team()));
+  }
+  *season.mutable_grounds() = read_used_grounds(reads, pyramid, lists, focus).grounds();
+  if (!question.teams().empty())
+    *season.mutable_clubs() = reads.of_league<Clubs>(pyramid, std::move(question)).clubs();
 }
 
 /// A referee's dates are stored in the league of their account, which may have joined this one.
@@ -234,31 +269,51 @@ void add_named_grounds(LeagueSeason& season, const FixtureList& list) {
 
 tl::expected<League, refusal> read_league(league_access& access, const std::string& pyramid) {
   optional_reads reads{access};
-  return read_divisions(access, reads, pyramid);
+  return read_description(reads, pyramid).and_then([&](League described) {
+    return with_undescribed(access, reads, std::move(described), nullptr);
+  });
 }
 
 tl::expected<LeagueSeason, refusal> read_league_season(league_access& access,
                                                        const std::string& pyramid,
-                                                       const std::string& season) {
+                                                       const std::string& season,
+                                                       const season_focus& focus) {
   if (auto wrong = check_key(field_names::season_key, season))
     return tl::unexpected{refusal{INVALID_ARGUMENT, *wrong}};
   optional_reads reads{access};
-  auto described = read_divisions(access, reads, pyramid);
+  auto described = read_description(reads, pyramid);
+  if (!described)
+    return tl::unexpected{described.error()};
+  const auto key = described->pyramid();
+  const auto part = choose_part(reads, *described, season, focus);
+  auto searched = part ? part->keys : std::vector<std::string>{};
+  // An undescribed league is named after its highest division.
+  if (const auto top = key + ".1";
+      described->settings().name().empty() && std::ranges::count(searched, top) == 0)
+    searched.push_back(top);
+  described = with_undescribed(access, reads, std::move(*described),
+                               part && !focus.lists_all ? &searched : nullptr);
   if (!described)
     return tl::unexpected{described.error()};
   LeagueSeason out;
   *out.mutable_league() = std::move(*described);
   out.set_season(season);
-  const auto& key = out.league().pyramid();
-  *out.mutable_clubs() = reads.of_league<Clubs, ClubList>(key).clubs();
-  *out.mutable_grounds() = reads.of_league<Grounds, GroundList>(key).grounds();
+  auto entries = read_entries(reads, part, out);
+  if (part) {
+    out.set_omitted_competitions(
+      static_cast<uint32_t>(std::max(part->total, entries.size()) - entries.size()));
+    out.set_incomplete_clashes(part->is_cut);
+    add_used_clubs_and_grounds(reads, entries, focus, out);
+  } else {
+    *out.mutable_clubs() = reads.of_league<Clubs, ClubList>(key).clubs();
+    *out.mutable_grounds() = reads.of_league<Grounds, GroundList>(key).grounds();
+  }
   CalendarGet calendar;
   calendar.set_season(season);
   *out.mutable_calendar() = reads.of_league<Calendar>(key, calendar);
   ground_index grounds{out};
-  for (const auto& division : out.league().divisions())
-    add_entry(reads, grounds, read_entry(reads, division, season), out);
-  add_cups(reads, grounds, out);
+  for (auto& entry : entries)
+    add_entry(reads, grounds, std::move(entry), out);
   add_availability(reads, out);
   if (const auto& failure = reads.failure())
     return tl::unexpected{*failure};

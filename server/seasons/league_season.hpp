@@ -4,6 +4,7 @@
 #include "messages/runtime/error.hpp"
 #include "messages/schedules.hpp"
 #include "nodes/access/league_access.hpp"
+#include "server/seasons/season_focus.hpp"
 
 #include <tl/expected.hpp>
 
@@ -16,10 +17,12 @@ namespace touchline::nodes {
 /// there is no such league. Blocks.
 tl::expected<League, refusal> read_league(league_access& access, const std::string& pyramid);
 
-/// One season of that league, with its cups and clashes. Blocks.
+/// One season of that league, with its cups and clashes. Of a league with more than
+/// max_read_competitions, only the part that `focus` needs. Blocks.
 tl::expected<LeagueSeason, refusal> read_league_season(league_access& access,
                                                        const std::string& pyramid,
-                                                       const std::string& season);
+                                                       const std::string& season,
+                                                       const season_focus& focus = {});
 
 /// The entry of a division; an empty one is added if the season has none.
 LeagueSeason::Entry& division_in(LeagueSeason& season, const std::string& division);

@@ -52,15 +52,17 @@ tl::expected<std::vector<std::string>, refusal> stored_competitions(league_acces
 }
 
 tl::expected<void, refusal> add_undescribed_divisions(league_access& access, optional_reads& reads,
-                                                      League& described) {
+                                                      League& described,
+                                                      const std::vector<std::string>* only) {
+  const auto listed = actors::listed_keys(described);
   std::vector<actors::undescribed_division> found;
   for (const auto& tenant : agreed_tenants(reads, described)) {
     front::wait_for_records_of_kind(access, "fixture-manager/" + tenant + '*');
-    const auto keys = stored_competitions(access, tenant);
+    const auto keys = only ? *only : stored_competitions(access, tenant);
     if (!keys)
       return tl::unexpected{keys.error()};
     for (const auto& key : *keys) {
-      if (actors::lists_key(described, key))
+      if (pyramid_of(key) != tenant || listed.contains(key))
         continue;
       const auto seasons = newest_seasons_of(access.store(), key, 1);
       if (!seasons)

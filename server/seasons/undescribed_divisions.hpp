@@ -8,7 +8,7 @@
 namespace touchline::nodes {
 
 /// Divisions of one league that are found in the store.
-inline constexpr size_t max_stored_divisions = 1'024;
+inline constexpr size_t max_stored_divisions = 4'096;
 
 /// The league's own tenant and those that agree that they have joined it. Blocks.
 std::vector<std::string> agreed_tenants(optional_reads& reads, const League& league);
@@ -18,8 +18,11 @@ tl::expected<std::vector<std::string>, refusal> stored_competitions(league_acces
                                                                     const std::string& pyramid);
 
 /// Adds the divisions of the league's tenant that it does not list, and takes its missing settings
-/// from the first of them. Adds its cups, and those of the leagues that have joined it. Blocks.
+/// from the first of them. Adds its cups, and those of the leagues that have joined it. With
+/// `only`, it looks at no other keys. Blocks.
 tl::expected<void, refusal> add_undescribed_divisions(league_access& access, optional_reads& reads,
-                                                      League& described);
+                                                      League& described,
+                                                      const std::vector<std::string>* only
+                                                      = nullptr);
 
 } // namespace touchline::nodes

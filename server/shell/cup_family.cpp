@@ -192,8 +192,14 @@ result create_cup(session& with, const invocation& how) {
   if (!format)
     return tl::unexpected{format.error()};
   auto command = about_season<CupCreate>(how.argument(0), how.argument(1));
+  // Each argument is a division or a team.
+  nodes::season_focus focus;
+  for (const auto& x : std::span{how.arguments}.subspan(first_team)) {
+    focus.competitions.push_back(x);
+    focus.teams.push_back(league::team_key(x));
+  }
   const auto season = nodes::read_league_season(
-    with.access(), std::string{pyramid_of(command.league())}, command.season());
+    with.access(), std::string{pyramid_of(command.league())}, command.season(), focus);
   if (!season)
     return tl::unexpected{with.explain(season.error())};
   add_cup_teams(*season, std::span{how.arguments}.subspan(first_team), command);

@@ -794,13 +794,14 @@ BOOST_AUTO_TEST_CASE(seasons_are_paid_once_in_whatever_order_they_end) {
     BOOST_TEST(league.changes_nothing(distribute(season_key(i), 1)));
 }
 
-BOOST_AUTO_TEST_CASE(a_65th_league_of_a_pyramid_is_not_paid) {
+BOOST_AUTO_TEST_CASE(a_4097th_division_of_a_league_is_not_paid) {
   sponsors_context pyramid;
-  for (int i = 1; i <= 64; ++i)
+  for (int i = 1; i <= 4'096; ++i)
     pyramid.take(distribute("2022-23", 1, "en." + std::to_string(i)));
-  BOOST_TEST(pyramid.refusal_of(distribute("2022-23", 1, "en.65"))
-             == "invalid-argument: Sponsorship for en.65 was not paid. A league's sponsors can pay "
-                "for at most 64 divisions.");
+  BOOST_TEST(
+    pyramid.refusal_of(distribute("2022-23", 1, "en.4097"))
+    == "invalid-argument: Sponsorship for en.4097 was not paid. A league's sponsors can pay "
+       "for at most 4096 divisions.");
   BOOST_TEST(pyramid.refusal_of(distribute("2023-24", 1, "en.64")) == "taken");
 }
 

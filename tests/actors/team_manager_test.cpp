@@ -291,31 +291,31 @@ BOOST_AUTO_TEST_CASE(a_65th_team_is_refused_until_one_has_left) {
   league_context league;
   fill(league, 64);
   BOOST_TEST(league.refusal_of(team_create("Arsenal"))
-             == "invalid-argument: No more teams can be added to en.1. The limit is 64 teams per "
-                "division, and 4096 per league including former teams.");
+             == "invalid-argument: A division can have at most 64 teams. en.1 has 64, and this "
+                "would add 1. Move or remove the teams that no longer play there.");
   league.take(team_relegate("team-64"));
   BOOST_TEST(league.refusal_of(team_create("Arsenal")) == "taken");
   league.take(team_create("Arsenal"));
   BOOST_TEST(
-    league.refusal_of(team_create("Team 64")).starts_with("invalid-argument: No more teams"));
+    league.refusal_of(team_create("Team 64")).starts_with("invalid-argument: A division can"));
 }
 
-BOOST_AUTO_TEST_CASE(a_league_that_remembers_4096_teams_takes_no_new_one) {
+BOOST_AUTO_TEST_CASE(a_league_that_remembers_50000_teams_takes_no_new_one) {
   league_context league;
-  for (int i = 1; i <= 4'096; ++i) {
+  for (int i = 1; i <= 50'000; ++i) {
     auto& former = *league.edit().add_teams();
     former.set_team("team-" + std::to_string(i));
     former.set_name("Team " + std::to_string(i));
     former.set_relegated(true);
   }
   BOOST_TEST(league.refusal_of(team_create("Arsenal"))
-             == "invalid-argument: No more teams can be added to en.1. The limit is 64 teams per "
-                "division, and 4096 per league including former teams.");
+             == "invalid-argument: A league can have at most 50000 teams, including former teams. "
+                "This one has 50000, and this would add 1. Put the new teams in another league.");
 }
 
-BOOST_AUTO_TEST_CASE(a_former_team_comes_back_to_a_league_that_remembers_4096_teams) {
+BOOST_AUTO_TEST_CASE(a_former_team_comes_back_to_a_league_that_remembers_50000_teams) {
   league_context league;
-  for (int i = 1; i <= 4'096; ++i) {
+  for (int i = 1; i <= 50'000; ++i) {
     auto& former = *league.edit().add_teams();
     former.set_team("team-" + std::to_string(i));
     former.set_name("Team " + std::to_string(i));

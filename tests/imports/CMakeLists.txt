@@ -8,5 +8,6 @@ touchline_node_test(import_dialog_page_test imports/dialog_page_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
   LABELS page)
 touchline_node_test(import_cell_values_test imports/cell_values_test.mjs LABELS league)
+touchline_node_test(import_limits_test imports/limits_test.mjs LABELS api)
 touchline_node_test(import_parts_test imports/parts_test.mjs LABELS league)
 touchline_node_test(import_columns_test imports/columns_test.mjs LABELS league)

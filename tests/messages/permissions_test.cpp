@@ -225,6 +225,8 @@ const std::vector<expected_row> table{
   {"desk.link", {}},
   {"desk.share", {}},
   {"team.cups", {}},
+  {"league.size", {}},
+  {"league.neighbours", {}},
   {"season.configure", {}},
   {"season.hold", {}},
   {"sponsor.settle", {}},

@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(a_league_that_cannot_be_is_refused) {
   says("name: 'A'", "Two divisions are called A");
   says("name: 'B' league: 'sun.1'", "List each division once");
   says("name: ''", "name");
-  says("name: 'B' tier: 100", "between 1 and 99");
+  says("name: 'B' tier: 10000", "between 1 and 9999");
   says("name: 'B' tier: 3 promotion { league: 'sun.7' up: 1 }", "not one of the league's");
   says("name: 'B' tier: 2 promotion { league: 'sun.1' up: 1 }", "must lead to a higher tier");
   says("name: 'B' league: 'sun.2' promotion { league: 'sun.2' up: 1 }", "higher tier");
@@ -69,7 +69,7 @@ BOOST_AUTO_TEST_CASE(a_league_that_cannot_be_is_refused) {
   std::string many = "name: 'B'";
   for (int i = 2; i < actors::max_divisions; ++i)
     many.append("} divisions { name: 'D").append(std::to_string(i)).append("'");
-  says(many + "} divisions { name: 'Last'", "at most 32");
+  says(many + "} divisions { name: 'Last'", "at most 1200");
   BOOST_TEST(world.league("sun").revision() == 0u);
   BOOST_TEST(with(many) == "");
 }

@@ -318,7 +318,7 @@ export class JoinPage extends Component {
   }
 
   render({ where }, { saved }) {
-    const season = readLeagueSeason(where);
+    const season = readLeagueSeason(where, true);
     if (!season.data)
       return div({ class: 'narrow' }, heading(texts.title), instead(season, texts.theLeague, 6));
     const joined = this.joinedCard(season.data.league);

@@ -14,6 +14,8 @@ import { note } from '../office/audience.js';
 import { send } from '../office/outbox.js';
 import { toLeague } from '../route.js';
 import { Form } from './forms.js';
+import { DivisionFinder } from './large_league.js';
+import { divisionsOf } from './league_season.js';
 import { teamsOf } from './league_teams.js';
 import { longestName } from './pasted_teams.js';
 import { consistent, pathProblems } from './promotion.js';
@@ -124,7 +126,7 @@ export class DivisionsForm extends LeagueForm {
       promotionFields(division, divisions, change),
       buttonRow(
         i > 0 && action(texts.moveUp, byButton(swapped), 'small'),
-        size === 0 &&
+        !size &&
           divisions.length > 1 &&
           action(texts.removeDivision, byButton(without(divisions, i)), 'small bad-words')
       )
@@ -144,8 +146,10 @@ export class DivisionsForm extends LeagueForm {
 
   render({ where, season }, { league, saved, next, newName = '' }) {
     const teams = teamsOf(season);
-    const sizeOf = division =>
-      teams.filter(x => x.division.where.league === division.league).length;
+    const wasRead = new Set(divisionsOf(season).map(x => x.where.league));
+    // Not a number for a division that a large league's season leaves out.
+    const sizeOf = ({ league: key }) =>
+      season.omitted_competitions && !wasRead.has(key) ? NaN : teams.filter(x => x.division.where.league === key).length;
     const { divisions } = league;
     const save = async () => {
       const problems = pathProblems(divisions, sizeOf);
@@ -156,16 +160,18 @@ export class DivisionsForm extends LeagueForm {
       this.setState({ newName: '' });
       this.finish(answer, texts.added(newName.trim()), link);
     };
-    return [
-      confirmation(saved, next),
+    const draw = shown =>
       div(
         { class: 'card' },
         el(
           Form,
           { save, done: x => this.finish(x, texts.divisionsSaved) },
-          ...divisions.map((x, i) => this.fields(x, i, sizeOf(x)))
+          ...shown.map(x => this.fields(x, divisions.indexOf(x), sizeOf(x)))
         )
-      ),
+      );
+    return [
+      confirmation(saved, next),
+      el(DivisionFinder, { divisions, first: where.league, draw }),
       div(
         { class: 'card' },
         h2({}, texts.addDivision),

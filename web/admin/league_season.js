@@ -25,15 +25,29 @@ export { pyramidFor, pyramidPath, teamId };
 export const seasonPath = where =>
   `${pyramidPath(where)}seasons/${encodeURIComponent(where.season)}`;
 
+/** The paths of seasons that the server gives only in part, because their league is large. */
+const partialSeasons = new Set();
+
 /**
- * The LeagueSeason of the league that a division belongs to, as `read` gives it.
+ * The LeagueSeason of the league that a division belongs to, as `read` gives it. In a large league
+ * it has only that division and those that share its teams or grounds.
  * @param {Where} where
+ * @param {boolean} [listsAll] Its `league` must list every division, as it is about to be changed.
  * @returns {{data: any, problem: any}}
  */
-export function readLeagueSeason(where) {
+export function readLeagueSeason(where, listsAll = false) {
   const leagues = readLeague(where.league);
   // Only the list says whether the division has joined another league.
-  return leagues.data || leagues.problem ? read(seasonPath(where)) : leagues;
+  if (!leagues.data && !leagues.problem) return leagues;
+  const path = seasonPath(where);
+  if (!partialSeasons.has(path)) {
+    const whole = read(path);
+    if (!whole.data?.omitted_competitions) return whole;
+    partialSeasons.add(path);
+  }
+  const part = read(`${path}?league=${encodeURIComponent(where.league)}${listsAll ? '&all_divisions=true' : ''}`);
+  if (part.data) part.data.focus = where.league;
+  return part;
 }
 
 /**

@@ -105,8 +105,9 @@ function refereesOf(accounts, ofDate, others, unavailable) {
 export function readMatchday(season, all, date, also) {
   const { pyramid } = season.league;
   const accounts = readCandidates(season);
+  const part = season.focus ? `?league=${encodeURIComponent(season.focus)}` : '';
   const day = date
-    ? read(`${seasonPath({ league: pyramid, season: season.season })}/matchdays/${date}`)
+    ? read(`${seasonPath({ league: pyramid, season: season.season })}/matchdays/${date}${part}`)
     : { data: { matches: [], unavailable: [] }, problem: null };
   const missing = [accounts, day].find(x => !x.data);
   if (missing) return missing;

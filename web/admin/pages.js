@@ -7,6 +7,7 @@ import { CupsPage } from './cups_page.js';
 import { DisciplinePage } from './discipline_page.js';
 import { HistoryPage } from './history_page.js';
 import { JoinPage } from './join_page.js';
+import { PartNotice } from './large_league.js';
 import { DeletionBanner } from './league_deletion.js';
 import { MoneyPage } from './money_page.js';
 import { MorePage } from './more_page.js';
@@ -24,17 +25,20 @@ import { WeekPage } from './week_page.js';
 export { MatchAdmin } from './match_menu.js';
 export { NoticeBoard } from './notice_board.js';
 
+/** A page about all divisions, which in a large league shows only some. */
+const ofAll = page => properties => [el(PartNotice, properties), el(page, properties)];
+
 /** By the name in the address after division and season; app.js lists the same names. */
 const pages = {
-  weekend: WeekPage,
-  appointments: AppointmentsPage,
-  schedule: SchedulePage,
-  teams: TeamsPage,
-  cups: CupsPage,
+  weekend: ofAll(WeekPage),
+  appointments: ofAll(AppointmentsPage),
+  schedule: ofAll(SchedulePage),
+  teams: ofAll(TeamsPage),
+  cups: ofAll(CupsPage),
   people: PeoplePage,
   notices: NoticesPage,
-  discipline: DisciplinePage,
-  money: MoneyPage,
+  discipline: ofAll(DisciplinePage),
+  money: ofAll(MoneyPage),
   settings: SettingsPage,
   history: HistoryPage,
   office: MorePage,

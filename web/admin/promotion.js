@@ -58,25 +58,28 @@ export function usualPaths(divisions) {
   });
 }
 
-/** The divisions above one, from the nearest upwards. */
-function chainAbove(division, divisions) {
+const byKey = divisions => new Map(divisions.map(x => [x.league, x]));
+
+/** The divisions above one, from the nearest upwards. `all` has the divisions by key. */
+function chainAbove(division, all) {
   const chain = [];
-  for (let at = division; at?.promotion && chain.length < divisions.length;) {
-    const { league } = at.promotion;
-    at = divisions.find(x => x.league === league);
+  for (let at = division; at?.promotion && chain.length < all.size;) {
+    at = all.get(at.promotion.league);
     if (at) chain.push(at);
   }
   return chain;
 }
 
+const mayPromote = (division, upper, all) =>
+  upper.league !== division.league &&
+  upper.age_group === division.age_group &&
+  !chainAbove(upper, all).some(x => x.league === division.league);
+
 /** The divisions that one may promote teams to. */
-export const possibleUppers = (division, divisions) =>
-  divisions.filter(
-    x =>
-      x.league !== division.league &&
-      x.age_group === division.age_group &&
-      !chainAbove(x, divisions).some(y => y.league === division.league)
-  );
+export function possibleUppers(division, divisions) {
+  const all = byKey(divisions);
+  return divisions.filter(x => mayPromote(division, x, all));
+}
 
 /**
  * Drops paths that lead nowhere, and puts each division one tier below the one it promotes to.
@@ -84,13 +87,14 @@ export const possibleUppers = (division, divisions) =>
  * @returns {Division[]}
  */
 export function consistent(divisions) {
-  const linked = divisions.map(x =>
-    possibleUppers(x, divisions).some(y => y.league === x.promotion?.league)
-      ? x
-      : { ...x, promotion: undefined }
-  );
+  const before = byKey(divisions);
+  const linked = divisions.map(x => {
+    const upper = before.get(x.promotion?.league);
+    return upper && mayPromote(x, upper, before) ? x : { ...x, promotion: undefined };
+  });
+  const after = byKey(linked);
   return linked.map(x => {
-    const chain = chainAbove(x, linked);
+    const chain = chainAbove(x, after);
     return chain.length ? { ...x, tier: chain.at(-1).tier + chain.length } : x;
   });
 }

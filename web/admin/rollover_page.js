@@ -14,6 +14,7 @@ import { go, toLeague } from '../route.js';
 import { calendarFields } from './calendar_form.js';
 import { DraftSummary } from './draft_summary.js';
 import { Form } from './forms.js';
+import { PartNotice } from './large_league.js';
 import { cupsOf, readLeagueSeason, seasonPath } from './league_season.js';
 import { laterSeason } from './league_teams.js';
 import {
@@ -23,12 +24,15 @@ import {
   playing,
   proposedCalendar
 } from './rollover_calendar.js';
-import { RolloverTeams } from './rollover_teams.js';
+import { mostIssues, RolloverTeams } from './rollover_teams.js';
 import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
 import { Editing, inTurn, page, refused, showFromTop } from './setup_pieces.js';
 import { texts as calendarTexts } from './texts/calendar.js';
 import { texts } from './texts/rollover.js';
 import { texts as setupTexts } from './texts/setup.js';
+
+/** The most divisions that the server drafts together. */
+const mostDrafted = 64;
 
 /** Properties: `where`; `season`, a LeagueSeason that is over; `confirming(isConfirming)`. */
 class Rollover extends Component {
@@ -117,8 +121,8 @@ class Rollover extends Component {
     const { request, plan, draft } = this.state;
     const { next_season, fingerprint } = plan;
     const label = texts.title;
-    const calendar = fitted(this.calendar(), plan);
-    const fixtures = draft.lists.map(x => ({
+    const calendar = draft && fitted(this.calendar(), plan);
+    const fixtures = (draft?.lists ?? []).map(x => ({
       league: x.league,
       fixtures: x.fixtures,
       meetings: this.state.meetings[x.league]
@@ -134,9 +138,9 @@ class Rollover extends Component {
         if (now.ok && !isSame) this.goTo(0, { plan: now.body, draft: null });
         return !now.ok || isSame ? now : refused(texts.planChanged);
       },
-      () => {
+      async () => {
         const path = seasonPath({ ...where, season: next_season }) + '/calendar';
-        return send({ method: 'PUT', path, body: { calendar }, label });
+        return !calendar ? undefined : send({ method: 'PUT', path, body: { calendar }, label });
       },
       () => {
         const body = { ...request, next_season, fingerprint, fixtures };
@@ -185,7 +189,7 @@ class Rollover extends Component {
   }
 
   teamsStep() {
-    const { plan, request, wrong } = this.state;
+    const { plan, request, wrong, busy } = this.state;
     if (!plan)
       return wrong
         ? [
@@ -199,7 +203,10 @@ class Rollover extends Component {
           ]
         : instead({}, texts.theSeason);
     const blocking = plan.issues.filter(x => x.blocks);
-    const proceed = () => mayDiscard(document.querySelector('.rollover-teams')) && this.goTo(1);
+    const isDrafted = playing(plan).length <= mostDrafted;
+    const proceed = () =>
+      mayDiscard(document.querySelector('.rollover-teams')) && (isDrafted ? this.goTo(1) : this.confirm());
+    const start = busy ? texts.confirming : texts.confirm(plan.next_season);
     return [
       problem(wrong),
       p({ class: 'quiet setup-lead' }, texts.teamsHelp),
@@ -211,9 +218,10 @@ class Rollover extends Component {
       }),
       this.seasonName(),
       blocking.length > 0 &&
-        p({ class: 'bad-words setup-lead' }, blocking.map(x => phraseText(x.phrase, x.text)).join(' ')),
+        p({ class: 'bad-words setup-lead' }, blocking.slice(0, mostIssues).map(x => phraseText(x.phrase, x.text)).join(' ')),
+      !isDrafted && hint(texts.basicFixtures, ' ', texts.cannotBeUndone),
       buttonRow(
-        action(texts.toDates, proceed, 'main', { disabled: blocking.length > 0 }),
+        action(isDrafted ? texts.toDates : start, proceed, 'main', { disabled: blocking.length > 0 || Boolean(busy) }),
         request.placements.length > 0 && action(texts.reset, () => this.show({ placements: [] }))
       )
     ];
@@ -268,11 +276,11 @@ class Rollover extends Component {
     );
   }
 
-  render(_, { step, request, dates, isDone }) {
+  render(_, { step, request, dates, isDone, plan }) {
     const hasChanges = step > 1 || request.placements.length > 0 || Object.keys(dates).length > 0;
     return div(
       unsaved(hasChanges && !isDone),
-      p({ class: 'summary-line setup-lead' }, texts.step(step + 1, texts.steps[step])),
+      (!plan || playing(plan).length <= mostDrafted) && p({ class: 'summary-line setup-lead' }, texts.step(step + 1, texts.steps[step])),
       div({ key: step }, [this.teamsStep, this.datesStep, this.fixturesStep][step].call(this))
     );
   }
@@ -297,7 +305,7 @@ export class RolloverPage extends Component {
         texts.startedHelp,
         a({ class: 'button main', href: toLeague(later, 'schedule') }, texts.open(later.season))
       );
-    if (unfinishedDivisions(season).length > 0) return el(SeasonEnding, { where, season });
+    if (unfinishedDivisions(season).length > 0) return [el(PartNotice, { where }), el(SeasonEnding, { where, season })];
     const cups = cupsOf(season).filter(x => !x.entry.list.complete);
     return [
       cups.length > 0 && hint(texts.unfinishedCups(cups.map(x => x.name))),

@@ -1,5 +1,5 @@
 // The first step of a rollover: next season's divisions, and the secretary's changes to them.
-import { action, buttonRow, row, selectField, textField } from '../components/controls.js';
+import { action, buttonRow, hint, row, selectField, textField } from '../components/controls.js';
 import {
   a,
   classes,
@@ -18,11 +18,15 @@ import { mayDiscard } from '../office/unsaved.js';
 import { toLeague } from '../route.js';
 import { ordinal } from '../words.js';
 import { Form, openAfterSave } from './forms.js';
+import { DivisionFinder } from './large_league.js';
 import { longestName } from './pasted_teams.js';
 import { Editing, InlineEditor, publishedName } from './setup_pieces.js';
 import { texts } from './texts/rollover.js';
 
 const tagColours = { PROMOTED: 'good', JOINS: 'good', RELEGATED: 'bad', LEAVES: 'bad' };
+
+/** A large league's blocking issues come first, and the rest are only counted. */
+export const mostIssues = 20;
 
 const moveOrder = ['RELEGATED', 'PROMOTED', 'MOVED', 'JOINS', 'STAYS'];
 
@@ -160,10 +164,14 @@ export class RolloverTeams extends Component {
   }
 
   render({ plan, season }) {
+    const hidden = plan.issues.length - mostIssues;
+    const issues = hidden > 0 ? [...plan.issues].sort((x, y) => y.blocks - x.blocks) : plan.issues;
+    const draw = shown => shown.map(x => this.division(x));
     return div(
       { class: 'rollover-teams' },
-      plan.issues.map(x => issueNotice(x, season.season)),
-      plan.divisions.map(x => this.division(x)),
+      issues.slice(0, mostIssues).map(x => issueNotice(x, season.season)),
+      hidden > 0 && hint(texts.moreIssues(hidden)),
+      el(DivisionFinder, { divisions: plan.divisions, first: season.focus, draw }),
       plan.leaving.length > 0 &&
         section(
           { class: 'card', 'aria-label': texts.leaving },

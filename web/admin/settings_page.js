@@ -4,6 +4,7 @@ import { a, el, p } from '../components/elements.js';
 import { card, instead, linkButton, notice } from '../components/pieces.js';
 import { to, toLeague } from '../route.js';
 import { AgeLimitsForm } from './age_limits_form.js';
+import { PartNotice } from './large_league.js';
 import { DeletionForm } from './league_deletion.js';
 import { DetailsForm, DivisionsForm } from './league_forms.js';
 import { readLeagueSeason } from './league_season.js';
@@ -54,11 +55,12 @@ function links(where, ...names) {
 }
 
 export function SettingsPage({ where }) {
-  const source = readLeagueSeason(where);
   const [name = ''] = where.rest;
+  const source = readLeagueSeason(where, name === 'details' || name === 'divisions');
   if (Object.hasOwn(subPages, name))
     return page(
       texts.links[name][0],
+      (name === 'ages' || name === 'end') && el(PartNotice, { where }),
       instead(source, texts.theSettings) ??
         el(subPages[name], { where, season: source.data, key: name }),
       p({}, a({ class: 'more', href: toLeague(where, 'settings') }, texts.back))

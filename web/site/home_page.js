@@ -15,6 +15,9 @@ import { texts } from './texts/home.js';
 /** With more teams than this, visitors choose a division first. */
 const mostListedTeams = 16;
 
+/** Tables that are shown when a league is too large for all its divisions to be. */
+const mostTables = 4;
+
 /** @param {any} competition */
 const nameOf = ({ name, age_group }) =>
   (name.includes(age_group) ? '' : age_group + ' ') + withoutSeason(name);
@@ -113,6 +116,7 @@ export function HomePage({ where, office }) {
   // The set-up page creates another league for an account that belongs to none.
   const maySetUp = isAdmin && who.account.startsWith(pyramid + '/');
   const cups = competitions.filter(x => x.cup);
+  const tables = competitions.filter(x => x.table).slice(0, hidden > 0 ? mostTables : Infinity);
   const toNotices = more(to('notices', pyramid), isAdmin ? texts.writeNotice : texts.allNotices);
   return div(
     { class: 'league-home' },
@@ -120,14 +124,13 @@ export function HomePage({ where, office }) {
     heading(withoutSeason(name), who && notices.length === 0 && toNotices),
     notices.length > 0 && card(texts.notices, notices.map(x => noticeView(x, 'h3')), toNotices),
     competitions.length === 0 && empty(texts.noSeason, texts.noSeasonHelp, maySetUp && linkButton(texts.setUp, '#/office/new')),
-    teamFinder(competitions),
+    hidden > 0 ? card(texts.findTeam, p({}, texts.more(hidden + competitions.length - tables.length - cups.length)), linkButton(texts.search, to('search'), 'main')) : teamFinder(competitions),
     div(
       { class: 'home-columns' },
       matchCard(texts.next, source.data.fixtures, competitions),
       matchCard(texts.results, source.data.results, competitions)
     ),
-    div({ class: 'home-columns' }, competitions.filter(x => x.table).map(tableCard)),
-    cups.length > 0 && card(texts.cups, ul({}, cups.map(cupLine))),
-    hidden > 0 && p({}, texts.more(hidden), ' ', more(to('search'), texts.search))
+    div({ class: 'home-columns' }, tables.map(tableCard)),
+    cups.length > 0 && card(texts.cups, ul({}, cups.map(cupLine)))
   );
 }

@@ -64,6 +64,9 @@ export const texts = translated('rollover', {
   check: 'Check before you continue',
   openTable: 'Open the table',
   retry: 'Try again',
+  moreIssues: count => `Further problems not shown: ${count}.`,
+  basicFixtures:
+    'This league is too large to schedule all at once. Each division gets a basic fixture list on the same weekdays a year later, which you can rearrange afterwards.',
   toDates: 'Continue to dates',
   datesHelp: 'These dates are based on last season’s. Check the breaks and the scheduling rules.',
   meetingsIn: division => `${division}: teams play each other`,

@@ -9,6 +9,11 @@ export const texts = translated('shared', {
   saving: 'Saving…',
   cancel: 'Cancel',
   failed: 'This was not saved. Try again.',
+  part: (shown, all) =>
+    `This page shows ${shown} of the league’s ${all} divisions and cups: the chosen one, and those that share its teams or grounds.`,
+  partClashes: 'Too many share them to show all, so some double bookings may be missing.',
+  findDivision: 'Find a division',
+  foundDivisions: (shown, all) => `Showing ${shown} of ${all} divisions. Search by name or age group to see others.`,
   /** "Ash, Bay and Elm". */
   listed
 });

@@ -68,6 +68,9 @@ export const rollover = {
   check: 'Bitte prüfen, bevor Sie fortfahren',
   openTable: 'Tabelle öffnen',
   retry: 'Erneut versuchen',
+  moreIssues: count => `Weitere, nicht angezeigte Probleme: ${count}.`,
+  basicFixtures:
+    'Diese Liga ist zu groß, um sie auf einmal zu planen. Jede Staffel erhält einen einfachen Spielplan an denselben Wochentagen ein Jahr später, den Sie danach ändern können.',
   toDates: 'Weiter zu den Terminen',
   datesHelp:
     'Diese Termine beruhen auf der letzten Saison. Prüfen Sie die Spielpausen und die Spielplanregeln.',

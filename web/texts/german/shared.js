@@ -9,6 +9,12 @@ export const shared = {
   competition: 'Wettbewerb',
   save: 'Speichern',
   saving: 'Wird gespeichert …',
+  part: (shown, all) =>
+    `Diese Seite zeigt ${shown} der ${all} Staffeln und Pokale der Liga: die Auswahl und alle mit denselben Mannschaften oder Sportanlagen.`,
+  partClashes: 'Es sind zu viele, um alle zu zeigen. Daher können Doppelbelegungen fehlen.',
+  findDivision: 'Staffel suchen',
+  foundDivisions: (shown, all) =>
+    `${shown} von ${all} Staffeln werden angezeigt. Weitere finden Sie über den Namen oder die Altersklasse.`,
   cancel: 'Abbrechen',
   failed: 'Das Speichern ist fehlgeschlagen. Versuchen Sie es erneut.',
   listed

@@ -1,0 +1,280 @@
+#include "server/imports/import_limits.hpp"
+
+#include "actors/fixture_manager/division.hpp"
+#include "actors/fixture_manager/fixture_manager.hpp"
+#include "actors/fixture_manager/season_room.hpp"
+#include "actors/pyramid/league_description.hpp"
+#include "actors/team_manager/entered_cups.hpp"
+#include "actors/team_manager/team_index.hpp"
+#include "actors/team_manager/team_room.hpp"
+#include "league/season_label.hpp"
+#include "messages/pyramid.hpp"
+#include "messages/runtime/header.hpp"
+#include "nodes/front/client/written_records.hpp"
+#include "nodes/records/stored_state.hpp"
+#include "server/seasons/optional_reads.hpp"
+#include "server/seasons/schedule_phrases.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace touchline::nodes {
+
+namespace {
+
+using key_set = std::set<std::string>;
+using limit_problems = std::vector<std::optional<phrase>>;
+
+/// Team keys in one league.size, which must stay below the size limit of a request.
+constexpr int max_asked_teams = 8'192;
+
+std::optional<refusal> first_refusal(const limit_problems& problems) {
+  for (const auto& problem : problems)
+    if (problem)
+      return refusal{INVALID_ARGUMENT,
+                     phrase("import.not-started", "The file cannot be imported. {problem}",
+                            {{"problem", *problem}})};
+  return std::nullopt;
+}
+
+/// The same, with the season's title in front.
+std::optional<refusal> first_refusal(const season_update& plan, const limit_problems& problems) {
+  for (const auto& problem : problems)
+    if (problem)
+      return refusal{INVALID_ARGUMENT,
+                     phrase("import.season-not-started", "{season} cannot be imported. {problem}",
+                            {{"season", league::season_title(plan.league_name, plan.season)},
+                             {"problem", *problem}})};
+  return std::nullopt;
+}
+
+template <class Message>
+Message addressed_to(const season_update& plan, Message message) {
+  message.set_league(plan.league);
+  message.set_season(plan.season);
+  return message;
+}
+
+template <class Message>
+std::optional<phrase> check_command_size(const season_update& plan, const Message& message) {
+  const auto bytes = addressed_to(plan, message).ByteSizeLong();
+  if (bytes <= max_message_bytes)
+    return std::nullopt;
+  return phrase(
+    "import.command-too-large",
+    "At most {limit} bytes can be saved in one step, and its matches need {bytes}. "
+    "Split the matches between several files, or shorten the names of teams and grounds.",
+    {{"limit", max_message_bytes}, {"bytes", bytes}});
+}
+
+/// Why the fixture manager would refuse to create a season or a cup, if so.
+template <class Message>
+std::optional<phrase> check_creation(const season_update& plan, const Message& message) {
+  const auto made = actors::fixture_manager::decide({}, addressed_to(plan, message), {});
+  return made ? std::nullopt : std::optional{made.error().text};
+}
+
+void add_alias_problems(const season_update& plan, const known_season& known,
+                        limit_problems& problems) {
+  const auto& teams = (known.teams ? *known.teams : Aliases::default_instance()).teams();
+  for (const auto& x : plan.aliases) {
+    const auto team = std::ranges::find(teams, x.team(), &TeamNames::team);
+    const auto created = std::ranges::find(plan.teams, x.team(), &TeamCreate::team);
+    const auto& name = team != teams.end()           ? team->name()
+                       : created != plan.teams.end() ? created->name()
+                                                     : x.team();
+    key_set added{x.add().begin(), x.add().end()};
+    added.erase(name);
+    problems.push_back(actors::check_alias_room(
+      name, team == teams.end() ? 0 : static_cast<size_t>(team->aliases_size()), added.size()));
+  }
+}
+
+/// What a file would add to one league.
+struct league_additions {
+  key_set divisions;
+  key_set cups;
+  key_set teams;
+  /// Of each division, in the order of their import.
+  std::map<std::string, std::vector<const season_update*>> seasons;
+};
+
+/// A cluster does not take league.size until its upgrade is finished, or from an account. The same
+/// answer is then worked out from the store, at a cost that grows with the league.
+tl::expected<LeagueSize, refusal> ask_league_size(league_access& access,
+                                                  const LeagueSizeGet& question) {
+  auto size = season_client{access}.read<LeagueSize>(question);
+  if (size || (size.error().code != UNSUPPORTED && size.error().code != FORBIDDEN))
+    return size;
+  const auto address = "team-manager/" + question.league();
+  front::wait_for_records(access, address);
+  const auto state = read_state_of<actors::TeamManagerState>(access.store(), address);
+  if (!state)
+    return refuse(UNAVAILABLE, league_unreadable());
+  return actors::league_size(*state, question,
+                             size.error().code == UNSUPPORTED ? actors::max_unindexed_teams
+                                                              : actors::max_known_teams);
+}
+
+tl::expected<LeagueSize, refusal> read_league_size(league_access& access,
+                                                   const std::string& pyramid,
+                                                   const key_set& teams) {
+  uint32_t unknown = 0;
+  for (auto next = teams.begin();;) {
+    LeagueSizeGet question;
+    question.set_league(pyramid);
+    while (next != teams.end() && question.teams_size() < max_asked_teams)
+      question.add_teams(*next++);
+    auto size = ask_league_size(access, question);
+    if (!size)
+      return size;
+    unknown += size->unknown_teams();
+    size->set_unknown_teams(unknown);
+    if (next == teams.end())
+      return size;
+  }
+}
+
+/// Teams that leave an undescribed division when the import completes its new season.
+size_t relegated_by(const season_update& plan) {
+  if (!plan.list || plan.fixtures_before > 0
+      || (!plan.end && plan.results.size() < plan.fixtures_after))
+    return 0;
+  const auto& rules = plan.list->rules();
+  return size_t{rules.relegated()} * actors::parallel_tables(rules);
+}
+
+key_set teams_in(const season_update& plan) {
+  key_set keys;
+  if (plan.list)
+    for (const auto& x : plan.list->teams())
+      keys.insert(x.team());
+  return keys;
+}
+
+/// Teams stay registered from season to season unless they are relegated. The final tables are not
+/// known yet, so the relegated teams are taken to be those that the next season lacks.
+std::optional<refusal> check_registrations(const std::vector<const season_update*>& seasons,
+                                           bool is_described) {
+  key_set registered{seasons.front()->registered.begin(), seasons.front()->registered.end()};
+  const season_update* previous = nullptr;
+  for (const auto* plan : seasons) {
+    const auto playing = teams_in(*plan);
+    if (previous && !is_described) {
+      auto places = relegated_by(*previous);
+      for (const auto& key : teams_in(*previous))
+        if (places > 0 && !playing.contains(key))
+          places -= registered.erase(key);
+    }
+    const auto present = registered.size();
+    for (const auto& x : plan->teams)
+      registered.insert(x.team());
+    if (plan->fixtures_before == 0)
+      registered.insert(playing.begin(), playing.end());
+    if (auto wrong = first_refusal(
+          *plan, {actors::check_division_room(plan->league, present, registered.size() - present)}))
+      return wrong;
+    previous = plan;
+  }
+  return std::nullopt;
+}
+
+size_t count_missing(const key_set& wanted, const key_set& present) {
+  return static_cast<size_t>(
+    std::ranges::count_if(wanted, [&present](const auto& x) { return !present.contains(x); }));
+}
+
+std::optional<refusal> check_additions(league_access& access, const std::string& pyramid,
+                                       const league_additions& added) {
+  const auto size = read_league_size(access, pyramid, added.teams);
+  if (!size)
+    return size.error();
+  optional_reads reads{access};
+  const auto league = reads.of_league<League, PyramidDescribe>(pyramid);
+  if (const auto& failure = reads.failure())
+    return failure;
+  key_set divisions{size->divisions().begin(), size->divisions().end()};
+  for (const auto& x : league.divisions())
+    divisions.insert(x.league());
+  const key_set cups{size->cups().begin(), size->cups().end()};
+  if (auto wrong = first_refusal(
+        {actors::check_room_for_divisions(divisions.size(),
+                                          count_missing(added.divisions, divisions)),
+         actors::check_room_for_cups(cups.size(), count_missing(added.cups, cups)),
+         actors::check_league_room(size->teams(), size->unknown_teams(), size->max_teams())}))
+    return wrong;
+  for (const auto& [key, seasons] : added.seasons)
+    if (auto wrong = check_registrations(seasons, actors::find_division(league, key) != nullptr))
+      return wrong;
+  return std::nullopt;
+}
+
+} // namespace
+
+std::optional<refusal> check_season_limits(const season_update& plan, const known_season& known) {
+  if (!plan.report.questions.empty())
+    return std::nullopt;
+  const auto& before = known.list ? *known.list : FixtureList::default_instance();
+  auto finished = plan.said;
+  finished.set_finished(true);
+  limit_problems problems{
+    actors::check_match_room(static_cast<int>(plan.fixtures_before),
+                             static_cast<int>(plan.fixtures_after - plan.fixtures_before)),
+    actors::check_adjustment_room(before.rules().adjustments_size(),
+                                  static_cast<int>(plan.adjustments.size())),
+    check_command_size(plan, plan.record), check_command_size(plan, finished)};
+  if (const auto& list = plan.list) {
+    problems.push_back(actors::check_season_team_room(before.teams_size(),
+                                                      list->teams_size() - before.teams_size()));
+    problems.push_back(check_command_size(plan, *list));
+    if (!known.list)
+      problems.push_back(check_creation(plan, *list));
+  }
+  add_alias_problems(plan, known, problems);
+  return first_refusal(plan, problems);
+}
+
+std::optional<refusal> check_cup_limits(const cup_import_plan& plan) {
+  const auto& update = plan.update;
+  if (!update.report.questions.empty())
+    return std::nullopt;
+  const auto& list = plan.known.list;
+  limit_problems problems{actors::check_adjustment_room(list ? list->rules().adjustments_size() : 0,
+                                                        static_cast<int>(plan.adjustments.size()))};
+  if (const auto& creation = plan.creation) {
+    problems.push_back(check_command_size(update, *creation));
+    problems.push_back(check_creation(update, *creation));
+  }
+  if (const auto& change = plan.change)
+    problems.push_back(check_command_size(update, *change));
+  add_alias_problems(update, plan.known, problems);
+  return first_refusal(update, problems);
+}
+
+std::optional<refusal> check_league_limits(league_access& access,
+                                           std::span<const imported_season> seasons) {
+  std::map<std::string, league_additions> leagues;
+  for (const auto& season : seasons) {
+    const auto& plan = season.plan;
+    auto& added = leagues[std::string{pyramid_of(plan.league)}];
+    (plan.cup ? added.cups : added.divisions).insert(plan.league);
+    // The answers decide which teams are new.
+    if (!plan.report.questions.empty())
+      continue;
+    if (const auto& cup = plan.cup) {
+      for (const auto& x : cup->teams())
+        added.teams.insert(x.team());
+      continue;
+    }
+    for (const auto& x : plan.teams)
+      added.teams.insert(x.team());
+    added.seasons[plan.league].push_back(&plan);
+  }
+  for (const auto& [pyramid, added] : leagues)
+    if (auto wrong = check_additions(access, pyramid, added))
+      return wrong;
+  return std::nullopt;
+}
+
+} // namespace touchline::nodes

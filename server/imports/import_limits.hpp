@@ -1,0 +1,24 @@
+// Refuses an import that would exceed a limit, before its first command is sent. The rules are
+// those of the entities that would refuse the commands.
+#pragma once
+
+#include "nodes/access/league_access.hpp"
+#include "server/imports/cup_import_plan.hpp"
+#include "server/imports/imported_season.hpp"
+
+#include <optional>
+#include <span>
+
+namespace touchline::nodes {
+
+/// The limits of one season: its teams, matches, points adjustments and alternative names, and the
+/// size of its commands. A new season or cup must also pass the fixture manager's other checks.
+std::optional<refusal> check_season_limits(const season_update& plan, const known_season& known);
+std::optional<refusal> check_cup_limits(const cup_import_plan& plan);
+
+/// The limits that all seasons of a file count towards together: a league's divisions, cups and
+/// teams, and the teams that are registered in a division. Blocks.
+std::optional<refusal> check_league_limits(league_access& access,
+                                           std::span<const imported_season> seasons);
+
+} // namespace touchline::nodes
