@@ -1,12 +1,7 @@
 // An import that would exceed a limit is refused, like its preview, before it changes anything.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import path from 'node:path';
 import { after, before, test } from 'node:test';
-import { Server } from '../api/privacy_league.mjs';
 import { startServer } from '../cups/town_league.mjs';
-import { RealFront } from '../page/real_front.mjs';
 import { Importer } from './import_commands.mjs';
 import { postImport, recordsOf } from './import_requests.mjs';
 
@@ -31,14 +26,14 @@ async function accepted(query, body) {
   assert.equal(reply.status, 200, reply.body.detail);
 }
 
-async function assertRefused(query, body, message, of = server) {
-  const records = await recordsOf(of);
+async function assertRefused(query, body, message) {
+  const records = await recordsOf(server);
   for (const more of [[['preview', 'true']], []]) {
-    const reply = await postImport(of, [...query, ...more], body);
+    const reply = await postImport(server, [...query, ...more], body);
     assert.match(reply.body.detail ?? 'accepted', message);
     assert.equal(reply.status, 422);
   }
-  assert.equal(await recordsOf(of), records);
+  assert.equal(await recordsOf(server), records);
 }
 
 test('teams that are registered in the division count', async () => {
@@ -113,21 +108,4 @@ test('a fixture list that is too large for one command', async () => {
     })
   );
   await assertRefused(into('glen.1'), csv(rows, 'date,home,away,ground'), /At most 1048576 bytes .* need \d{7}\. Split/);
-});
-
-test('the teams of a league, which are limited to 4,096 until an upgrade is finished', async context => {
-  const old = new RealFront('import-limits-upgrade');
-  context.after(() => old.stop());
-  execFileSync('tar', ['-xf', path.join(process.env.TOUCHLINE_SOURCE_DIR, 'tests/data/stored/2c41290-office.tar.xz'), '-C', old.folder, '--strip-components=1']);
-  writeFileSync(old.folder + '/front.conf', 'front {\nlimits { requests-per-second = 100000 }\n}\n');
-  await old.start('--config', old.folder + '/front.conf');
-  const upgrading = new Server(old.base);
-  upgrading.tokens.op = (await upgrading.must(undefined, 'POST', '/v1/accounts/op/tokens', { password: 'a whole sentence here' })).token;
-  const divisions = range(65).map(i => `Zone ${teamName(i)}`);
-  await assertRefused(
-    [['file', '2026-27.csv'], ...divisions.map((x, i) => ['into', `${x}=big.${i + 1}`])],
-    csv(divisions.flatMap((x, i) => pairs(64 * i, 64, '2026-09-05', `,${x}`)), 'date,home,away,division'),
-    /at most 4096 teams, including former teams\. This one has 0, and this would add 4160\. Ask .* finish the upgrade/,
-    upgrading
-  );
 });

@@ -115,6 +115,11 @@ BOOST_AUTO_TEST_CASE(a_league_keeps_the_old_limit_on_teams_until_the_upgrade_is_
   const auto listed = actors::team_manager::decide(league.now(), listing("fa.1", "ash"), upgrading);
   BOOST_TEST(listed->events.empty());
   BOOST_TEST(league.refusal_of(create) == "taken");
+  const auto question = from_text<LeagueSizeGet>("teams: 'team-1-0' teams: 'ash' teams: 'bay'");
+  const auto size = actors::league_size(league.now(), question, actors::team_limit(upgrading));
+  BOOST_TEST(size.divisions_size() == 256);
+  BOOST_TEST(size.unknown_teams() == 2u);
+  BOOST_TEST(actors::check_league_room(size.teams(), 1, size.max_teams()).has_value());
 }
 
 BOOST_AUTO_TEST_CASE(a_cup_in_a_large_league_is_linked_only_where_it_has_teams) {

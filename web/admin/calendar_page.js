@@ -34,7 +34,8 @@ export class CalendarPage extends Component {
         {
           save: () => {
             this.setState({ isSaved: false });
-            return saveCalendar(where, withKnownTeams(calendar, teams, divisions));
+            // A large league's other teams and divisions are not known here, and keep their rules.
+            return saveCalendar(where, season.omitted_competitions ? calendar : withKnownTeams(calendar, teams, divisions));
           },
           done: saved => {
             change(saved);

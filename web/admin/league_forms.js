@@ -156,7 +156,7 @@ export class DivisionsForm extends LeagueForm {
       return problems.length ? refused(problems.join(' ')) : this.update({ divisions });
     };
     const added = answer => {
-      const link = linkButton(texts.addTeams, toLeague(where, 'teams'), 'main');
+      const link = linkButton(texts.addTeams, toLeague(season.omitted_competitions ? { ...where, league: answer.divisions.at(-1).league } : where, 'teams'), 'main');
       this.setState({ newName: '' });
       this.finish(answer, texts.added(newName.trim()), link);
     };

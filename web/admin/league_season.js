@@ -28,6 +28,9 @@ export const seasonPath = where =>
 /** The paths of seasons that the server gives only in part, because their league is large. */
 const partialSeasons = new Set();
 
+/** @param {Where} where */
+export const isPartial = where => partialSeasons.has(seasonPath(where));
+
 /**
  * The LeagueSeason of the league that a division belongs to, as `read` gives it. In a large league
  * it has only that division and those that share its teams or grounds.

@@ -1,7 +1,7 @@
 // The commands that Teams and clubs sends.
 import { leagueOf, teamPath } from '../office/catalogue.js';
-import { send } from '../office/outbox.js';
-import { pyramidPath, teamId } from './league_season.js';
+import { ask, send } from '../office/outbox.js';
+import { isPartial, pyramidPath, teamId } from './league_season.js';
 import { inTurn, refused } from './setup_pieces.js';
 import { clubIdOf, clubNameOf, comparable, uniqueKey } from './team_names.js';
 import { texts } from './texts/teams.js';
@@ -17,20 +17,27 @@ export const updateTeam = (team, fields) =>
   command('PATCH', teamPath(team.division.where, team.team), fields);
 
 /**
+ * A large league's page does not know all clubs and grounds. If a new one exists already, this adds
+ * its teams to that one with `join(existing)`.
+ */
+async function createOrJoin(path, list, body, where, join) {
+  const created = await command('POST', path, body);
+  if (!isPartial(where) || created.body.code !== 'already-exists') return created;
+  const all = await ask({ method: 'GET', path });
+  const existing = all.body[list]?.find(x => comparable(x.name) === comparable(body.name));
+  return existing ? join(existing, { name: existing.name, teams: [...new Set([...existing.teams, ...body.teams])] }) : created;
+}
+
+/**
  * Changes a ground. One with revision 0 is new, or only a stadium that teams name, and is created.
  * @param {object} fields Those of a Ground that change.
  */
 export function saveGround(where, ground, fields) {
   const { ground_id, revision, name, address, pitches, closed, teams } = { ...ground, ...fields };
   if (!revision)
-    return command('POST', groundsPath(where), {
-      ground_id,
-      name,
-      address,
-      pitches,
-      closed,
-      teams
-    });
+    return createOrJoin(groundsPath(where), 'grounds', { ground_id, name, address, pitches, closed, teams }, where, (x, joined) =>
+      saveGround(where, x, joined)
+    );
   return command('PATCH', `${groundsPath(where)}/${encodeURIComponent(ground_id)}`, {
     ground: fields,
     mask: Object.keys(fields),
@@ -71,7 +78,8 @@ export const setHomeGround = (where, team, ground) =>
 
 /** A club with revision 0 is new. */
 export function saveClub(where, club, { name, teams }) {
-  if (!club.revision) return command('POST', clubsPath(where), { name, teams });
+  if (!club.revision)
+    return createOrJoin(clubsPath(where), 'clubs', { name, teams }, where, (x, joined) => saveClub(where, x, joined));
   return command('PATCH', `${clubsPath(where)}/${encodeURIComponent(club.club)}`, {
     name,
     add_teams: teams.filter(x => !club.teams.includes(x)),

@@ -97,13 +97,19 @@ export function TeamForm({ where, season, team, open, close, done }) {
     el(Editing, { initial, draw }),
     buttonRow(
       link(texts.squad, 'people', 'squads', team.team),
-      divisionsOf(season).length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),
+      destinationsOf(season).length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),
       team.isListed &&
         !team.isWithdrawn &&
         link(texts.withdraw, 'do', 'team.withdraw', `team=${team.team}`)
     )
   );
 }
+
+/** The divisions that a team can move to, with those that a large league's season leaves out. */
+const destinationsOf = season =>
+  season.omitted_competitions
+    ? season.league.divisions
+    : divisionsOf(season).map(x => ({ league: x.where.league, name: x.name }));
 
 /** The team.move that takes a team to a division; within its own division, it gets its matches. */
 export const moveOf = (where, team, to_league, more = {}) => ({
@@ -117,12 +123,12 @@ export const moveOf = (where, team, to_league, more = {}) => ({
 export class MoveForm extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { to: this.others()[0]?.where.league ?? '', reason: '', preview: null };
+    this.state = { to: this.others()[0]?.league ?? '', reason: '', preview: null };
   }
 
   others() {
     const { season, team } = this.props;
-    return divisionsOf(season).filter(x => x.where.league !== team.division.where.league);
+    return destinationsOf(season).filter(x => x.league !== team.division.where.league);
   }
 
   render({ where, team, close, moved }, { to, reason, preview }) {
@@ -139,7 +145,7 @@ export class MoveForm extends Component {
         label: texts.moveTo,
         name: 'division',
         value: to,
-        options: this.others().map(x => [x.where.league, x.name]),
+        options: this.others().map(x => [x.league, x.name]),
         change: league => this.setState({ to: league, preview: null })
       }),
       textField({

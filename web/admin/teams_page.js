@@ -185,7 +185,7 @@ class Tab extends Component {
 }
 
 export function TeamsPage({ where }) {
-  const source = readLeagueSeason(where);
+  const source = readLeagueSeason(where, true);
   const tab = Object.hasOwn(texts.tabs, where.rest[0] ?? '') ? where.rest[0] : 'teams';
   const link = ([name, words]) =>
     ({ words, href: toLeague(where, 'teams', ...(name === 'teams' ? [] : [name])), isCurrent: name === tab });
