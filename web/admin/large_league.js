@@ -17,23 +17,35 @@ export function PartNotice({ where }) {
   return hint(texts.part(season.divisions.length, season.divisions.length + omitted), season.incomplete_clashes && ' ' + texts.partClashes);
 }
 
-/** Properties: `divisions`; `first`, the key of the one to start with; and `draw(shown)`. */
+/** The keys of the divisions that best match a search; null for an empty one. */
+function keysMatching(divisions, query) {
+  const wanted = comparable(query);
+  if (!wanted) return null;
+  const isExact = x => Number(comparable(x.name) === wanted);
+  return divisions
+    .filter(x => comparable(`${x.age_group ?? ''} ${x.name}`).includes(wanted))
+    .sort((x, y) => isExact(y) - isExact(x))
+    .slice(0, mostFound)
+    .map(x => x.league);
+}
+
+/**
+ * Properties: `divisions`; `first`, the key of the one to start with; and `draw(shown)`. The state
+ * has the keys that were found, so that a division stays while it is being renamed.
+ */
 export class DivisionFinder extends Component {
-  render({ divisions, first, draw }, { query = '' }) {
+  render({ divisions, first, draw }, { query = '', found }) {
     if (divisions.length <= mostListed) return draw(divisions);
-    const wanted = comparable(query);
     const start = Math.max(0, divisions.findIndex(x => x.league === first));
-    const found = wanted
-      ? divisions.filter(x => comparable(`${x.age_group ?? ''} ${x.name}`).includes(wanted))
-      : divisions.slice(start);
-    const isExact = x => Number(comparable(x.name) === wanted);
-    const shown = found.sort((x, y) => isExact(y) - isExact(x)).slice(0, mostFound);
+    const shown = found
+      ? found.flatMap(key => divisions.filter(x => x.league === key))
+      : divisions.slice(start, start + mostFound);
     const search = textField({
       label: texts.findDivision,
       name: 'find-division',
       type: 'search',
       value: query,
-      change: x => this.setState({ query: x }),
+      change: x => this.setState({ query: x, found: keysMatching(divisions, x) }),
       note: texts.foundDivisions(shown.length, divisions.length)
     });
     return [div({ class: 'card' }, search), draw(shown)];
