@@ -2,6 +2,7 @@
 
 #include "actors/league_deletion/league_deletion.hpp"
 #include "actors/pyramid/league_description.hpp"
+#include "messages/runtime/revision.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/security/password.hpp"
@@ -162,6 +163,9 @@ void league_deleter::look_at(const std::string& address, actors::client& client)
 tl::expected<void, refusal> league_deleter::carry_out(const std::string& pyramid,
                                                       LeagueDeletion request,
                                                       actors::client& client) {
+  // Checked first, so that the request can still be cancelled.
+  if (!host_.runtime.routes().uses_archive())
+    return tl::unexpected{needs_finished_upgrade("deletion")};
   const auto access = host_.connect([this] { return is_ending(); });
   if (!access)
     return tl::unexpected{access.error()};

@@ -1,6 +1,7 @@
-// A league is deleted in a cluster of three real nodes, while they are killed one after another.
+// A league is deleted in a cluster of three real nodes, and the node that does the work is killed.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, test } from 'node:test';
@@ -11,7 +12,7 @@ const nodes = [1, 2, 3];
 
 after(() => cluster.stop());
 
-const send = (...words) => cluster.run('', 'send', ...words);
+const send = (...words) => cluster.run('', 'send', ...words, '--id', randomUUID());
 const logOf = id => readFileSync(path.join(cluster.folder, `node-${id}.log`), 'utf8');
 
 /** Runs a command on the data directory of a node that has stopped. */
@@ -32,7 +33,7 @@ test('another node finishes the deletion, and no node keeps anything', async () 
     'the deletion starts'
   );
   cluster.kill(worker);
-  const isDone = async () => /NO_DELETION/.test(await send('deletion.get', 'pyramid=gone'));
+  const isDone = async () => !(await send('deletion.get', 'pyramid=gone')).includes('stage');
   await eventually(isDone, 'the deletion ends', 90000);
   cluster.startNode(worker);
   await eventually(() => cluster.isReady(worker), 'the node is back', 60000);

@@ -1,7 +1,9 @@
-// Leagues that release 0.2.0 stored are deleted through the API and the command line.
+// Leagues are deleted through the API and the command line.
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
-import { accountPath, addAccount, serveOldLeagues } from '../joining/old_leagues.mjs';
+import { Server } from '../api/privacy_league.mjs';
+import { accountPath, addAccount, password } from '../joining/old_leagues.mjs';
 import { eventually } from '../page/real_cluster.mjs';
 import { RealFront } from '../page/real_front.mjs';
 
@@ -21,12 +23,33 @@ async function run(...words) {
 }
 
 async function addresses() {
-  const rows = JSON.parse(await run('shell', '-c', 'actors --limit 10000', '--format', 'json'));
-  return rows.filter(x => x.position > 0).map(x => x.address);
+  const { actors } = JSON.parse(await run('shell', '-c', 'actors --limit 10000', '--format', 'json'));
+  return actors.filter(x => x.position > 0).map(x => x.address);
+}
+
+const isOfLeague = x => /^(?!league-deletion|tenant-marker|identity\/u14$)[^/]+\/u1[46]\b/.test(x);
+
+/** A deleted entity that gets a message is listed until it leaves memory again. */
+const awaitNothingLeft = () =>
+  eventually(async () => !(await addresses()).some(isOfLeague), 'no entity of the league is left');
+
+const send = (...words) => run('send', ...words, '--id', randomUUID());
+
+async function addLeague(key) {
+  const teams = ['ash', 'oak'].map(team => ({ team, name: team }));
+  for (const team of teams) await server.must('op', 'POST', `/v1/leagues/${key}/teams`, team);
+  const season = { league_name: key, teams, start: '2026-09-06', end: '2027-04-25' };
+  await server.must('op', 'POST', `/v1/leagues/${key}/seasons/2026-27/fixtures`, season);
 }
 
 before(async () => {
-  server = await serveOldLeagues(front);
+  await front.start();
+  server = new Server(front.base);
+  const [, code] = /first\/(\S+)/u.exec(await front.firstLink());
+  const first = { code, account: 'op', name: 'Op', password };
+  await server.must(undefined, 'POST', '/v1/first-account', first);
+  await server.signIn('op');
+  for (const key of ['u14', 'u16', 'pub']) await addLeague(key);
   await addAccount(server, 'op', 'u14/admin', 'LEAGUE_ADMINISTRATOR', { mail: 'ann@example.org' });
   await addAccount(server, 'op', 'u16/admin', 'LEAGUE_ADMINISTRATOR');
   await addAccount(server, 'op', 'u14/coach', 'TEAM_OWNER', { teams: ['oak'] });
@@ -79,23 +102,23 @@ test('an operator deletes an account, but not an operator', async () => {
   const own = accountPath('u14/coach');
   await eventually(async () => (await statusOf('u14/coach', 'GET', own)) === 401, 'the token ends');
   assert.equal(await statusOf('op', 'GET', own), 404);
-  const refused = await front.run('', 'send', 'entity.delete', 'kind=identity', 'key=op');
+  const refused = await front.run('', 'shell', '--yes', '-c', 'delete identity/op');
   assert.match(refused.errors, /is an operator/);
 });
 
 test('everything of a joined league goes, even if the server is killed halfway', async () => {
-  const isOfLeague = x => /^(?!league-deletion|tenant-marker)[^/]+\/u1[46]\b/.test(x);
   const others = (await addresses()).filter(x => !isOfLeague(x));
   const otherTable = await server.must('op', 'GET', table('pub'));
-  await run('send', 'pyramid.delete', 'pyramid=u14', 'confirm=u14', 'grace_days=0');
+  await send('pyramid.delete', 'pyramid=u14', 'confirm=u14', 'grace_days=0');
   for (let stage = ''; !['CLOSING_KEYS', 'ERASING_DATA', 'NO_DELETION'].includes(stage); )
     stage = await stageOf('u14');
   await front.kill();
   await front.start();
   await eventually(async () => (await stageOf('u14')) === 'NO_DELETION', 'the deletion ends');
 
+  await awaitNothingLeft();
   const left = await addresses();
-  assert.deepEqual(left.filter(isOfLeague), ['identity/u14']);
+  assert.ok(left.includes('identity/u14'));
   assert.deepEqual(others.filter(x => !left.includes(x)), []);
   assert.deepEqual(await server.must('op', 'GET', table('pub')), otherTable);
   for (const key of ['u14', 'u16']) assert.equal(await statusOf('op', 'GET', table(key)), 404);
@@ -107,7 +130,7 @@ test('everything of a joined league goes, even if the server is killed halfway',
   assert.match(history.errors, /has been deleted/);
 });
 
-test('its email address no longer signs anyone in, or names its account', async () => {
+test('the email index no longer names its accounts', async () => {
   const indexes = (await addresses()).filter(x => /^email-index\/[0-9a-f]{32}$/.test(x));
   assert.ok(indexes.length > 0);
   for (const address of indexes)
@@ -115,7 +138,6 @@ test('its email address no longer signs anyone in, or names its account', async 
 });
 
 test('late commands and imports say that the league was deleted, and create nothing', async () => {
-  const before = await addresses();
   const teams = ['ash', 'elm'].map(team => ({ team, name: team }));
   const season = { league_name: 'Late', teams, start: '2030-09-01', end: '2031-05-01' };
   const matches = [{ date: '2030-08-06', team1: 'Oak', team2: 'Yew' }];
@@ -124,11 +146,11 @@ test('late commands and imports say that the league was deleted, and create noth
     ['/v1/leagues/u16.7/seasons/2030-31/fixtures', season],
     ['/v1/leagues/u14/teams', { name: 'Late' }],
     ['/v1/accounts', { account: 'u14/late', name: 'Late', role: 'VIEWER' }],
-    ['/v1/imports?file=2030-31/u14.json', { name: 'Late 2030/31', matches }]
+    ['/v1/imports?file=late.json&into=u14&season=2030-31', { name: 'Late 2030/31', matches }]
   ]) {
     const { status, text } = await server.ask('op', 'POST', path, body);
     assert.equal(status, 404, `${path}: ${text}`);
     assert.match(text, /league with the key .*has been deleted/, path);
   }
-  assert.deepEqual(await addresses(), before);
+  await awaitNothingLeft();
 });
