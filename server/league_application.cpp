@@ -22,6 +22,7 @@
 #include "messages/league_policy.hpp"
 #include "server/commands/league_commands.hpp"
 #include "server/forecasts/league_forecasts.hpp"
+#include "server/history/league_move_rules.hpp"
 #include "server/history/league_record_rules.hpp"
 #include "server/league_page.hpp"
 #include "server/routes/league_routes.hpp"
@@ -61,6 +62,7 @@ application league_application() {
   add_commands(app);
   add_shell_commands(app);
   add_record_rules(app);
+  add_move_rules(app);
   add_forecasts(app);
   add_simulation(app);
   add_page(app);

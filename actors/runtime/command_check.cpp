@@ -2,6 +2,7 @@
 
 #include "actors/runtime/client.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/loading.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/runtime/trace_context.hpp"
 
@@ -61,7 +62,9 @@ std::optional<refusal> check_command(const entity_kinds& kinds, const header& he
     return refusal{
       INVALID_ARGUMENT,
       "Command ids that begin with deadline/ or retry/ are reserved. Choose another id."};
-  if (auto bytes = body.ByteSizeLong(); bytes > max_message_bytes)
+  // A load carries records and snapshots, which have a limit of their own.
+  if (auto bytes = body.ByteSizeLong();
+      bytes > max_message_bytes && number != number_of<TenantLoad>)
     return refusal{
       TOO_LARGE, phrase("runtime.request-too-large",
                         "The request is too large: it has {bytes} bytes, and the limit is {limit}.",

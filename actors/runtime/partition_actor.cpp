@@ -192,6 +192,8 @@ void partition_actor::fail_upward(ErrorCode code, const std::string& text) {
     from.refuse(id, why);
   for (auto& [id, x] : held_.take_all())
     x.from.answer_with(std::move(x.reply));
+  if (load_)
+    load_->from.refuse(load_->id, why);
   for (auto& waiting : archive_waiters_)
     waiting.deliver(answer{{}, code, text, {}, 0, false});
   send(environment_.supervisor, partition_failed{index_, incarnation_, code, text});
@@ -258,6 +260,8 @@ void partition_actor::deliver_to_entity(const header& head, waiting_message mess
                   head.to);
     return;
   }
+  if (is_taken_for_load(head, message))
+    return;
   auto at = slots_by_address_.find(head.to);
   auto& x = at == slots_by_address_.end() ? activate(head.to, *kind) : slots_.at(at->second);
   if (x.waiting.size() >= options_.max_waiting_messages) {
@@ -449,6 +453,7 @@ void partition_actor::committed(const commit_notice& notice) {
   if (has_new_deadline)
     tell_deadlines();
   note_applied();
+  finish_load();
   flush_backlog();
   if (!open_ && !failed_ && applied_ticket_ > 0)
     open();
@@ -483,6 +488,8 @@ void partition_actor::open() {
     recovered = recover_deadlines();
   if (recovered)
     recovered = recover_letters();
+  if (recovered)
+    recovered = recover_locks();
   if (!recovered) {
     fail_upward(to_refusal(recovered.error()).code, recovered.error().text);
     return;
@@ -537,6 +544,7 @@ void partition_actor::release(in_flight entry, std::vector<acknowledgement>& ent
   measure(entry);
   if (entry.is_record) {
     environment_.metrics->records->inc();
+    note_locks(entry);
     if (entry.set_aside) {
       environment_.metrics->dead_letters->inc();
       letters_.add(std::move(*entry.set_aside), entry.flow_deadline_ms);

@@ -17,6 +17,7 @@
 #include "actors/runtime/outbox.hpp"
 #include "actors/runtime/router.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
+#include "actors/runtime/tenant_loader.hpp"
 
 #include <caf/event_based_actor.hpp>
 #include <caf/response_promise.hpp>
@@ -160,6 +161,15 @@ private:
     uint64_t slot = 0;
   };
 
+  /// A batch of loaded records that is not in the store yet.
+  struct pending_load {
+    std::string id;
+    caller from;
+    uint64_t ticket = 0;
+    std::vector<storage::outbox_mark> marks = {};
+    std::vector<storage::entity_deadline> deadlines = {};
+  };
+
   // -- beginning and end --------------------------------------------------------------------------
 
   void recover();
@@ -245,6 +255,16 @@ private:
   void take_archive_step(archiving_planned& planned);
   caf::response_promise archive_everything();
 
+  // -- loading ------------------------------------------------------------------------------------
+
+  /// Handles a batch of loaded records, and turns away messages to a locked tenant.
+  bool is_taken_for_load(const header& head, waiting_message& message);
+  std::optional<refusal> begin_load(const std::string& id, const TenantLoad& message, caller& from);
+  tl::expected<bool, refusal> check_load(const storage::write_batch& batch, const std::string& job);
+  void finish_load();
+  void note_locks(const in_flight& entry);
+  tl::expected<void, storage::storage_error> recover_locks();
+
   // -- upkeep -------------------------------------------------------------------------------------
 
   void tick();
@@ -292,6 +312,10 @@ private:
   /// Deleted entities that cannot be erased until their messages are acknowledged.
   std::unordered_set<std::string> deleted_senders_;
   std::vector<caf::response_promise> archive_waiters_;
+  std::string loader_address_;
+  /// The committed state of this partition's loader.
+  TenantLocks locks_;
+  std::optional<pending_load> load_;
 
   size_t commands_ = 0;
   size_t waiting_ = 0;

@@ -1,5 +1,6 @@
 #include "nodes/access/league_event.hpp"
 
+#include "actors/runtime/tenant_loader.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 
@@ -43,7 +44,8 @@ void add_keys(std::string_view address, std::set<std::string, std::less<>>& out)
 std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_facts,
                                      const fact_filter& filter) {
   Record record;
-  if (!record.ParseFromString(x.record()) || record.event().empty())
+  if (!record.ParseFromString(x.record()) || record.event().empty()
+      || record.node() == actors::loaded_record_node)
     return std::nullopt;
   auto all = record_json(x.address(), record, filter);
   auto facts = all.find("facts");

@@ -35,6 +35,7 @@ public:
 
   const std::string& address() const noexcept { return address_; }
   std::uint64_t position() const noexcept { return position_; }
+  const google::protobuf::Message& state() const { return entity_->state_message(); }
 
   /// The number of records after its last tombstone.
   std::uint64_t records() const noexcept { return position_ - tombstone_position_; }

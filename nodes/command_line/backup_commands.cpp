@@ -19,9 +19,11 @@
 #include "nodes/backup/tenant_option.hpp"
 #include "nodes/cluster/replicas/stored_content.hpp"
 #include "nodes/command_line/end_signals.hpp"
+#include "nodes/command_line/tenant_commands.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/security/password_input.hpp"
+#include "nodes/tenants/tenant_backup.hpp"
 #include "text/counted.hpp"
 #include "text/program_name.hpp"
 
@@ -48,6 +50,7 @@ struct backup_arguments {
   std::uint32_t node = 0;
   std::int64_t days = 0;
   bool accept_problems = false;
+  bool running = false;
   bool yes = false;
 };
 
@@ -295,8 +298,8 @@ int print_problems(const std::vector<std::string>& problems, bool accepted) {
     std::cout << "  " << problem << '\n';
   std::cout << std::flush;
   return accepted ? 0
-                  : fail("The restored data failed the consistency check (see above), so no data "
-                         "directory was created. The original data may have had the same problems. "
+                  : fail("The restored data failed the consistency check (see above), so nothing "
+                         "was restored. The original data may have had the same problems. "
                          "Use --accept-problems to restore it anyway.");
 }
 
@@ -351,10 +354,74 @@ std::uint32_t configured_node_id(const configuration& config) {
   return 1;
 }
 
+/// Prints what is wrong with rebuilt data, and returns 0 if the restore can go on.
+int report_rebuild(const restored_league& restored, std::int64_t moment_ms,
+                   const backup_arguments& args) {
+  if (restored.is_empty && restored.league.deleted > 0)
+    return fail("The " + extension<tenant_option>().name + ' ' + excerpt(args.tenant)
+                + " had been deleted by " + time_text(moment_ms)
+                + " UTC. Use --at to restore it as it was earlier.");
+  if (restored.is_empty)
+    return fail("The backups in " + args.folder + " contain no records "
+                + (args.tenant.empty() ? ""
+                                       : "for the " + extension<tenant_option>().name + ' '
+                                           + excerpt(args.tenant) + ' ')
+                + "at or before " + time_text(moment_ms) + " UTC.");
+  if (const auto count = restored.league.incomplete; count > 0)
+    std::cout << "Warning: recent records of " << counted(count, "entity", "entities")
+              << " may be missing, because a later deletion erased them before they were backed "
+                 "up.\n";
+  return restored.problems.empty() ? 0 : print_problems(restored.problems, args.accept_problems);
+}
+
+/// Sets `moment_ms` to the time that is restored.
+tl::expected<backed_up_tenant, std::string> rebuild_tenant(const backup_arguments& args,
+                                                           std::int64_t& moment_ms) {
+  const end_signals signals;
+  const auto key = find_key(args);
+  if (!key)
+    return tl::unexpected{key.error()};
+  const auto some = find_some(args, *key, signals);
+  const auto moment = some.and_then([&args](const auto& x) { return find_moment(args, x); });
+  if (!moment)
+    return tl::unexpected{moment.error()};
+  moment_ms = *moment;
+  const auto used = backups_until(some->all, moment_ms);
+  if (auto there = some->place->download(used); !there)
+    return tl::unexpected{there.error().text};
+  const auto open = [&]() -> tl::expected<std::unique_ptr<league_records>, std::string> {
+    return merged_backups::open(used, backup_section::records, *key,
+                                used.back().head.moment_ms() > moment_ms ? 2 : 1);
+  };
+  return read_backed_up_tenant(
+    open, {.until_ms = moment_ms, .stop = [&signals] { return signals.wait(0); }},
+    extension<tenant_option>().tenant_of(args.tenant));
+}
+
+int restore_into_running(const arguments& common, const backup_arguments& args) {
+  const auto options = resolve(common);
+  if (!options)
+    return 1;
+  if (const auto stored = check_stored(options->config); !options->connect && !stored)
+    return fail(options->why_not_local.empty() ? stored.error() : options->why_not_local);
+  std::int64_t moment_ms = 0;
+  const auto tenant = rebuild_tenant(args, moment_ms);
+  if (!tenant)
+    return fail(tenant.error());
+  if (const auto status = report_rebuild(tenant->restored, moment_ms, args); status != 0)
+    return status;
+  return load_tenant(*options, tenant->file, {file_source::own_backup, true, args.yes});
+}
+
 int restore(const common_options& options, const arguments& common, const backup_arguments& args) {
-  if (options.connect)
+  if (args.running)
+    return restore_into_running(common, args);
+  if (const auto& one = extension<tenant_option>().name; options.connect)
     return fail("Cannot restore into a running cluster. Restore into a new data directory with "
-                "--data-dir, then start the cluster from it.");
+                "--data-dir, then start the cluster from it."
+                + (one.empty() ? ""
+                               : " To replace one " + one + " in a running cluster, use --" + one
+                                   + " KEY --running."));
   const end_signals signals;
   auto key = find_key(args);
   if (!key)
@@ -410,23 +477,8 @@ int restore(const common_options& options, const arguments& common, const backup
   auto restored = restore_directory(*from, what, where);
   if (!restored)
     return fail(restored.error());
-  if (restored->is_empty && restored->league.deleted > 0)
-    return fail("The " + extension<tenant_option>().name + ' ' + excerpt(args.tenant)
-                + " had been deleted by " + time_text(*moment)
-                + " UTC. Use --at to restore it as it was earlier.");
-  if (restored->is_empty)
-    return fail("The backups in " + args.folder + " contain no records "
-                + (args.tenant.empty() ? ""
-                                       : "for the " + extension<tenant_option>().name + ' '
-                                           + excerpt(args.tenant) + ' ')
-                + "at or before " + time_text(*moment) + " UTC.");
-  if (const auto count = restored->league.incomplete; count > 0)
-    std::cout << "Warning: recent records of " << counted(count, "entity", "entities")
-              << " may be missing, because a later deletion erased them before they were backed "
-                 "up.\n";
-  if (!restored->problems.empty())
-    if (auto status = print_problems(restored->problems, args.accept_problems); status != 0)
-      return status;
+  if (const auto status = report_rebuild(*restored, *moment, args); status != 0)
+    return status;
   std::cout << "Restored " << counted(restored->league.records, "record") << " of "
             << counted(restored->league.entities, "entity", "entities") << ", as of "
             << time_text(*moment) << " UTC, into " << where.directory.string()
@@ -600,6 +652,11 @@ void add_restore(CLI::App& app, arguments& common, chosen_command& chosen,
                    "Take all other data from these data directories of a stopped cluster. List "
                    "every node's directory if there are more nodes than replicas")
       ->needs(tenant);
+    auto* running = command->add_flag(
+      "--running", args->running,
+      "Replace that " + option.name + "'s data in the running server or cluster");
+    running->needs(tenant)->excludes("--beside");
+    command->add_flag("--yes", args->yes, "Do not ask for confirmation")->needs(running);
   }
   add_node(*command, args);
   on_chosen(

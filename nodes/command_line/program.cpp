@@ -8,6 +8,7 @@
 #include "nodes/command_line/help_layout.hpp"
 #include "nodes/command_line/setup_command.hpp"
 #include "nodes/command_line/simulation_command.hpp"
+#include "nodes/command_line/tenant_commands.hpp"
 #include "nodes/command_line/upgrade_command.hpp"
 #include "nodes/telemetry/program_version.hpp"
 
@@ -62,6 +63,7 @@ int run_program(int argc, char** argv) {
   add_inspection_commands(app, args, chosen);
   app.group(help_groups::backup);
   add_backup_commands(app, args, chosen);
+  add_tenant_commands(app, args, chosen);
   add_upgrade_command(app, args, chosen);
   app.footer(general_notes());
   own.adapt(app, args);

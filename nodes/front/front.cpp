@@ -42,8 +42,10 @@ tl::expected<std::unique_ptr<front>, refusal> front::start(nodes::league_access&
     auto* found = server.load();
     return found ? found->statistics() : server_statistics{};
   });
+  auto options = within_limits(config.server);
+  options.upload_limit = std::bind_front(&front_service::upload_limit, out->service_.get());
   auto server = http_server::start(
-    within_limits(config.server),
+    options,
     [service = out->service_.get()](http_request request, reply_function reply) {
       service->handle(std::move(request), std::move(reply));
     });

@@ -1,5 +1,6 @@
 #include "nodes/front/front_service.hpp"
 
+#include "messages/runtime/account_name.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/api/openapi.hpp"
 #include "nodes/front/routes/built_in_routes.hpp"
@@ -44,6 +45,18 @@ front_service::front_service(nodes::league_access& league, const nodes::identity
   hooks_->add_routes(routes_, messages_);
   openapi_.emplace(openapi_document(services_.routes, routes_, version).dump(), "application/json");
   services_.models.start();
+}
+
+/// Only the token's signature can be checked without waiting. The route checks the rest.
+size_t front_service::upload_limit(const http_request& head) {
+  const auto token = gatekeeper::token_of(head);
+  const auto account = token ? services_.tokens.account_of(*token) : std::nullopt;
+  if (!account || !tenant_of_account(*account).empty())
+    return 0;
+  for (const auto& route : routes_.all)
+    if (route.method == head.method && route.path == head.path)
+      return route.upload_bytes;
+  return 0;
 }
 
 front_service::~front_service() {

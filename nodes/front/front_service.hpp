@@ -30,6 +30,9 @@ public:
     dispatcher_.handle(std::move(request), std::move(reply));
   }
 
+  /// See `server_options::upload_limit`.
+  size_t upload_limit(const http_request& head);
+
   /// The hand-written routes: the built-in ones and the application's.
   const route_list& custom_routes() const noexcept { return routes_; }
 

@@ -24,6 +24,25 @@ storage::result<void> add_addresses_with(const storage::store& from, const std::
   }
 }
 
+storage::result<void> add_tombstones_with(const storage::store& from, const std::string& prefix,
+                                          std::map<std::string, std::uint64_t>& out) {
+  // The last page reaches into other tenants, so pages are small.
+  constexpr size_t page = 32;
+  for (auto after = prefix;;) {
+    auto found = from.tombstones(after, page);
+    if (!found)
+      return tl::unexpected{std::move(found.error())};
+    for (const auto& x : *found) {
+      if (!x.address.starts_with(prefix))
+        return {};
+      out.emplace(x.address, x.position);
+    }
+    if (found->size() < page)
+      return {};
+    after = found->back().address;
+  }
+}
+
 } // namespace
 
 storage::result<std::vector<std::string>> addresses_of_tenant(const storage::store& from,
@@ -42,6 +61,24 @@ storage::result<std::vector<std::string>> addresses_of_tenant(const storage::sto
   }
   std::erase_if(out, [&tenant](const auto& x) { return policy().tenant_of(x) != tenant; });
   std::ranges::sort(out);
+  return out;
+}
+
+storage::result<std::map<std::string, std::uint64_t>> tombstones_of_tenant(
+  const storage::store& from, const std::string& tenant) {
+  std::map<std::string, std::uint64_t> out;
+  for (const auto& kind : actors::installed_kinds().all()) {
+    const auto own = std::string{kind.name}.append("/").append(tenant);
+    const auto stored = from.read_tombstone(own);
+    if (!stored)
+      return tl::unexpected{stored.error()};
+    if (const auto& tombstone = *stored)
+      out.emplace(own, tombstone->position);
+    for (const auto separator : tenant_separators)
+      if (auto added = add_tombstones_with(from, own + separator, out); !added)
+        return tl::unexpected{std::move(added.error())};
+  }
+  std::erase_if(out, [&tenant](const auto& x) { return policy().tenant_of(x.first) != tenant; });
   return out;
 }
 

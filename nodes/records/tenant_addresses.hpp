@@ -3,6 +3,8 @@
 
 #include "storage/store.hpp"
 
+#include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -12,5 +14,9 @@ namespace touchline::nodes {
 /// order.
 storage::result<std::vector<std::string>> addresses_of_tenant(const storage::store& from,
                                                               const std::string& tenant);
+
+/// The position of each tombstone of a tenant, by address.
+storage::result<std::map<std::string, std::uint64_t>> tombstones_of_tenant(
+  const storage::store& from, const std::string& tenant);
 
 } // namespace touchline::nodes

@@ -104,6 +104,7 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_league_season_routes(routes, services_);
   add_export_routes(routes, services_, messages);
   add_import_routes(routes, services_);
+  add_league_data_routes(routes, services_);
   add_league_account_routes(routes, services_);
   add_account_match_routes(routes, services_);
   if (services_.base.config.sends_mail)
@@ -111,6 +112,7 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_manifest_route(routes, services_);
   add_league_page_routes(routes, services_);
   add_crawler_routes(routes, services_);
+  refuse_reads_during_load(routes, services_);
   for (auto& x : routes.all)
     if (x.allowed == permission::reader && x.description)
       x.description->parameters.push_back(
@@ -259,6 +261,8 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
 }
 
 void league_hooks::close() {
+  services_.is_closing = true;
+  services_.mover.close();
   services_.page_writer.close();
   services_.league_reader.close();
   services_.account_match_reader.close();

@@ -22,6 +22,9 @@ namespace touchline::front {
 /// with a warning that double bookings were not checked.
 inline constexpr std::size_t max_waiting_league_reads = 256;
 
+/// Downloads and loads that may wait. One more is refused with OVERLOADED.
+inline constexpr std::size_t max_waiting_league_moves = 4;
+
 /// Pages that may wait to be written. One more is sent without content.
 inline constexpr std::size_t max_waiting_pages = 256;
 
@@ -47,6 +50,10 @@ public:
   public_leagues open_to_all;
   league_homes homes;
   worker importer;
+  /// Ends a load that is under way.
+  std::atomic<bool> is_closing = false;
+  /// Downloads and loads whole leagues.
+  worker mover{max_waiting_league_moves};
   /// Drafts fixture lists.
   worker planner;
   /// Reads whole leagues, for their administrators and for warnings.

@@ -47,6 +47,13 @@ void add_league_account_routes(route_list& routes, league_services& services);
 /// The matches of an account's teams, and those that it referees.
 void add_account_match_routes(route_list& routes, league_services& services);
 
+/// Downloading and loading all data of a league.
+void add_league_data_routes(route_list& routes, league_services& services);
+
+/// Makes the routes so far refuse to read a league that is being loaded. Many of them read the
+/// store, which the partitions' locks do not cover.
+void refuse_reads_during_load(route_list& routes, league_services& services);
+
 /// Lost passwords and unsubscribe links.
 void add_mail_routes(route_list& routes, gateway& services);
 

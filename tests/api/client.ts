@@ -602,6 +602,11 @@ async function nameClubs(client: League) {
   const statements = [{ parameter: 'dates', value: 'day' }];
   await done(client.PUT(choices, { params: ofLeague, body: { statements } }));
   const saved = await done(client.GET(choices, { params: ofLeague }));
+  const moving = { path: { league: 'moving' } };
+  await done(client.POST('/v1/leagues/{league}/teams', { params: moving, body: { name: 'Ash' } }));
+  const file = await done(client.GET('/v1/leagues/{league}/data', { params: moving, parseAs: 'blob' }));
+  const replacing = { query: { replace: 'true' } };
+  await done(client.POST('/v1/league-data', { params: replacing, body: '', bodySerializer: () => file }));
   const deletion = '/v1/pyramids/{pyramid}/deletion';
   const ofPyramid = { path: { pyramid: 'unwanted' } };
   await done(client.POST(deletion, { params: ofPyramid, body: { confirm: 'unwanted' } }));

@@ -194,6 +194,8 @@ const ownRights = rowsOf(`
   schedule.draft       pyramid  -        -         -        all
   schedule.rearrange   pyramid  -        -         -        all
   season.ics           all      all      all       all      all
+  league.download      pyramid  -        -         -        all
+  league.load          none     -        -         -        all
   season.import        pyramid  -        -         -        all
   table.csv            all      all      all       all      all
   table.xlsx           all      all      all       all      all
@@ -722,8 +724,8 @@ test('every role may do what is for it', { timeout: 120000 }, async () => {
     assert.ok(![401, 403, 405, 429].includes(status) && status < 500, title);
     // What others were refused is done for whom it is for, unless there is nothing to read, no club
     // that is there twice, no season that is over, no request of another club, no match to referee, no
-    // crest and nobody who is hidden.
-    const isNothing = /{(transfer|id|proposal|link|person)}$|\/(acceptance|consent|crest|match-reports|merges|next|referee\/answer)$/.test(x.operation.path);
+    // crest, no file to load and nobody who is hidden.
+    const isNothing = /{(transfer|id|proposal|link|person)}$|\/(acceptance|consent|crest|league-data|match-reports|merges|next|referee\/answer)$/.test(x.operation.path);
     if (x.caller.role === 'operator' && x.what === 'own' && !isNothing && !needsMore(x.operation))
       assert.ok(status < 300, title);
   }

@@ -73,7 +73,8 @@ BOOST_AUTO_TEST_CASE(every_command_has_its_flow_its_rights_and_its_route) {
   const std::set<std::string> without_route{
     "account.challenge", "account.losepassword", "pyramid.join",   "token.check",
     "emailindex.link",   "emailindex.complete",  "emailindex.get", "legal.get",
-    "entity.delete",     "tenant.mark"};
+    "entity.delete",     "tenant.mark",          "tenant.lock",    "tenant.locks",
+    "tenant.load"};
   // Who knows the secret may do it, or has none any more.
   const std::set<std::string> for_all{
     "account.activate", "account.challenge", "account.losepassword", "token.issue",

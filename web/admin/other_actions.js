@@ -9,6 +9,7 @@ import { texts as office } from '../office/texts.js';
 import { mayDiscard } from '../office/unsaved.js';
 import { leaguePath, toLeague } from '../route.js';
 import { competitionsOf, readLeagueSeason } from './league_season.js';
+import { saveFile } from './save_file.js';
 import { texts } from './texts/matches.js';
 import { texts as shared } from './texts/shared.js';
 
@@ -50,12 +51,7 @@ export class OtherActions extends Component {
       headers: headers()
     }).catch(() => null);
     this.setState({ failed: reply?.ok ? '' : texts.other.notDownloaded });
-    if (!reply?.ok) return;
-    const link = document.createElement('a');
-    link.href = URL.createObjectURL(await reply.blob());
-    link.download = `${where.league}-${where.season}-${file}`;
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(link.href), 60000);
+    if (reply?.ok) saveFile(`${where.league}-${where.season}-${file}`, await reply.blob());
   }
 
   render(properties, { league, failed }) {

@@ -6,6 +6,7 @@ import { to, toLeague } from '../route.js';
 import { AgeLimitsForm } from './age_limits_form.js';
 import { PartNotice } from './large_league.js';
 import { DeletionForm } from './league_deletion.js';
+import { DownloadData } from './league_file.js';
 import { DetailsForm, DivisionsForm } from './league_forms.js';
 import { readLeagueSeason } from './league_season.js';
 import { OtherActions } from './other_actions.js';
@@ -31,6 +32,7 @@ const subPages = {
   divisions: DivisionsForm,
   ages: AgeLimitsForm,
   end: EndSeason,
+  data: DownloadData,
   delete: DeletionForm
 };
 
@@ -68,7 +70,7 @@ export function SettingsPage({ where }) {
   return page(
     texts.title,
     el(PublicSwitch, { where }),
-    card(texts.league, links(where, 'details', 'divisions', 'site', 'join', 'new', 'delete')),
+    card(texts.league, links(where, 'details', 'divisions', 'site', 'join', 'new', 'data', 'delete')),
     card(texts.season, links(where, 'calendar', 'rules', 'ages', 'cups', 'import', 'history', 'end', 'rollover')),
     el(OtherActions, { where })
   );

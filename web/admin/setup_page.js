@@ -8,6 +8,7 @@ import { entriesOf, pyramidOf, refreshLeagueList } from '../league_data.js';
 import { isOfficial, me } from '../office/catalogue.js';
 import { ImportBox } from './import_box.js';
 import { listedKeys } from '../office/league_key.js';
+import { LoadData } from './league_file.js';
 import { drawKey } from '../office/outbox.js';
 import { texts as officeTexts } from '../office/texts.js';
 import { unsaved } from '../office/unsaved.js';
@@ -130,7 +131,8 @@ class Setup extends Component {
           busy ? texts.draft.making : texts.draft.make
         )
       ),
-      el(ImportBox, {})
+      el(ImportBox, {}),
+      !ownPyramid() && el(LoadData, {})
     );
   }
 

@@ -70,6 +70,8 @@ struct http_response {
   std::string body;
   /// When there is one, the response has no body of its own but goes on as a stream.
   stream_callback stream = {};
+  /// The body is a large download; see `max_large_transfer_bytes`.
+  bool is_large = false;
 
   /// In place of a header of the same name, if there is one.
   void set(std::string name, std::string value) {

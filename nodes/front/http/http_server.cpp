@@ -1,6 +1,7 @@
 #include "nodes/front/http/http_server.hpp"
 
 #include "nodes/front/http/chunked_body.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/http_reading.hpp"
 #include "nodes/security/readable_file.hpp"
 
@@ -102,6 +103,13 @@ std::string head_of(const http_response& x, unsigned version, bool keep_alive) {
   return out += "\r\n";
 }
 
+problem upload_too_large(size_t limit) {
+  constexpr size_t mebibyte = size_t{1} << 20;
+  return wrong(TOO_LARGE,
+               phrase("http.upload-too-large", "The file is too large. The limit is {most} MiB.",
+                      {{"most", limit / mebibyte}}));
+}
+
 // -- what sessions share --------------------------------------------------------------------------
 
 class any_session {
@@ -130,10 +138,12 @@ struct stream_facts {
 struct session_environment {
   server_limits limits;
   request_handler handler;
+  std::function<size_t(const http_request&)> upload_limit;
   counters count;
   /// Of the server's thread.
   std::set<any_session*> sessions;
   bool draining = false;
+  size_t large_bytes = 0;
 };
 
 // -- one connection -------------------------------------------------------------------------------
@@ -167,6 +177,7 @@ public:
   ~session() override {
     if (facts_)
       facts_->ended = true;
+    environment_.large_bytes -= large_bytes_;
     environment_.sessions.erase(this);
     --environment_.count.open;
   }
@@ -249,6 +260,8 @@ private:
       return;
     parser_.emplace();
     set_limits(*parser_, environment_.limits);
+    // `admit_body` checks the length instead, once the route is known.
+    parser_->body_limit(std::numeric_limits<uint64_t>::max());
     if (buffer_.size() > 0)
       return take_bytes();
     is_idle_ = true;
@@ -317,7 +330,43 @@ private:
     }
     if (parser_->chunked() && !chunks_)
       chunks_.emplace(environment_.limits.body_bytes, environment_.limits.header_bytes);
+    return admit_body();
+  }
+
+  /// False when it was refused.
+  bool admit_body() {
+    const auto bytes = parser_->content_length().value_or(0);
+    if (bytes <= environment_.limits.body_bytes || large_bytes_ > 0)
+      return true;
+    const auto limit = environment_.upload_limit ? environment_.upload_limit(
+                         to_request(http::request<http::string_body>{parser_->get().base()}, peer_))
+                                                 : 0;
+    if (limit == 0)
+      refuse(make_error_code(http::error::body_limit));
+    else if (bytes > limit)
+      refuse(upload_too_large(limit));
+    else if (!hold_large(bytes))
+      refuse(too_many_transfers());
+    return large_bytes_ > 0;
+  }
+
+  /// Replaces this connection's share of the memory for large transfers; false without room.
+  bool hold_large(size_t bytes) {
+    environment_.large_bytes -= std::exchange(large_bytes_, 0);
+    if (bytes > max_large_transfer_bytes - environment_.large_bytes)
+      return false;
+    large_bytes_ = bytes;
+    environment_.large_bytes += bytes;
     return true;
+  }
+
+  problem too_many_transfers() {
+    ++environment_.count.turned_away;
+    return wrong(OVERLOADED, server_busy());
+  }
+
+  int64_t large_transfer_ms() const {
+    return static_cast<int64_t>(large_bytes_ / slowest_transfer_bytes_per_ms);
   }
 
   /// True when nothing more of the request has to come.
@@ -342,7 +391,14 @@ private:
     beast::get_lowest_layer(stream_).expires_never();
     is_reading_ = true;
     is_late_ = false;
-    timer_.expires_after(milliseconds{environment_.limits.request_ms});
+    watch_request();
+    http::async_read_header(
+      stream_, buffer_, *parser_,
+      [self = this->shared_from_this()](error_code wrong, size_t) { self->take_header(wrong); });
+  }
+
+  void watch_request() {
+    timer_.expires_after(milliseconds{environment_.limits.request_ms + large_transfer_ms()});
     timer_.async_wait([self = this->shared_from_this()](error_code wrong) {
       // A timer that was set anew meanwhile has not expired.
       if (wrong || !self->is_reading_ || self->timer_.expiry() > steady_timer::clock_type::now())
@@ -350,9 +406,6 @@ private:
       self->is_late_ = true;
       beast::get_lowest_layer(self->stream_).cancel();
     });
-    http::async_read_header(
-      stream_, buffer_, *parser_,
-      [self = this->shared_from_this()](error_code wrong, size_t) { self->take_header(wrong); });
   }
 
   void take_header(error_code wrong) {
@@ -360,6 +413,8 @@ private:
       return refuse(wrong);
     if (!is_head_right())
       return;
+    if (large_bytes_ > 0)
+      watch_request();
     // A client that asks first whether its body is welcome is told to send it.
     if (parser_->get().version() >= http_1_1
         && beast::iequals(parser_->get()[http::field::expect], "100-continue")) {
@@ -559,6 +614,8 @@ private:
   }
 
   void respond(http_response out) {
+    if (!hold_large(out.is_large && !is_head_ ? out.body.size() : 0))
+      out = response_of(too_many_transfers());
     if (out.stream && !is_head_)
       return begin_stream(std::move(out));
     // A server that drains ends its connections with their next response.
@@ -579,7 +636,7 @@ private:
       if (sent == head_.size() + body_.size())
         return finish_response();
     }
-    expire_after(environment_.limits.response_ms);
+    expire_after(environment_.limits.response_ms + large_transfer_ms());
     write(response_from(sent), [self = this->shared_from_this()](error_code wrong, size_t) {
       if (wrong == beast::error::timeout)
         ++self->environment_.count.timed_out;
@@ -597,6 +654,9 @@ private:
   }
 
   void finish_response() {
+    if (large_bytes_ > 0)
+      std::string{}.swap(body_);
+    hold_large(0);
     if (keep_alive_)
       wait_for_request();
     else
@@ -638,6 +698,8 @@ private:
   /// The response that is being sent.
   std::string head_;
   std::string body_;
+  /// Of the large upload or download that is under way.
+  size_t large_bytes_ = 0;
   std::string peer_;
   unsigned version_ = http_1_1;
   bool keep_alive_ = true;
@@ -700,6 +762,7 @@ public:
     : options_{options},
       acceptor_{io_} {
     environment_.limits = options.limits;
+    environment_.upload_limit = options.upload_limit;
     environment_.handler = std::move(handler);
   }
 

@@ -12,6 +12,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <memory>
 
 namespace touchline::front {
@@ -25,6 +26,9 @@ struct server_options {
   /// How often it is looked whether somebody has replaced them, in milliseconds.
   int64_t certificate_look_ms = 60'000;
   server_limits limits;
+  /// The largest body for a request, without its body, whose Content-Length is beyond
+  /// `limits.body_bytes`; 0 for no more than that. Called on the server's thread. May be empty.
+  std::function<size_t(const http_request&)> upload_limit = {};
 };
 
 /// What a server has seen. Grows, but for `open`.

@@ -6,6 +6,12 @@
 
 namespace touchline::front {
 
+/// Large uploads and downloads that the server holds in memory together; 429 beyond it.
+inline constexpr size_t max_large_transfer_bytes = size_t{512} << 20;
+
+/// A large upload or download gets one more millisecond for so many bytes.
+inline constexpr size_t slowest_transfer_bytes_per_ms = 32;
+
 /// Bounds of what clients may do to a server. Times are in milliseconds.
 struct server_limits {
   /// Connections at the same time; one more is answered with 503 and closed.

@@ -1,0 +1,81 @@
+#include "nodes/tenants/tenant_backup.hpp"
+
+#include "messages/runtime/access_policy.hpp"
+#include "nodes/application/installed_application.hpp"
+#include "nodes/tenants/tenant_download.hpp"
+#include "nodes/tenants/tenant_rules.hpp"
+#include "text/program_name.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <set>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// A private folder in TMPDIR that is removed with the object. Its path is empty on failure.
+class rebuild_folder {
+public:
+  rebuild_folder() {
+    std::error_code failed;
+    auto name = (std::filesystem::temp_directory_path(failed) / (program_name() + "-restore-XXXXXX"))
+                  .string();
+    if (!failed && ::mkdtemp(name.data()) != nullptr)
+      path_ = name;
+  }
+  rebuild_folder(const rebuild_folder&) = delete;
+  rebuild_folder& operator=(const rebuild_folder&) = delete;
+  ~rebuild_folder() {
+    std::error_code ignored;
+    if (!path_.empty())
+      std::filesystem::remove_all(path_, ignored);
+  }
+
+  const std::filesystem::path& path() const noexcept { return path_; }
+
+private:
+  std::filesystem::path path_;
+};
+
+} // namespace
+
+tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_opener& open,
+                                                                  rebuild_request what,
+                                                                  const std::string& tenant) {
+  std::set wanted{tenant};
+  what.wanted
+    = [&wanted](std::string_view address) { return wanted.contains(policy().tenant_of(address)); };
+  // Which tenants are joined is known only from their data, so each discovery costs another pass.
+  for (;;) {
+    const rebuild_folder folder;
+    if (folder.path().empty())
+      return tl::unexpected{
+        std::string{"Cannot create a temporary folder. Set TMPDIR to a writable folder."}};
+    const directory_request where{.directory = folder.path() / "data", .accept_problems = true};
+    auto restored = open().and_then(
+      [&](const auto& records) { return restore_directory(*records, what, where); });
+    if (!restored)
+      return tl::unexpected{std::move(restored.error())};
+    if (restored->is_empty)
+      return backed_up_tenant{std::move(*restored), {}};
+    storage::lmdb_options options;
+    options.path = where.directory;
+    const auto store = storage::lmdb_store::open(options);
+    if (!store)
+      return tl::unexpected{store.error().text + '.'};
+    const auto tenants = extension<tenant_rules>().joined_tenants(**store, tenant);
+    if (!tenants)
+      return tl::unexpected<std::string>{tenants.error().text};
+    const auto known = wanted.size();
+    wanted.insert(tenants->begin(), tenants->end());
+    if (wanted.size() > known)
+      continue;
+    auto file = write_tenant_file(**store, *tenants, what.until_ms);
+    if (!file)
+      return tl::unexpected<std::string>{file.error().text};
+    return backed_up_tenant{std::move(*restored), std::move(*file)};
+  }
+}
+
+} // namespace touchline::nodes

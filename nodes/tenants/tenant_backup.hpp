@@ -1,0 +1,27 @@
+// Makes a tenant's file from backups, so that it can be loaded into a running cluster.
+#pragma once
+
+#include "nodes/backup/restored_directory.hpp"
+
+#include <functional>
+#include <memory>
+#include <string>
+
+namespace touchline::nodes {
+
+/// Opens the backups for one pass over their records.
+using records_opener = std::function<tl::expected<std::unique_ptr<league_records>, std::string>()>;
+
+struct backed_up_tenant {
+  restored_league restored;
+  /// Empty if the backups have nothing of the tenant at that time.
+  std::string file;
+};
+
+/// Rebuilds the tenant and those that are joined with it, as of `what.until_ms`, in a temporary
+/// folder. The file is made even if the store_check finds problems.
+tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_opener& open,
+                                                                  rebuild_request what,
+                                                                  const std::string& tenant);
+
+} // namespace touchline::nodes

@@ -1,0 +1,169 @@
+#include "nodes/tenants/tenant_load.hpp"
+
+#include "actors/identity/email_index.hpp"
+#include "actors/runtime/storage_refusal.hpp"
+#include "nodes/access/tenant_deletion.hpp"
+#include "nodes/application/installed_application.hpp"
+#include "nodes/records/tenant_addresses.hpp"
+#include "nodes/tenants/tenant_locks.hpp"
+#include "nodes/tenants/tenant_rules.hpp"
+#include "nodes/tenants/tenant_writer.hpp"
+
+#include <algorithm>
+
+namespace touchline::nodes {
+
+namespace {
+
+constexpr int64_t load_settle_ms = 5'000;
+
+class tenant_load {
+public:
+  tenant_load(league_access& access, const tenant_file& file, const checked_entities& checked,
+              const load_request& request)
+    : access_{access},
+      file_{file},
+      checked_{checked},
+      request_{request},
+      client_{access.system(), access.routes(), actors::system_clock(), access.sending()} {
+    client_.speak_for(request.by);
+  }
+
+  tenant_outcome run() {
+    const auto locks = read_locks_of(access_, file_.tenants());
+    if (!locks)
+      return tl::unexpected{locks.error()};
+    const auto is_repeat = !locks->empty() && std::ranges::all_of(*locks, [this](const auto& x) {
+      return x.checksum() == file_.checksum();
+    });
+    if (is_repeat && was_being_unlocked(*locks)) {
+      job_ = locks->front().job();
+      return lock(LOAD_UNLOCKED).map_error(interrupted);
+    }
+    if (!is_repeat && !request_.replace && !locks->empty())
+      return tl::unexpected{actors::tenant_locked(locks->front().tenant())};
+    // A load that died while taking its first locks had not yet made sure that the keys are free.
+    const auto may_delete = request_.replace || (is_repeat && is_everywhere(*locks));
+    if (auto begun = begin(may_delete); !begun)
+      return begun;
+    return replace_data(may_delete).map_error(interrupted);
+  }
+
+private:
+  bool is_everywhere(const std::vector<TenantLocks::Lock>& locks) const {
+    return locks.size() == file_.tenants().size() * access_.routes().partitions();
+  }
+
+  /// Writing starts only when every partition is locked, so the missing locks were released. Those
+  /// partitions may have accepted commands since, which loading again would lose.
+  bool was_being_unlocked(const std::vector<TenantLocks::Lock>& locks) const {
+    return !is_everywhere(locks) && std::ranges::all_of(locks, [](const auto& x) {
+      return x.stage() == LOAD_WRITING;
+    });
+  }
+
+  tenant_outcome begin(bool may_delete) {
+    if (auto vacant = may_delete ? tenant_outcome{} : check_vacant(); !vacant)
+      return vacant;
+    for (const auto& tenant : file_.tenants())
+      if (auto prepared = extension<tenant_rules>().prepare_load(client_, tenant); !prepared)
+        return prepared;
+    if (auto locked = lock(LOAD_CLEARING); !locked || may_delete)
+      return locked;
+    // Someone may have taken a key since the first check.
+    auto vacant = check_vacant();
+    if (!vacant)
+      return lock(LOAD_UNLOCKED).and_then([&vacant] { return vacant; });
+    return {};
+  }
+
+  tenant_outcome check_vacant() const {
+    access_.settle(load_settle_ms);
+    for (const auto& tenant : file_.tenants()) {
+      const auto addresses = addresses_of_tenant(access_.store(), tenant);
+      if (!addresses)
+        return tl::unexpected{actors::to_refusal(addresses.error())};
+      if (!addresses->empty())
+        return refuse(ALREADY_EXISTS,
+                      phrase("load.key-in-use",
+                             "The key \"{key}\" is already in use on this server. Only a server "
+                             "administrator can replace its data.",
+                             {{"key", tenant}}));
+    }
+    return {};
+  }
+
+  tenant_outcome delete_present_data() {
+    for (const auto& tenant : file_.tenants())
+      if (const auto deleted = close_tenant(access_, tenant).and_then([&] {
+            return erase_closed_tenant(access_, tenant, request_.stop);
+          });
+          !deleted)
+        return tl::unexpected{deleted.error()};
+    return {};
+  }
+
+  tenant_outcome replace_data(bool may_delete) {
+    return (may_delete ? delete_present_data() : tenant_outcome{})
+      .and_then([this] { return lock(LOAD_WRITING); })
+      .and_then([this] {
+        return write_tenant_records(access_, client_, file_, checked_, job_, request_.stop);
+      })
+      .and_then([this] { return index_email_addresses(); })
+      .and_then([this] { return reopen(); })
+      .and_then([this] { return lock(LOAD_UNLOCKED); });
+  }
+
+  tenant_outcome index_email_addresses() {
+    tenant_outcome result;
+    for (const auto& [address, found] : checked_)
+      for (auto& link :
+           actors::email_index_changes(address.substr(address.find('/') + 1), {}, found.email))
+        client_.post(load_command_id(), std::move(link), [&result](const answer& reply) {
+          if (!reply.ok() && reply.code != INVALID_ARGUMENT)
+            result = refuse(reply.code, reply.text);
+        });
+    client_.finish();
+    return result;
+  }
+
+  tenant_outcome reopen() {
+    for (const auto& tenant : file_.tenants())
+      if (auto done = reopen_tenant(access_, tenant); !done)
+        return done;
+    return {};
+  }
+
+  tenant_outcome lock(LoadStage stage) {
+    TenantLock message;
+    *message.mutable_tenants() = file_.head().tenant();
+    message.set_job(job_);
+    message.set_stage(stage);
+    message.set_checksum(file_.checksum());
+    message.set_file_revision(file_.head().revision());
+    return set_locks(client_, access_.routes().partitions(), std::move(message));
+  }
+
+  static refusal interrupted(const refusal& why) {
+    return {why.code, phrase("load.interrupted",
+                             "The load did not finish, and the data stays locked until you repeat "
+                             "it. {problem}",
+                             {{"problem", why.text}})};
+  }
+
+  league_access& access_;
+  const tenant_file& file_;
+  const checked_entities& checked_;
+  const load_request& request_;
+  actors::client client_;
+  std::string job_ = load_command_id();
+};
+
+} // namespace
+
+tenant_outcome load_tenant_file(league_access& access, const tenant_file& file,
+                                const checked_entities& checked, const load_request& request) {
+  return tenant_load{access, file, checked, request}.run();
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,26 @@
+// Loads a tenant's file into a running cluster; docs/adr/0070-moving-a-tenant.md explains the steps.
+#pragma once
+
+#include "nodes/access/league_access.hpp"
+#include "nodes/tenants/tenant_check.hpp"
+
+#include <functional>
+
+namespace touchline::nodes {
+
+struct load_request {
+  /// Deletes the present data of the file's tenants. Otherwise a key that is in use is refused.
+  bool replace = false;
+  /// Who the records of the locks name.
+  origin by = {};
+  /// Asked often; ends the load early.
+  std::function<bool()> stop = [] { return false; };
+};
+
+/// `checked` is the result of `check_tenant_file`. Needs an operator's connection and a finished
+/// upgrade. A load that fails or is killed leaves the tenants locked, and the same call then
+/// finishes or repeats it.
+tenant_outcome load_tenant_file(league_access& access, const tenant_file& file,
+                                const checked_entities& checked, const load_request& request);
+
+} // namespace touchline::nodes

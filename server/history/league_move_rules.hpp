@@ -1,0 +1,10 @@
+// What the runtime needs to know to download and load a league.
+#pragma once
+
+#include "touchline/application.hpp"
+
+namespace touchline {
+
+void add_move_rules(application& app);
+
+} // namespace touchline
