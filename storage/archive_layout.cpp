@@ -1,6 +1,7 @@
 #include "storage/archive_layout.hpp"
 
 #include "storage/compression.hpp"
+#include "storage/flow_rows.hpp"
 #include "storage/limits.hpp"
 #include "storage/varint.hpp"
 
@@ -128,7 +129,7 @@ std::string_view owner_of_index_row(std::string_view key) noexcept {
     return key.substr(key.size() - index_owner_bytes);
   if (key.size() > 1 + index_hash_bytes && key.front() == entity_row_tag)
     return key.substr(1 + index_hash_bytes);
-  return {};
+  return owner_of_flow_row(key);
 }
 
 } // namespace touchline::storage

@@ -60,7 +60,8 @@ std::optional<block_head> head_of_block(std::string_view key, std::string_view p
 // -- the index ----------------------------------------------------------------
 // An id row says that an entity has archived records of a flow or command in a window of its
 // stream. Its key has only hashes and its payload is empty, so a match has to be confirmed in the
-// records. An entity row leads from the hash of an address to the address.
+// records. An entity row leads from the hash of an address to the address. The other rows are
+// described in flow_rows.hpp.
 
 /// Positions in one window.
 inline constexpr std::uint64_t index_window = 64;

@@ -29,6 +29,12 @@ result<archive_step> archive_planner::plan() {
   auto finished = is_expiring ? plan_expiry(after) : plan_entities(after);
   if (!finished)
     return tl::unexpected{std::move(finished.error())};
+  if (flows_.has_changed_counts()) {
+    auto counts = from_.get(table::index, count_row_key(request_.owner));
+    if (!counts)
+      return tl::unexpected{std::move(counts.error())};
+    flows_.write_counts(request_.owner, counts->value_or(""), out_.batch);
+  }
   out_.at_end = *finished;
   if (*finished && !is_expiring && request_.expires_ids && request_.options.keep_ids_ms > 0) {
     out_.at_end = false;
@@ -177,6 +183,7 @@ result<void> archive_planner::move_records(const std::string& address, const rec
   for (const auto& key : ids)
     batch.put_row(table::index, key, {});
   batch.put_row(table::archive, key_buffer{address, block.first()}.view(), block.encode());
+  flows_.add(address, block, first, batch);
   id_rows_ += ids.size();
   read_bytes_ += block.size_bytes();
   out_.records += block.next() - first;

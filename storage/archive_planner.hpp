@@ -3,6 +3,7 @@
 
 #include "storage/archive_reader.hpp"
 #include "storage/archive_step.hpp"
+#include "storage/flow_rows.hpp"
 #include "storage/record_facts.hpp"
 
 #include <set>
@@ -67,6 +68,7 @@ private:
   archive_reader reader_;
   const archive_request& request_;
   archive_step out_;
+  flow_row_writer flows_;
   std::size_t id_rows_ = 0;
   std::size_t read_bytes_ = 0;
   /// The entity whose records were moved last.

@@ -260,4 +260,25 @@ result<void> archive_reader::find_flow(std::string_view id, std::size_t limit,
   return {};
 }
 
+result<void> archive_reader::visit_rows(table where, const std::string& prefix,
+                                        const stream_row_visitor& visit) const {
+  for (std::optional<std::string> next = prefix; next;) {
+    const auto first = *std::exchange(next, std::nullopt);
+    std::size_t visited = 0;
+    auto done = from_.scan(where, step::from(first),
+                           [&](std::string_view key, std::string_view value) -> result<step> {
+                             if (++visited > max_visited_keys)
+                               next = key;
+                             if (next || !key.starts_with(prefix))
+                               return step::stop();
+                             return from_.payload_of(where, key, value).map([&](auto payload) {
+                               return visit(key, payload) ? step::next() : step::stop();
+                             });
+                           });
+    if (!done)
+      return done;
+  }
+  return {};
+}
+
 } // namespace touchline::storage

@@ -50,6 +50,11 @@ public:
   result<void> find_flow(std::string_view id, std::size_t limit,
                          std::vector<record_range>& out) const;
 
+  /// Visits the keys and payloads of the rows that begin with `prefix`, until the visitor returns
+  /// false. It reads in pieces, so it may see more than one state of the store.
+  result<void> visit_rows(table where, const std::string& prefix,
+                          const stream_row_visitor& visit) const;
+
 private:
   using step = ordered_store::scan_step;
 

@@ -81,6 +81,7 @@ result<archive_planner::work> archive_planner::erase_deleted_blocks(const std::s
       return true;
     });
     erase_id_rows(ids);
+    flows_.remove(address, *block, out_.batch);
     out_.batch.erase_row(table::archive, key_buffer{address, block->first()}.view());
     read_bytes_ += block->size_bytes();
     position = block->first() - 1;

@@ -12,6 +12,7 @@ namespace record_field {
 constexpr std::uint64_t cause = 2;
 constexpr std::uint64_t event = 3;
 constexpr std::uint64_t outgoing = 4;
+constexpr std::uint64_t dead_letter = 6;
 constexpr std::uint64_t deferred = 8;
 constexpr std::uint64_t late_answer = 9;
 constexpr std::uint64_t handled_ms = 10;
@@ -19,8 +20,15 @@ constexpr std::uint64_t timer = 12;
 constexpr std::uint64_t ends_entity = 14;
 } // namespace record_field
 
-constexpr std::uint64_t cause_id_field = 2;
-constexpr std::uint64_t cause_correlation_field = 5;
+namespace cause_field {
+constexpr std::uint64_t message = 1;
+constexpr std::uint64_t id = 2;
+constexpr std::uint64_t from = 3;
+constexpr std::uint64_t correlation = 5;
+constexpr std::uint64_t causation = 6;
+constexpr std::uint64_t time_ms = 7;
+} // namespace cause_field
+
 constexpr std::uint64_t late_answer_id_field = 1;
 
 enum class wire_type : std::uint8_t { varint = 0, fixed64 = 1, bytes = 2, fixed32 = 5 };
@@ -68,6 +76,24 @@ std::string_view bytes_of_field(std::string_view message, std::uint64_t number) 
   return {};
 }
 
+void add_cause_facts(std::string_view cause, record_facts& facts) noexcept {
+  facts.begins_flow = true;
+  while (const auto field = take_field(cause)) {
+    if (field->number == cause_field::message)
+      facts.message = static_cast<std::uint32_t>(field->integer);
+    else if (field->number == cause_field::id)
+      facts.command = field->bytes;
+    else if (field->number == cause_field::from)
+      facts.is_from_entity = !field->bytes.empty();
+    else if (field->number == cause_field::correlation)
+      facts.flow = field->bytes;
+    else if (field->number == cause_field::causation)
+      facts.begins_flow = field->bytes.empty();
+    else if (field->number == cause_field::time_ms)
+      facts.began_ms = std::max<std::int64_t>(static_cast<std::int64_t>(field->integer), 0);
+  }
+}
+
 } // namespace
 
 bool record_facts::has_command(std::string_view id) const noexcept {
@@ -78,8 +104,9 @@ record_facts facts_of(std::string_view record) {
   record_facts facts;
   while (const auto field = take_field(record)) {
     if (field->number == record_field::cause) {
-      facts.command = bytes_of_field(field->bytes, cause_id_field);
-      facts.flow = bytes_of_field(field->bytes, cause_correlation_field);
+      add_cause_facts(field->bytes, facts);
+    } else if (field->number == record_field::dead_letter) {
+      facts.is_set_aside = !field->bytes.empty();
     } else if (field->number == record_field::deferred) {
       facts.is_deferred = field->integer != 0;
     } else if (field->number == record_field::late_answer) {

@@ -23,6 +23,15 @@ struct record_facts {
   bool ends_entity = false;
   /// Milliseconds since 1970.
   std::int64_t handled_ms = 0;
+  /// The number of the message that it handled.
+  std::uint32_t message = 0;
+  /// When its flow began, in milliseconds since 1970; never negative.
+  std::int64_t began_ms = 0;
+  /// No other message caused this one.
+  bool begins_flow = false;
+  bool is_from_entity = false;
+  /// The message became a dead letter.
+  bool is_set_aside = false;
 
   /// Whether the record handled or answered the command with this id.
   bool has_command(std::string_view id) const noexcept;

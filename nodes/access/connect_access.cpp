@@ -143,11 +143,16 @@ private:
 /// The reads of the store of a cluster.
 class leader_channel final : public read_channel {
 public:
-  explicit leader_channel(const question_desk& desk) : desk_{desk} {}
+  leader_channel(const question_desk& desk, bool is_background) : desk_{desk} {
+    StoreQuery options;
+    options.set_is_background(is_background);
+    options_ = options.SerializeAsString();
+  }
 
   tl::expected<StoreReply, refusal> ask(uint32_t partition, const StoreQuery& query) override {
     Request question;
-    question.mutable_partition()->set_store(query.SerializeAsString());
+    // Protobuf merges concatenated messages.
+    question.mutable_partition()->set_store(query.SerializeAsString() + options_);
     auto reply = desk_.ask_partition(partition, std::move(question));
     if (!reply)
       return tl::unexpected{reply.error()};
@@ -159,6 +164,7 @@ public:
 
 private:
   const question_desk& desk_;
+  std::string options_;
 };
 
 /// Has a node sign.
@@ -218,6 +224,7 @@ public:
 
   ~connected_access() override {
     store_.reset();
+    background_store_.reset();
     if (client_) {
       caf::scoped_actor self{*system_};
       self->send_exit(client_, caf::exit_reason::user_shutdown);
@@ -252,7 +259,9 @@ public:
       });
     environment_->owner = client_;
     desk_ = std::make_unique<question_desk>(*system_, client_, deadline_ms_);
-    channel_ = std::make_unique<leader_channel>(*desk_);
+    channel_ = std::make_unique<leader_channel>(*desk_, false);
+    background_channel_ = std::make_unique<leader_channel>(*desk_, true);
+    background_store_ = std::make_unique<remote_store>(*background_channel_, routes_.partitions());
     store_ = std::make_unique<remote_store>(*channel_, routes_.partitions());
     for (auto& node : where.nodes)
       connector_->add({0, node.host, node.port});
@@ -262,6 +271,7 @@ public:
   caf::actor_system& system() noexcept override { return *system_; }
   const actors::router& routes() const noexcept override { return routes_; }
   const storage::store& store() const noexcept override { return *store_; }
+  const storage::store& background_store() const noexcept override { return *background_store_; }
 
   actors::client_options sending() const override { return {.deadline_ms = deadline_ms_}; }
 
@@ -269,8 +279,12 @@ public:
     return leaders_->first_lost(actors::system_clock().steady_ms());
   }
 
-  void expect_all(bool with_states) override { store_->expect_all(with_states); }
-  read_channel& reads() override { return *channel_; }
+  void expect_all(bool with_states) override {
+    store_->expect_all(with_states);
+    background_store_->expect_all(with_states);
+  }
+
+  read_channel& reads() override { return *background_channel_; }
 
   std::optional<refusal> failure() const override {
     return desk_->stopped() ? std::optional{not_wanted()} : std::nullopt;
@@ -423,7 +437,9 @@ private:
   caf::actor client_;
   std::unique_ptr<question_desk> desk_;
   std::unique_ptr<leader_channel> channel_;
+  std::unique_ptr<leader_channel> background_channel_;
   std::unique_ptr<remote_store> store_;
+  std::unique_ptr<remote_store> background_store_;
   int64_t started_ms_ = 0;
 };
 
@@ -483,6 +499,11 @@ tl::expected<cluster::wire_welcome, refusal> meet(caf::actor_system& system,
 }
 
 } // namespace
+
+const storage::store& background_store_of(const league_access& access) {
+  const auto* cluster = dynamic_cast<const cluster_access*>(&access);
+  return cluster ? cluster->background_store() : access.store();
+}
 
 tl::expected<std::unique_ptr<cluster_access>, refusal> connect_access(const connection& where,
                                                                       const configuration& config) {

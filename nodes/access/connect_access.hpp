@@ -50,17 +50,24 @@ public:
   virtual tl::expected<cluster::Authority, refusal> use_tokens_of(std::function<std::string()> mint)
     = 0;
 
-  /// All entities are about to be read, in the order of their addresses, on one thread: `store`
-  /// reads them ahead, with their states or with all their records.
+  /// Like `store`, for reads that no visitor waits for. Nodes queue them separately.
+  virtual const storage::store& background_store() const noexcept = 0;
+
+  /// All entities are about to be read, in the order of their addresses, on one thread: both stores
+  /// read them ahead, with their states or with all their records.
   virtual void expect_all(bool with_states) = 0;
 
-  /// The way to what the leader of each partition has, for who reads more than `store` offers.
+  /// The way to what the leader of each partition has, for background reads that a store does not
+  /// offer.
   virtual read_channel& reads() = 0;
 
   /// The ids of the nodes that are connected, the one that has been for longest first: it is the
   /// one that is asked what any node can answer.
   virtual std::vector<uint32_t> connected() = 0;
 };
+
+/// The store for operators' questions and other long reads; see `cluster_access::background_store`.
+const storage::store& background_store_of(const league_access& access);
 
 /// Connects to a cluster through any of the nodes of `where`, on behalf of nobody in particular.
 /// One sentence why not: none answers, a certificate does not fit, another version. CONFLICT, which

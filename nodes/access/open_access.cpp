@@ -75,7 +75,7 @@ tl::expected<std::shared_ptr<const storage::store>, std::string> open_records(
     access = std::move(*entered);
   }
   // Lives as long as the connection that it reads through.
-  return std::shared_ptr<const storage::store>{access, &access->store()};
+  return std::shared_ptr<const storage::store>{access, &background_store_of(*access)};
 }
 
 } // namespace touchline::nodes

@@ -355,6 +355,31 @@ result<std::vector<storage::record_range>> remote_store::find_flow(std::string_v
   return out;
 }
 
+result<storage::flow_survey> remote_store::survey_flows(const storage::flow_query& query) const {
+  StoreQuery question;
+  question.mutable_survey()->set_until_ms(query.until_ms);
+  question.mutable_survey()->set_newest(query.newest);
+  question.mutable_survey()->set_set_aside(query.set_aside);
+  storage::flow_survey out{query};
+  for (std::uint32_t partition = 0; partition < partitions_; ++partition) {
+    auto reply = ask(partition, question, StoreReply::kSurvey);
+    if (!reply && is_from_older_release(reply.error()))
+      reply.error().code = error_code::incompatible;
+    if (!reply)
+      return tl::unexpected{reply.error()};
+    const auto& part = reply->survey();
+    for (const auto& x : part.counts())
+      out.counts[x.first] += x.second;
+    for (const auto& x : part.newest())
+      out.add_beginning({x.began_ms(), x.address(), x.position()});
+    for (const auto& x : part.set_aside())
+      out.add_set_aside({x.began_ms(), x.address(), x.position()});
+    out.has_older = out.has_older || part.has_older();
+    out.has_more_set_aside = out.has_more_set_aside || part.has_more_set_aside();
+  }
+  return out;
+}
+
 // -- what is not remote ---------------------------------------------------------------------------
 
 result<void> remote_store::commit(std::span<const storage::write_batch>) {

@@ -7,6 +7,7 @@
 #include "nodes/access/read_channel.hpp"
 #include "nodes/cluster/store_query.pb.h"
 #include "nodes/records/stream_ends.hpp"
+#include "storage/flow_survey.hpp"
 #include "storage/store.hpp"
 
 #include <tl/expected.hpp>
@@ -19,7 +20,9 @@ namespace touchline::nodes {
 /// Reads what the partitions have committed. One read sees one partition as of one moment; a list
 /// sees each page of each partition as of its own. A partition that does not answer makes the read
 /// fail as `closed`; an answer that breaks the contract, as `damaged`. Nothing can be written.
-class remote_store final : public storage::store, public stream_end_source {
+class remote_store final : public storage::store,
+                           public stream_end_source,
+                           public storage::flow_surveyor {
 public:
   /// `channel` must outlive the store. `partitions`: of the cluster, at least 1.
   remote_store(read_channel& channel, std::uint32_t partitions);
@@ -44,6 +47,9 @@ public:
   /// Fails with `incompatible` if a partition's leader is of a release without the index.
   storage::result<std::vector<storage::record_range>> find_flow(std::string_view id,
                                                                 std::size_t limit) const override;
+  /// Fails in the same way as `find_flow`.
+  storage::result<storage::flow_survey> survey_flows(
+    const storage::flow_query& query) const override;
   storage::result<std::optional<storage::tombstone>> read_tombstone(
     std::string_view address) const override;
   storage::result<std::vector<storage::tombstone>> tombstones(std::string_view after,

@@ -17,6 +17,7 @@
 #include "nodes/cluster/peers/known_peers.hpp"
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/cluster/peers/wire_version.hpp"
+#include "nodes/cluster/replicas/replica_messages.hpp"
 #include "nodes/cluster/side_read_worker.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/records/copy_advice.hpp"
@@ -550,6 +551,20 @@ std::optional<identity_key> cluster_node::key() const {
     .receive([&bytes](const cluster::ClusterMap& map) { bytes = map.identity_key(); },
              [](const caf::error&) {});
   return identity_key::of_bytes(bytes);
+}
+
+void cluster_node::wait_until_readable(int64_t timeout_ms) const {
+  const caf::scoped_actor self{*system_};
+  const std::chrono::milliseconds timeout{timeout_ms};
+  const auto ask = [&](const caf::actor& replica) {
+    return self->request(replica, timeout, cluster::read_point_query{});
+  };
+  // All are asked first, so that they can share one write.
+  std::vector<decltype(ask({}))> asked;
+  for (const auto& [partition, replica] : replicas_->all())
+    asked.push_back(ask(replica));
+  for (auto& x : asked)
+    x.receive([](const refusal&) {}, [](const caf::error&) {});
 }
 
 bool cluster_node::drain(int64_t timeout_ms) {

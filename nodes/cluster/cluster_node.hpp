@@ -111,6 +111,10 @@ public:
   /// not answer.
   std::optional<identity_key> key() const;
 
+  /// Waits until the store shows everything that this node has acknowledged as a leader, for at
+  /// most `timeout_ms` for each partition. Thread safe.
+  void wait_until_readable(int64_t timeout_ms) const;
+
   /// Hands over what it leads, for at most `timeout_ms`; false when it still leads something.
   bool drain(int64_t timeout_ms);
 

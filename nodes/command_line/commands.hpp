@@ -30,7 +30,8 @@ int print_history(const common_options& options, const std::string& address);
 /// Prints how many flows are completed, running and overdue, and those in `state`, the newest
 /// first; the state "lost" is that of flows that lost a step. With an empty state those that are
 /// not completed, and those that lost a step.
-int print_flows(const common_options& options, const std::string& state, size_t limit);
+int print_flows(const common_options& options, const std::string& state, size_t limit,
+                const std::string& after);
 
 /// Prints one flow as a sequence, with times and nodes, and what it waits for.
 int print_flow(const common_options& options, const std::string& id);

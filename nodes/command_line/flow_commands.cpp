@@ -13,33 +13,35 @@
 
 namespace touchline::nodes {
 
-int print_flows(const common_options& options, const std::string& state, size_t limit) {
-  auto store = open_records(options, expected_reads::all_records);
+int print_flows(const common_options& options, const std::string& state, size_t limit,
+                const std::string& after) {
+  const flow_request what{state, limit, flow_cursor::parse(after)};
+  if (!after.empty() && !what.after)
+    return fail(invalid_flow_cursor);
+  auto store = open_records(options, limit > max_indexed_flow_page ? expected_reads::all_records
+                                                                   : expected_reads::some);
   if (!store)
     return fail(store.error());
-  auto flows = read_flows(**store);
-  if (!flows)
-    return fail(flows.error().text + '.');
-  auto now_ms = actors::system_clock().now_ms();
-  auto counts = count_flows(*flows, now_ms);
-  auto listed = choose_flows(*flows, state, limit, now_ms);
-  if (options.format == output_format::json) {
-    std::cout << flows_json(counts, listed, now_ms).dump(2) << '\n';
-  } else {
-    print_flow_list(std::cout, counts, listed, now_ms);
-  }
+  const auto now_ms = actors::system_clock().now_ms();
+  const auto page = list_flows(**store, what, now_ms);
+  if (!page)
+    return fail(page.error().text + '.');
+  if (options.format == output_format::json)
+    std::cout << flows_json(*page, now_ms).dump(2) << '\n';
+  else
+    print_flow_list(std::cout, *page, now_ms);
   return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
 }
 
 int print_flow(const common_options& options, const std::string& id) {
-  auto store = open_records(options, expected_reads::all_records);
+  auto store = open_records(options);
   if (!store)
     return fail(store.error());
   auto story = read_flow(**store, id);
   if (!story)
     return fail(story.error().text + '.');
   if (story->steps.empty())
-    return fail("There is no flow \"" + id + "\". List flows with `" + program_name() + " flows`.");
+    return fail(no_such_flow(id) + " List flows with `" + program_name() + " flows`.");
   auto now_ms = actors::system_clock().now_ms();
   if (options.format == output_format::json)
     std::cout << flow_json(*story, now_ms).dump(2) << '\n';

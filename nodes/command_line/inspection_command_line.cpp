@@ -69,9 +69,10 @@ void add_flow_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
     ->add_option("--limit", args.limit,
                  "Maximum number of flows to list, newest first (default: 100)")
     ->check(CLI::Range(1, 1'000'000));
+  flows->add_option("--after", args.id, "Continue the list from where its previous page ended");
   add_report_output(*flows, args);
   on_chosen(*flows, args, chosen, [&args](const common_options& options) {
-    return print_flows(options, args.state, args.limit);
+    return print_flows(options, args.state, args.limit, args.id);
   });
   auto* flow
     = app.add_subcommand("flow", "Trace the messages that a command caused, with times and nodes");

@@ -64,7 +64,7 @@ front_service::~front_service() {
   services_.models.close();
   // These wait for answers about rights, so they end before the clients do.
   events_.reset();
-  services_.store_worker.close();
+  services_.close_readers();
   hooks_->close();
   services_.close();
 }

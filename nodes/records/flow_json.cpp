@@ -1,9 +1,5 @@
 #include "nodes/records/flow_json.hpp"
 
-#include "messages/runtime/catalogue.hpp"
-
-#include <algorithm>
-
 #include <nlohmann/json.hpp>
 
 namespace touchline::nodes {
@@ -53,40 +49,7 @@ json to_json(const flow_counts& counts) {
   return out;
 }
 
-bool is_chosen(const flow_summary& x, const std::string& state, int64_t now_ms) {
-  if (state == "lost")
-    return !x.lost.empty();
-  auto name = name_of(x.state_at(now_ms));
-  return state.empty() ? name != "completed" || !x.lost.empty() : name == state;
-}
-
 } // namespace
-
-flow_counts count_flows(const flows_by_id& flows, int64_t now_ms) {
-  flow_counts counts;
-  for (auto& known : catalogue_data::flows())
-    counts[known.name];
-  for (auto& [id, x] : flows) {
-    auto names = x.parts;
-    names.push_back(flow_name(x.message));
-    for (auto& name : names) {
-      ++counts[name].by_state[static_cast<size_t>(x.state_at(now_ms))];
-      counts[name].lost += x.lost.empty() ? 0u : 1u;
-    }
-  }
-  return counts;
-}
-
-std::vector<const flow_summary*> choose_flows(const flows_by_id& flows, const std::string& state,
-                                              size_t limit, int64_t now_ms) {
-  std::vector<const flow_summary*> out;
-  for (auto& [id, x] : flows)
-    if (is_chosen(x, state, now_ms))
-      out.push_back(&x);
-  std::ranges::stable_sort(out, std::ranges::greater{}, &flow_summary::began_ms);
-  out.resize(std::min(out.size(), limit));
-  return out;
-}
 
 json flow_json(const flow_story& story, int64_t now_ms) {
   auto out = to_json(story.summary, now_ms);
@@ -112,11 +75,12 @@ json flow_json(const flow_story& story, int64_t now_ms) {
   return out;
 }
 
-json flows_json(const flow_counts& counts, const std::vector<const flow_summary*>& listed,
-                int64_t now_ms) {
-  json out{{"counts", to_json(counts)}, {"flows", json::array()}};
-  for (const auto* x : listed)
-    out["flows"].push_back(to_json(*x, now_ms));
+json flows_json(const flow_page& page, int64_t now_ms) {
+  json out{{"counts", to_json(page.counts)}, {"flows", json::array()}, {"next", nullptr}};
+  for (const auto& x : page.flows)
+    out["flows"].push_back(to_json(x, now_ms));
+  if (page.next)
+    out["next"] = page.next->text();
   return out;
 }
 

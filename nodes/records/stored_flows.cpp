@@ -1,9 +1,9 @@
 #include "nodes/records/stored_flows.hpp"
 
 #include "actors/runtime/client.hpp"
-#include "actors/runtime/outbox.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/header.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/whole_stream.hpp"
 
@@ -19,27 +19,9 @@ using storage::result;
 using visitor = std::function<void(const std::string& address, const Record& record)>;
 
 constexpr size_t address_page = 1'000;
-/// A dead letter may have a mebibyte.
-constexpr size_t letter_page = 64;
 
-std::string message_name(uint32_t number) {
-  const auto* info = catalogue_data::find(number);
-  return info ? info->name : "message " + std::to_string(number);
-}
-
-// -- all records ----------------------------------------------------------------------------------
-
-/// Visits the records of an entity from a position on, those that have `part` in their bytes.
-result<void> visit_stream(const storage::store& from, const std::string& address, uint64_t next,
-                          const std::string& part, const visitor& visit) {
-  Record record;
-  return read_whole_stream(from, address, next, [&](uint64_t, std::string_view bytes) {
-    if (bytes.find(part) != std::string_view::npos
-        && record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
-      visit(address, record);
-    return true;
-  });
-}
+/// How often a flow is read again if it has moved on meanwhile.
+constexpr int max_flow_readings = 8;
 
 /// Visits the records of all entities that have `part` in their bytes.
 result<void> visit_all(const storage::store& from, const std::string& part, const visitor& visit) {
@@ -49,7 +31,9 @@ result<void> visit_all(const storage::store& from, const std::string& part, cons
     if (!addresses)
       return tl::unexpected{addresses.error()};
     for (auto& address : *addresses)
-      if (auto done = visit_stream(from, address, 1, part, visit); !done)
+      if (auto done = read_matching_records(from, address, 1, part,
+                                            [&](const Record& x) { visit(address, x); });
+          !done)
         return done;
     if (addresses->size() < address_page)
       return {};
@@ -57,100 +41,26 @@ result<void> visit_all(const storage::store& from, const std::string& part, cons
   }
 }
 
-// -- messages on their way ------------------------------------------------------------------------
-
-/// The newest message of each sender that a receiver has recorded.
-using inbox_marks = std::map<std::string, uint64_t>;
-
-/// What the entity itself would know of its senders: its snapshot's marks, and the records behind.
-result<inbox_marks> read_inbox(const storage::store& from, const std::string& address) {
-  inbox_marks marks;
-  uint64_t next = 1;
-  auto stored = from.read_snapshot(address);
-  if (!stored)
-    return tl::unexpected{stored.error()};
-  if (EntitySnapshot x; *stored && x.ParseFromString((*stored)->bytes)) {
-    for (auto& mark : x.inbox())
-      marks[mark.from()] = mark.sequence();
-    next = x.position() + 1;
-  }
-  auto done = visit_stream(from, address, next, {}, [&marks](const std::string&, const Record& x) {
-    if (!x.cause().from().empty())
-      marks[x.cause().from()] = x.cause().sequence();
-  });
-  if (!done)
-    return tl::unexpected{done.error()};
-  return marks;
-}
-
-open_step step_of(const header& head, uint32_t number, const std::string& body) {
-  return {number,
-          message_name(number),
-          body,
-          head.from,
-          head.to,
-          head.message_id(),
-          head.causation,
-          head.correlation,
-          head.deadline_ms,
-          {}};
-}
-
-/// A message that was sent, with its sequence.
-using sent_step = std::pair<uint64_t, open_step>;
-
-void add_sent(const std::string& address, const Record& record, std::vector<sent_step>& out) {
-  auto cause_id = to_header(record.cause(), address).message_id();
-  for (int i = 0; i < record.outgoing_size(); ++i) {
-    const auto& x = record.outgoing(i);
-    auto head
-      = actors::make_delivery(record, static_cast<size_t>(i), address, cause_id, nullptr).head;
-    out.emplace_back(head.sequence, step_of(head, x.message(), x.body()));
-  }
-}
-
-result<void> add_undelivered(const storage::store& store, const storage::outbox_mark& mark,
-                             std::map<std::string, inbox_marks>& known,
-                             std::vector<open_step>& out) {
-  std::vector<sent_step> sent;
-  auto done = visit_stream(
-    store, mark.address, mark.lowest_position, {},
-    [&sent](const std::string& address, const Record& x) { add_sent(address, x, sent); });
-  if (!done)
-    return done;
-  for (auto& [sequence, step] : sent) {
-    auto marks = known.find(step.to);
-    if (marks == known.end()) {
-      auto read = read_inbox(store, step.to);
-      if (!read)
-        return tl::unexpected{read.error()};
-      marks = known.emplace(step.to, std::move(*read)).first;
-    }
-    if (auto seen = marks->second.find(step.from);
-        seen == marks->second.end() || sequence > seen->second)
-      out.push_back(std::move(step));
+/// Visits the records in a range that have `part` in their bytes.
+result<void> visit_range(const storage::store& from, const storage::record_range& range,
+                         const std::string& part, const visitor& visit) {
+  Record record;
+  for (auto next = range.first; next <= range.last;) {
+    const auto progress = from.read_stream(
+      range.address, next, {.max_records = range.last - next + 1},
+      [&](uint64_t position, std::string_view bytes) {
+        if (position <= range.last && bytes.find(part) != std::string_view::npos
+            && record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
+          visit(range.address, record);
+        return position < range.last;
+      });
+    if (!progress)
+      return tl::unexpected{progress.error()};
+    if (progress->at_end)
+      break;
+    next = progress->next_position;
   }
   return {};
-}
-
-result<void> add_dead_letters(const storage::store& store, std::vector<open_step>& out) {
-  std::string after;
-  for (;;) {
-    auto letters = store.dead_letters(after, letter_page);
-    if (!letters)
-      return tl::unexpected{letters.error()};
-    for (auto& x : *letters) {
-      DeadLetter letter;
-      if (!letter.ParseFromString(x.bytes))
-        continue;
-      auto& step = out.emplace_back(
-        step_of(to_header(letter.cause(), letter.to()), letter.cause().message(), letter.body()));
-      step.dead_letter = letter.id();
-    }
-    if (letters->size() < letter_page)
-      return {};
-    after = letters->back().id;
-  }
 }
 
 // -- summaries ------------------------------------------------------------------------------------
@@ -163,18 +73,18 @@ public:
     auto& summary = flows[cause.correlation()];
     summary.ended_ms = std::max(summary.ended_ms, record.handled_ms());
     if (cause.causation().empty()) {
-      summary.message = message_name(cause.message());
+      summary.message = name_of_message(cause.message());
       summary.began_ms = cause.time_ms();
     }
     // A command that was retried began anew.
     summary.deadline_ms = std::max(summary.deadline_ms, cause.deadline_ms());
     if (!record.dead_letter().empty()) {
       set_aside_[record.dead_letter()]
-        = {cause.correlation(), {message_name(cause.message()), address, record.dead_letter()}};
+        = {cause.correlation(), {name_of_message(cause.message()), address, record.dead_letter()}};
       return;
     }
     ++summary.handled;
-    if (auto part = parts_.begun_by(cause))
+    if (auto part = parts_.begun_by(cause.message(), !cause.from().empty()))
       summary.parts.push_back(std::move(*part));
     if (cause.from().empty())
       if (auto letter = actors::letter_of_retry(address, cause.id()))
@@ -216,7 +126,7 @@ loose_step loose_step_of(const std::string& address, const Record& record) {
   const auto& cause = record.cause();
   auto head = to_header(cause, address);
   return {head.sequence,
-          {head.message_id(), cause.causation(), message_name(cause.message()), cause.from(),
+          {head.message_id(), cause.causation(), name_of_message(cause.message()), cause.from(),
            address, record.position(), record.handled_ms(), record.node(), 0, 0,
            record.dead_letter()}};
 }
@@ -277,14 +187,98 @@ private:
   std::vector<flow_step> ordered_;
 };
 
+// -- one flow -------------------------------------------------------------------------------------
+
+/// Where a flow's records are; nothing if a node of release 0.2.0, which has no index, leads a
+/// partition.
+using flow_ranges = std::optional<std::vector<storage::record_range>>;
+
+result<flow_ranges> find_ranges(const storage::store& from, const std::string& id) {
+  auto found = from.find_flow(id, max_flow_steps);
+  if (!found && found.error().code == storage::error_code::incompatible)
+    return std::nullopt;
+  return std::move(found).map([](auto x) { return flow_ranges{std::move(x)}; });
+}
+
+/// The records of one flow.
+class flow_records {
+public:
+  flow_records(const storage::store& from, const std::string& id) : from_{from}, id_{id} {}
+
+  result<void> read(const flow_ranges& ranges) {
+    const visitor add = [this](const std::string& address, const Record& x) {
+      if (x.cause().correlation() != id_)
+        return;
+      summary_.add(address, x);
+      steps_.push_back(loose_step_of(address, x));
+    };
+    if (!ranges)
+      return visit_all(from_, id_, add);
+    for (const auto& range : *ranges)
+      if (auto done = visit_range(from_, range, id_, add); !done)
+        return done;
+    return {};
+  }
+
+  /// Only an entity that took part in a flow can send one of its messages.
+  result<std::vector<open_step>> undelivered() const {
+    std::set<std::string> entities;
+    std::set<std::string> handled;
+    for (const auto& x : steps_) {
+      entities.insert(x.step.at);
+      if (!x.step.from.empty())
+        handled.insert(x.step.id);
+    }
+    return read_undelivered(from_, id_, entities, handled);
+  }
+
+  /// Adds the flow's dead letters to `open`, unless they are there already. To be called once.
+  result<flow_summary> take_summary(std::vector<open_step> open) {
+    std::set<std::string> letters;
+    for (const auto& x : steps_)
+      letters.insert(x.step.dead_letter);
+    letters.erase("");
+    for (const auto& x : open)
+      letters.erase(x.dead_letter);
+    for (const auto& id : letters) {
+      auto stored = read_letter_step(from_, id);
+      if (!stored)
+        return tl::unexpected{std::move(stored.error())};
+      if (auto& letter = *stored)
+        open.push_back(std::move(*letter));
+    }
+    summary_.end(std::move(open));
+    return std::move(summary_.flows[id_]);
+  }
+
+  std::vector<flow_step> take_steps() { return step_order{std::move(steps_)}.take(); }
+
+private:
+  const storage::store& from_;
+  const std::string& id_;
+  summaries summary_;
+  std::vector<loose_step> steps_;
+};
+
+result<flow_story> read_story(const storage::store& from, const std::string& id,
+                              const flow_ranges& ranges) {
+  flow_records records{from, id};
+  return records.read(ranges)
+    .and_then([&] { return records.undelivered(); })
+    .and_then([&](auto open) { return records.take_summary(std::move(open)); })
+    .map([&](auto summary) {
+      return flow_story{std::move(summary), records.take_steps()};
+    });
+}
+
 } // namespace
 
-std::optional<std::string> flow_parts::begun_by(const Cause& cause) const {
-  if (cause.from().empty())
+std::optional<std::string> flow_parts::begun_by(uint32_t message, bool is_from_entity) const {
+  if (!is_from_entity)
     return std::nullopt;
-  auto message = message_name(cause.message());
-  auto name = flow_name(message);
-  return name == message ? std::nullopt : std::optional{std::move(name)};
+  const auto first_step = name_of_message(message);
+  auto name = flow_name(first_step);
+  return name == first_step ? std::nullopt : std::optional{std::move(name)};
 }
 
 std::string_view name_of(flow_state state) {
@@ -306,26 +300,6 @@ flow_state flow_summary::state_at(int64_t now_ms) const {
   return late ? flow_state::overdue : flow_state::running;
 }
 
-result<std::vector<open_step>> read_open_steps(const storage::store& from) {
-  std::vector<open_step> out;
-  std::map<std::string, inbox_marks> known;
-  std::string after;
-  for (;;) {
-    auto marks = from.outbox(after, address_page);
-    if (!marks)
-      return tl::unexpected{marks.error()};
-    for (auto& mark : *marks)
-      if (auto done = add_undelivered(from, mark, known, out); !done)
-        return tl::unexpected{done.error()};
-    if (marks->size() < address_page)
-      break;
-    after = marks->back().address;
-  }
-  if (auto done = add_dead_letters(from, out); !done)
-    return tl::unexpected{done.error()};
-  return out;
-}
-
 result<std::map<std::string, flow_summary>> read_flows(const storage::store& from) {
   summaries all;
   auto done = visit_all(
@@ -340,22 +314,32 @@ result<std::map<std::string, flow_summary>> read_flows(const storage::store& fro
 }
 
 result<flow_story> read_flow(const storage::store& from, const std::string& id) {
-  summaries all;
-  std::vector<loose_step> steps;
-  auto done = visit_all(from, id, [&](const std::string& address, const Record& x) {
-    if (x.cause().correlation() != id)
-      return;
-    all.add(address, x);
-    steps.push_back(loose_step_of(address, x));
-  });
-  if (!done)
-    return tl::unexpected{done.error()};
-  auto open = read_open_steps(from);
-  if (!open)
-    return tl::unexpected{open.error()};
-  std::erase_if(*open, [&id](const open_step& x) { return x.correlation != id; });
-  all.end(std::move(*open));
-  return flow_story{std::move(all.flows[id]), step_order{std::move(steps)}.take()};
+  auto ranges = find_ranges(from, id);
+  for (int reading = 1; ranges; ++reading) {
+    auto story = read_story(from, id, *ranges);
+    if (!story || story->steps.empty() || !story->summary.open.empty()
+        || reading == max_flow_readings)
+      return story;
+    // A step that was handled after the look-up is neither in the story nor open.
+    auto again = find_ranges(from, id);
+    if (again && *again == *ranges)
+      return story;
+    ranges = std::move(again);
+  }
+  return tl::unexpected{std::move(ranges.error())};
+}
+
+result<flow_summary> read_flow_summary(const storage::store& from, const std::string& id,
+                                       std::vector<open_step> open) {
+  flow_records records{from, id};
+  return from.find_flow(id, max_flow_steps)
+    .and_then([&](auto ranges) { return records.read(flow_ranges{std::move(ranges)}); })
+    .and_then([&] { return records.take_summary(std::move(open)); });
+}
+
+std::string no_such_flow(const std::string& id) {
+  return "There is no flow \"" + excerpt(id)
+         + "\". If the setting keep-ids-days is used, the ID may have expired.";
 }
 
 std::string flow_name(const std::string& message) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "messages/runtime/record.pb.h"
+#include "nodes/records/open_steps.hpp"
 #include "storage/store.hpp"
 
 #include <cstdint>
@@ -13,24 +14,8 @@
 
 namespace touchline::nodes {
 
-/// A message that a committed record sent and that its receiver has not handled, or a dead letter.
-struct open_step {
-  /// Number and name in the catalogue, and the message's Protobuf bytes.
-  uint32_t number = 0;
-  std::string message;
-  std::string body;
-  std::string from;
-  std::string to;
-  /// `from#sequence`, or the command's id when it came from outside.
-  std::string id;
-  /// The id of the message that caused it.
-  std::string causation;
-  std::string correlation;
-  /// When its flow must have ended, in milliseconds since 1970; 0 for never.
-  int64_t deadline_ms = 0;
-  /// Id of the dead letter that it is; empty when it waits for its receiver.
-  std::string dead_letter;
-};
+/// The most steps that a flow can have and still be looked up.
+inline constexpr size_t max_flow_steps = 65'536;
 
 /// A message that was set aside as a dead letter and then dropped: it was never handled.
 struct lost_step {
@@ -72,7 +57,7 @@ public:
 
   /// The name of the flow that a handled message begins inside its own flow. By default, an entity
   /// begins one by sending its first step.
-  virtual std::optional<std::string> begun_by(const Cause& cause) const;
+  virtual std::optional<std::string> begun_by(uint32_t message, bool is_from_entity) const;
 };
 
 /// A message that was handled, or set aside.
@@ -107,11 +92,16 @@ struct flow_story {
 /// All flows of a store, by id. One pass over all records.
 storage::result<std::map<std::string, flow_summary>> read_flows(const storage::store& from);
 
-/// One flow; without steps when the store has no such flow. One pass over all records.
+/// One flow, read through the index; without steps if there is no such flow or its id has expired.
+/// Fails with `too_large` beyond `max_flow_steps`.
 storage::result<flow_story> read_flow(const storage::store& from, const std::string& id);
 
-/// Everything that is committed and not handled: messages on their way, and dead letters.
-storage::result<std::vector<open_step>> read_open_steps(const storage::store& from);
+/// The same without the steps, for a caller that knows the flow's `open` steps.
+storage::result<flow_summary> read_flow_summary(const storage::store& from, const std::string& id,
+                                                std::vector<open_step> open);
+
+/// The start of the error for an id that `read_flow` did not find.
+std::string no_such_flow(const std::string& id);
 
 /// The name of a flow of the mission that a message begins ("Result Added" of result.create); the
 /// message's own name when it begins none.

@@ -130,9 +130,6 @@ std::string counts_text(const nodes::flow_counts& counts) {
 }
 
 result show_flows(session& with, const invocation& how) {
-  auto flows = nodes::read_flows(with.store());
-  if (!flows)
-    return tl::unexpected{with.explain(flows.error())};
   auto now_ms = actors::system_clock().now_ms();
   auto state = how.value("--state");
   if (how.has("--overdue"))
@@ -140,10 +137,16 @@ result show_flows(session& with, const invocation& how) {
   if (!state.empty() && state != "completed" && state != "running" && state != "overdue"
       && state != "lost")
     return tl::unexpected{std::string{"--state must be completed, running, overdue or lost."}};
-  auto counts = nodes::count_flows(*flows, now_ms);
-  auto limit = std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records);
-  auto listed = nodes::choose_flows(*flows, state, limit, now_ms);
-  report out{nodes::flows_json(counts, listed, now_ms),
+  const auto after = how.value("--after");
+  const nodes::flow_request what{
+    state, std::clamp<uint64_t>(how.number("--limit", usual_records), 1, max_records),
+    nodes::flow_cursor::parse(after)};
+  if (!after.empty() && !what.after)
+    return tl::unexpected{std::string{nodes::invalid_flow_cursor}};
+  const auto page = nodes::list_flows(with.store(), what, now_ms);
+  if (!page)
+    return tl::unexpected{with.explain(page.error())};
+  report out{nodes::flows_json(*page, now_ms),
              text_table{{{"State"},
                          {"Started (UTC)", false, 12, "began-(utc)"},
                          {"Flow", false, 10},
@@ -151,14 +154,14 @@ result show_flows(session& with, const invocation& how) {
                          {"Waiting for", false, 12, "waits-for"}},
                         {}}};
   std::vector<std::string> ids;
-  for (const auto* x : listed) {
-    ids.push_back(x->id);
-    out.table->rows.push_back({std::string{name_of(x->state_at(now_ms))},
-                               nodes::time_text(x->began_ms), nodes::flow_name(x->message), x->id,
-                               waits_for(*x)});
+  for (const auto& x : page->flows) {
+    ids.push_back(x.id);
+    out.table->rows.push_back({std::string{name_of(x.state_at(now_ms))},
+                               nodes::time_text(x.began_ms), nodes::flow_name(x.message), x.id,
+                               waits_for(x)});
   }
   with.remember(word_kind::flow, std::move(ids));
-  out.after = counts_text(counts);
+  out.after = counts_text(page->counts) + nodes::next_page_text(*page);
   return out;
 }
 
@@ -169,8 +172,8 @@ result show_flow(session& with, const invocation& how) {
     return tl::unexpected{with.explain(story.error())};
   if (story->steps.empty())
     return tl::unexpected{
-      "There is no flow \"" + id
-      + "\". `flows` lists unfinished flows, and `flows --state completed` lists the rest."};
+      nodes::no_such_flow(id)
+      + " `flows` lists unfinished flows, and `flows --state completed` lists the rest."};
   auto now_ms = actors::system_clock().now_ms();
   report out{nodes::flow_json(*story, now_ms)};
   out.before = draw_flow(*story, now_ms, with.options().style);
@@ -291,19 +294,20 @@ result show_history(session& with, const invocation& how) {
   auto is_audit = address.starts_with(audit_kind);
   report out{json::array(), is_audit ? audit_table() : history_table()};
   for (auto next = from; next <= to && out.data.size() < limit;) {
-    auto progress
-      = with.store().read_stream(address, next, {}, [&](uint64_t position, std::string_view bytes) {
-          Record record;
-          if (position > to || out.data.size() >= limit)
-            return false;
-          if (record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
-            out.data.push_back(nodes::record_json(address, record));
-            const auto& line = out.data.back();
-            out.table->rows.push_back(is_audit ? audit_row(line) : history_row(line));
-          }
-          next = position + 1;
-          return true;
-        });
+    auto progress = with.store().read_stream(
+      address, next, {.max_records = limit - out.data.size()},
+      [&](uint64_t position, std::string_view bytes) {
+        Record record;
+        if (position > to || out.data.size() >= limit)
+          return false;
+        if (record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
+          out.data.push_back(nodes::record_json(address, record));
+          const auto& line = out.data.back();
+          out.table->rows.push_back(is_audit ? audit_row(line) : history_row(line));
+        }
+        next = position + 1;
+        return true;
+      });
     if (!progress)
       return tl::unexpected{with.explain(progress.error())};
     if (progress->at_end)
@@ -338,6 +342,7 @@ std::vector<command> record_family() {
      {},
      {{"--overdue", "", word_kind::text, "list only overdue flows"},
       {"--state", "STATE", word_kind::text, "list only completed, running, overdue or lost flows"},
+      {"--after", "NEXT", word_kind::text, "continue from where the previous page ended"},
       limit},
      "List unfinished flows and what they are waiting for",
      "A flow is all the messages that one command causes. It is overdue if one of them is still\n"

@@ -54,7 +54,7 @@ public:
 
   nodes::cluster_access& access() noexcept { return *access_; }
   nodes::cluster_questions& questions() noexcept { return *questions_; }
-  const storage::store& store() const noexcept { return access_->store(); }
+  const storage::store& store() const noexcept { return access_->background_store(); }
   const nodes::configuration& config() const noexcept { return config_; }
 
   /// Its name; empty when nobody said it yet.

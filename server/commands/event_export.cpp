@@ -5,6 +5,7 @@
 #include "messages/disclosure.hpp"
 #include "messages/people.hpp"
 #include "messages/publication.hpp"
+#include "messages/pyramid.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
@@ -16,6 +17,8 @@
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "nodes/records/tenant_addresses.hpp"
+#include "nodes/records/whole_stream.hpp"
 #include "server/history/privacy_facts.hpp"
 #include "server/seasons/table_format.hpp"
 #include "storage/private_files.hpp"
@@ -28,6 +31,7 @@
 #include <map>
 #include <optional>
 #include <queue>
+#include <set>
 #include <tuple>
 
 #include <nlohmann/json.hpp>
@@ -39,6 +43,10 @@ namespace {
 /// Records that are read ahead, of all entities together, in bytes; and of one of them at least.
 constexpr size_t ahead_bytes = size_t{32} << 20;
 constexpr size_t min_ahead_bytes = size_t{4} << 10;
+
+/// Each read decompresses an archived block. An entity whose turn has come therefore reads a
+/// block's worth, while no more than twice `ahead_bytes` are held.
+constexpr size_t block_ahead_bytes = storage::archive_options{}.block_bytes;
 
 /// A record that is read ahead.
 struct found_record {
@@ -58,6 +66,8 @@ public:
 
   const std::string& address() const noexcept { return address_; }
   bool at_end() const noexcept { return ahead_.empty(); }
+
+  size_t held_bytes() const noexcept { return held_bytes_; }
 
   /// What orders the next record among all.
   std::tuple<int64_t, std::string_view, uint64_t> place() const {
@@ -81,12 +91,14 @@ public:
           handled_ms_ = std::max(handled_ms_, record.handled_ms());
           ahead_.push_back(
             {position, handled_ms_, bytes.size() > max_bytes ? std::string{} : std::string{bytes}});
+          held_bytes_ += ahead_.back().bytes.size();
           next_ = position + 1;
           return true;
         });
     if (!progress)
       return tl::unexpected{progress.error().text + '.'};
-    if (!readable || ahead_.empty())
+    // If nothing was read, the entity has been deleted since the export began.
+    if (!readable)
       return tl::unexpected{"Record " + std::to_string(next_) + " of " + address_
                             + " is unreadable."};
     return {};
@@ -95,6 +107,7 @@ public:
   tl::expected<cluster::TailRecord, std::string> take() {
     auto found = std::move(ahead_.front());
     ahead_.pop_front();
+    held_bytes_ -= found.bytes.size();
     cluster::TailRecord out;
     out.set_address(address_);
     out.set_position(found.position);
@@ -116,11 +129,42 @@ private:
   uint64_t next_ = 1;
   int64_t handled_ms_ = std::numeric_limits<int64_t>::min();
   std::deque<found_record> ahead_;
+  size_t held_bytes_ = 0;
 };
 
-/// The entities whose records everybody may read.
-tl::expected<std::vector<entity_records>, std::string> find_entities(const storage::store& from) {
-  auto all = addresses_with(from, "");
+/// The addresses of a league and of those that it has exchanged messages with. Leagues that are or
+/// were joined name each other's divisions in their events.
+tl::expected<std::vector<std::string>, std::string> addresses_around(const storage::store& from,
+                                                                     const std::string& pyramid) {
+  auto out = addresses_of_tenant(from, pyramid);
+  if (!out)
+    return tl::unexpected{out.error().text + '.'};
+  std::set<std::string> others;
+  const auto note_others = [&others](const Record& x) {
+    if (!x.cause().from().empty())
+      others.insert(pyramid_of_address(x.cause().from()));
+    for (const auto& sent : x.outgoing())
+      others.insert(pyramid_of_address(sent.to()));
+  };
+  for (const auto& address : *out)
+    if (policy().has_live_events(kind_of(address)))
+      if (const auto done = read_matching_records(from, address, 1, {}, note_others); !done)
+        return tl::unexpected{done.error().text + '.'};
+  others.erase(pyramid);
+  for (const auto& other : others) {
+    const auto more = addresses_of_tenant(from, other);
+    if (!more)
+      return tl::unexpected{more.error().text + '.'};
+    out->insert(out->end(), more->begin(), more->end());
+  }
+  return std::move(*out);
+}
+
+/// The entities with live events that may name `league`, or all of them if it is empty.
+tl::expected<std::vector<entity_records>, std::string> find_entities(const storage::store& from,
+                                                                     const std::string& league) {
+  auto all = league.empty() ? addresses_with(from, "")
+                            : addresses_around(from, std::string{pyramid_of(league)});
   if (!all)
     return tl::unexpected{all.error()};
   std::vector<entity_records> out;
@@ -252,10 +296,13 @@ tl::expected<uint64_t, std::string> write_events(std::vector<entity_records>& en
                                                  whole_file& out, const end_signals& signals) {
   const auto share = std::max(min_ahead_bytes, ahead_bytes / std::max<size_t>(entities.size(), 1));
   std::priority_queue<entity_records*, std::vector<entity_records*>, later> waiting;
+  size_t held = 0;
   for (auto& x : entities) {
     if (auto read = x.read(share); !read)
       return tl::unexpected{read.error()};
-    waiting.push(&x);
+    held += x.held_bytes();
+    if (!x.at_end())
+      waiting.push(&x);
   }
   if (auto written = out.write(csv ? csv_headings_of_events : ""); !written)
     return tl::unexpected{written.error()};
@@ -263,6 +310,7 @@ tl::expected<uint64_t, std::string> write_events(std::vector<entity_records>& en
   while (!waiting.empty()) {
     auto& next = *waiting.top();
     waiting.pop();
+    held -= next.held_bytes();
     auto record = next.take();
     if (!record)
       return tl::unexpected{record.error()};
@@ -278,8 +326,10 @@ tl::expected<uint64_t, std::string> write_events(std::vector<entity_records>& en
     }
     if (signals.wait(0))
       return tl::unexpected{std::string{"The export was stopped."}};
-    if (auto read = next.read(share); !read)
+    const auto wanted = held < 2 * ahead_bytes ? std::max(share, block_ahead_bytes) : share;
+    if (auto read = next.read(wanted); !read)
       return tl::unexpected{read.error()};
+    held += next.held_bytes();
     if (!next.at_end())
       waiting.push(&next);
   }
@@ -294,10 +344,11 @@ int export_events(const common_options& options, const export_request& what) {
   auto out = whole_file::create(what.file, what.force, storage::private_file_mode);
   if (!out)
     return fail(out.error());
-  auto store = open_records(options, expected_reads::all_records);
+  auto store = open_records(options, what.league.empty() ? expected_reads::all_records
+                                                         : expected_reads::some);
   if (!store)
     return fail(store.error());
-  auto entities = find_entities(**store);
+  auto entities = find_entities(**store, what.league);
   if (!entities)
     return fail(entities.error());
   auto filter = find_filter(what, *entities);

@@ -31,12 +31,12 @@ public:
 /// The first step of "Season completed" follows every result, so the default would count too many.
 class league_flow_parts final : public nodes::flow_parts {
 public:
-  std::optional<std::string> begun_by(const Cause& cause) const override {
+  std::optional<std::string> begun_by(uint32_t message, bool is_from_entity) const override {
     static const auto season_completed = catalogue_data::find("info.seasoncompleted")->number;
-    if (cause.message() == season_completed)
+    if (message == season_completed)
       return "Season completed";
-    return cause.message() == number_of<FixtureListGenerate> ? flow_parts::begun_by(cause)
-                                                             : std::nullopt;
+    return message == number_of<FixtureListGenerate> ? flow_parts::begun_by(message, is_from_entity)
+                                                     : std::nullopt;
   }
 };
 

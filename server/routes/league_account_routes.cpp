@@ -118,7 +118,7 @@ void add_league_account_routes(route_list& routes, league_services& services) {
                        .response = {"Rights"},
                        .messages = {Rights::descriptor()}}});
 
-  const auto links = on_worker(base.account_worker, [&base, &services](const exchange& x) {
+  const auto links = on_worker(services.league_reader, [&base, &services](const exchange& x) {
     return answer_links(x.request, x.path.field("link"), *x.holder, base.key,
                         *base.client_for(x.sender()), services.published);
   });

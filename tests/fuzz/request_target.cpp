@@ -269,7 +269,7 @@ void take(std::string_view input) {
     else if (!wrong)
       http::read(stream, buffer, parser, wrong);
     if (wrong)
-      return check_problem(front::problem_of_bytes(wrong));
+      return check_problem(front::problem_of_bytes(wrong, bounds));
     auto read = parser.release();
     read.body() += chunks;
     auto goes_on = read.keep_alive();

@@ -340,8 +340,10 @@ BOOST_AUTO_TEST_CASE(without_a_data_directory_nothing_is_made_and_one_sentence_s
 BOOST_AUTO_TEST_CASE(an_unknown_flow_is_said_to_be_unknown) {
   trading_league league;
   auto data = data_of(league.node);
-  fails(on(data, {"flow", "nothing"}), 1,
-        "There is no flow \"nothing\". List flows with `touchline flows`.");
+  fails(
+    on(data, {"flow", "nothing"}), 1,
+    "There is no flow \"nothing\". If the setting keep-ids-days is used, the ID may have expired. "
+    "List flows with `touchline flows`.");
   fails(on(data, {"flow", "firs"}), 1, "There is no flow \"firs\"");
   fails(on(data, {"flow", ""}), 1, "There is no flow \"\"");
   fails(on(data, {"flow"}), 2, "ID is required");

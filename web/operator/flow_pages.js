@@ -1,8 +1,9 @@
 // The list of flows, and one flow with its steps.
 import { hashLink } from '../components/address.js';
+import { action } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { dataTable } from '../components/data_table.js';
-import { a, div, el, h2, li, ol, p, section, span, strong } from '../components/elements.js';
+import { a, Component, div, el, h2, li, ol, p, section, span, strong } from '../components/elements.js';
 import { number, plural } from '../components/formats.js';
 import { badge, empty, instead, scroller, tile } from '../components/pieces.js';
 import { searchForm } from './search_form.js';
@@ -41,14 +42,64 @@ const flowColumns = [
   }
 ];
 
+const flowsPerPage = 50;
+
+/** One list of flows, with buttons for its other pages. */
+class FlowList extends Component {
+  constructor(properties) {
+    super(properties);
+    /** @type {{after: string[]}} */
+    this.state = { after: [] };
+  }
+
+  render() {
+    const { name, state } = this.props;
+    const { after } = this.state;
+    const source = read(flowsUrl(state, after[after.length - 1]));
+    const missing = instead(source, 'the flows', 4);
+    if (missing) return missing;
+    const { flows, next } = source.data;
+    if (!flows.length && !after.length) return null;
+    return section(
+      {},
+      h2({}, name),
+      div(
+        { class: 'card flush' },
+        dataTable({
+          name: `${name}, newest first`,
+          class: 'flows',
+          columns: flowColumns,
+          rows: flows,
+          keyOf: x => x.id
+        }),
+        (next || after.length > 0) &&
+          div(
+            { class: 'toolbar pages' },
+            after.length > 0 && action('Previous page', () => this.setState({ after: after.slice(0, -1) })),
+            next && action('Next page', () => this.setState({ after: [...after, next] }))
+          )
+      )
+    );
+  }
+}
+
+/**
+ * @param {string} [state] By default, the flows that are unfinished or lost a step.
+ * @param {string} [after]
+ */
+function flowsUrl(state, after) {
+  const query = new URLSearchParams({ limit: String(flowsPerPage) });
+  if (state) query.set('state', state);
+  if (after) query.set('after', after);
+  return '/v1/cluster/flows?' + query;
+}
+
 export function FlowsPage() {
-  const source = read('/v1/cluster/flows?limit=50');
-  const over = read('/v1/cluster/flows?limit=50&state=completed').data?.flows ?? [];
+  const source = read(flowsUrl());
   const missing = instead(source, 'the flows', 8);
   if (missing) return div({}, finder(), missing);
   const counts = Object.entries(source.data.counts);
   const total = what => counts.reduce((n, [, x]) => n + x[what], 0);
-  const list = [...source.data.flows, ...over.filter(x => !x.lost.length)];
   return div(
     {},
     finder(),
@@ -69,18 +120,10 @@ export function FlowsPage() {
         total('lost_a_step') ? 'bad' : 'good'
       )
     ),
-    list.length === 0
-      ? empty('No flows', 'The cluster has not handled a command yet.')
-      : div(
-          { class: 'card flush' },
-          dataTable({
-            name: 'Flows, newest first',
-            class: 'flows',
-            columns: flowColumns,
-            rows: list,
-            keyOf: x => x.id
-          })
-        )
+    total('completed') + source.data.flows.length === 0 &&
+      empty('No flows', 'The cluster has not handled a command yet.'),
+    el(FlowList, { name: 'Unfinished flows' }),
+    el(FlowList, { name: 'Completed flows', state: 'completed' })
   );
 }
 

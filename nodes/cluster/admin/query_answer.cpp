@@ -4,6 +4,7 @@
 #include "actors/runtime/placement.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/admin/store_query.hpp"
+#include "storage/flow_survey.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -142,6 +143,32 @@ StoreReply find_flow(const storage::store& from, const StoreQuery::FindFlow& que
     range.set_first(x.first);
     range.set_last(x.last);
   }
+  return reply;
+}
+
+StoreReply survey_partition(const storage::store& from, const StoreQuery::SurveyFlows& query,
+                            const query_bounds& bounds, const storage::address_filter& is_ours) {
+  const auto found = storage::survey_flows(
+    from,
+    {query.until_ms(), std::min<std::uint64_t>(query.newest(), bounds.looked_at),
+     std::min<std::uint64_t>(query.set_aside(), bounds.looked_at)},
+    is_ours);
+  if (!found)
+    return failed(found.error());
+  const auto copy = [](const storage::dated_record& x, StoreReply::DatedRecord& to) {
+    to.set_began_ms(x.began_ms);
+    to.set_address(x.address);
+    to.set_position(x.position);
+  };
+  StoreReply reply;
+  auto& out = *reply.mutable_survey();
+  out.mutable_counts()->insert(found->counts.begin(), found->counts.end());
+  for (const auto& x : found->newest())
+    copy(x, *out.add_newest());
+  for (const auto& x : found->set_aside())
+    copy(x, *out.add_set_aside());
+  out.set_has_older(found->has_older);
+  out.set_has_more_set_aside(found->has_more_set_aside);
   return reply;
 }
 
@@ -370,7 +397,7 @@ private:
 
 StoreReply list(const storage::store& from, const StoreQuery& query, std::uint32_t partition,
                 std::uint32_t partitions, const query_bounds& bounds) {
-  auto is_ours = [partition, partitions](const std::string& address) {
+  auto is_ours = [partition, partitions](std::string_view address) {
     return actors::partition_of(address, partitions) == partition;
   };
   switch (query.read_case()) {
@@ -395,6 +422,8 @@ StoreReply list(const storage::store& from, const StoreQuery& query, std::uint32
         is_ours);
     case StoreQuery::kFlow:
       return find_flow(from, query.flow(), bounds, is_ours);
+    case StoreQuery::kSurvey:
+      return survey_partition(from, query.survey(), bounds, is_ours);
     case StoreQuery::kEntities:
       return entities_page{from, query.entities(), bounds}.fill(is_ours);
     default:

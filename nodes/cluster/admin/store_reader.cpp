@@ -11,17 +11,19 @@ namespace touchline::cluster {
 store_reader::store_reader(caf::actor_config& config,
                            std::shared_ptr<const peer_environment> connections,
                            std::shared_ptr<const replica_table> replicas,
-                           const storage::store& store, uint32_t partitions)
+                           const storage::store& store, uint32_t partitions, caf::actor background)
   : event_based_actor{config},
     connections_{std::move(connections)},
     replicas_{std::move(replicas)},
     store_{store},
-    partitions_{partitions} {
+    partitions_{partitions},
+    background_{std::move(background)} {
   // The store outlives this actor.
   connections_->running->fetch_add(1);
 }
 
 void store_reader::on_exit() {
+  background_ = nullptr;
   connections_->running->fetch_sub(1);
 }
 
@@ -34,6 +36,11 @@ caf::result<Reply> store_reader::serve(const store_question& x) {
   nodes::StoreQuery query;
   if (!query.ParseFromString(x.query))
     return failed(INVALID_ARGUMENT, "The store query cannot be parsed.");
+  if (background_ && (query.is_background() || query.has_entities())) {
+    auto promise = make_response_promise();
+    promise.delegate(background_, x);
+    return promise;
+  }
   if (waiting_ == max_waiting_questions)
     return failed(OVERLOADED,
                   "Too many queries are waiting for this node's store. Retry in a few seconds.");

@@ -26,10 +26,11 @@ inline constexpr size_t max_waiting_questions = 1'024;
 /// spawned `caf::detached`.
 class store_reader : public caf::event_based_actor {
 public:
-  /// `store` must outlive the actor, which counts itself in `connections->running`.
+  /// `store` must outlive the actor, which counts itself in `connections->running`. If there is a
+  /// `background` reader, it gets the backups, exports and other reads that no visitor waits for.
   store_reader(caf::actor_config& config, std::shared_ptr<const peer_environment> connections,
                std::shared_ptr<const replica_table> replicas, const storage::store& store,
-               uint32_t partitions);
+               uint32_t partitions, caf::actor background);
 
   caf::behavior make_behavior() override;
   void on_exit() override;
@@ -41,6 +42,7 @@ private:
   std::shared_ptr<const replica_table> replicas_;
   const storage::store& store_;
   uint32_t partitions_;
+  caf::actor background_;
   size_t waiting_ = 0;
 };
 

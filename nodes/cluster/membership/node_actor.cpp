@@ -33,8 +33,16 @@ caf::behavior node_actor::make_behavior() {
   for (uint32_t i = 0; i < environment_->partitions; ++i)
     route(i);
   desk_ = spawn<operator_desk, caf::detached>(environment_, caf::actor{this});
-  reader_ = spawn<store_reader, caf::detached>(environment_->connections, environment_->replicas,
-                                               *environment_->store, environment_->partitions);
+  gateway_desk_ = spawn<operator_desk, caf::detached>(environment_, caf::actor{this});
+  const auto spawn_reader = [this](const caf::actor& background) {
+    return spawn<store_reader, caf::detached>(environment_->connections, environment_->replicas,
+                                              *environment_->store, environment_->partitions,
+                                              background);
+  };
+  background_reader_ = spawn_reader({});
+  reader_ = spawn_reader(background_reader_);
+  actors::watch(gateway_desk_, "gateway request handler", environment_->failure);
+  actors::watch(background_reader_, "background store reader", environment_->failure);
   actors::watch(desk_, "operator request handler", environment_->failure);
   actors::watch(reader_, "store reader", environment_->failure);
   start_stored_replicas();
@@ -66,7 +74,7 @@ void node_actor::on_exit() {
     send_exit(peer.connection, caf::exit_reason::user_shutdown);
   }
   peers_.clear();
-  for (auto* helper : {&desk_, &reader_}) {
+  for (auto* helper : {&desk_, &gateway_desk_, &reader_, &background_reader_}) {
     send_exit(*helper, caf::exit_reason::user_shutdown);
     *helper = nullptr;
   }

@@ -150,8 +150,11 @@ private:
   std::shared_ptr<node_environment> environment_;
   /// Serves operators.
   caf::actor desk_;
-  /// Reads the store for others.
+  /// Serves live events and checks connections' rights, so that these never wait for an operator.
+  caf::actor gateway_desk_;
+  /// Read the store for others; see store_reader.
   caf::actor reader_;
+  caf::actor background_reader_;
   directory_watch directory_;
   known_peers former_peers_;
   split_watch split_;

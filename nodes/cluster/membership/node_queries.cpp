@@ -24,6 +24,11 @@ struct collection {
   }
 };
 
+/// Whether visitors of a gateway wait for the answer.
+bool serves_visitors(const AdminRequest& x) {
+  return x.has_who_am_i() || x.tail().open_only() || x.tail().in_order();
+}
+
 } // namespace
 
 /// What an operator asks, and what only operators may do when a program asks for it.
@@ -34,7 +39,7 @@ bool node_actor::is_for_desk(const serve_request& x) const {
 caf::result<Reply> node_actor::serve(const serve_request& x) {
   if (is_for_desk(x)) {
     auto promise = make_response_promise();
-    promise.delegate(desk_, x);
+    promise.delegate(serves_visitors(x.body.admin()) ? gateway_desk_ : desk_, x);
     return promise;
   }
   switch (x.body.kind_case()) {

@@ -21,12 +21,24 @@ void worker::close() {
 bool worker::post(std::function<void()> job) {
   {
     std::lock_guard guard{mutex_};
-    if (ending_ || jobs_.size() >= max_waiting_)
+    if (ending_ || jobs_.size() >= max_waiting_) {
+      ++refused_;
       return false;
+    }
     jobs_.push_back(std::move(job));
   }
   came_.notify_one();
   return true;
+}
+
+std::size_t worker::waiting() const {
+  const std::lock_guard guard{mutex_};
+  return jobs_.size();
+}
+
+std::size_t worker::refused() const {
+  const std::lock_guard guard{mutex_};
+  return refused_;
 }
 
 void worker::run() {

@@ -1,4 +1,4 @@
-// A thread for the few things that take long or wait: passwords, and reading the records of flows.
+// A thread with a bounded queue, for jobs that take long or block.
 #pragma once
 
 #include <condition_variable>
@@ -12,6 +12,9 @@ namespace touchline::front {
 
 /// Jobs that wait for a worker; one more is refused.
 inline constexpr std::size_t max_waiting_jobs = 32;
+
+/// The same for short jobs that many callers ask for at once.
+inline constexpr std::size_t max_waiting_short_jobs = 1'024;
 
 /// Runs jobs one after the other.
 class worker {
@@ -29,11 +32,16 @@ public:
   /// False when too many wait: the job is not run. A job must not throw.
   bool post(std::function<void()> job);
 
+  /// The jobs that are queued, and those that were refused so far.
+  std::size_t waiting() const;
+  std::size_t refused() const;
+
 private:
   void run();
 
   const std::size_t max_waiting_;
-  std::mutex mutex_;
+  std::size_t refused_ = 0;
+  mutable std::mutex mutex_;
   std::condition_variable came_;
   std::deque<std::function<void()>> jobs_;
   bool ending_ = false;

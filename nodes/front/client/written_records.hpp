@@ -23,7 +23,7 @@ bool wait_for_position(nodes::league_access& league, const std::string& address,
 /// Like `wait_for_records`, for all entities of a kind, "fixture-manager".
 void wait_for_records_of_kind(nodes::league_access& league, const std::string& kind);
 
-/// The same for all entities that are in memory.
+/// The same for all entities, at a cost that does not depend on their number.
 void wait_for_all_records(nodes::league_access& league);
 
 } // namespace touchline::front

@@ -3,6 +3,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/dispatch/response_headers.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/http/packed_text.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/spdlog.h>
@@ -27,6 +28,7 @@ http_response refusal_as_events(const http_response& refused) {
 } // namespace
 
 void exchange::respond(http_response out) {
+  compress_json(request, out);
   add_security_headers(out, config.server.certificate.empty() ? 0 : config.hsts_ms);
   if (is_for_everybody || !url_credential.empty())
     open_to_sites(out);

@@ -59,8 +59,14 @@ void gateway::ask_models(const shared_exchange& x, model_keeper::query respond) 
   models.ask(std::move(respond), [x](const problem& why) { x->refuse(why); });
 }
 
-void gateway::close() {
+void gateway::close_readers() {
   store_worker.close();
+  flow_worker.close();
+  operator_worker.close();
+}
+
+void gateway::close() {
+  close_readers();
   // Answers to reads can still lead to commands.
   reads.reset();
   commands.reset();

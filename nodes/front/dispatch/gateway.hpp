@@ -38,6 +38,9 @@ struct gateway {
   /// Answers a request from read models, or refuses it if they cannot be brought up to date.
   void ask_models(const shared_exchange& x, model_keeper::query respond);
 
+  /// Finishes the jobs that read the store, and takes no more.
+  void close_readers();
+
   /// Answers the messages that are under way, and finishes the workers' jobs.
   void close();
 
@@ -63,8 +66,12 @@ struct gateway {
   model_keeper models{access};
   /// For queries of `models` only.
   account_index accounts{models};
-  /// For jobs that read the store.
-  worker store_worker;
+  /// For visitors' short reads. Nothing slow belongs here.
+  worker store_worker{max_waiting_short_jobs};
+  /// Looks up single flows.
+  worker flow_worker{max_waiting_short_jobs};
+  /// For operators' questions about the cluster.
+  worker operator_worker;
   /// For jobs that derive passwords or wait for accounts.
   worker account_worker;
 };

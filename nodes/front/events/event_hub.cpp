@@ -36,6 +36,10 @@ bool joins(const event_cursor& seen, const event_cursor& from, const event_curso
   return true;
 }
 
+std::string gap_text(uint64_t lost_entries) {
+  return "event: gap\ndata: {\"lost_entries\": " + std::to_string(lost_entries) + "}\n\n";
+}
+
 int64_t now_ms() {
   return actors::system_clock().steady_ms();
 }
@@ -188,6 +192,8 @@ tl::expected<http_response, problem> event_hub::open(const std::string& caller, 
     }
   }
   if (!seats_->take(caller)) {
+    // Streams that have been closed may still hold seats.
+    next_check_ms_ = 0;
     why.code = OVERLOADED;
     why.detail = "Too many event streams are open. The limit is " + std::to_string(options_.streams)
                  + " for this server and " + std::to_string(options_.streams_per_caller)
@@ -225,7 +231,8 @@ void event_hub::end_all() {
 }
 
 event_statistics event_hub::statistics() const {
-  return {seats_->taken(), events_, too_slow_, seats_->turned_away(), failed_looks_};
+  return {seats_->taken(), events_,  too_slow_, seats_->turned_away(),
+          failed_looks_,   decoded_, offered_};
 }
 
 // -- the thread -----------------------------------------------------------------------------------
@@ -233,7 +240,7 @@ event_statistics event_hub::statistics() const {
 void event_hub::run() {
   while (wait_for_listeners())
     round();
-  for (auto& x : listeners_)
+  for (auto& [number, x] : listeners_)
     x.stream->finish(end_of_front);
   listeners_.clear();
 }
@@ -248,64 +255,24 @@ bool event_hub::wait_for_listeners() {
     came_.wait_for(guard, std::chrono::milliseconds{options_.poll_ms}, is_woken);
   for (auto& x : arrived_) {
     x.sent_ms = now_ms();
-    listeners_.push_back(std::move(x));
+    listeners_.emplace(++last_listener_, std::move(x));
+    unindexed_.insert(last_listener_);
   }
   arrived_.clear();
   return !ending_;
 }
 
 void event_hub::round() {
-  check_rights();
-  std::erase_if(listeners_, [](const listener& x) { return x.stream->has_ended(); });
-  if (listeners_.empty())
-    live_.reset();
-  if (listeners_.empty())
-    return;
+  if (now_ms() >= next_check_ms_)
+    check_streams();
   goes_on_ = false;
+  if (listeners_.empty())
+    return live_.reset();
   look_for_all();
   catch_up();
-  for (auto& x : listeners_)
-    keep_alive(x);
-  drop_slow();
 }
 
-/// A stream ends with the rights of whoever reads it.
-void event_hub::check_rights() {
-  std::erase_if(listeners_, [this](const listener& x) {
-    if (x.may->are_over()) {
-      x.stream->finish(end_of_rights);
-      return true;
-    }
-    x.may->renew(options_.rights_ms);
-    return false;
-  });
-}
-
-event_hub::found_event event_hub::event_in(const cluster::TailRecord& x,
-                                           std::shared_ptr<const entity_view> rules) {
-  found_event out{x.partition(), x.index(),       0, {x.index(), 0}, std::nullopt,
-                  nullptr,       std::move(rules)};
-  bool is_less = false;
-  out.event = nodes::event_of(x, nodes::max_fact_bytes, [&](google::protobuf::Message& fact) {
-    is_less |= out.rules->filter({}, fact);
-  });
-  if (is_less)
-    out.whole = std::make_shared<const cluster::TailRecord>(x);
-  return out;
-}
-
-/// Nothing if the reader may not follow the entity.
-std::optional<nodes::league_event> event_hub::shown_to(const listener& to, const found_event& x) {
-  const auto holder = to.may->holder();
-  if (!x.event || !x.rules->may_follow(*holder))
-    return std::nullopt;
-  if (!x.whole || holder->account().empty())
-    return x.event;
-  return nodes::event_of(*x.whole, nodes::max_fact_bytes,
-                         [&](google::protobuf::Message& fact) { x.rules->filter(*holder, fact); });
-}
-
-std::optional<event_hub::look> event_hub::look_from(const event_cursor& from) {
+std::optional<tail_batch> event_hub::look_from(const event_cursor& from) {
   cluster::TailQuery query;
   query.set_open_only(true);
   query.set_in_order(true);
@@ -316,29 +283,7 @@ std::optional<event_hub::look> event_hub::look_from(const event_cursor& from) {
     ++failed_looks_;
     return std::nullopt;
   }
-  look out;
-  out.from = from;
-  out.to = from;
-  out.lost_entries = batch->lost_entries();
-  for (auto& x : batch->cursor())
-    if (x.partition() < max_cursor_partitions)
-      out.to.set(x.partition(), {x.index(), 0});
-  std::map<std::string, std::shared_ptr<const entity_view>> rules;
-  for (auto& x : batch->record()) {
-    auto& of_entity = rules[x.address()];
-    if (!of_entity)
-      of_entity = std::make_shared<const entity_view>(shown_(x.address()));
-    auto found = event_in(x, of_entity);
-    if (!out.events.empty() && out.events.back().partition == found.partition
-        && out.events.back().index == found.index) {
-      // The one before was not the last one of its entry.
-      auto& before = out.events.back();
-      before.behind = {found.index - 1, before.number + 1};
-      found.number = before.number + 1;
-    }
-    out.events.push_back(std::move(found));
-  }
-  return out;
+  return tail_batch{from, std::move(*batch), shown_};
 }
 
 /// Those that are not behind get what is new, and those that are new begin with it.
@@ -346,51 +291,81 @@ void event_hub::look_for_all() {
   auto found = look_from(live_.value_or(event_cursor{}));
   if (!found)
     return;
-  // More waits.
-  goes_on_ = found->events.size() >= records_per_look;
-  live_ = found->to;
-  for (auto& x : listeners_) {
-    if (!x.seen) {
-      x.seen = found->to;
-      send(x, ": begins\nretry: 2000\nid: " + x.seen->text() + "\n\n");
-    } else if (joins(*x.seen, found->from, found->to) && !is_full(x)) {
-      deliver(x, *found);
+  auto& batch = *found;
+  goes_on_ = batch.has_more(records_per_look);
+  deliver_live(batch);
+  live_ = batch.to;
+  std::erase_if(unindexed_, [&](uint64_t number) {
+    auto& x = listeners_.at(number);
+    if (!x.seen)
+      send(x, ": begins\nretry: 2000\nid: " + batch.to.text() + "\n\n");
+    else if (joins(*x.seen, batch.from, batch.to) && !is_full(x))
+      deliver(x, batch);
+    if (x.seen && *x.seen != batch.to)
+      return false;
+    x.seen.reset();
+    index_.add(x.key, number);
+    return true;
+  });
+}
+
+/// A listener whose client has too much waiting leaves the index, and catches up later.
+void event_hub::deliver_live(tail_batch& what) {
+  if (what.lost_entries() > 0)
+    for (auto& [number, x] : listeners_)
+      if (!unindexed_.contains(number))
+        send(x, gap_text(what.lost_entries()));
+  auto before = what.from;
+  auto after = what.from;
+  for (auto& x : what.records) {
+    after.set(x.stored->partition(), x.behind);
+    for (const auto number : index_.find(x.keys)) {
+      auto& to = listeners_.at(number);
+      if (!is_full(to)) {
+        offer(to, what, x, after);
+        continue;
+      }
+      to.seen = before;
+      index_.remove(to.key, number);
+      unindexed_.insert(number);
     }
+    before.set(x.stored->partition(), x.behind);
   }
 }
 
 /// Those that are behind read for themselves, as fast as their clients read, some in each round.
 void event_hub::catch_up() {
   size_t tried = 0;
-  for (size_t i = 0; i < listeners_.size() && tried < catching_up_per_round; ++i) {
-    auto& x = listeners_[(next_to_catch_up_ + i) % listeners_.size()];
-    if (!live_ || !x.seen || joins(*x.seen, *live_, *live_) || is_full(x))
+  for (size_t i = 0; live_ && i < unindexed_.size() && tried < catching_up_per_round; ++i) {
+    const auto next = unindexed_.upper_bound(last_caught_up_);
+    last_caught_up_ = next == unindexed_.end() ? *unindexed_.begin() : *next;
+    auto& x = listeners_.at(last_caught_up_);
+    if (!x.seen || joins(*x.seen, *live_, *live_) || is_full(x))
       continue;
     ++tried;
     auto found = look_from(*x.seen);
     if (found && deliver(x, *found))
       goes_on_ = true;
   }
-  next_to_catch_up_ += tried;
 }
 
-/// Stops when too much waits for the client. True when it came any further.
-bool event_hub::deliver(listener& to, const look& what) {
+/// For a listener with its own place. Stops when too much waits for the client. True when it came
+/// any further.
+bool event_hub::deliver(listener& to, tail_batch& what) {
   auto& seen = *to.seen;
   const auto before = seen;
-  if (what.lost_entries > 0)
-    send(to, "event: gap\ndata: {\"lost_entries\": " + std::to_string(what.lost_entries) + "}\n\n");
-  for (auto& x : what.events) {
-    auto own = seen.at(x.partition);
-    if (own && (x.index <= own->index || (x.index == own->index + 1 && x.number < own->records)))
+  if (what.lost_entries() > 0)
+    send(to, gap_text(what.lost_entries()));
+  for (auto& x : what.records) {
+    const auto index = x.stored->index();
+    const auto own = seen.at(x.stored->partition());
+    if (own && (index <= own->index || (index == own->index + 1 && x.number < own->records)))
       continue;
     if (is_full(to))
       return true;
-    seen.set(x.partition, x.behind);
-    if (auto event = shown_to(to, x); event && to.filter.wants(*event)) {
-      send(to, event_text(*event, seen.text(), to.may->takes_names()));
-      ++events_;
-    }
+    seen.set(x.stored->partition(), x.behind);
+    if (std::ranges::binary_search(x.keys, std::string_view{to.key}))
+      offer(to, what, x, seen);
   }
   for (uint32_t i = 0; i < what.to.partitions(); ++i)
     if (auto end = what.to.at(i); end && (!seen.at(i) || seen.at(i)->index < end->index))
@@ -398,38 +373,71 @@ bool event_hub::deliver(listener& to, const look& what) {
   return seen != before;
 }
 
+void event_hub::offer(listener& to, tail_batch& what, tail_batch::record& x,
+                      const event_cursor& id) {
+  if (to.may->are_over()) {
+    next_check_ms_ = 0;
+    return to.stream->finish(end_of_rights);
+  }
+  ++offered_;
+  const auto* event = what.shown_to(*to.may->holder(), x);
+  decoded_ += std::exchange(what.decoded, 0);
+  if (event && to.filter.wants(*event)) {
+    send(to, event_text(*event, id.text(), to.may->takes_names()));
+    ++events_;
+  }
+}
+
 void event_hub::send(listener& to, std::string text) {
   to.stream->write(std::move(text));
   to.sent_ms = now_ms();
-}
-
-/// With the place, so that a client whose filter lets little through need not go far back.
-void event_hub::keep_alive(listener& x) {
-  if (x.seen && now_ms() - x.sent_ms >= options_.heartbeat_ms)
-    send(x, ": here\nid: " + x.seen->text() + "\n\n");
 }
 
 bool event_hub::is_full(const listener& x) const {
   return x.stream->waiting() >= options_.waiting_bytes;
 }
 
-/// A client that takes nothing for long is told to come back, when it reads again.
-void event_hub::drop_slow() {
+void event_hub::check_streams() {
   const auto now = now_ms();
-  std::erase_if(listeners_, [this, now](listener& x) {
-    // Who reads may have much waiting each time one looks.
-    auto taken = x.stream->taken();
-    if (!is_full(x))
-      x.slow_since_ms = 0;
-    else if (x.slow_since_ms == 0 || taken != x.taken)
-      x.slow_since_ms = now;
-    x.taken = taken;
-    if (x.slow_since_ms == 0 || now - x.slow_since_ms < options_.slow_ms)
-      return false;
-    ++too_slow_;
-    x.stream->finish(end_of_slow);
+  next_check_ms_ = now
+                   + std::min({polls_per_stream_check * options_.poll_ms, options_.rights_ms / 2,
+                               options_.heartbeat_ms / 2, options_.slow_ms / 2});
+  for (auto at = listeners_.begin(); at != listeners_.end();) {
+    auto& [number, x] = *at;
+    if (check_stream(x, now)) {
+      ++at;
+      continue;
+    }
+    index_.remove(x.key, number);
+    unindexed_.erase(number);
+    at = listeners_.erase(at);
+  }
+}
+
+/// False if the stream has ended: its client has gone, has lost its rights or has stopped reading.
+bool event_hub::check_stream(listener& x, int64_t now) {
+  if (x.may->are_over()) {
+    x.stream->finish(end_of_rights);
+    return false;
+  }
+  if (x.stream->has_ended())
+    return false;
+  x.may->renew(options_.rights_ms);
+  // With the place, so that a client whose filter lets little through need not go far back.
+  if (const auto& seen = x.seen ? x.seen : live_; seen && now - x.sent_ms >= options_.heartbeat_ms)
+    send(x, ": here\nid: " + seen->text() + "\n\n");
+  // A client that reads may have much waiting at every check.
+  const auto taken = x.stream->taken();
+  if (!is_full(x))
+    x.slow_since_ms = 0;
+  else if (x.slow_since_ms == 0 || taken != x.taken)
+    x.slow_since_ms = now;
+  x.taken = taken;
+  if (x.slow_since_ms == 0 || now - x.slow_since_ms < options_.slow_ms)
     return true;
-  });
+  ++too_slow_;
+  x.stream->finish(end_of_slow);
+  return false;
 }
 
 } // namespace touchline::front

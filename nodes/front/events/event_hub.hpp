@@ -8,6 +8,8 @@
 #include "nodes/front/events/entity_view.hpp"
 #include "nodes/front/events/event_cursor.hpp"
 #include "nodes/front/events/event_options.hpp"
+#include "nodes/front/events/listener_index.hpp"
+#include "nodes/front/events/tail_batch.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/front/http/problem.hpp"
 
@@ -17,9 +19,11 @@
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <thread>
 #include <vector>
@@ -32,6 +36,10 @@ inline constexpr uint32_t records_per_look = 500;
 /// Streams that are behind the others and read for themselves, in one round.
 inline constexpr size_t catching_up_per_round = 8;
 
+/// All streams are checked for rights, heartbeats and slow or closed clients once in this many
+/// polls.
+inline constexpr int64_t polls_per_stream_check = 4;
+
 /// What a hub has done. Grows, but for `open`.
 struct event_statistics {
   uint64_t open = 0;
@@ -42,6 +50,9 @@ struct event_statistics {
   uint64_t turned_away = 0;
   /// Looks at the league that failed.
   uint64_t failed_looks = 0;
+  /// Records that were decoded, and the times that one was checked for a stream.
+  uint64_t decoded = 0;
+  uint64_t offered = 0;
 };
 
 /// On whose behalf a client follows.
@@ -52,9 +63,6 @@ struct event_reader {
   /// Takes events by the names of their messages.
   bool takes_names = true;
 };
-
-/// The rules for the entity at an address. May block.
-using shown_callback = std::function<entity_view(const std::string& address)>;
 
 /// The streams of a front. Thread safe.
 class event_hub {
@@ -90,7 +98,8 @@ private:
     std::shared_ptr<seat> place;
     std::shared_ptr<rights> may;
     nodes::event_filter filter;
-    /// Nothing until the first look: it begins then.
+    /// Its own place, while it is behind or ahead of `live_`. A new one without it starts at the
+    /// next poll.
     std::optional<event_cursor> seen;
     std::shared_ptr<response_stream> stream;
     int64_t sent_ms = 0;
@@ -98,45 +107,23 @@ private:
     int64_t slow_since_ms = 0;
     /// Then.
     uint64_t taken = 0;
-  };
-
-  /// A record, for all clients.
-  struct found_event {
-    uint32_t partition = 0;
-    uint64_t index = 0;
-    /// Its place in the entry.
-    uint32_t number = 0;
-    /// What a client has seen with it.
-    log_place behind;
-    /// As everybody may see it.
-    std::optional<nodes::league_event> event;
-    /// The record, when some see more of it.
-    std::shared_ptr<const cluster::TailRecord> whole;
-    std::shared_ptr<const entity_view> rules;
-  };
-
-  struct look {
-    event_cursor from;
-    event_cursor to;
-    std::vector<found_event> events;
-    uint64_t lost_entries = 0;
+    /// See key_of_filter.
+    std::string key = key_of_filter(filter);
   };
 
   void run();
   bool wait_for_listeners();
   void round();
-  std::optional<look> look_from(const event_cursor& from);
+  std::optional<tail_batch> look_from(const event_cursor& from);
   void look_for_all();
+  void deliver_live(tail_batch& what);
   void catch_up();
-  bool deliver(listener& to, const look& what);
-  static found_event event_in(const cluster::TailRecord& x,
-                              std::shared_ptr<const entity_view> rules);
-  static std::optional<nodes::league_event> shown_to(const listener& to, const found_event& x);
-  void check_rights();
+  bool deliver(listener& to, tail_batch& what);
+  void offer(listener& to, tail_batch& what, tail_batch::record& x, const event_cursor& id);
+  void check_streams();
+  bool check_stream(listener& x, int64_t now);
   void send(listener& to, std::string text);
-  void keep_alive(listener& x);
   bool is_full(const listener& x) const;
-  void drop_slow();
 
   nodes::league_access& league_;
   const event_options options_;
@@ -145,6 +132,10 @@ private:
   std::atomic<uint64_t> events_ = 0;
   std::atomic<uint64_t> too_slow_ = 0;
   std::atomic<uint64_t> failed_looks_ = 0;
+  std::atomic<uint64_t> decoded_ = 0;
+  std::atomic<uint64_t> offered_ = 0;
+  /// When all streams are checked next, on the steady clock.
+  std::atomic<int64_t> next_check_ms_ = 0;
 
   mutable std::mutex mutex_;
   std::condition_variable came_;
@@ -153,10 +144,15 @@ private:
   bool ending_ = false;
 
   // The rest is the thread's alone.
-  std::vector<listener> listeners_;
+  std::map<uint64_t, listener> listeners_;
+  uint64_t last_listener_ = 0;
+  /// The listeners that are at `live_`. They cost nothing until a record has their key.
+  listener_index index_;
+  /// The others.
+  std::set<uint64_t> unindexed_;
   /// How far those are that are not behind; nothing while there are none.
   std::optional<event_cursor> live_;
-  size_t next_to_catch_up_ = 0;
+  uint64_t last_caught_up_ = 0;
   bool goes_on_ = false;
   std::thread thread_;
 };

@@ -80,7 +80,7 @@ http_request to_request(http::request<http::string_body>&& read, const std::stri
   return out;
 }
 
-problem problem_of_bytes(const boost::system::error_code& wrong) {
+problem problem_of_bytes(const boost::system::error_code& wrong, const server_limits& limits) {
   problem out;
   out.status = bad_request;
   out.detail = "This is not a valid HTTP/1.1 request (" + wrong.message() + ").";
@@ -88,11 +88,14 @@ problem problem_of_bytes(const boost::system::error_code& wrong) {
     constexpr unsigned header_too_large = 431;
     out.status = header_too_large;
     out.code = TOO_LARGE;
-    out.detail = "The request headers are too large.";
+    out.detail = "The request headers are too large. This server accepts at most "
+                 + std::to_string(limits.header_bytes) + " bytes.";
   } else if (wrong == http::error::body_limit) {
     out.status = 0;
     out.code = TOO_LARGE;
-    out.detail = phrase("http.too-large", "The file or request is too large for this server.");
+    out.detail = phrase("http.too-large",
+                        "The file or request is too large. This server accepts at most {most} KiB.",
+                        {{"most", limits.body_bytes >> 10}});
   } else if (wrong == beast::error::timeout) {
     constexpr unsigned request_timeout = 408;
     out.status = request_timeout;

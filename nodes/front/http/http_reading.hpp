@@ -31,6 +31,6 @@ http_request to_request(boost::beast::http::request<boost::beast::http::string_b
                         const std::string& peer);
 
 /// What is wrong with bytes that are no request.
-problem problem_of_bytes(const boost::system::error_code& wrong);
+problem problem_of_bytes(const boost::system::error_code& wrong, const server_limits& limits);
 
 } // namespace touchline::front

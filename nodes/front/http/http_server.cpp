@@ -463,7 +463,7 @@ private:
       ++environment_.count.malformed;
     else
       return stop_timer();
-    refuse(problem_of_bytes(wrong));
+    refuse(problem_of_bytes(wrong, environment_.limits));
   }
 
   void refuse(const problem& why) {

@@ -39,6 +39,21 @@ bool takes_gzip(std::string_view encodings) {
          || rest.find_first_of("123456789", quality) != std::string_view::npos;
 }
 
+void compress_json(const http_request& request, http_response& response) {
+  if (response.body.size() < min_packed_bytes || !response.header("ETag").empty()
+      || !response.header("Content-Encoding").empty()
+      || !response.header("Content-Type").starts_with("application/json"))
+    return;
+  if (response.header("Vary").empty())
+    response.set("Vary", "Accept-Encoding");
+  if (!takes_gzip(request.header("accept-encoding")))
+    return;
+  if (auto packed = gzip_of(response.body); !packed.empty()) {
+    response.body = std::move(packed);
+    response.set("Content-Encoding", "gzip");
+  }
+}
+
 packed_text::packed_text(std::string text, std::string content_type)
   : text_{std::move(text)},
     content_type_{std::move(content_type)},

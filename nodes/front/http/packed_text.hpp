@@ -16,6 +16,10 @@ inline constexpr std::size_t min_packed_bytes = 1'024;
 /// Whether Accept-Encoding names gzip and does not refuse it (RFC 9110, 12.5.3).
 bool takes_gzip(std::string_view encodings);
 
+/// Compresses a large JSON response if the client accepts that. One with an ETag is left as it is,
+/// because the tag names its bytes.
+void compress_json(const http_request& request, http_response& response);
+
 /// Keeps a text in both forms. Thread safe.
 class packed_text {
 public:

@@ -6,6 +6,7 @@
 #include "nodes/access/operator_report.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
+#include "nodes/records/flow_json.hpp"
 #include "nodes/records/record_json.hpp"
 
 #include <nlohmann/json.hpp>
@@ -64,7 +65,6 @@ struct cluster_resource::view {
   std::string_view name;
   question ask;
   std::span<const std::string_view> parameters;
-  int64_t memory_ms;
 };
 
 const cluster_resource::view* cluster_resource::find(std::string_view path) {
@@ -72,14 +72,14 @@ const cluster_resource::view* cluster_resource::find(std::string_view path) {
   static constexpr std::array<std::string_view, 0> none{};
   static constexpr std::array of_actors{"pattern"sv, "after"sv, "limit"sv, "active"sv};
   static constexpr std::array of_letters{"after"sv, "limit"sv};
-  static constexpr std::array of_flows{"state"sv, "limit"sv};
+  static constexpr std::array of_flows{"state"sv, "after"sv, "limit"sv};
   static const std::array views{
-    view{"nodes", &cluster_resource::show_nodes, none, cluster_memory_ms},
-    view{"partitions", &cluster_resource::show_partitions, none, cluster_memory_ms},
-    view{"actors", &cluster_resource::show_actors, of_actors, cluster_memory_ms},
-    view{"supervisors", &cluster_resource::show_supervisors, none, cluster_memory_ms},
-    view{"dead-letters", &cluster_resource::show_dead_letters, of_letters, cluster_memory_ms},
-    view{"flows", &cluster_resource::show_flows, of_flows, cluster_flows_memory_ms}};
+    view{"nodes", &cluster_resource::show_nodes, none},
+    view{"partitions", &cluster_resource::show_partitions, none},
+    view{"actors", &cluster_resource::show_actors, of_actors},
+    view{"supervisors", &cluster_resource::show_supervisors, none},
+    view{"dead-letters", &cluster_resource::show_dead_letters, of_letters},
+    view{"flows", &cluster_resource::show_flows, of_flows}};
   if (!path.starts_with(root))
     return nullptr;
   const auto* at = std::ranges::find(views, path.substr(root.size()), &view::name);
@@ -97,7 +97,7 @@ http_response cluster_resource::get(const http_request& request, const std::stri
   auto* known = known_.find(key);
   if (!known || now_ms >= known->until_ms)
     // Asked with the token of whoever came first: the others may see the same.
-    known = &known_.put(key, {read(what, request, token, now_ms), now_ms + what.memory_ms});
+    known = &known_.put(key, {read(what, request, token, now_ms), now_ms + cluster_memory_ms});
   return known->response;
 }
 
@@ -199,7 +199,7 @@ cluster_resource::result cluster_resource::show_dead_letters(const parameters& h
   auto limit = limit_of(how);
   if (!limit)
     return tl::unexpected{limit.error()};
-  auto letters = league_.store().dead_letters(value_or(how, "after"), *limit);
+  auto letters = nodes::background_store_of(league_).dead_letters(value_or(how, "after"), *limit);
   if (!letters)
     return wrong_question(UNAVAILABLE, records_unavailable());
   json out{{"dead_letters", json::array()}, {"next", nullptr}};
@@ -218,16 +218,15 @@ cluster_resource::result cluster_resource::show_flows(const parameters& how, con
   auto limit = limit_of(how);
   if (!limit)
     return tl::unexpected{limit.error()};
-  if (now_ms >= flows_until_ms_) {
-    auto flows = nodes::read_flows(league_.store());
-    if (!flows)
-      return wrong_question(UNAVAILABLE, records_unavailable());
-    flows_ = std::move(*flows);
-    flows_until_ms_ = now_ms + cluster_flows_memory_ms;
-  }
-  auto counts = nodes::count_flows(flows_, now_ms);
-  auto listed = nodes::choose_flows(flows_, value_or(how, "state"), *limit, now_ms);
-  return text_of(nodes::flows_json(counts, listed, now_ms));
+  const auto after = value_or(how, "after");
+  const nodes::flow_request what{value_or(how, "state"), *limit, nodes::flow_cursor::parse(after)};
+  if (!after.empty() && !what.after)
+    return wrong_question(INVALID_ARGUMENT,
+                          "`after` must be the value of `next` from the previous page.", "after");
+  const auto page = nodes::list_flows(nodes::background_store_of(league_), what, now_ms);
+  if (!page)
+    return wrong_question(UNAVAILABLE, records_unavailable());
+  return text_of(nodes::flows_json(*page, now_ms));
 }
 
 } // namespace touchline::front

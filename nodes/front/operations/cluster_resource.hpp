@@ -7,7 +7,6 @@
 #include "nodes/access/league_access.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "nodes/records/flow_json.hpp"
 
 #include <cstdint>
 #include <map>
@@ -18,9 +17,8 @@
 namespace touchline::front {
 
 /// How long an answer is given again, in milliseconds: several pages that look at the same thing
-/// ask the cluster once. Flows are read from all records there are.
+/// ask the cluster once.
 inline constexpr int64_t cluster_memory_ms = 500;
-inline constexpr int64_t cluster_flows_memory_ms = 5'000;
 
 /// Looks into the cluster. Of one thread; waits for the cluster.
 class cluster_resource {
@@ -61,8 +59,6 @@ private:
   nodes::cluster_access* cluster_;
   std::vector<cluster::NodeStatus> statuses_;
   int64_t statuses_until_ms_ = 0;
-  nodes::flows_by_id flows_;
-  int64_t flows_until_ms_ = 0;
   actors::recent_table<remembered> known_{64};
 };
 

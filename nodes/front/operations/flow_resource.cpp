@@ -1,8 +1,10 @@
 #include "nodes/front/operations/flow_resource.hpp"
 
-#include "messages/runtime/text.hpp"
+#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/problem.hpp"
+#include "nodes/records/stored_flows.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -74,33 +76,24 @@ nodes::flow_story shown(const nodes::flow_story& whole,
 
 } // namespace
 
-http_response flow_resource::get(const std::string& id, std::chrono::steady_clock::time_point asked,
-                                 int64_t now_ms,
-                                 const std::function<bool(const std::string&)>& is_shown) {
-  problem why;
-  auto* known = known_.find(id);
-  if (!known || now_ms - known->read_ms >= flow_memory_ms
-      || (!known->is_found() && asked >= known->begun)) {
-    auto begun = std::chrono::steady_clock::now();
-    auto story = nodes::read_flow(store_, id);
-    if (!story) {
-      why.code = UNAVAILABLE;
-      why.detail = records_unavailable();
-      return response_of(why);
-    }
-    known = &known_.put(id, {std::move(*story), now_ms, begun});
+http_response flow_response(nodes::league_access& access, const std::string& id, int64_t now_ms,
+                            const std::function<bool(const std::string&)>& is_shown) {
+  auto whole = nodes::read_flow(access.store(), id);
+  // Steps may be acknowledged but not yet in the store. A completed flow has no further ones.
+  if (whole && (whole->steps.empty() || !whole->summary.open.empty())) {
+    wait_for_all_records(access);
+    whole = nodes::read_flow(access.store(), id);
   }
-  auto story = shown(known->story, is_shown);
-  if (story.steps.empty() && story.summary.open.empty() && story.summary.lost.empty()) {
-    why.code = NOT_FOUND;
-    why.detail = "There is no flow with the ID \"" + excerpt(id) + "\".";
-    return response_of(why);
-  }
-  http_response out;
-  out.body = to_json(story, now_ms).dump(-1, ' ', false, json::error_handler_t::replace);
-  out.set("Content-Type", "application/json");
-  out.set("Cache-Control", "no-store");
-  return out;
+  if (!whole && whole.error().code == storage::error_code::too_large)
+    return response_of(wrong(INVALID_ARGUMENT, "This flow has more than "
+                                                 + std::to_string(nodes::max_flow_steps)
+                                                 + " steps, which is too many to show."));
+  if (!whole)
+    return response_of(wrong(UNAVAILABLE, records_unavailable()));
+  const auto story = shown(*whole, is_shown);
+  if (story.steps.empty() && story.summary.open.empty() && story.summary.lost.empty())
+    return response_of(wrong(NOT_FOUND, nodes::no_such_flow(id)));
+  return json_response(to_json(story, now_ms));
 }
 
 } // namespace touchline::front

@@ -2,6 +2,7 @@
 
 #include "actors/runtime/duration_buckets.hpp"
 #include "nodes/front/client/guarded_client.hpp"
+#include "nodes/front/client/worker.hpp"
 #include "nodes/front/events/event_hub.hpp"
 #include "nodes/front/http/http_server.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
@@ -91,6 +92,20 @@ std::string without_times(std::string_view text) {
   return out;
 }
 
+void show_queue(caf::actor_system& system, std::string_view name, const worker& queue) {
+  auto& registry = system.metrics();
+  registry
+    .gauge_family("touchline", "front-queued-jobs", {"queue"}, "Jobs that wait in a gateway queue.")
+    ->get_or_add({{"queue", name}})
+    ->value(static_cast<int64_t>(queue.waiting()));
+  auto* refused = registry
+                    .counter_family("touchline", "front-refused-jobs", {"queue"},
+                                    "Jobs refused because a gateway queue was full.", "1", true)
+                    ->get_or_add({{"queue", name}});
+  if (const auto more = static_cast<int64_t>(queue.refused()) - refused->value(); more > 0)
+    refused->inc(more);
+}
+
 void front_metrics::set_gauges(const guarded_client& client, const server_statistics& server,
                                const event_statistics& events) {
   auto* breakers = system_.metrics().gauge_family(
@@ -111,6 +126,10 @@ void front_metrics::set_gauges(const guarded_client& client, const server_statis
                     server.malformed);
   nodes::show_gauge(system_, "front-streams", "Open event streams.", events.open);
   nodes::show_total(system_, "front-stream-events", "Events sent on event streams.", events.events);
+  nodes::show_total(system_, "front-stream-records-decoded",
+                    "Records decoded because an event stream may want them.", events.decoded);
+  nodes::show_total(system_, "front-stream-records-offered",
+                    "Records checked against an event stream's rights and filter.", events.offered);
   nodes::show_total(system_, "front-streams-too-slow",
                     "Event streams closed because the client read too slowly.", events.too_slow);
   nodes::show_total(system_, "front-streams-turned-away",

@@ -44,7 +44,7 @@ void add_account_routes(route_list& routes, gateway& services, first_account& fi
     return json_response(out);
   };
   routes.add({"GET", "/v1/first-account", "first-account.get", permission::anyone,
-              on_worker(services.account_worker, state),
+              on_worker(services.store_worker, state),
               route_description{
                 .summary = "Check whether the first account still has to be created",
                 .response = {"FirstAccountState", json_schema::first_account_state_schema()}}});

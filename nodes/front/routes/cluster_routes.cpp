@@ -139,7 +139,11 @@ json flows_schema() {
                            {"running", number()},
                            {"overdue", number()},
                            {"lost_a_step", number()}});
-  return object_of({{"counts", map_of(std::move(counts))}, {"flows", list_of(std::move(flow))}});
+  return object_of(
+    {{"counts", map_of(std::move(counts))},
+     {"flows", list_of(std::move(flow))},
+     {"next",
+      or_null("string", "Pass this as `after` to get the next page. Null on the last page.")}});
 }
 
 } // namespace
@@ -148,7 +152,7 @@ json flows_schema() {
 
 void add_cluster_routes(route_list& routes, gateway& services) {
   const auto inspect = on_worker(
-    services.store_worker,
+    services.operator_worker,
     [&services, cluster = std::make_shared<cluster_resource>(services.access)](const exchange& x) {
       return cluster->get(x.request, *gatekeeper::token_of(x.request), services.time.now_ms());
     });
@@ -177,10 +181,11 @@ void add_cluster_routes(route_list& routes, gateway& services) {
                        .parameters = {after, limit},
                        .response = {"ClusterDeadLetters", json_schema::dead_letters_schema()}});
   add("flows",
-      {.summary = "Count flows by state and list the most recent ones",
+      {.summary = "Count flows by state and list them, newest first, one page at a time",
        .parameters
        = {{"state", "query",
            "One of running, completed, overdue or lost. By default, all states except completed."},
+          after,
           limit},
        .response = {"ClusterFlows", json_schema::flows_schema()}});
 }

@@ -4,7 +4,6 @@
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/api/json_schema.hpp"
-#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/operations/flow_resource.hpp"
 
 namespace touchline::front {
@@ -55,21 +54,18 @@ bool shows_steps(gateway_hooks& hooks, const Grant& who, const std::string& addr
 } // namespace
 
 void add_flow_routes(route_list& routes, gateway& services, gateway_hooks& hooks) {
-  auto get = [&services, &hooks,
-              flows = std::make_shared<flow_resource>(services.access.store())](const exchange& x) {
+  auto get = [&services, &hooks](const exchange& x) {
     const auto id = x.path.field("id");
     if (x.path.malformed || id.size() > max_command_id_bytes) {
       constexpr unsigned bad_request = 400;
       return response_of(problem{bad_request, INVALID_ARGUMENT, "This is not a valid flow ID."});
     }
-    // The command may be acknowledged but not yet in the store, at any entity.
-    wait_for_all_records(services.access);
-    return flows->get(id, x.began, services.time.now_ms(), [&](const std::string& address) {
-      return shows_steps(hooks, *x.holder, address);
-    });
+    return flow_response(
+      services.access, id, services.time.now_ms(),
+      [&](const std::string& address) { return shows_steps(hooks, *x.holder, address); });
   };
   routes.add({"GET", "/v1/flows/{id}", "flow.get", permission::signed_in,
-              on_worker(services.store_worker, std::move(get)),
+              on_worker(services.flow_worker, std::move(get)),
               route_description{.summary = "Get the state and steps of a flow",
                                 .parameters
                                 = {{"id", "path", "The ID of the command that started the flow"}},

@@ -45,12 +45,16 @@ void add_health_routes(route_list& routes, gateway& services, const gateway_hook
     x->respond(uncached_text("ok\n"));
   });
   add("metrics", [&services, &hooks, &events](const shared_exchange& x) {
-    auto text = services.metrics.text(
-      services.client, services.server ? services.server() : server_statistics{},
-      events.statistics(), [&services, &hooks](caf::actor_system& system) {
-        services.models.show_metrics(system);
-        hooks.show_metrics(system);
-      });
+    auto text = services.metrics.text(services.client,
+                                      services.server ? services.server() : server_statistics{},
+                                      events.statistics(), [&](caf::actor_system& system) {
+                                        show_queue(system, "visitors", services.store_worker);
+                                        show_queue(system, "flows", services.flow_worker);
+                                        show_queue(system, "operators", services.operator_worker);
+                                        show_queue(system, "accounts", services.account_worker);
+                                        services.models.show_metrics(system);
+                                        hooks.show_metrics(system);
+                                      });
     x->respond(uncached_text(std::move(text), "text/plain; version=0.0.4; charset=utf-8"));
   });
 }

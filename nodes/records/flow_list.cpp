@@ -1,0 +1,230 @@
+#include "nodes/records/flow_list.hpp"
+
+#include "messages/runtime/catalogue.hpp"
+#include "nodes/application/installed_application.hpp"
+#include "storage/flow_survey.hpp"
+#include "storage/record_facts.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+using storage::result;
+using flows_by_id = std::map<std::string, flow_summary>;
+
+constexpr auto completed_index = static_cast<size_t>(flow_state::completed);
+
+flow_cursor cursor_of(const flow_summary& x) {
+  return {x.began_ms, x.id};
+}
+
+bool is_chosen(const flow_summary& x, const flow_request& what, int64_t now_ms) {
+  if (what.after && !(*what.after < cursor_of(x)))
+    return false;
+  if (what.state == "lost")
+    return !x.lost.empty();
+  return what.state.empty() ? !x.open.empty() || !x.lost.empty()
+                            : name_of(x.state_at(now_ms)) == what.state;
+}
+
+void choose_page(flows_by_id flows, const flow_request& what, int64_t now_ms, flow_page& out) {
+  for (auto& [id, x] : flows)
+    if (is_chosen(x, what, now_ms))
+      out.flows.push_back(std::move(x));
+  std::ranges::stable_sort(out.flows, std::ranges::greater{}, &flow_summary::began_ms);
+  if (out.flows.size() > what.limit) {
+    out.flows.resize(what.limit);
+    out.next = cursor_of(out.flows.back());
+  }
+}
+
+flow_counts empty_counts() {
+  flow_counts counts;
+  for (const auto& known : catalogue_data::flows())
+    counts[known.name];
+  return counts;
+}
+
+std::vector<std::string> counted_names(const flow_summary& x) {
+  auto names = x.parts;
+  names.push_back(flow_name(x.message));
+  return names;
+}
+
+void count_flow(const flow_summary& x, int64_t now_ms, flow_counts& counts) {
+  for (const auto& name : counted_names(x)) {
+    ++counts[name].by_state.at(static_cast<size_t>(x.state_at(now_ms)));
+    counts[name].lost += x.lost.empty() ? 0U : 1U;
+  }
+}
+
+/// Counts every flow as completed, and then corrects that for those in `unfinished`.
+flow_counts count_surveyed(const storage::record_counts& records, const flows_by_id& unfinished,
+                           int64_t now_ms) {
+  auto counts = empty_counts();
+  for (const auto& [key, count] : records) {
+    const auto x = storage::record_class::of_key(key);
+    if (x.begins_flow)
+      counts[flow_name(name_of_message(x.message))].by_state[completed_index] += count;
+    if (x.is_set_aside)
+      continue;
+    if (const auto part = extension<flow_parts>().begun_by(x.message, x.is_from_entity))
+      counts[*part].by_state[completed_index] += count;
+  }
+  for (const auto& [id, x] : unfinished) {
+    for (const auto& name : counted_names(x))
+      if (auto& completed = counts[name].by_state[completed_index]; completed > 0)
+        --completed;
+    count_flow(x, now_ms, counts);
+  }
+  return counts;
+}
+
+/// The flows of records. Those that have been deleted since the survey are left out.
+result<std::set<flow_cursor>> flows_of_records(const storage::store& from,
+                                               const std::set<storage::dated_record>& records) {
+  std::set<flow_cursor> out;
+  for (const auto& x : records) {
+    auto stored = from.read_record(x.address, x.position);
+    if (!stored)
+      return tl::unexpected{std::move(stored.error())};
+    if (const auto& bytes = *stored)
+      out.insert({x.began_ms, std::string{storage::facts_of(*bytes).flow}});
+  }
+  return out;
+}
+
+/// The steps that are open, by flow.
+using open_flows = std::map<std::string, std::vector<open_step>>;
+
+/// The flows that are open or have lost a step.
+result<flows_by_id> read_unfinished(const storage::store& from, open_flows open,
+                                    const storage::flow_survey& survey) {
+  const auto set_aside = flows_of_records(from, survey.set_aside());
+  if (!set_aside)
+    return tl::unexpected{set_aside.error()};
+  for (const auto& x : *set_aside)
+    open[x.id];
+  flows_by_id out;
+  for (auto& [id, steps] : open) {
+    auto flow = read_flow_summary(from, id, std::move(steps));
+    if (!flow)
+      return tl::unexpected{std::move(flow.error())};
+    if (!flow->open.empty() || !flow->lost.empty())
+      out.emplace(id, std::move(*flow));
+  }
+  return out;
+}
+
+result<void> add_completed(const storage::store& from, const storage::flow_survey& survey,
+                           const flows_by_id& unfinished, const flow_request& what,
+                           flow_page& out) {
+  const auto newest = flows_of_records(from, survey.newest());
+  if (!newest)
+    return tl::unexpected{newest.error()};
+  auto last = what.after;
+  for (const auto& x : *newest) {
+    if (what.after && !(*what.after < x))
+      continue;
+    const auto is_full = out.flows.size() == what.limit;
+    if (!is_full)
+      last = x;
+    if (const auto at = unfinished.find(x.id); at != unfinished.end() && !at->second.open.empty())
+      continue;
+    if (is_full) {
+      out.next = last;
+      return {};
+    }
+    auto flow = read_flow_summary(from, x.id, {});
+    if (!flow)
+      return tl::unexpected{std::move(flow.error())};
+    // Its id has expired, as those of older flows have.
+    if (flow->message.empty())
+      return {};
+    // Commands to different entities can have the same id. They are listed as one flow.
+    if (flow->began_ms == x.began_ms && flow->open.empty())
+      out.flows.push_back(std::move(*flow));
+  }
+  if (survey.has_older)
+    out.next = last;
+  return {};
+}
+
+/// Nothing if reading all records is quicker.
+result<std::optional<flow_page>> list_from_index(const storage::store& from,
+                                                 const flow_request& what, int64_t now_ms) {
+  const auto lists_completed = what.state == name_of(flow_state::completed);
+  if (lists_completed && what.limit > max_indexed_flow_page)
+    return std::nullopt;
+  auto steps = read_open_steps(from);
+  if (!steps)
+    return tl::unexpected{std::move(steps.error())};
+  open_flows open;
+  for (auto& x : *steps)
+    open[x.correlation].push_back(std::move(x));
+  if (open.size() > max_indexed_open_flows)
+    return std::nullopt;
+  storage::flow_query query{.set_aside = max_indexed_open_flows};
+  if (lists_completed)
+    query.newest = what.limit + open.size() + 1;
+  if (lists_completed && what.after)
+    query.until_ms = what.after->began_ms;
+  const auto survey = storage::survey_flows(from, query);
+  if (!survey)
+    return tl::unexpected{survey.error()};
+  if (survey->has_more_set_aside)
+    return std::nullopt;
+  auto unfinished = read_unfinished(from, std::move(open), *survey);
+  if (!unfinished)
+    return tl::unexpected{std::move(unfinished.error())};
+  flow_page out{count_surveyed(survey->counts, *unfinished, now_ms), {}, {}};
+  if (!lists_completed)
+    choose_page(std::move(*unfinished), what, now_ms, out);
+  else if (auto done = add_completed(from, *survey, *unfinished, what, out); !done)
+    return tl::unexpected{std::move(done.error())};
+  return out;
+}
+
+} // namespace
+
+std::string flow_cursor::text() const {
+  return std::to_string(began_ms).append(":").append(id);
+}
+
+std::optional<flow_cursor> flow_cursor::parse(std::string_view text) {
+  const auto colon = text.find(':');
+  if (colon == std::string_view::npos)
+    return std::nullopt;
+  flow_cursor out{0, std::string{text.substr(colon + 1)}};
+  const auto [end, failed] = std::from_chars(text.data(), text.data() + colon, out.began_ms);
+  return failed == std::errc{} && end == text.data() + colon ? std::optional{out} : std::nullopt;
+}
+
+result<flow_page> list_flows(const storage::store& from, const flow_request& what, int64_t now_ms) {
+  auto indexed = list_from_index(from, what, now_ms);
+  // A node of release 0.2.0 has no index, and an oversized flow cannot be looked up in it.
+  if (!indexed && indexed.error().code != storage::error_code::incompatible
+      && indexed.error().code != storage::error_code::too_large)
+    return tl::unexpected{std::move(indexed.error())};
+  if (auto page = std::move(indexed).value_or(std::nullopt))
+    return std::move(*page);
+  return list_flows_by_scan(from, what, now_ms);
+}
+
+result<flow_page> list_flows_by_scan(const storage::store& from, const flow_request& what,
+                                     int64_t now_ms) {
+  return read_flows(from).map([&](flows_by_id flows) {
+    flow_page out{empty_counts(), {}, {}};
+    for (const auto& [id, x] : flows)
+      count_flow(x, now_ms, out.counts);
+    choose_page(std::move(flows), what, now_ms, out);
+    return out;
+  });
+}
+
+} // namespace touchline::nodes
