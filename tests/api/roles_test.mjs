@@ -715,6 +715,8 @@ test('every role may do what is for it', { timeout: 120000 }, async () => {
     'pyramid.update',
     'club.remove',
     'ground.remove',
+    'pyramid.delete',
+    'deletion.cancel',
     'account.setpassword'
   ];
   const place = x => last.indexOf(x.operation.name);
