@@ -230,6 +230,7 @@ outcome checker::check_seal(const meta_record& record) {
   if (found->transaction != record.transaction)
     return damaged(page, "it is marked as transaction " + std::to_string(record.transaction)
                            + " but points to transaction " + std::to_string(found->transaction));
+  report_.format = found->format;
   return {};
 }
 

@@ -19,6 +19,8 @@ struct page_report {
   /// True if the file is missing, or holds no more than the beginning of a file whose creation was
   /// interrupted: LMDB may create it anew.
   bool fresh = true;
+  /// The store format in the seal of the last transaction.
+  std::uint64_t format = 0;
   /// Pages and entries that were looked at.
   std::uint64_t pages = 0;
   std::uint64_t entries = 0;

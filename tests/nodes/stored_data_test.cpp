@@ -3,11 +3,16 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "storage/lmdb_store.hpp"
+#include "storage/page_check.hpp"
 #include "tests/cluster/recording_client.hpp"
 #include "tests/cluster/test_network.hpp"
 
 #include <algorithm>
 #include <csignal>
+#include <map>
+#include <sstream>
+#include <thread>
 
 using namespace touchline::testing;
 using nlohmann::json;
@@ -129,7 +134,127 @@ void check_upgrade(const opened& store) {
   BOOST_TEST(eventually([&] { return store.out({"nodes"}).find(advice) == std::string::npos; }));
 }
 
+// -- the migration to store format 7 --------------------------------------------------------------
+
+/// The format in the seal of a data file that no process has open.
+uint64_t format_of(const std::filesystem::path& data) {
+  const auto report = touchline::storage::check_data_file(
+    data / "data.mdb", touchline::storage::check_depth::everything);
+  BOOST_TEST_REQUIRE(report.has_value(), report.error().text);
+  return report->format;
+}
+
+/// Everything that can be read about the past. The audit log is left out, because it grows.
+words past_of(const opened& store) {
+  const work_folder folder;
+  store.out({"export", folder / "all.jsonl"});
+  words past;
+  std::istringstream lines{read_file(folder / "all.jsonl")};
+  for (std::string line; std::getline(lines, line);)
+    if (line.find("audit/cluster") == std::string::npos)
+      past.push_back(line);
+  BOOST_TEST_REQUIRE(past.size() > 100u);
+  const auto events = past.size();
+  for (size_t i = 1; i < 6; ++i) {
+    const auto event = json::parse(past[i * events / 6]);
+    const auto history = store.out({"history", event["address"].get<std::string>()});
+    const auto first = json::parse(history.substr(0, history.find('\n')));
+    past.push_back(store.out({"flow", first["correlation"].get<std::string>()}));
+    past.push_back(history);
+  }
+  return past;
+}
+
+/// Returns how many records a stopped node has not archived.
+uint64_t unarchived_in(const std::filesystem::path& data) {
+  touchline::storage::lmdb_options options;
+  options.path = data;
+  return touchline::storage::lmdb_store::open(options).value()->statistics().value().records;
+}
+
+void check_migration_of_one(const std::string& archive, const std::string& inside) {
+  const stored_folder stored{archive};
+  const auto data = stored.folder.path() / inside;
+  const opened store{{"--data-dir", data.string()}};
+  const auto past = past_of(store);
+  const auto bytes = std::filesystem::file_size(data / "data.mdb");
+  store.out({"compact"});
+  BOOST_TEST(format_of(data) == 5u);
+
+  store.out({"upgrade", "finish"});
+  // Killed later and later, until it has finished.
+  for (auto delay = std::chrono::milliseconds{20};; delay = delay * 5 / 4) {
+    const work_folder output;
+    process migration{output, {program, "compact", "--data-dir", data.string()}};
+    std::this_thread::sleep_for(delay);
+    migration.send(SIGKILL);
+    const auto ended = migration.wait();
+    if (ended.status == 0)
+      break;
+    BOOST_TEST_REQUIRE(ended.status == 128 + SIGKILL, ended.err);
+  }
+  BOOST_TEST(format_of(data) == 7u);
+  BOOST_TEST(unarchived_in(data) <= 1u);
+  BOOST_TEST(std::filesystem::file_size(data / "data.mdb") < bytes / 3);
+  BOOST_TEST((past_of(store) == past));
+  check_audit(data.string());
+}
+
+void check_migration_of_three(const std::string& archive) {
+  if (auto why = enter_own_network())
+    BOOST_TEST_MESSAGE("on this machine's network: " << *why);
+  const stored_folder stored{archive};
+  const work_folder output;
+  const opened store{{"--connect", "127.0.0.1:23401,127.0.0.1:23402,127.0.0.1:23403"}};
+  const auto data_of
+    = [&stored](int id) { return stored.folder.path() / ("node-" + std::to_string(id)); };
+  std::map<int, std::unique_ptr<process>> nodes;
+  const auto start = [&](int id) {
+    nodes[id] = std::make_unique<process>(output, words{program, "node", "--config",
+                                                        stored.folder / "cluster.conf", "--id",
+                                                        std::to_string(id)});
+  };
+  for (int id = 1; id <= 3; ++id)
+    start(id);
+  BOOST_TEST_REQUIRE(eventually([&] { return store({"audit"}).status == 0; }));
+  const auto past = past_of(store);
+  nodes.erase(3);
+  BOOST_TEST(format_of(data_of(3)) == 5u);
+  start(3);
+
+  BOOST_TEST_REQUIRE(eventually([&] { return store({"upgrade", "finish"}).status == 0; }));
+  // A node is killed as archiving begins, and has to catch up with it.
+  nodes.erase(2);
+  BOOST_TEST((past_of(store) == past));
+  start(2);
+  BOOST_TEST_REQUIRE(eventually([&] { return store({"compact"}).status == 0; }));
+  BOOST_TEST((past_of(store) == past));
+  check_seasons(store);
+  nodes.clear();
+  for (int id = 1; id <= 3; ++id) {
+    BOOST_TEST(format_of(data_of(id)) == 7u);
+    BOOST_TEST(unarchived_in(data_of(id)) < past.size() / 10);
+    check_audit(data_of(id).string());
+  }
+}
+
 } // namespace
+
+BOOST_AUTO_TEST_CASE(one_node_of_29d063c_is_migrated_to_format_7_through_kills) {
+  check_migration_of_one("29d063c-one.tar.xz", ".");
+}
+
+BOOST_AUTO_TEST_CASE(one_node_of_2c41290_is_migrated_to_format_7_through_kills) {
+  check_migration_of_one("2c41290-office.tar.xz", "data");
+}
+
+BOOST_AUTO_TEST_CASE(three_nodes_of_29d063c_are_migrated_to_format_7) {
+  check_migration_of_three("29d063c-three.tar.xz");
+}
+
+BOOST_AUTO_TEST_CASE(three_nodes_of_2c41290_are_migrated_to_format_7) {
+  check_migration_of_three("2c41290-three.tar.xz");
+}
 
 BOOST_AUTO_TEST_CASE(what_was_acknowledged_before_a_kill_is_read_from_the_data_directories) {
   real_cluster cluster;
