@@ -25,7 +25,6 @@ std::set<std::string> keys_of_parts(league_access& access, const std::string& ke
   const std::string kind = "fixture-manager/";
   front::wait_for_records_of_kind(access, kind + key + "-*");
   std::set<std::string> out;
-  front::wait_for_records_of_kind(access, kind + key + "-*");
   const auto prefix = kind + key + '-';
   for (std::string after; out.size() < max_part_keys;) {
     const auto found = access.store().addresses(prefix, after, 1);

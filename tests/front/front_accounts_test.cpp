@@ -250,7 +250,7 @@ BOOST_AUTO_TEST_CASE(an_administrator_lists_the_accounts_of_his_pyramid) {
   all.node.ask("POST", "/v1/accounts/en%2Fnobody/tokens", {}, R"({"password": "wrong horse"})");
   BOOST_TEST(names("en/boss", "") == "200 en/anna en/ben en/boss en/vera");
   BOOST_TEST(names("en/boss", "?limit=2") == "200 en/anna en/ben ...");
-  BOOST_TEST(names("en/boss", "?limit=2&after=en%2Fben") == "200 en/boss en/vera ...");
+  BOOST_TEST(names("en/boss", "?limit=2&after=en%2Fben") == "200 en/boss en/vera");
   BOOST_TEST(names("en/boss", "?pyramid=no") == "403");
   BOOST_TEST(names("boss", "?pyramid=no") == "200 no/boss");
   BOOST_TEST(names("en/vera", "") == "403");

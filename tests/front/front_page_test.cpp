@@ -351,7 +351,8 @@ BOOST_AUTO_TEST_CASE(leagues_and_places_by_round_are_read_by_viewers) {
                    {"age_group", ""},    {"former_keys", json::array()},
                    {"pyramid", "en"},    {"pyramid_name", "A League"},
                    {"cup", false}};
-  BOOST_TEST(leagues == (json{{"leagues", json::array({entry})}}), leagues.dump());
+  BOOST_TEST(leagues == (json{{"leagues", json::array({entry})}, {"next", nullptr}}),
+             leagues.dump());
 }
 
 BOOST_AUTO_TEST_CASE(with_public_reads_everybody_reads_leagues_and_changes_nothing) {
