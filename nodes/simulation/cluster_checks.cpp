@@ -130,7 +130,8 @@ void check_messages(simulated_cluster& cluster, const streams& all) {
   for (auto& [address, records] : all)
     for (auto& record : records) {
       for (int i = 0; i < record.outgoing_size(); ++i)
-        if (!was_deleted(cluster, all, record.outgoing(i).to()))
+        if (!was_deleted(cluster, all, record.outgoing(i).to())
+            && !was_deleted(cluster, all, address))
           ++balance[address + '#'
                     + std::to_string(record.position() << 16 | static_cast<uint64_t>(i)) + " to "
                     + record.outgoing(i).to()];
