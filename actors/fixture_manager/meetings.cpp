@@ -194,11 +194,22 @@ FixtureManagerEvent::Changed matches_for_return(const FixtureManagerState& now,
   std::map<uint32_t, const Fixture*> changed;
   for (const auto& x : returning.fixtures())
     changed[x.number()] = &x;
+  const auto as_returning = [&changed](const Fixture& present) -> const Fixture& {
+    const auto at = changed.find(present.number());
+    return at == changed.end() ? present : *at->second;
+  };
+  // A page of history asks this for each entry, and grouping all matches by their teams is slow.
+  const auto may_be_spare = [&](const Fixture& present) {
+    const auto& x = as_returning(present);
+    return is_league_match(x) && !is_struck(rules, x)
+           && (is_surplus(x) || (!is_void(x) && !counts_in_table(now.rules(), present)));
+  };
+  if (std::ranges::none_of(now.fixtures(), may_be_spare))
+    return {};
   pair_list too_many;
   pair_list too_few;
   for (const auto& present : now.fixtures()) {
-    const auto at = changed.find(present.number());
-    const auto& x = at == changed.end() ? present : *at->second;
+    const auto& x = as_returning(present);
     if (!is_league_match(x) || is_struck(rules, x) || x.state() == REMOVED)
       continue;
     if (!is_void(x)) {

@@ -18,6 +18,9 @@ namespace touchline::front {
 /// The memory of the cache of minute books.
 inline constexpr std::size_t max_minutes_cache_bytes = std::size_t{16} << 20;
 
+/// Requests for minutes that may wait. One more is refused with OVERLOADED.
+inline constexpr std::size_t max_waiting_minute_reads = 256;
+
 /// A league whose list of teams has this many records is read into the cache at start-up.
 inline constexpr std::uint64_t min_preloaded_records = 1'000;
 
@@ -35,7 +38,7 @@ public:
   /// a league's history nor push it out of the cache.
   nodes::history_reader minutes;
   worker history_thread;
-  worker minutes_thread;
+  worker minutes_thread{max_waiting_minute_reads};
 
 private:
   void find_old_leagues();

@@ -405,6 +405,23 @@ BOOST_AUTO_TEST_CASE(a_list_asks_each_partition_for_little_more_than_is_wanted) 
   BOOST_TEST(x.way.asked == static_cast<int>(partitions));
 }
 
+BOOST_AUTO_TEST_CASE(the_ends_of_all_streams_take_one_query_for_each_partition) {
+  reading x;
+  const auto found = value_of(stream_ends(x.remote, {}));
+  BOOST_TEST(found.size() == make_addresses().size());
+  BOOST_TEST(x.way.asked == static_cast<int>(partitions));
+  for (const auto& end : found)
+    BOOST_TEST(end.position == value_of(x.direct.last_position(end.address)));
+  // Nodes of release 0.2.0 send no positions.
+  x.way.spoil = [](StoreReply& reply) {
+    if (reply.has_list())
+      for (auto& entry : *reply.mutable_list()->mutable_entries())
+        entry.clear_number();
+  };
+  BOOST_TEST(std::ranges::equal(value_of(stream_ends(x.remote, {})), found, {},
+                                &stream_end::position, &stream_end::position));
+}
+
 BOOST_AUTO_TEST_CASE(one_reply_has_at_most_4096_entries_and_4_mebibytes) {
   testing::temporary_folder folder;
   auto store = open_store(folder / "store");
