@@ -1,7 +1,7 @@
 #include "server/history/history_stream.hpp"
 
 #include "nodes/front/http/percent_encoding.hpp"
-#include "nodes/records/message_json.hpp"
+#include "nodes/records/direct_json.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>
@@ -50,7 +50,7 @@ void offer_undo(history_entry& entry, uint32_t number, const google::protobuf::M
   const auto space = info.http.find(' ');
   auto path = info.http.substr(space + 1);
   // Fields with default values are written too: the server reads a missing one as "leave it".
-  auto body = nlohmann::json::parse(message_json(command));
+  auto body = nlohmann::json::parse(direct_json(command));
   for (auto open = path.find('{'); open != std::string::npos; open = path.find('{')) {
     const auto length = path.find('}', open) - open + 1;
     const auto name = path.substr(open + 1, length - 2);

@@ -9,7 +9,7 @@
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "nodes/records/message_json.hpp"
+#include "nodes/records/direct_json.hpp"
 #include "server/routes/league_services.hpp"
 
 #include <nlohmann/json.hpp>
@@ -41,7 +41,7 @@ bool has_released_kind(const nodes::entry_group& group) {
 
 json change_json(const nodes::history_entry& entry) {
   const auto value
-    = [](const auto& of) { return of ? json::parse(nodes::message_json(*of)) : json{}; };
+    = [](const auto& of) { return of ? json::parse(nodes::direct_json(*of)) : json{}; };
   const auto& fact = entry.facts.front();
   return {{"id", entry.id},
           {"at_ms", entry.handled_ms},

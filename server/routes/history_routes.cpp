@@ -6,6 +6,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/client/written_records.hpp"
+#include "nodes/records/direct_json.hpp"
 #include "server/history/league_history.hpp"
 #include "server/routes/changes_resource.hpp"
 #include "server/routes/league_route.hpp"
@@ -98,14 +99,15 @@ json changes_view_schema() {
 
 namespace {
 
-tl::expected<LeagueHistory, refusal> serve_league_history(nodes::history_reader& reader,
-                                                          nodes::league_access& access,
-                                                          const HistoryRequest& request) {
+tl::expected<std::string, refusal> serve_league_history(nodes::history_reader& reader,
+                                                        nodes::league_access& access,
+                                                        const google::protobuf::Message& asked) {
+  const auto& request = static_cast<const HistoryRequest&>(asked);
   wait_for_all_records(access);
   const auto league = nodes::read_league(access, request.pyramid());
   if (!league)
     return tl::unexpected{league.error()};
-  return nodes::read_league_history(reader, *league, request);
+  return nodes::read_league_history(reader, *league, request).map(nodes::direct_json);
 }
 
 http_response serve_minutes_view(league_services& services, const exchange& x) {
@@ -146,11 +148,12 @@ void add_history_routes(route_list& routes, league_services& services) {
   const auto from_store = [&services](worker& thread, auto* serve) {
     return on_worker(thread, std::bind_front(serve, std::ref(services)));
   };
-  add_league_route<HistoryRequest, LeagueHistory>(
+  add_league_route(
     routes, services, histories.history_thread,
     {"GET", "/v1/pyramids/{pyramid}/seasons/{season}/history", "league.history",
      "List a league's changes, newest first, with the command that undoes each one. "
      "Set `league` to select one division, and `after` to the previous page's `next`"},
+    HistoryRequest::default_instance(), *LeagueHistory::descriptor(),
     std::bind_front(serve_league_history, std::ref(histories.history)));
   routes.add(
     {"GET", season_path("minutes"), "minutes.get", permission::reader,

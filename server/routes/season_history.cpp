@@ -13,7 +13,7 @@
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
-#include "nodes/records/message_json.hpp"
+#include "nodes/records/direct_json.hpp"
 #include "server/routes/league_services.hpp"
 
 #include <nlohmann/json.hpp>
@@ -66,7 +66,7 @@ uint32_t decision_of(const nodes::history_entry& entry) {
 }
 
 json decided_json(const google::protobuf::Message& x) {
-  return json::parse(nodes::message_json(x));
+  return json::parse(nodes::direct_json(x));
 }
 
 json decided_match_json(const nodes::history_value& value) {

@@ -1,0 +1,16 @@
+// Messages as JSON without Protobuf's printer, which takes most of the time of a long list.
+#pragma once
+
+#include <string>
+
+namespace google::protobuf {
+class Message;
+} // namespace google::protobuf
+
+namespace touchline::nodes {
+
+/// The same JSON value as `message_json`, several times faster. The text may differ in the order of
+/// fields and in escapes.
+std::string direct_json(const google::protobuf::Message& message);
+
+} // namespace touchline::nodes

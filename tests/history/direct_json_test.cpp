@@ -1,0 +1,87 @@
+// The JSON writer of the history routes against Protobuf's.
+#define BOOST_TEST_DYN_LINK
+#include <boost/test/unit_test.hpp>
+
+#include "messages/history.pb.h"
+#include "messages/leagues.pb.h"
+#include "messages/undo.pb.h"
+#include "nodes/records/direct_json.hpp"
+#include "nodes/records/message_json.hpp"
+
+#include <set>
+
+using namespace touchline;
+
+namespace {
+
+using field_info = google::protobuf::FieldDescriptor;
+
+/// Gives each field a value, and each list two.
+void fill(google::protobuf::Message& x, int depth) {
+  const auto& to = *x.GetReflection();
+  const std::string text = "a \"b\" \\ <c>\n\x01 – é,";
+  for (int i = 0; i < 2 * x.GetDescriptor()->field_count(); ++i) {
+    const auto* field = x.GetDescriptor()->field(i / 2);
+    const auto is_list = field->is_repeated();
+    if (field->is_map())
+      continue;
+    switch (field->cpp_type()) {
+      case field_info::CPPTYPE_INT32:
+        is_list ? to.AddInt32(&x, field, -i) : to.SetInt32(&x, field, -i);
+        break;
+      case field_info::CPPTYPE_UINT32:
+        is_list ? to.AddUInt32(&x, field, 7) : to.SetUInt32(&x, field, 0);
+        break;
+      case field_info::CPPTYPE_INT64:
+        is_list ? to.AddInt64(&x, field, -i) : to.SetInt64(&x, field, -i);
+        break;
+      case field_info::CPPTYPE_UINT64:
+        is_list ? to.AddUInt64(&x, field, 7) : to.SetUInt64(&x, field, UINT64_MAX);
+        break;
+      case field_info::CPPTYPE_BOOL:
+        is_list ? to.AddBool(&x, field, true) : to.SetBool(&x, field, true);
+        break;
+      case field_info::CPPTYPE_ENUM:
+        is_list ? to.AddEnumValue(&x, field, 1) : to.SetEnumValue(&x, field, 1);
+        break;
+      case field_info::CPPTYPE_STRING:
+        is_list ? to.AddString(&x, field, text) : to.SetString(&x, field, text);
+        break;
+      case field_info::CPPTYPE_MESSAGE:
+        if (depth > 0)
+          fill(is_list ? *to.AddMessage(&x, field) : *to.MutableMessage(&x, field), depth - 1);
+        break;
+      default:
+        break;
+    }
+  }
+}
+
+void add_with_imports(const google::protobuf::FileDescriptor* file,
+                      std::set<const google::protobuf::FileDescriptor*>& out) {
+  if (file->package() == "touchline" && out.insert(file).second)
+    for (int i = 0; i < file->dependency_count(); ++i)
+      add_with_imports(file->dependency(i), out);
+}
+
+} // namespace
+
+BOOST_AUTO_TEST_CASE(direct_json_gives_the_same_value_as_protobuf) {
+  std::set<const google::protobuf::FileDescriptor*> files;
+  for (const auto* type :
+       {LeagueHistory::descriptor(), SeasonRestore::descriptor(), League::descriptor()})
+    add_with_imports(type->file(), files);
+  for (const auto* file : files)
+    for (int i = 0; i < file->message_type_count(); ++i)
+      for (const int depth : {-1, 0, 3}) {
+        const std::unique_ptr<google::protobuf::Message> x{
+          google::protobuf::MessageFactory::generated_factory()
+            ->GetPrototype(file->message_type(i))
+            ->New()};
+        if (depth >= 0)
+          fill(*x, depth);
+        BOOST_TEST(nlohmann::json::parse(nodes::direct_json(*x)).dump()
+                     == nlohmann::json::parse(nodes::message_json(*x)).dump(),
+                   x->GetTypeName() << " at depth " << depth);
+      }
+}
