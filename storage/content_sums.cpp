@@ -56,6 +56,13 @@ std::string content_sums::encode(std::uint64_t transaction) const {
   return out;
 }
 
+std::string content_sums::renumbered(std::string_view row, std::uint64_t from, std::uint64_t to) {
+  if (row.size() < position_bytes || read_big_endian(row) != from)
+    return {};
+  const auto number = to_big_endian(to);
+  return std::string{number.data(), number.size()}.append(row.substr(position_bytes));
+}
+
 bool content_sums::decode(std::string_view row, std::uint64_t transaction) noexcept {
   if (row.size() != position_bytes * (1 + pending_.size()) || read_big_endian(row) != transaction)
     return false;

@@ -15,6 +15,9 @@
 
 namespace touchline::storage {
 
+/// The key of the sums in table meta.
+inline constexpr std::string_view sums_row = "touchline/content-sums";
+
 /// The group, from 0, that an address belongs to.
 using group_function = std::function<std::size_t(std::string_view address)>;
 
@@ -36,6 +39,10 @@ public:
   /// one that wrote to the store. False: they have to be added up anew.
   std::string encode(std::uint64_t transaction) const;
   bool decode(std::string_view row, std::uint64_t transaction) noexcept;
+
+  /// The row for a copy of a store, whose transaction `to` holds what the store's `from` does.
+  /// Empty if the row was out of date.
+  static std::string renumbered(std::string_view row, std::uint64_t from, std::uint64_t to);
 
   /// As of the last transaction. Thread safe.
   std::uint64_t of(std::size_t group) const noexcept { return shown_[group]; }

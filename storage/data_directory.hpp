@@ -27,6 +27,9 @@ public:
   /// Where LMDB keeps the data.
   std::filesystem::path data_file() const { return path_ / "data.mdb"; }
 
+  /// Where LMDB notes who reads.
+  std::filesystem::path reader_table_file() const { return path_ / "lock.mdb"; }
+
   /// Where what is durable ahead of LMDB's next transaction is. See `redo_journal.hpp`.
   std::filesystem::path journal_file() const { return path_ / "journal"; }
 

@@ -4,9 +4,12 @@
 #include "storage/reader_table.hpp"
 
 #include <sys/mman.h>
+#include <sys/stat.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
+#include <cstring>
 #include <functional>
 #include <string>
 #include <thread>
@@ -27,7 +30,28 @@ constexpr unsigned spare_readers = 16;
 struct alignas(cache_line_bytes) lmdb_environment::slot {
   std::atomic<bool> lent = false;
   MDB_txn* txn = nullptr; // made by the first borrower, reset while nobody has it
+  std::atomic<bool> is_stale = false; // `txn` may belong to an environment that was replaced
+
+  /// Only for the borrower.
+  void end_transaction() noexcept {
+    if (txn != nullptr)
+      mdb_txn_abort(std::exchange(txn, nullptr));
+    is_stale = false;
+  }
 };
+
+std::uint64_t file_bytes_of(MDB_env* env) noexcept {
+  int fd = -1;
+  mdb_env_get_fd(env, &fd);
+  struct stat about {};
+  return ::fstat(fd, &about) == 0 ? static_cast<std::uint64_t>(about.st_size) : 0;
+}
+
+std::size_t map_bytes_of(MDB_env* env) noexcept {
+  MDB_envinfo info{};
+  mdb_env_info(env, &info);
+  return info.me_mapsize;
+}
 
 cursor_handle open_cursor(MDB_txn* txn, MDB_dbi dbi, int& error) noexcept {
   MDB_cursor* cursor = nullptr;
@@ -106,6 +130,8 @@ result<lmdb_environment::reader> lmdb_environment::read() {
       error_code::closed, "the store in " + directory_.path().string()
                             + " could not be reopened after its disk filled up; restart the node"});
   }
+  if (place.is_stale)
+    place.end_transaction();
   const auto rc = place.txn == nullptr ? mdb_txn_begin(env_, nullptr, MDB_RDONLY, &place.txn)
                                        : mdb_txn_renew(place.txn);
   reader borrowed{*this, place};
@@ -184,6 +210,80 @@ result<void> lmdb_environment::grow() {
   return {};
 }
 
+// -- compaction ---------------------------------------------------------------
+
+result<lmdb_usage> lmdb_environment::usage() {
+  const auto has_archive = has(table::archive);
+  auto reader = read();
+  if (!reader)
+    return tl::make_unexpected(std::move(reader.error()));
+  lmdb_usage out{mdb_txn_id(reader->txn()), file_bytes_of(mdb_txn_env(reader->txn()))};
+  for (const auto where : data_tables)
+    if (MDB_stat stat{}; (has_archive || !is_archive_table(where))
+                         && mdb_stat(reader->txn(), dbi(where), &stat) == MDB_SUCCESS)
+      out.live_bytes
+        += (stat.ms_branch_pages + stat.ms_leaf_pages + stat.ms_overflow_pages) * stat.ms_psize;
+  return out;
+}
+
+int lmdb_environment::create_tables_in(MDB_txn* txn, bool of_archive) const {
+  MDB_dbi handle = 0;
+  auto rc = mdb_dbi_open(txn, nullptr, 0, &handle);
+  for (const auto where : data_tables) {
+    if (rc != MDB_SUCCESS || is_archive_table(where) != of_archive)
+      continue;
+    rc = mdb_dbi_open(txn, std::string{name_of(where)}.c_str(), MDB_CREATE, &handle);
+    if (rc == MDB_SUCCESS && handle != dbi(where))
+      rc = MDB_BAD_DBI;
+  }
+  return rc;
+}
+
+MDB_env* lmdb_environment::switch_to(MDB_env* copy) noexcept {
+  map_bytes_.store(map_bytes_of(copy), std::memory_order_relaxed);
+  auto* old = env_.exchange(copy);
+  for (unsigned i = 0; i < readers_; ++i)
+    slots_[i].is_stale = true;
+  return old;
+}
+
+void lmdb_environment::wait_for_old_readers() noexcept {
+  for (unsigned i = 0; i < readers_; ++i)
+    for (auto& place = slots_[i]; place.is_stale;) {
+      std::unique_lock lock{gate_};
+      if (place.lent.exchange(true)) {
+        lock.unlock();
+        std::this_thread::sleep_for(std::chrono::milliseconds{1});
+        continue;
+      }
+      place.end_transaction();
+      place.lent.store(false);
+      changed_.notify_all();
+    }
+}
+
+// LMDB does not tell where its map is. The seal lies on a page that carries its own number, from
+// which the beginning of the map follows.
+void lmdb_environment::trim() noexcept {
+  auto reader = read(); // keeps the map where it is
+  if (!reader)
+    return;
+  auto* env = mdb_txn_env(reader->txn());
+  MDB_stat stat;
+  auto key = lmdb_value(seal_key);
+  MDB_val data;
+  if (mdb_env_stat(env, &stat) != MDB_SUCCESS
+      || stat.ms_psize != static_cast<std::size_t>(::sysconf(_SC_PAGESIZE))
+      || mdb_get(reader->txn(), dbi(table::root), &key, &data) != MDB_SUCCESS)
+    return;
+  auto* seal_bytes = static_cast<char*>(data.mv_data);
+  auto* page = seal_bytes - reinterpret_cast<std::uintptr_t>(seal_bytes) % stat.ms_psize;
+  std::uint64_t page_number = 0;
+  std::memcpy(&page_number, page, sizeof page_number);
+  auto* map = page - page_number * stat.ms_psize;
+  ::madvise(map, map_bytes_of(env), MADV_DONTNEED);
+}
+
 // -- opening and closing ------------------------------------------------------
 
 lmdb_environment::lmdb_environment(data_directory directory, std::size_t max_map_bytes,
@@ -199,27 +299,38 @@ lmdb_environment::~lmdb_environment() {
 
 void lmdb_environment::close() noexcept {
   for (unsigned i = 0; i < readers_; ++i)
-    if (auto* txn = std::exchange(slots_[i].txn, nullptr); txn != nullptr)
-      mdb_txn_abort(txn);
+    slots_[i].end_transaction();
   if (env_ != nullptr)
-    mdb_env_close(std::exchange(env_, nullptr));
+    mdb_env_close(env_.exchange(nullptr));
 }
 
-result<void> lmdb_environment::open(std::size_t map_bytes) {
-  if (auto reserved = reserve_reader_table(directory_.path(), readers_ + spare_readers); !reserved)
-    return reserved;
-  auto rc = mdb_env_create(&env_);
+unsigned lmdb_environment::reader_slots() const noexcept {
+  return readers_ + spare_readers;
+}
+
+int lmdb_environment::open_env(MDB_env*& env, const std::filesystem::path& path, unsigned flags,
+                               std::size_t map_bytes) const {
+  auto rc = mdb_env_create(&env);
   if (rc == MDB_SUCCESS)
-    rc = mdb_env_set_maxdbs(env_, static_cast<MDB_dbi>(data_tables.size()));
+    rc = mdb_env_set_maxdbs(env, static_cast<MDB_dbi>(data_tables.size()));
   if (rc == MDB_SUCCESS)
-    rc = mdb_env_set_maxreaders(env_, readers_ + spare_readers);
+    rc = mdb_env_set_maxreaders(env, reader_slots());
   if (rc == MDB_SUCCESS)
-    rc = mdb_env_set_mapsize(env_, map_bytes);
+    rc = mdb_env_set_mapsize(env, map_bytes);
   // No MDB_WRITEMAP: a full disk would be a SIGBUS. No MDB_NOSYNC: acknowledged means synced.
   // MDB_NORDAHEAD: entities are read one by one, and what is read ahead counts as resident.
   if (rc == MDB_SUCCESS)
-    rc
-      = mdb_env_open(env_, directory_.path().c_str(), MDB_NOTLS | MDB_NORDAHEAD, private_file_mode);
+    rc = mdb_env_open(env, path.c_str(), flags | MDB_NOTLS | MDB_NORDAHEAD, private_file_mode);
+  return rc;
+}
+
+result<void> lmdb_environment::open(std::size_t map_bytes) {
+  if (auto reserved = reserve_reader_table(directory_.reader_table_file(), reader_slots());
+      !reserved)
+    return reserved;
+  MDB_env* env = nullptr;
+  auto rc = open_env(env, directory_.path(), 0, map_bytes);
+  env_ = env;
   // What processes read that were killed meanwhile would keep old pages, and take places, as long
   // as a tool has the store open.
   if (rc == MDB_SUCCESS)

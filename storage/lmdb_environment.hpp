@@ -67,6 +67,22 @@ private:
   int error_;
 };
 
+/// The length of the data file of `env`, and of its map.
+std::uint64_t file_bytes_of(MDB_env* env) noexcept;
+std::size_t map_bytes_of(MDB_env* env) noexcept;
+
+/// How much of a data file is in use, as of a transaction.
+struct lmdb_usage {
+  std::uint64_t transaction = 0;
+  std::uint64_t file_bytes = 0;
+  /// Of the pages that the tables have.
+  std::uint64_t live_bytes = 0;
+
+  std::uint64_t free_bytes() const noexcept {
+    return file_bytes > live_bytes ? file_bytes - live_bytes : 0;
+  }
+};
+
 /// The environment. Readers of any thread borrow read transactions that are kept for reuse, which
 /// costs two atomic operations; when the map must grow, new readers wait and the running ones end
 /// first, because LMDB unmaps the old map under everybody's feet.
@@ -116,7 +132,31 @@ public:
   /// Whether `dbi(where)` is valid in the transactions that begin from now on.
   bool has(table where) const noexcept { return !is_archive_table(where) || has_archive_.load(); }
 
+  result<lmdb_usage> usage();
+
+  /// Drops the clean pages of the map from resident memory.
+  void trim() noexcept;
+
+  /// Opens `path` as `env`, with this environment's settings. Returns LMDB's code; `env` has to be
+  /// closed in any case.
+  int open_env(MDB_env*& env, const std::filesystem::path& path, unsigned flags,
+               std::size_t map_bytes) const;
+
+  /// Creates the archive's tables, or the others, in a transaction of another environment, with the
+  /// handles that they have here. Returns LMDB's code.
+  int create_tables_in(MDB_txn* txn, bool of_archive) const;
+
+  /// Uses `copy`, which has the same content, from now on, and returns the old environment. Reads
+  /// do not wait: those under way finish on the old one. Nothing may be committed meanwhile.
+  MDB_env* switch_to(MDB_env* copy) noexcept;
+
+  /// Returns when the old environment can be closed.
+  void wait_for_old_readers() noexcept;
+
+  /// For the writing thread. Readers take `mdb_txn_env` of their transaction.
   MDB_env* get() const noexcept { return env_; }
+  unsigned reader_slots() const noexcept;
+  std::size_t max_map_bytes() const noexcept { return max_map_bytes_; }
   MDB_dbi dbi(table where) const noexcept { return dbis_[static_cast<std::size_t>(where)]; }
   const data_directory& directory() const noexcept { return directory_; }
   std::size_t map_bytes() const noexcept { return map_bytes_.load(std::memory_order_relaxed); }
@@ -140,7 +180,7 @@ private:
   const data_directory directory_;
   const std::size_t max_map_bytes_;
   const unsigned readers_;
-  MDB_env* env_ = nullptr;
+  std::atomic<MDB_env*> env_ = nullptr;
   std::array<MDB_dbi, data_tables.size() + 1> dbis_{};
   std::atomic<bool> has_archive_ = false;
   std::atomic<std::size_t> map_bytes_ = 0;

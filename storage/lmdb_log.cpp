@@ -77,7 +77,7 @@ result<void> lmdb_log::prepare(const redo_journal* journal, std::uint64_t record
   return {};
 }
 
-int lmdb_log::write(MDB_txn* txn, const ordered_operations& operations) {
+int lmdb_log::write(MDB_txn* txn, const ordered_operations& operations, bool cleans_thoroughly) {
   frames_.clear();
   moved_.clear();
   row_.clear();
@@ -105,10 +105,12 @@ int lmdb_log::write(MDB_txn* txn, const ordered_operations& operations) {
     else
       erase(parts.name, index);
   }
-  if (wanted.empty())
+  const auto rewrites = cleans_thoroughly && live_bytes_ <= cleaning_.max_rewritten_bytes
+                        && all_bytes_ >= live_bytes_ + cleaning_.min_freed_bytes;
+  if (wanted.empty() && !rewrites)
     return MDB_SUCCESS;
   // What is moved comes first: what the transaction does to the same entry counts.
-  if (auto rc = drop_rows(txn); rc != MDB_SUCCESS)
+  if (auto rc = drop_rows(txn, rewrites); rc != MDB_SUCCESS)
     return rc;
   frames_.insert(frames_.end(), wanted.begin(), wanted.end());
 
@@ -132,13 +134,14 @@ int lmdb_log::write(MDB_txn* txn, const ordered_operations& operations) {
 
 /// From the oldest row on: those without an entry that is there, and while too much is gone also
 /// others, whose entries move. A row that says that entries are gone has none of them behind it.
-int lmdb_log::drop_rows(MDB_txn* txn) {
+int lmdb_log::drop_rows(MDB_txn* txn, bool all) {
   auto left = all_bytes_;
   std::uint64_t moved = 0;
   for (; dropped_ < rows_.size(); ++dropped_) {
     const auto& row = rows_[dropped_];
     if (row.entries > 0) {
-      if (left <= 2 * live_bytes_ + cleaning_.slack_bytes || moved >= cleaning_.step_bytes)
+      if (!all
+          && (left <= 2 * live_bytes_ + cleaning_.slack_bytes || moved >= cleaning_.step_bytes))
         return MDB_SUCCESS;
       if (auto rc = move_row(txn, first_row_ + dropped_); rc != MDB_SUCCESS)
         return rc;
@@ -171,9 +174,12 @@ int lmdb_log::move_row(MDB_txn* txn, std::uint64_t row) {
   return MDB_SUCCESS;
 }
 
-void lmdb_log::committed() {
-  if (frames_.empty())
+void lmdb_log::committed(compactor& compaction) {
+  if (row_.empty())
     return;
+  compaction.note_change(table::log, view(to_big_endian(first_row_ + rows_.size())), row_.size());
+  for (auto row = first_row_; row < first_row_ + dropped_; ++row)
+    compaction.note_change(table::log, view(to_big_endian(row)), 0);
   std::lock_guard guard{mutex_};
   learn(first_row_ + rows_.size(), row_, frames_);
   for (; dropped_ > 0; --dropped_) {

@@ -4,6 +4,7 @@
 // found again by reading the rows' heads and the journal when a store is opened.
 #pragma once
 
+#include "storage/compactor.hpp"
 #include "storage/lmdb_environment.hpp"
 #include "storage/ordered_operations.hpp"
 #include "storage/redo_journal.hpp"
@@ -28,6 +29,10 @@ struct log_cleaning {
   std::uint64_t slack_bytes = std::uint64_t{32} << 20;
   /// Bytes of entries that one transaction copies out of old rows, roughly.
   std::uint64_t step_bytes = std::uint64_t{256} << 10;
+  /// A thorough cleaning rewrites all entries as one row, if they take at most
+  /// `max_rewritten_bytes` and those that are gone take at least `min_freed_bytes`.
+  std::uint64_t max_rewritten_bytes = std::uint64_t{4} << 20;
+  std::uint64_t min_freed_bytes = std::uint64_t{128} << 10;
 };
 
 /// Reading is thread safe; the rest belongs to the thread that writes.
@@ -51,10 +56,10 @@ public:
 
   /// Puts the row of a transaction, and removes rows that nobody needs, in `txn`. Returns LMDB's
   /// code. Counts when `committed` is called.
-  int write(MDB_txn* txn, const ordered_operations& operations);
+  int write(MDB_txn* txn, const ordered_operations& operations, bool cleans_thoroughly);
 
-  /// What the last `write` did is on disk.
-  void committed();
+  /// What the last `write` did is on disk. Tells `compaction` which rows have changed.
+  void committed(compactor& compaction);
 
   /// The sealed value of an entry, valid as long as `txn` and `buffer` are; nothing when it is not
   /// there, or was moved since `txn` began.
@@ -107,7 +112,7 @@ private:
 
   static std::optional<std::vector<frame>> frames_of(std::string_view payload);
   int move_row(MDB_txn* txn, std::uint64_t row);
-  int drop_rows(MDB_txn* txn);
+  int drop_rows(MDB_txn* txn, bool all);
   void learn(std::uint64_t row, std::string_view payload, const std::vector<frame>& frames);
   group_index& index_of(std::string_view group);
   void forget(group_index& entries, group_index::iterator at);

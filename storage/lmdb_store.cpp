@@ -9,13 +9,10 @@
 #include "storage/page_check.hpp"
 #include "storage/redo_journal.hpp"
 
-#include <sys/mman.h>
-
 #include <algorithm>
 #include <atomic>
 #include <cerrno>
 #include <chrono>
-#include <cstring>
 #include <initializer_list>
 #include <limits>
 #include <random>
@@ -43,9 +40,6 @@ constexpr std::string_view last_record_row = "touchline/journal-last";
 
 // Replicas are asked to cut the entries that lie beyond so many eighths of the journal.
 constexpr std::uint64_t expiring_eighths = 5;
-
-// See content_sums.
-constexpr std::string_view sums_row = "touchline/content-sums";
 
 std::string numbers(std::initializer_list<std::uint64_t> all) {
   std::string out;
@@ -77,10 +71,13 @@ struct attempt {
 struct lmdb_store::implementation {
   implementation(data_directory directory, const lmdb_options& options)
     : env(std::move(directory), options.max_map_bytes, options.max_concurrent_reads),
-      log(env, {.slack_bytes = options.log_slack_bytes}) {}
+      log(env, {.slack_bytes = options.log_slack_bytes}),
+      compaction(env, options.compaction) {}
 
   // -- writing ----------------------------------------------------------------
   result<void> commit(std::span<const write_batch> batches, std::uint64_t release);
+  result<void> transact(std::span<const write_batch> batches, std::uint64_t release);
+  bool writes_meta(std::string_view key) const;
   attempt write();
   attempt put_all(MDB_txn* txn);
   attempt apply(MDB_cursor* cursor, std::size_t i);
@@ -96,7 +93,7 @@ struct lmdb_store::implementation {
 
   // -- the journal ------------------------------------------------------------
   int put_journal_rows(MDB_txn* txn);
-  int put_row(MDB_txn* txn, std::string_view key, std::string_view payload) const;
+  int put_row(MDB_txn* txn, std::string_view key, std::string_view payload);
   void index_record(const journal_extent& record, std::span<const write_batch* const> batches);
   bool overwrites_journal() const;
   void end_journal();
@@ -104,6 +101,7 @@ struct lmdb_store::implementation {
 
   mutable lmdb_environment env;
   lmdb_log log;
+  compactor compaction;
   ordered_operations operations; // of the current transaction
   std::vector<const ordered_operation*> after_gaps; // its appends whose predecessors have no row
   recent_flows flows;
@@ -397,6 +395,16 @@ result<void> lmdb_store::commit(std::span<const write_batch> batches) {
 /// Also releases the journal's records up to `release`, and whichever others are due.
 result<void> lmdb_store::implementation::commit(std::span<const write_batch> batches,
                                                 std::uint64_t release) {
+  return compaction.commit([&] { return transact(batches, release); });
+}
+
+bool lmdb_store::implementation::writes_meta(std::string_view key) const {
+  return std::ranges::any_of(
+    operations, [key](const auto& op) { return op.where == table::meta && op.key == key; });
+}
+
+result<void> lmdb_store::implementation::transact(std::span<const write_batch> batches,
+                                                  std::uint64_t release) {
   if (fatal)
     return tl::make_unexpected(storage_error{
       error_code::closed, "the store is read-only after an earlier error: " + fatal->text});
@@ -406,8 +414,7 @@ result<void> lmdb_store::implementation::commit(std::span<const write_batch> bat
   ending = release;
   if (journal)
     ending = overwrites_journal() ? journal->last() : std::max(release, journal->due_for_release());
-  makes_ring = std::ranges::any_of(
-    operations, [](const auto& op) { return op.where == table::meta && op.key == ring_row; });
+  makes_ring = writes_meta(ring_row);
   if (auto prepared = log.prepare(readable_journal(), ending); !prepared) {
     fatal = prepared.error();
     return prepared;
@@ -446,6 +453,7 @@ attempt lmdb_store::implementation::write() {
   if (sums)
     sums->roll_back();
   for (const auto& field : fields.unwritten()) {
+    compaction.note_change(table::replicas, field.key, field.value.size());
     auto key = lmdb_value(field.key);
     auto data = lmdb_value(field.value);
     if (const auto rc = mdb_put(txn.get(), env.dbi(table::replicas), &key, &data, 0);
@@ -454,7 +462,7 @@ attempt lmdb_store::implementation::write() {
   }
   auto done = put_all(txn.get());
   if (done.rc == MDB_SUCCESS && !done.refused)
-    done.rc = log.write(txn.get(), operations);
+    done.rc = log.write(txn.get(), operations, writes_meta(clean_log_row));
   if (done.rc == MDB_SUCCESS && !done.refused)
     done.rc = put_journal_rows(txn.get());
   if (done.rc == MDB_SUCCESS && !done.refused)
@@ -464,7 +472,7 @@ attempt lmdb_store::implementation::write() {
   if (done.rc == MDB_SUCCESS && !done.refused)
     done.rc = txn.commit();
   if (done.rc == MDB_SUCCESS && !done.refused) {
-    log.committed();
+    log.committed(compaction);
     flows.committed(operations);
     if (sums)
       sums->commit();
@@ -525,6 +533,7 @@ attempt lmdb_store::implementation::check_gaps(MDB_txn* txn) const {
 
 attempt lmdb_store::implementation::apply(MDB_cursor* cursor, std::size_t i) {
   const auto& op = operations[i];
+  compaction.note_change(op.where, op.key, op.value.size());
   if (op.what == verb::append)
     return append(cursor, i);
   if (op.what == verb::put)
@@ -681,9 +690,10 @@ int lmdb_store::implementation::put_journal_rows(MDB_txn* txn) {
 }
 
 int lmdb_store::implementation::put_row(MDB_txn* txn, std::string_view key,
-                                        std::string_view payload) const {
+                                        std::string_view payload) {
   auto value = std::string(value_header_bytes, '\0').append(payload);
   seal_value(table::meta, key, value.data(), value.size());
+  compaction.note_change(table::meta, key, value.size());
   auto lmdb_key = lmdb_value(key);
   auto data = lmdb_value(value);
   return mdb_put(txn, env.dbi(table::meta), &lmdb_key, &data, 0);
@@ -856,26 +866,12 @@ result<archive_step> lmdb_store::plan_archiving(const archive_request& request) 
                              + " MiB free; free some space so that records can be archived"});
 }
 
-// LMDB does not tell where its map is. The seal lies on a page that carries its own number, from
-// which the beginning of the map follows.
 void lmdb_store::trim() noexcept {
-  auto& env = impl_->env;
-  auto reader = env.read(); // keeps the map where it is
-  if (!reader)
-    return;
-  MDB_stat stat;
-  auto key = lmdb_value(seal_key);
-  MDB_val data;
-  if (mdb_env_stat(env.get(), &stat) != MDB_SUCCESS
-      || stat.ms_psize != static_cast<std::size_t>(::sysconf(_SC_PAGESIZE))
-      || mdb_get(reader->txn(), env.dbi(table::root), &key, &data) != MDB_SUCCESS)
-    return;
-  auto* seal_bytes = static_cast<char*>(data.mv_data);
-  auto* page = seal_bytes - reinterpret_cast<std::uintptr_t>(seal_bytes) % stat.ms_psize;
-  std::uint64_t page_number = 0;
-  std::memcpy(&page_number, page, sizeof page_number);
-  auto* map = page - page_number * stat.ms_psize;
-  ::madvise(map, env.map_bytes(), MADV_DONTNEED);
+  impl_->env.trim();
+}
+
+compactor& lmdb_store::compaction() noexcept {
+  return impl_->compaction;
 }
 
 result<lmdb_statistics> lmdb_store::statistics() const {
@@ -890,8 +886,8 @@ result<lmdb_statistics> lmdb_store::statistics() const {
   };
   MDB_envinfo info{};
   MDB_stat root{};
-  mdb_env_info(env.get(), &info);
-  mdb_env_stat(env.get(), &root);
+  mdb_env_info(mdb_txn_env(reader->txn()), &info);
+  mdb_env_stat(mdb_txn_env(reader->txn()), &root);
   lmdb_statistics facts;
   facts.map_bytes = env.map_bytes();
   facts.used_bytes = (info.me_last_pgno + 1) * root.ms_psize;

@@ -1,6 +1,7 @@
 // The store on disk: one LMDB environment per node.
 #pragma once
 
+#include "storage/compactor.hpp"
 #include "storage/content_sums.hpp"
 #include "storage/ordered_store.hpp"
 
@@ -42,6 +43,7 @@ struct lmdb_options {
   /// Bytes that log entries which were erased may take besides those that are there, and as many
   /// again as are there, before rows of the log are cleaned.
   std::uint64_t log_slack_bytes = std::uint64_t{32} << 20;
+  compaction_options compaction;
   /// Length of the journal. One of another length is replaced when there is room for that. 0:
   /// `store::journal` takes nothing, but what an earlier journal holds can be read.
   std::uint64_t journal_bytes = 0;
@@ -64,6 +66,10 @@ inline constexpr std::string_view ring_row = "touchline/journal-ring";
 
 /// Once table meta has this row, the store has format 7.
 inline constexpr std::string_view archive_row = "touchline/archive";
+
+/// A transaction that writes this row of table meta also frees the space of all erased log entries,
+/// provided that few entries are left.
+inline constexpr std::string_view clean_log_row = "touchline/clean-log";
 
 /// Free disk space without which nothing is archived.
 inline constexpr std::uint64_t archiving_room_bytes = std::uint64_t{16} << 20;
@@ -124,6 +130,9 @@ public:
 
   /// Drops the clean pages of the map from resident memory; they stay in the system's page cache.
   void trim() noexcept override;
+
+  /// Shrinks the data file.
+  compactor& compaction() noexcept;
 
   /// Equal for two stores that hold the same content of a group, as of the last committed
   /// transaction. 0 when the store keeps no sums.

@@ -23,9 +23,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr auto table_name = "lock.mdb";
-constexpr auto new_table_name = "lock.mdb.new";
-
 /// Whether the file system may write a block that a file has to a new place.
 bool moves_blocks(int file) {
   struct statfs about {};
@@ -64,14 +61,13 @@ int reserve(int file, off_t bytes) {
 }
 
 /// False when there is no room for another one beside it.
-bool replace(const fs::path& directory, off_t bytes) {
-  const auto path = directory / new_table_name;
+bool replace(const fs::path& old_path, off_t bytes) {
+  const fs::path path = old_path.string() + ".new";
   ::unlink(path.c_str());
   const file_descriptor file{
     ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, private_file_mode)};
   std::ignore = give_to_owner_of_parent(path);
-  if (file && reserve(file.get(), bytes) == 0
-      && std::rename(path.c_str(), (directory / table_name).c_str()) == 0)
+  if (file && reserve(file.get(), bytes) == 0 && std::rename(path.c_str(), old_path.c_str()) == 0)
     return true;
   ::unlink(path.c_str());
   return false;
@@ -79,18 +75,16 @@ bool replace(const fs::path& directory, off_t bytes) {
 
 } // namespace
 
-tl::expected<void, storage_error> reserve_reader_table(const fs::path& directory,
-                                                       unsigned readers) {
+tl::expected<void, storage_error> reserve_reader_table(const fs::path& path, unsigned readers) {
   // LMDB's header takes less than 4 KiB, each reader one cache line.
   const auto bytes = static_cast<off_t>(4096 + 64 * (std::uint64_t{readers} + 1));
-  const auto path = directory / table_name;
   const file_descriptor file{::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, private_file_mode)};
   if (!file)
     return tl::make_unexpected(system_error(errno, "create", path));
   // A command that root runs on a service's directory must not lock the service out.
   std::ignore = give_to_owner_of_parent(path);
   if (!is_empty(file.get()) && moves_blocks(file.get()) && !is_in_use(file.get())
-      && replace(directory, bytes))
+      && replace(path, bytes))
     return {};
   if (const auto error = reserve(file.get(), bytes); error != 0)
     return tl::make_unexpected(system_error(error, "reserve space for", path));

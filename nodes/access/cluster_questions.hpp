@@ -66,6 +66,9 @@ public:
   /// was. For who asks for many.
   void ask_with(std::string token) { who_.set_token(std::move(token)); }
 
+  /// What a request says about its sender.
+  const cluster::Credential& credential() const noexcept { return who_; }
+
   /// Whom the cluster takes the asking one for, and what he may.
   operator_result<done> who_am_i();
 

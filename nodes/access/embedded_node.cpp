@@ -1,6 +1,7 @@
 #include "nodes/access/embedded_node.hpp"
 
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/cluster/cluster.pb.h"
 
 #include <algorithm>
 #include <cstdio>
@@ -16,6 +17,10 @@ tl::expected<std::unique_ptr<embedded_node>, refusal> embedded_node::start(
     return tl::unexpected{node.error()};
   out->node_ = std::move(*node);
   return out;
+}
+
+tl::expected<cluster::Reply, refusal> embedded_node::ask(const cluster::Request& request) const {
+  return node_->ask(request);
 }
 
 std::string embedded_node::summary() const {

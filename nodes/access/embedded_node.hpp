@@ -30,6 +30,9 @@ public:
   /// Why the node cannot go on; nothing while it can.
   std::optional<refusal> failure() const { return node_->failure(); }
 
+  /// See `cluster_node::ask`.
+  tl::expected<cluster::Reply, refusal> ask(const cluster::Request& request) const;
+
   /// What the node did since it was started, for people: messages by name, records, syncs,
   /// restarts, elapsed time.
   std::string summary() const;

@@ -39,6 +39,13 @@ tl::expected<std::unique_ptr<league_access>, refusal> open_access(const common_o
   return enter_by_door(options, embedded.error());
 }
 
+tl::expected<std::unique_ptr<league_access>, refusal> open_existing(const common_options& options) {
+  if (!options.connect && options.why_not_local.empty())
+    if (auto there = check_stored(options.config); !there)
+      return tl::unexpected<refusal>{{NOT_FOUND, there.error()}};
+  return open_access(options);
+}
+
 tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_data_directory(
   const configuration& config) {
   if (auto there = check_stored(config); !there)

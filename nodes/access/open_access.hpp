@@ -18,6 +18,9 @@ namespace touchline::nodes {
 tl::expected<std::unique_ptr<league_access>, refusal> open_access(const common_options& options,
                                                                   bool has_door = false);
 
+/// Like `open_access`, but fails instead of creating a data directory.
+tl::expected<std::unique_ptr<league_access>, refusal> open_existing(const common_options& options);
+
 /// Opens the data directory of a configuration for reading. Fails if it is missing, in use, damaged
 /// or another application's.
 tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_data_directory(

@@ -7,8 +7,10 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/background_thread.hpp"
 #include "nodes/cluster/health/backup_age.hpp"
+#include "nodes/cluster/health/compaction_watch.hpp"
 #include "nodes/cluster/health/stall_watch.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
@@ -40,6 +42,7 @@
 #include <array>
 #include <random>
 #include <thread>
+#include <tuple>
 
 namespace touchline::nodes {
 
@@ -355,6 +358,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   env.connections = peer_environment_;
   env.runtime = runtime_.get();
   env.store = store_.get();
+  env.compaction = &store_->compaction();
   env.time = x.time;
   env.partitions = config.runtime.partitions;
   env.self = *self_;
@@ -380,7 +384,9 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
         show_trouble(*system_, cluster::stalled_trouble, stalled ? 1 : 0);
         peer_environment_->ends->set_stalled(stalled);
       });
-  env.at_tick = [this](int64_t now_ms) {
+  env.at_tick = [this, compactions = cluster::compaction_watch{*system_, store_->compaction()}](
+                  int64_t now_ms) mutable {
+    compactions.look(now_ms);
     if (stall_watch_)
       stall_watch_->beat();
     load_.sample(now_ms);
@@ -481,6 +487,8 @@ tl::expected<void, refusal> cluster_node::wait_until_leading() {
     else
       std::this_thread::sleep_for(std::chrono::microseconds{200});
   }
+  // The node's actor answers only after it has read the map, which says what the store may use.
+  std::ignore = key();
   return {};
 }
 
@@ -565,6 +573,26 @@ void cluster_node::wait_until_readable(int64_t timeout_ms) const {
     asked.push_back(ask(replica));
   for (auto& x : asked)
     x.receive([](const refusal&) {}, [](const caf::error&) {});
+}
+
+tl::expected<cluster::Reply, refusal> cluster_node::ask(const cluster::Request& request) const {
+  constexpr std::chrono::seconds timeout{20};
+  constexpr std::chrono::milliseconds retry_pause{20};
+  cluster::serve_request question;
+  question.who.node = self_->id();
+  question.body = request;
+  caf::scoped_actor self{*system_};
+  for (const auto deadline = std::chrono::steady_clock::now() + timeout;;) {
+    auto reply = cluster::failed(DEADLINE_EXCEEDED, "The node did not respond in time. Try again.");
+    self->request(node_, timeout, question)
+      .receive([&reply](cluster::Reply& x) { reply = std::move(x); }, [](const caf::error&) {});
+    const auto code = static_cast<ErrorCode>(reply.code());
+    if (code == OK)
+      return reply;
+    if (code != UNAVAILABLE || std::chrono::steady_clock::now() > deadline)
+      return tl::unexpected<refusal>{{code, reply.text()}};
+    std::this_thread::sleep_for(retry_pause);
+  }
 }
 
 bool cluster_node::drain(int64_t timeout_ms) {

@@ -28,6 +28,8 @@ class Life;
 class Node;
 class NodeStatus;
 class peer_table;
+class Reply;
+class Request;
 class replica_table;
 class replicated_log;
 class stall_watch;
@@ -114,6 +116,10 @@ public:
   /// Waits until the store shows everything that this node has acknowledged as a leader, for at
   /// most `timeout_ms` for each partition. Thread safe.
   void wait_until_readable(int64_t timeout_ms) const;
+
+  /// Answers a request as it would another node's: without checking rights, and for itself alone.
+  /// Retries for some seconds while the answer is UNAVAILABLE.
+  tl::expected<cluster::Reply, refusal> ask(const cluster::Request& request) const;
 
   /// Hands over what it leads, for at most `timeout_ms`; false when it still leads something.
   bool drain(int64_t timeout_ms);

@@ -17,6 +17,10 @@
 #include <string>
 #include <vector>
 
+namespace touchline::storage {
+class compactor;
+} // namespace touchline::storage
+
 namespace touchline::cluster {
 
 /// The connections of a process to nodes, by node. Thread safe.
@@ -62,6 +66,8 @@ struct node_environment {
   std::shared_ptr<peer_environment> connections;
   actors::runtime* runtime = nullptr;
   storage::store* store = nullptr;
+  /// Null for a store without a data file.
+  storage::compactor* compaction = nullptr;
   const actors::clock* time = nullptr;
   std::string cluster;
   uint32_t partitions = 1;

@@ -8,6 +8,7 @@
 #include "nodes/configuration/log_settings.hpp"
 #include "nodes/front/front.hpp"
 #include "nodes/telemetry/span_exporter.hpp"
+#include "text/program_name.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -92,6 +93,11 @@ int serve(const nodes::common_options& options, const front_configuration& confi
   served = running->get();
   spdlog::info("serving http{}://{}", config.server.certificate.empty() ? "" : "s",
                to_string(config.server.listen));
+  if (!(*league)->routes().uses_archive())
+    spdlog::warn("this data directory keeps the previous store format, so records are not archived "
+                 "and nothing can be deleted; once you no longer need to roll back, run \"{} "
+                 "upgrade finish --data-dir {}\"",
+                 program_name(), options.config.data_directory.string());
   if (auto first = (*running)->first_steps())
     std::cerr << *first << std::endl;
   constexpr int step_ms = 200;

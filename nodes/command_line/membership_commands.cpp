@@ -2,7 +2,10 @@
 
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/membership_report.hpp"
+#include "nodes/access/node_request.hpp"
+#include "nodes/access/open_access.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/command_line/standard_output.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "text/program_name.hpp"
 
@@ -106,25 +109,36 @@ int change_node(const common_options& options, cluster::ChangeNode::Wish wish, u
 }
 
 int finish_upgrade(const common_options& options) {
-  auto access = connect(options);
+  auto access = open_existing(options);
   if (!access)
-    return fail(access.error());
+    return fail(access.error().text);
+  cluster::Request question;
+  question.set_map(true);
+  const auto before = ask_node(**access, question);
+  if (!before)
+    return fail(before.error().text);
   // A controller of an older version would finish its own upgrade and report success.
-  auto map = read_map(**access);
-  if (!map)
-    return fail(map.error().text);
+  const auto is_standalone = before->map().cluster().empty();
   cluster::Node newest;
   newest.set_version(program_version());
-  if (auto finished = cluster::with_finished_upgrade(*map, newest); !finished)
+  if (auto finished = cluster::with_finished_upgrade(before->map(), newest);
+      !finished && !is_standalone)
     return fail(finished.error().text);
   cluster::Request wish;
   wish.set_finish_upgrade(true);
-  if (auto reply = (*access)->ask(wish); !reply)
+  if (auto reply = ask_node(**access, wish); !reply)
     return fail(reply.error().text);
-  std::cout << "The upgrade is finished. The new features are enabled, and nodes with an older "
-               "version can no longer join.\n"
-            << std::flush;
-  return std::cout ? 0 : fail("Cannot write to standard output.");
+  if (!is_standalone)
+    return print_result("The upgrade is finished. The new features are enabled, and nodes with an "
+                        "older version can no longer join.\n");
+  const auto after = ask_node(**access, question);
+  if (!after)
+    return fail(after.error().text);
+  if (cluster::revision_in_use(after->map()) < current_revision())
+    return fail("The server runs an older version. Restart it with version " + newest.version()
+                + " first.");
+  return print_result("The upgrade is finished. The new features are enabled, and older versions "
+                      "can no longer use this data directory.\n");
 }
 
 int transfer_partition(const common_options& options, uint32_t partition, uint32_t node) {

@@ -4,6 +4,7 @@
 #include "nodes/command_line/backup_commands.hpp"
 #include "nodes/command_line/cluster_commands.hpp"
 #include "nodes/command_line/command_line.hpp"
+#include "nodes/command_line/compact_command.hpp"
 #include "nodes/command_line/front_command.hpp"
 #include "nodes/command_line/help_layout.hpp"
 #include "nodes/command_line/setup_command.hpp"
@@ -29,7 +30,8 @@ std::string general_notes() {
            "(--connect). On a machine that runs a node, --config with the cluster's configuration "
            "file is enough to reach the cluster. The command then acts as an operator, using "
            "client-operator.pem from the directory of cluster.tls.ca, or else the node's own "
-           "certificate and identity.key. The commands nodes, partitions, shell and upgrade use "
+           "certificate and identity.key. The commands nodes, partitions, shell, compact and "
+           "upgrade use "
            "the service's configuration file by default.\n"
            "A command will not create data in the default data directory if that directory holds a "
            "cluster's nodes, or if --config names a cluster that has never run on this machine. "
@@ -64,6 +66,7 @@ int run_program(int argc, char** argv) {
   app.group(help_groups::backup);
   add_backup_commands(app, args, chosen);
   add_tenant_commands(app, args, chosen);
+  add_compact_command(app, args, chosen);
   add_upgrade_command(app, args, chosen);
   app.footer(general_notes());
   own.adapt(app, args);

@@ -123,7 +123,9 @@ void add_upgrade_command(CLI::App& app, arguments& args, chosen_command& chosen)
   auto* finish
     = upgrade->add_subcommand("finish", "Enable this version's features once all nodes run it");
   finish->footer(
-    "This cannot be undone: nodes with an older version can no longer join the cluster.");
+    "This cannot be undone: nodes with an older version can no longer join the cluster. With "
+    "--data-dir, it switches a standalone data directory to the new store format, which older "
+    "versions cannot read.");
   on_chosen(*finish, args, chosen, finish_upgrade, cluster_file::connect_by_default);
 }
 

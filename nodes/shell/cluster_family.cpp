@@ -1,4 +1,5 @@
-// nodes, partitions, transfer, drain, undrain, join, remove.
+// nodes, partitions, transfer, drain, undrain, join, remove, compact.
+#include "nodes/access/compaction.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
@@ -200,6 +201,15 @@ result join(session& with, const invocation&) {
     {{"command", line}, {"free_id", free}});
 }
 
+result compact_files(session& with, const invocation&) {
+  const auto done = nodes::compact_nodes(with.access(), with.questions().credential());
+  if (!done)
+    return tl::unexpected{with.explain(done.error())};
+  if (const auto errors = done->errors(); !errors.empty())
+    return tl::unexpected{done->text() + errors};
+  return report{done->json(), {}, done->text()};
+}
+
 std::string ask_drain(const invocation& how) {
   return "Move all leaders and replicas off node " + std::to_string(how.node(0)) + "?";
 }
@@ -271,6 +281,15 @@ std::vector<command> cluster_family() {
      "remove 2",
      ask_remove,
      remove_node},
+    {"compact",
+     {},
+     {},
+     "Archive records and return free space to the disk",
+     "Archives all records, cuts the logs and rewrites the data file of every node, while\n"
+     "commands continue. Each node needs free disk space for a copy of its data.",
+     "compact",
+     nullptr,
+     compact_files},
   };
 }
 

@@ -1,3 +1,4 @@
+#include "nodes/access/compaction.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/telemetry/resident_memory.hpp"
@@ -46,6 +47,7 @@ int simulate_pyramid(const season_options& options, const pyramid_configuration&
   std::cerr << (*access)->summary()
             << speed(what.seasons, played->played_now,
                      actors::system_clock().steady_ms() - began_ms);
+  std::cerr << compact_after_bulk_writes(**access);
   std::cout << format_seasons(played->seasons, options.format) << std::flush;
   return std::cout ? 0 : fail("Cannot write to standard output.");
 }

@@ -3,6 +3,7 @@
 #include "messages/amount_text.hpp"
 #include "messages/tables.hpp"
 #include "messages/values.hpp"
+#include "nodes/access/compaction.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
@@ -259,6 +260,7 @@ int simulate_seasons(const season_options& options, const simulation& what) {
     tables.push_back(std::move(season.table));
   }
   std::cerr << (*access)->summary();
+  std::cerr << compact_after_bulk_writes(**access);
   return print_result(format_tables(tables, options.format));
 }
 

@@ -26,6 +26,9 @@ touchline_tests(backup_tests
   LABELS cluster
   TIMEOUT 600)
 
+touchline_test(compact_test SOURCES compact_test.cpp LINKS touchline_real_cluster touchline_installed_league LABELS cluster TIMEOUT 600)
+add_dependencies(compact_test touchline)
+
 # The program of a version that is still to come, for upgrades.
 add_executable(touchline_next next_version.cpp)
 target_link_libraries(touchline_next PRIVATE touchline_server touchline_allocator touchline_warnings)

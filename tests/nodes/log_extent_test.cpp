@@ -108,4 +108,29 @@ BOOST_AUTO_TEST_CASE(entries_that_leave_the_journal_are_cut_early_unless_somebod
   BOOST_TEST(log.first_kept(15, {}, 0, false, 20).value_or(0) == 6U);
 }
 
+BOOST_AUTO_TEST_CASE(entries_are_old_when_the_log_is_idle_or_after_a_minute) {
+  auto log = log_of(5, 10);
+  BOOST_TEST(log.end_of_old_entries(1'000) == 0u);
+  BOOST_TEST(log.end_of_old_entries(5'999) == 0u);
+  BOOST_TEST(log.end_of_old_entries(6'000) == 6u);
+  log.restart_ageing(10'000);
+  for (int64_t second = 11; second < 140; ++second) {
+    log.append(log.end(), 10);
+    const uint64_t end_at_70 = 66;
+    BOOST_TEST(log.end_of_old_entries(second * 1'000)
+               == (second < 70 ? 0 : (second < 130 ? 6 : end_at_70)));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(old_entries_are_cut_except_for_the_newest_and_those_that_a_follower_needs) {
+  auto log = log_of(100, 128 << 10);
+  BOOST_TEST(log.first_recent(100, {}, 101, 2).value_or(0) == 97u);
+  BOOST_TEST(log.first_recent(100, {}, 101, 64).value_or(0) == 100u);
+  BOOST_TEST(log.first_recent(100, {}, 40, 2).value_or(0) == 40u);
+  BOOST_TEST(log.first_recent(100, {100, 30}, 101, 2).value_or(0) == 30u);
+  BOOST_TEST(!log.first_recent(100, {}, 0, 2));
+  log.cut(96);
+  BOOST_TEST(!log.first_recent(100, {}, 101, 2));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -30,3 +30,5 @@ touchline_test(storage_lost_meta_page_test SOURCES lost_meta_page_test.cpp LINKS
 
 touchline_test(storage_crash_test SOURCES crash_test.cpp LINKS touchline_storage)
 add_dependencies(storage_crash_test storage_crash_writer)
+
+touchline_test(storage_compaction_test SOURCES compaction_test.cpp LINKS touchline_storage APART compaction_full_disk_test)

@@ -32,7 +32,8 @@ node_inspection::node_inspection(caf::event_based_actor* self,
                                  std::shared_ptr<node_environment> environment, caf::actor node)
   : self_{self},
     environment_{std::move(environment)},
-    node_{std::move(node)} {}
+    node_{std::move(node)},
+    compaction_{self, environment_} {}
 
 void node_inspection::find(const AdminRequest& x, const reply_callback& then) {
   auto partition = routes().index_of(address_of(x));
@@ -59,6 +60,9 @@ void node_inspection::find(const AdminRequest& x, const reply_callback& then) {
     case AdminRequest::kMetrics:
       *reply.mutable_admin()->mutable_metrics()
         = collect_metrics(self_->home_system(), x.metrics().pattern(), self_id());
+      break;
+    case AdminRequest::kCompact:
+      *reply.mutable_admin()->mutable_compaction()->add_node() = compaction_.take(x.compact());
       break;
     case AdminRequest::kLogLevel:
       reply = set_log_level(x.log_level());

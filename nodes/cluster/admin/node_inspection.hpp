@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/runtime/inspection.hpp"
+#include "nodes/cluster/admin/node_compaction.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/cluster/node_environment.hpp"
 #include "nodes/records/state_replay.hpp"
@@ -68,6 +69,7 @@ private:
   caf::event_based_actor* self_;
   std::shared_ptr<node_environment> environment_;
   caf::actor node_;
+  node_compaction compaction_;
 };
 
 } // namespace touchline::cluster

@@ -57,6 +57,8 @@ need need_of(const Request& x) {
         case AdminRequest::kSupervisors:
         case AdminRequest::kMetrics:
           return need::look;
+        case AdminRequest::kCompact:
+          return x.admin().compact() == COMPACTION_STATUS ? need::look : need::act;
         case AdminRequest::kTail:
           return x.admin().tail().open_only() ? need::nothing : need::look;
         case AdminRequest::kOrder:
@@ -124,6 +126,8 @@ std::string describe(const Request& x) {
              + admin.log_level().level();
     case AdminRequest::kSnapshot:
       return "snapshot";
+    case AdminRequest::kCompact:
+      return admin.compact() == ARCHIVE_RECORDS ? "archive all records" : "compact the data files";
     case AdminRequest::kNote:
       return admin.note().what();
     default:

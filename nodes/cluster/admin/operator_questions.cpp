@@ -389,6 +389,10 @@ Reply merge_replies(const AdminRequest& question, std::vector<Reply>& replies) {
     case AdminRequest::kMetrics:
       *answer.mutable_metrics() = merge_metrics(replies);
       break;
+    case AdminRequest::kCompact:
+      for (auto& reply : replies)
+        answer.mutable_compaction()->MergeFrom(reply.admin().compaction());
+      break;
     case AdminRequest::kStatuses:
       for (auto& reply : replies)
         answer.mutable_statuses()->MergeFrom(reply.admin().statuses());

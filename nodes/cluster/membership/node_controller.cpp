@@ -21,8 +21,11 @@ bool node_actor::is_controller() const {
 
 caf::result<Reply> node_actor::to_controller(const Request& x) {
   if (is_controller()) {
-    if (x.has_finish_upgrade())
-      return change_map(with_finished_upgrade(map_, environment_->self));
+    // A node that has just started may not have put its own version into the map yet.
+    if (const auto& self = environment_->self; x.has_finish_upgrade())
+      return change_map(with_node(map_, self, false).and_then([&self](ClusterMap map) {
+        return with_finished_upgrade(std::move(map), self);
+      }));
     if (x.has_change())
       return change_map(with_wish(map_, x.change(), [this](const Node& node) {
         return node.id() == environment_->self.id() || !is_gone(node.id(), node.incarnation());

@@ -43,11 +43,11 @@ void log_extent::cut(uint64_t index) {
   assert(bytes_ == bytes_from(first_));
 }
 
-uint64_t log_extent::first_of_trailing_bytes(uint64_t applied) const {
+uint64_t log_extent::first_of_trailing_bytes(uint64_t applied, size_t max_bytes) const {
   auto from = std::min(applied + 1, end());
   for (size_t bytes = 0; from > first_; --from) {
     bytes += entry_bytes_[from - 1 - first_];
-    if (bytes > options_.trailing_bytes)
+    if (bytes > max_bytes)
       break;
   }
   return from;
@@ -71,7 +71,8 @@ std::optional<uint64_t> log_extent::first_kept(uint64_t applied,
     return std::nullopt;
   auto from = last_of(std::min(options_.trailing_entries, options_.max_kept_entries));
   if (expiring >= first_) {
-    const auto early = std::min(expiring + 1, std::max(from, first_of_trailing_bytes(applied)));
+    const auto early = std::min(
+      expiring + 1, std::max(from, first_of_trailing_bytes(applied, options_.trailing_bytes)));
     from = is_due ? std::max(from, early) : early;
   }
   auto least = std::max(first_, last_of(options_.max_kept_entries));
@@ -83,6 +84,40 @@ std::optional<uint64_t> log_extent::first_kept(uint64_t applied,
     from += (applied - from) / 2 + 1;
   // Little is not worth a transaction.
   if (from <= first_ + (at_once || expiring >= first_ ? 0 : options_.trailing_entries / 4))
+    return std::nullopt;
+  return from;
+}
+
+uint64_t log_extent::end_of_old_entries(int64_t now_ms) {
+  if (last_growth_.end != end())
+    last_growth_ = {end(), now_ms};
+  if (now_ms - last_growth_.time_ms >= options_.idle_log_ms)
+    old_end_ = end();
+  if (now_ms - ageing_.time_ms >= options_.log_age_ms) {
+    old_end_ = std::max(old_end_, ageing_.end);
+    ageing_ = {end(), now_ms};
+  }
+  return old_end_;
+}
+
+void log_extent::restart_ageing(int64_t now_ms) {
+  last_growth_ = ageing_ = {end(), now_ms};
+  old_end_ = 0;
+}
+
+std::optional<uint64_t> log_extent::first_recent(uint64_t applied,
+                                                 const std::vector<uint64_t>& wanted,
+                                                 uint64_t old_end, uint32_t partitions) const {
+  const auto kept_bytes = std::max(options_.old_log_bytes / partitions, options_.min_old_log_bytes);
+  // Little is not worth two transactions.
+  const auto least_gain = kept_bytes / 2;
+  if (old_end <= first_ || applied <= first_ || bytes_ < kept_bytes + least_gain)
+    return std::nullopt;
+  // Readers of live events find the end of the log by its last entry.
+  auto from = std::min({old_end, applied, first_of_trailing_bytes(applied, kept_bytes)});
+  for (const auto index : wanted)
+    from = std::min(from, index);
+  if (bytes_ - bytes_from(from) < least_gain)
     return std::nullopt;
   return from;
 }

@@ -46,15 +46,35 @@ public:
   std::optional<uint64_t> first_kept(uint64_t applied, const std::vector<uint64_t>& wanted,
                                      uint64_t offered, bool at_once, uint64_t expiring = 0) const;
 
+  /// The entry after the last one that is old (see `replica_options::idle_log_ms`). Call it
+  /// regularly, because an entry's age counts from the first call that sees it.
+  uint64_t end_of_old_entries(int64_t now_ms);
+
+  /// All entries count as new.
+  void restart_ageing(int64_t now_ms);
+
+  /// Like `first_kept`, for cutting the entries before `old_end` on a node with so many partitions.
+  std::optional<uint64_t> first_recent(uint64_t applied, const std::vector<uint64_t>& wanted,
+                                       uint64_t old_end, uint32_t partitions) const;
+
 private:
-  /// The first of the entries up to `applied` that fit into `trailing_bytes`.
-  uint64_t first_of_trailing_bytes(uint64_t applied) const;
+  /// The first of the entries up to `applied` that fit into `max_bytes`.
+  uint64_t first_of_trailing_bytes(uint64_t applied, size_t max_bytes) const;
+
+  /// Where the log ended at a time.
+  struct sample {
+    uint64_t end = 0;
+    int64_t time_ms = 0;
+  };
 
   replica_options options_;
   uint64_t first_ = 1;
   std::deque<uint32_t> entry_bytes_;
   /// The sum of `entry_bytes_`.
   size_t bytes_ = 0;
+  sample last_growth_;
+  sample ageing_;
+  uint64_t old_end_ = 0;
 };
 
 } // namespace touchline::cluster

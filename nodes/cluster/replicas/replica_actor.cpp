@@ -95,6 +95,7 @@ caf::behavior replica_actor::make_behavior() {
             compact(true);
             settle();
           },
+          [this](shrink_log) { return ask_to_shrink(); },
           [this](place_replicas& x) { wanted_ = std::move(x.wanted); },
           [this](hand_over x) { return hand_leadership(x.node); },
           [this](abdicate) { abdicate_now(); },
@@ -202,6 +203,7 @@ void replica_actor::leave_core(const refusal& why) {
   reach_ = {};
   for (auto& reader : std::exchange(readers_, {}))
     reader.promise.deliver(why);
+  end_shrinking(why);
   floor_ = hold_until_ = durable_write_ = logged_write_ = last_write_;
   tick_at_ms_ = 0;
 }
@@ -824,12 +826,7 @@ uint64_t replica_actor::offered_entry() const {
 /// The last entry that is about to leave the journal. While a member is away the log keeps its
 /// usual length, so that the member needs no snapshot.
 uint64_t replica_actor::expiring_entry() const {
-  const auto is_there = [this](const consensus::server& x) {
-    return x.id == environment_->self || environment_->network->connected(consensus::node_of(x.id));
-  };
-  return std::ranges::all_of(core_->members().servers, is_there)
-           ? environment_->store->expiring_log_index(group_)
-           : 0;
+  return are_members_connected() ? environment_->store->expiring_log_index(group_) : 0;
 }
 
 /// The content is the snapshot: what has been applied may go from the log.
@@ -838,13 +835,18 @@ void replica_actor::compact(bool at_once) {
     return;
   auto from
     = log_.first_kept(applied_, wanted_entries(), offered_entry(), at_once, expiring_entry());
-  if (!from)
-    return;
+  if (from)
+    cut_before(*from, false, {});
+}
+
+/// Consensus cuts only once at each index, so the newest one is left for the last cut.
+bool replica_actor::cut_before(uint64_t from, bool is_last, pending_write what) {
+  const auto index = is_last || from >= applied_ ? applied_ : applied_ - 1;
   effects fx;
-  auto point = core_->compact(applied_, applied_ + 1 - *from, now(), fx);
+  auto point = core_->compact(index, index + 1 - from, now(), fx);
   perform(std::move(fx));
   if (!core_ || !point)
-    return;
+    return false;
   // What leaves the log is in the content, durably.
   auto first = core_->first_index();
   assert(point->index <= applied_ && first <= applied_ + 1);
@@ -854,7 +856,8 @@ void replica_actor::compact(bool at_once) {
     batch.put_replica(group_, history_field, encode_history(core_->history()));
   erase_entries(batch, group_, log_.first(), first);
   log_.cut(first);
-  write_log(std::move(batch), {});
+  write_log(std::move(batch), what);
+  return true;
 }
 
 void replica_actor::begin_fetch(const consensus::snapshot_offer& offer) {
@@ -1036,6 +1039,8 @@ void replica_actor::upkeep() {
   watch_members();
   watch_disk();
   compact();
+  if (core_)
+    shrink();
   if (core_)
     reconcile();
   settle();

@@ -132,6 +132,14 @@ private:
     caf::response_promise promise;
   };
 
+  /// An operator's request to cut the entries before `end`.
+  struct shrink_request {
+    caf::response_promise promise;
+    uint64_t end = 0;
+    int64_t since_ms = 0;
+    bool is_under_way = false;
+  };
+
   // -- life ---------------------------------------------------------------------------------------
 
   void load();
@@ -191,6 +199,8 @@ private:
   void mark_content() const;
   /// `at_once`: also when it is not too long.
   void compact(bool at_once = false);
+  /// `is_last`: no further cut may be needed before the next entry. False if nothing was cut.
+  bool cut_before(uint64_t from, bool is_last, pending_write what);
   std::vector<uint64_t> wanted_entries() const;
   uint64_t offered_entry() const;
   uint64_t expiring_entry() const;
@@ -204,6 +214,15 @@ private:
   void dissolved();
   Reply give_content(const ContentQuery& query);
   void wait_for_content(caf::response_promise promise);
+
+  // -- old entries --------------------------------------------------------------------------------
+
+  bool are_members_connected() const;
+  caf::response_promise ask_to_shrink();
+  void shrink();
+  void clean_log();
+  void log_cleaned();
+  void end_shrinking(const refusal& outcome);
 
   // -- members ------------------------------------------------------------------------------------
 
@@ -285,6 +304,9 @@ private:
   int64_t waits_since_ms_ = 0;
   log_extent log_;
   log_reach reach_;
+  std::optional<shrink_request> shrink_request_;
+  /// From a cut of old entries until the store has freed their space.
+  bool is_cleaning_log_ = false;
 
   content_transfer transfer_;
   /// When another node last asked for content.

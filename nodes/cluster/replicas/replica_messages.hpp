@@ -96,6 +96,9 @@ struct dissolve {};
 /// Cut the log now, as far as nobody needs it.
 struct cut_log {};
 
+/// Treat all entries of the log as old. Answered with a `refusal` when their space is free.
+struct shrink_log {};
+
 /// A piece of content, asked for by this replica, or why there is none.
 struct content_arrived {
   std::string cursor;
@@ -164,6 +167,7 @@ CAF_BEGIN_TYPE_ID_BLOCK(touchline_replica, first_custom_type_id + 300)
   CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::ReplicaStatus))
   CAF_ADD_TYPE_ID(touchline_replica, (touchline::refusal))
   CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::round_overdue))
+  CAF_ADD_TYPE_ID(touchline_replica, (touchline::cluster::shrink_log))
 CAF_END_TYPE_ID_BLOCK(touchline_replica)
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::proposals_waiting)
@@ -180,6 +184,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::hand_over)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::abdicate)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::dissolve)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::cut_log)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::shrink_log)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::map_proposal)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::content_arrived)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::content_request)

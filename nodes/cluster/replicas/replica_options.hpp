@@ -33,6 +33,13 @@ struct replica_options {
   /// Entries that are about to leave the journal are cut early, except for so many bytes of the
   /// trailing ones.
   size_t trailing_bytes = size_t{1} << 20;
+  /// Entries are old when the log has not grown for `idle_log_ms`, and otherwise after one to two
+  /// times `log_age_ms`. Old entries are cut, except for the newest: a node keeps `old_log_bytes`
+  /// of them for all partitions together, but at least `min_old_log_bytes` for each.
+  int64_t idle_log_ms = 5'000;
+  int64_t log_age_ms = 60'000;
+  size_t old_log_bytes = size_t{1} << 20;
+  size_t min_old_log_bytes = size_t{64} << 10;
   /// Bytes of one piece of content.
   size_t piece_bytes = size_t{1} << 20;
   /// Effects that wait for the writer; more stay in the log until they do.
