@@ -3,7 +3,6 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/records/record_json.hpp"
-#include "nodes/records/stored_state.hpp"
 #include "text/program_name.hpp"
 
 #include <iostream>
@@ -32,17 +31,6 @@ tl::expected<DeadLetter, std::string> find_letter(const storage::store& store,
 
 int printed() {
   return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
-}
-
-/// A league system that exists: a data directory that holds no data is not made one.
-tl::expected<std::unique_ptr<league_access>, std::string> open_existing(
-  const common_options& options) {
-  if (auto there = check_stored(options.config); !options.connect && !there)
-    return tl::unexpected{there.error()};
-  auto access = open_access(options);
-  if (!access)
-    return tl::unexpected{access.error().text};
-  return std::move(*access);
 }
 
 } // namespace
@@ -83,7 +71,7 @@ int show_dead_letter(const common_options& options, const std::string& id) {
 int retry_dead_letter(const common_options& options, const std::string& id) {
   auto access = open_existing(options);
   if (!access)
-    return fail(access.error());
+    return fail(access.error().text);
   auto letter = find_letter((*access)->store(), id);
   if (!letter)
     return fail(letter.error());
@@ -102,7 +90,7 @@ int retry_dead_letter(const common_options& options, const std::string& id) {
 int drop_dead_letter(const common_options& options, const std::string& id) {
   auto access = open_existing(options);
   if (!access)
-    return fail(access.error());
+    return fail(access.error().text);
   if (auto letter = find_letter((*access)->store(), id); !letter)
     return fail(letter.error());
   auto reply = (*access)->drop_dead_letter(id);
