@@ -15,9 +15,10 @@ namespace touchline::storage {
 
 namespace {
 
-// LMDB derives the second name from the first.
-constexpr auto copy_name = "data.mdb.new";
-constexpr auto copy_lock_name = "data.mdb.new-lock";
+/// A folder, because LMDB records MDB_NOSUBDIR in the file, where it would count as damage.
+std::filesystem::path copy_folder(const data_directory& directory) {
+  return directory.path() / "compacting";
+}
 
 /// Changed rows that one transaction writes. LMDB keeps a page in memory for each.
 constexpr std::size_t max_refreshed_rows = 8'192;
@@ -63,14 +64,15 @@ bool is_orphan(int file) {
 // -- files --------------------------------------------------------------------
 
 void lmdb_copy::remove_files(const data_directory& directory) noexcept {
-  for (const auto* name : {copy_name, copy_lock_name})
-    ::unlink((directory.path() / name).c_str());
+  std::error_code ignored;
+  std::filesystem::remove_all(copy_folder(directory), ignored);
 }
 
 result<void> lmdb_copy::create() {
   const auto& directory = source_.directory();
-  const auto file = directory.path() / copy_name;
-  const auto lock = directory.path() / copy_lock_name;
+  const auto folder = copy_folder(directory);
+  const auto file = folder / directory.data_file().filename();
+  const auto lock = folder / directory.reader_table_file().filename();
   struct stat model {};
   if (::lstat(directory.data_file().c_str(), &model) != 0)
     return tl::make_unexpected(system_error(errno, "compact", directory.data_file()));
@@ -80,12 +82,14 @@ result<void> lmdb_copy::create() {
                                 + " because it is a symbolic link; link the whole data directory "
                                   "instead"});
   remove_files(directory);
+  if (const auto failed = create_private_directory(folder, new_owner::owner_of_parent))
+    return tl::make_unexpected(system_error(failed.value(), "create", folder));
   for (const auto& path : {file, lock})
     if (const auto failed = create_like(path, model); failed != 0)
       return tl::make_unexpected(system_error(failed, "create", path));
   if (auto reserved = reserve_reader_table(lock, source_.reader_slots()); !reserved)
     return reserved;
-  const auto rc = source_.open_env(env_, file, MDB_NOSUBDIR, trim_interval_bytes);
+  const auto rc = source_.open_env(env_, folder, trim_interval_bytes);
   if (rc != MDB_SUCCESS)
     return tl::make_unexpected(source_.error(rc, "create a compacted copy of"));
   return {};
@@ -110,10 +114,9 @@ result<std::uint64_t> lmdb_copy::replace_source(changed_rows changes,
   // The lock file names the newest transaction, and a tool that has the old one open would keep it
   // from being reset. So the new data file must never appear beside the old lock file.
   const auto& directory = source_.directory();
-  for (const auto& [name, target] : {std::pair{copy_lock_name, directory.reader_table_file()},
-                                     std::pair{copy_name, directory.data_file()}}) {
+  for (const auto& target : {directory.reader_table_file(), directory.data_file()}) {
     before_step();
-    if (std::rename((directory.path() / name).c_str(), target.c_str()) != 0)
+    if (std::rename((copy_folder(directory) / target.filename()).c_str(), target.c_str()) != 0)
       return tl::make_unexpected(system_error(errno, "replace", target));
   }
   const auto new_bytes = file_bytes_of(env_);

@@ -308,7 +308,7 @@ unsigned lmdb_environment::reader_slots() const noexcept {
   return readers_ + spare_readers;
 }
 
-int lmdb_environment::open_env(MDB_env*& env, const std::filesystem::path& path, unsigned flags,
+int lmdb_environment::open_env(MDB_env*& env, const std::filesystem::path& path,
                                std::size_t map_bytes) const {
   auto rc = mdb_env_create(&env);
   if (rc == MDB_SUCCESS)
@@ -320,7 +320,7 @@ int lmdb_environment::open_env(MDB_env*& env, const std::filesystem::path& path,
   // No MDB_WRITEMAP: a full disk would be a SIGBUS. No MDB_NOSYNC: acknowledged means synced.
   // MDB_NORDAHEAD: entities are read one by one, and what is read ahead counts as resident.
   if (rc == MDB_SUCCESS)
-    rc = mdb_env_open(env, path.c_str(), flags | MDB_NOTLS | MDB_NORDAHEAD, private_file_mode);
+    rc = mdb_env_open(env, path.c_str(), MDB_NOTLS | MDB_NORDAHEAD, private_file_mode);
   return rc;
 }
 
@@ -329,7 +329,7 @@ result<void> lmdb_environment::open(std::size_t map_bytes) {
       !reserved)
     return reserved;
   MDB_env* env = nullptr;
-  auto rc = open_env(env, directory_.path(), 0, map_bytes);
+  auto rc = open_env(env, directory_.path(), map_bytes);
   env_ = env;
   // What processes read that were killed meanwhile would keep old pages, and take places, as long
   // as a tool has the store open.

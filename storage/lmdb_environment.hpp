@@ -137,10 +137,9 @@ public:
   /// Drops the clean pages of the map from resident memory.
   void trim() noexcept;
 
-  /// Opens `path` as `env`, with this environment's settings. Returns LMDB's code; `env` has to be
-  /// closed in any case.
-  int open_env(MDB_env*& env, const std::filesystem::path& path, unsigned flags,
-               std::size_t map_bytes) const;
+  /// Opens the folder `path` as `env`, with this environment's settings. Returns LMDB's code; `env`
+  /// has to be closed in any case.
+  int open_env(MDB_env*& env, const std::filesystem::path& path, std::size_t map_bytes) const;
 
   /// Creates the archive's tables, or the others, in a transaction of another environment, with the
   /// handles that they have here. Returns LMDB's code.

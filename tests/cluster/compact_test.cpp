@@ -46,12 +46,21 @@ struct own_directory {
     return ended.out;
   }
 
+  std::string events() const {
+    const work_folder target;
+    out({"export", target / "events.jsonl"});
+    return read_file(target / "events.jsonl");
+  }
+
   uint64_t bytes() const { return std::filesystem::file_size(data + "/data.mdb"); }
 
   std::unique_ptr<storage::lmdb_store> open() const {
     storage::lmdb_options options;
     options.path = data;
-    return storage::lmdb_store::open(options).value();
+    auto store = storage::lmdb_store::open(options);
+    if (!store)
+      BOOST_FAIL(store.error().text);
+    return std::move(*store);
   }
 
   bool has_format(uint64_t format) const {
@@ -63,9 +72,14 @@ struct own_directory {
 struct own_server {
   explicit own_server(const own_directory& directory)
     : front{output,
-            {program, "front", "--data-dir", directory.data, "--listen",
-             "127.0.0.1:" + std::to_string(free_port())}} {
+            {program, "front", "--config", write_settings(), "--data-dir", directory.data,
+             "--listen", "127.0.0.1:" + std::to_string(free_port())}} {
     BOOST_TEST_REQUIRE(eventually([this] { return has_said("serving http"); }));
+  }
+
+  std::string write_settings() const {
+    write_file(output / "server.conf", "touchline {\n archive {\n after = 1s\n }\n}\n");
+    return output / "server.conf";
   }
 
   bool has_said(const std::string& text) const { return mentions(front.error_so_far(), text); }
@@ -85,7 +99,7 @@ struct own_server {
 BOOST_AUTO_TEST_CASE(a_stopped_directory_keeps_its_format_until_the_upgrade_is_finished) {
   own_directory old;
   old.unpack("29d063c-one.tar.xz");
-  const auto events = old.out({"export"});
+  const auto events = old.events();
   const auto bytes_at_first = old.bytes();
   BOOST_TEST(mentions(old.out({"compact"}), "touchline upgrade finish"));
   BOOST_TEST(old.bytes() < bytes_at_first);
@@ -100,7 +114,7 @@ BOOST_AUTO_TEST_CASE(a_stopped_directory_keeps_its_format_until_the_upgrade_is_f
   BOOST_TEST(report["nodes"][0]["bytes_after"] <= old.bytes());
   BOOST_TEST(old.bytes() < bytes_before);
   BOOST_TEST(old.open()->statistics().value().records == 0U);
-  BOOST_TEST((old.out({"export"}) == events));
+  BOOST_TEST((old.events() == events));
 }
 
 BOOST_AUTO_TEST_CASE(a_server_says_how_to_finish_the_upgrade_and_compacts_when_asked) {

@@ -14,6 +14,7 @@
 #include <atomic>
 #include <csignal>
 #include <fstream>
+#include <iostream>
 #include <sstream>
 #include <thread>
 
@@ -79,6 +80,14 @@ std::uint64_t steps_in(const store& source) {
   return std::stoull(source.meta("steps").value().value_or("0"));
 }
 
+/// For other threads and processes, in which Boost.Test cannot be used.
+void must_succeed(const result<void>& outcome) {
+  if (outcome)
+    return;
+  std::cerr << outcome.error().text << '\n';
+  ::_exit(1);
+}
+
 /// Safe on any thread.
 result<void> write_step(store& target) {
   const auto step = steps_in(target);
@@ -142,7 +151,7 @@ void check_content(const lmdb_store& source) {
 }
 
 bool has_leftovers(const fs::path& path) {
-  return fs::exists(path / "data.mdb.new") || fs::exists(path / "data.mdb.new-lock");
+  return fs::exists(path / "compacting");
 }
 
 /// A counter that outlives a child process.
@@ -310,7 +319,7 @@ BOOST_AUTO_TEST_CASE(too_many_changes_end_the_compaction_and_not_the_writes) {
   auto options = small_options(folder.path());
   std::unique_ptr<lmdb_store> store;
   options.compaction.max_changed_keys = 3;
-  options.compaction.before_step = [&store](bool) { write_step(*store).value(); };
+  options.compaction.before_step = [&store](bool) { must_succeed(write_step(*store)); };
   store = value_of(lmdb_store::open(options));
   fill(*store);
   BOOST_TEST(!store->compaction().run());
@@ -378,7 +387,7 @@ BOOST_AUTO_TEST_CASE(kill_9_before_any_step_loses_nothing) {
             ::kill(::getpid(), SIGKILL);
         };
         store = lmdb_store::open(options).value();
-        store->compaction().run().value();
+        must_succeed(store->compaction().run());
       });
       const auto store = value_of(lmdb_store::open(options));
       BOOST_TEST(steps_in(*store) == (*acknowledged).load());
@@ -398,10 +407,10 @@ BOOST_AUTO_TEST_CASE(kill_9_at_any_moment_of_archiving_and_compaction_loses_noth
     const auto store = lmdb_store::open(options).value();
     for (auto request = small_steps();;) {
       store->compaction().start();
-      write_step(*store).value();
+      must_succeed(write_step(*store));
       *acknowledged = steps_in(*store);
       auto step = store->plan_archiving(request).value();
-      commit(*store, step.batch).value();
+      must_succeed(commit(*store, step.batch));
       request.cursor = step.at_end ? "" : step.next_cursor;
     }
   };
@@ -458,7 +467,7 @@ BOOST_AUTO_TEST_CASE(the_copy_gives_its_space_to_a_commit_that_needs_it,
   options.compaction.step_bytes = 1 << 20;
   // The copy stays until the commit has run into the full disk.
   options.compaction.before_step = [&](bool) {
-    if (fs::file_size(options.path / "data.mdb.new") < 2 << 20)
+    if (fs::file_size(options.path / "compacting/data.mdb") < 2 << 20)
       return;
     disk.fill();
     const auto bytes = fs::file_size(disk.path() / "filler") - (64 << 10);
