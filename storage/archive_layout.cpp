@@ -1,7 +1,6 @@
 #include "storage/archive_layout.hpp"
 
 #include "storage/compression.hpp"
-#include "storage/flow_rows.hpp"
 #include "storage/limits.hpp"
 #include "storage/varint.hpp"
 
@@ -129,7 +128,12 @@ std::string_view owner_of_index_row(std::string_view key) noexcept {
     return key.substr(key.size() - index_owner_bytes);
   if (key.size() > 1 + index_hash_bytes && key.front() == entity_row_tag)
     return key.substr(1 + index_hash_bytes);
-  return owner_of_flow_row(key);
+  if (key.starts_with(count_row_tag) && key.size() == 1 + index_owner_bytes)
+    return key.substr(1);
+  if ((key.starts_with(beginnings_row_tag) || key.starts_with(set_aside_row_tag))
+      && key.size() > block_row_head_bytes)
+    return key.substr(block_row_head_bytes);
+  return {};
 }
 
 } // namespace touchline::storage

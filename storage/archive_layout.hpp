@@ -108,6 +108,13 @@ struct indexed_records {
   static std::optional<indexed_records> decode(std::string_view payload) noexcept;
 };
 
+/// The first bytes of the keys of the rows in flow_rows.hpp, and the bytes before the address in a
+/// block row's key.
+inline constexpr char count_row_tag = 'c';
+inline constexpr char beginnings_row_tag = 'b';
+inline constexpr char set_aside_row_tag = 'd';
+inline constexpr std::size_t block_row_head_bytes = 1 + 2 * position_bytes;
+
 /// The address that decides which group a row of the index belongs to; empty if the key is not
 /// valid.
 std::string_view owner_of_index_row(std::string_view key) noexcept;

@@ -10,8 +10,6 @@ namespace touchline::storage {
 
 namespace {
 
-constexpr std::size_t block_row_head_bytes = 1 + 2 * position_bytes;
-
 /// The records of a block that one block row lists.
 class block_row {
 public:
@@ -115,15 +113,6 @@ std::vector<dated_record> read_block_row(std::string_view key, std::string_view 
                    first + take_varint(payload).value_or(0)});
   }
   return out;
-}
-
-std::string_view owner_of_flow_row(std::string_view key) noexcept {
-  if (key.starts_with(count_row_tag) && key.size() == 1 + index_owner_bytes)
-    return key.substr(1);
-  if ((key.starts_with(beginnings_row_tag) || key.starts_with(set_aside_row_tag))
-      && key.size() > block_row_head_bytes)
-    return key.substr(block_row_head_bytes);
-  return {};
 }
 
 void flow_row_writer::add(std::string_view address, const record_block& block, std::uint64_t first,

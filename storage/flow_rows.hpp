@@ -21,10 +21,6 @@
 
 namespace touchline::storage {
 
-inline constexpr char count_row_tag = 'c';
-inline constexpr char beginnings_row_tag = 'b';
-inline constexpr char set_aside_row_tag = 'd';
-
 /// The class in which a record is counted.
 record_class class_of(const record_facts& facts) noexcept;
 
@@ -36,9 +32,6 @@ void add_count_row(std::string_view payload, record_counts& counts);
 
 /// The records in a block row, newest first.
 std::vector<dated_record> read_block_row(std::string_view key, std::string_view payload);
-
-/// Like `owner_of_index_row`, for these rows.
-std::string_view owner_of_flow_row(std::string_view key) noexcept;
 
 /// Keeps these rows up to date during one step of archiving.
 class flow_row_writer {

@@ -1,5 +1,7 @@
 #include "storage/overlaid_store.hpp"
 
+#include "storage/record_facts.hpp"
+
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -35,6 +37,21 @@ result<std::optional<std::string>> overlaid_store::get(table where, std::string_
   if (!payload)
     return tl::make_unexpected(payload.error());
   return std::string{*payload};
+}
+
+// Uses the index below. It may name records that are erased here, which `find_flow` allows.
+result<void> overlaid_store::find_recent_flow(std::string_view id, std::size_t limit,
+                                              std::vector<record_range>& out) const {
+  for (const auto& [key, value] : in(table::streams)) {
+    if (!value || out.size() >= limit)
+      continue;
+    const auto record = payload_of(table::streams, key, *value);
+    if (!record)
+      return tl::make_unexpected(record.error());
+    if (const auto [address, suffix] = split_key(key); facts_of(*record).flow == id)
+      out.push_back({std::string{address}, read_big_endian(suffix), read_big_endian(suffix)});
+  }
+  return below_->find_recent_flow(id, limit, out);
 }
 
 // A scan does not find the groups that are only in the journal below.

@@ -34,6 +34,8 @@ public:
 protected:
   result<std::optional<std::string>> get(table where, std::string_view key) const override;
   result<void> scan(table where, scan_step begin, const scan_visitor& visit) const override;
+  result<void> find_recent_flow(std::string_view id, std::size_t limit,
+                                std::vector<record_range>& out) const override;
   std::string place() const override { return below_->place(); }
 
 private:

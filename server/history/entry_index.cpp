@@ -1,7 +1,5 @@
 #include "server/history/entry_index.hpp"
 
-#include "server/history/history_text.hpp"
-
 #include <algorithm>
 
 namespace touchline::nodes {

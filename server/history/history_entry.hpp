@@ -106,4 +106,13 @@ struct history_entry {
   std::shared_ptr<undo_mark> mark;
 };
 
+/// Whether a fact is a change of one match in its own right.
+bool is_about_one_match(const history_fact& fact);
+
+/// The fact that a record's other facts follow from; null if that is the change of its matches.
+const history_fact* leading_fact(const history_entry& entry);
+
+/// The kind of the fact that the entry's other facts follow from.
+HistoryEntry::Kind kind_of_entry(const history_entry& entry);
+
 } // namespace touchline::nodes

@@ -9,9 +9,6 @@ namespace touchline::nodes {
 /// Matches of one entry that are listed; the others are counted.
 inline constexpr int max_listed_history_matches = 12;
 
-/// The kind of the fact that the entry's other facts follow from.
-HistoryEntry::Kind kind_of_entry(const history_entry& entry);
-
 /// An entry's kind, team, sentence, reason, details and matches.
 HistoryEntry describe_entry(const history_entry& entry, const League& league);
 

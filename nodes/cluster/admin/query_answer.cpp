@@ -4,7 +4,7 @@
 #include "actors/runtime/placement.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/admin/store_query.hpp"
-#include "storage/flow_survey.hpp"
+#include "storage/survey_flows.hpp"
 
 #include <algorithm>
 #include <limits>
