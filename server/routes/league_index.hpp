@@ -4,7 +4,7 @@
 #include "messages/leagues.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/values.pb.h"
-#include "nodes/front/models/read_model.hpp"
+#include "nodes/front/models/model_keeper.hpp"
 
 #include <array>
 #include <functional>

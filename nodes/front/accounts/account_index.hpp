@@ -2,7 +2,7 @@
 #pragma once
 
 #include "messages/runtime/accounts.hpp"
-#include "nodes/front/models/read_model.hpp"
+#include "nodes/front/models/model_keeper.hpp"
 
 #include <map>
 #include <optional>

@@ -3,7 +3,6 @@
 #include "actors/runtime/clock.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/front/client/written_records.hpp"
-#include "nodes/front/models/model_keeper.hpp"
 #include "nodes/records/state_replay.hpp"
 #include "nodes/records/stored_state.hpp"
 
@@ -14,10 +13,10 @@
 
 namespace touchline::front {
 
-read_model::read_model(model_keeper& keeper, std::vector<std::string> kinds)
+read_model::read_model(model_host& keeper, std::vector<std::string> kinds)
   : keeper_{keeper},
     kinds_{std::move(kinds)} {
-  keeper.models_.push_back(this);
+  keeper.add(*this);
 }
 
 bool read_model::is_affected_by(std::string_view, const Record& record) const {
@@ -73,11 +72,11 @@ bool read_model::refresh(const std::string& key) {
     const auto& [address, position] = *positions.begin();
     if (!has_time())
       return false;
-    if (position > 0 && !wait_for_position(keeper_.access_, address, position))
+    if (position > 0 && !wait_for_position(keeper_.access(), address, position))
       return keeper_.note_failure();
     if (!update(address))
       return false;
-    ++keeper_.updates_;
+    keeper_.note_update();
     positions.erase(positions.begin());
   }
   if (!has_time() || !complete(key))
@@ -107,7 +106,7 @@ bool read_model::refresh_due(int64_t now_ms) {
 // -- reading --------------------------------------------------------------------------------------
 
 const storage::store& read_model::store() const {
-  return keeper_.access_.store();
+  return keeper_.access().store();
 }
 
 bool read_model::has_time() {

@@ -2,6 +2,7 @@
 // tells it which entities have changed, and it reads only those from the store.
 #pragma once
 
+#include "nodes/access/league_access.hpp"
 #include "storage/store.hpp"
 
 #include <cstddef>
@@ -23,7 +24,23 @@ class Record;
 
 namespace touchline::front {
 
-class model_keeper;
+class read_model;
+
+/// What a model needs of the `model_keeper` that runs it.
+class model_host {
+public:
+  virtual ~model_host() = default;
+
+private:
+  friend class read_model;
+
+  virtual void add(read_model& model) = 0;
+  virtual nodes::league_access& access() = 0;
+  virtual bool has_time() = 0;
+  virtual void note_update() = 0;
+  /// Returns false, for the model to pass on.
+  virtual bool note_failure() = 0;
+};
 
 /// Groups its entities by a key, such as their tenant. A key is stale from the time that one of its
 /// entities changes until it is refreshed, which happens in the background or when a query needs
@@ -46,7 +63,7 @@ public:
 protected:
   /// Follows the entities of `kinds`. Construct it before the keeper starts, and destroy it after
   /// the keeper has closed.
-  read_model(model_keeper& keeper, std::vector<std::string> kinds);
+  read_model(model_host& keeper, std::vector<std::string> kinds);
 
   /// The key that an entity belongs to.
   virtual std::string key_of(const std::string& address) const = 0;
@@ -105,7 +122,7 @@ private:
   bool restart();
   bool refresh_due(int64_t now_ms);
 
-  model_keeper& keeper_;
+  model_host& keeper_;
   const std::vector<std::string> kinds_;
   std::map<std::string, stale_key> stale_;
   bool is_built_ = false;
