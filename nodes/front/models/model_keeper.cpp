@@ -6,7 +6,6 @@
 #include "nodes/cluster/admin/operator_questions.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "nodes/front/models/read_model.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 
 #include <algorithm>

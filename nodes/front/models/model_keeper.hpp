@@ -3,6 +3,7 @@
 
 #include "nodes/access/league_access.hpp"
 #include "nodes/front/http/problem.hpp"
+#include "nodes/front/models/read_model.hpp"
 
 #include <atomic>
 #include <condition_variable>
@@ -18,20 +19,15 @@
 
 namespace touchline::front {
 
-class read_model;
-
 /// Queries that may wait. One more is refused with OVERLOADED.
 inline constexpr std::size_t max_model_queries = 4'096;
 /// A query that has waited this long for a model to be built is refused with UNAVAILABLE.
 inline constexpr int64_t model_query_timeout_ms = 8'000;
 /// How often the logs are read while there are no queries.
 inline constexpr int64_t model_poll_ms = 250;
-/// A changed entity is read after this time, unless a query needs it earlier. By then a single
-/// server has written it to its store, and a burst of changes costs one read.
-inline constexpr int64_t model_refresh_ms = 2'000;
 
 /// One thread does all the work, so models need no locks. Thread safe.
-class model_keeper {
+class model_keeper final : public model_host {
 public:
   /// Reads models and sends its answer. Returns false, without answering, if a model does; it is
   /// then run again later. Must not wait for anything else.
@@ -42,7 +38,7 @@ public:
   explicit model_keeper(nodes::league_access& access) : access_{access} {}
   model_keeper(const model_keeper&) = delete;
   model_keeper& operator=(const model_keeper&) = delete;
-  ~model_keeper() { close(); }
+  ~model_keeper() override { close(); }
 
   /// Starts to build the models in the background.
   void start();
@@ -57,8 +53,6 @@ public:
   void show_metrics(caf::actor_system& system) const;
 
 private:
-  friend class read_model;
-
   struct waiting_query {
     query run;
     failure_callback fail;
@@ -78,9 +72,12 @@ private:
   void refuse_all(std::deque<waiting_query>& queries);
   void refuse(const waiting_query& x);
   void begin_turn(bool yields_to_queries);
-  bool has_time();
-  /// Returns false, for the model to pass on.
-  bool note_failure();
+
+  void add(read_model& model) override { models_.push_back(&model); }
+  nodes::league_access& access() override { return access_; }
+  bool has_time() override;
+  void note_update() override { ++updates_; }
+  bool note_failure() override;
 
   nodes::league_access& access_;
   std::vector<read_model*> models_;

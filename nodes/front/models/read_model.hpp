@@ -24,6 +24,10 @@ class Record;
 
 namespace touchline::front {
 
+/// A changed entity is read after this time, unless a query needs it earlier. By then a single
+/// server has written it to its store, and a burst of changes costs one read.
+inline constexpr int64_t model_refresh_ms = 2'000;
+
 class read_model;
 
 /// What a model needs of the `model_keeper` that runs it.
