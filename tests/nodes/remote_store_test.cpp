@@ -543,8 +543,8 @@ BOOST_AUTO_TEST_CASE(a_reply_that_makes_no_sense_is_an_error_and_never_served) {
   // The same page for ever.
   fails([](StoreReply& x) { x.mutable_list()->Clear(); }, list);
   fails([](StoreReply& x) { x.mutable_stream()->Clear(); }, stream);
-  // Another place of the stream.
-  fails([](StoreReply& x) { x.mutable_stream()->set_first(2); }, stream);
+  // An earlier place of the stream. A later one is valid after a tombstone.
+  fails([](StoreReply& x) { x.mutable_stream()->set_first(0); }, stream);
   // Not in order, or of another partition.
   fails([](StoreReply& x) { x.mutable_list()->mutable_entries()->SwapElements(0, 1); }, list);
   fails([](StoreReply& x) { *x.mutable_list()->add_entries() = x.list().entries(0); }, list);
