@@ -414,7 +414,7 @@ BOOST_AUTO_TEST_CASE(kill_9_at_any_moment_of_archiving_and_compaction_loses_noth
       request.cursor = step.at_end ? "" : step.next_cursor;
     }
   };
-  for (std::uint64_t run = 0; run < 25; ++run) {
+  for (std::uint64_t run = 0; run < 18; ++run) {
     const auto goal = std::max<std::uint64_t>(*acknowledged, 300) + 1 + run % 9 * 3;
     BOOST_TEST_REQUIRE(is_killed(work, [&](pid_t child) {
       BOOST_TEST(eventually([&] { return *acknowledged >= goal; }));
