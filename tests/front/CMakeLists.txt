@@ -11,6 +11,13 @@ touchline_tests(front_tests
   LINKS touchline_installed_league touchline_http_client
   LABELS front)
 
+# What must not become slower as a server grows.
+touchline_tests(front_scale_tests
+  TESTS flow_index_test front_listeners_test front_queues_test league_export_test
+  LINKS touchline_installed_league touchline_http_client
+  NEEDS touchline
+  LABELS front)
+
 # An application other than the league, which needs a process of its own.
 touchline_catalogue(locker_messages locker.proto)
 touchline_test(front_any_application_test SOURCES any_application_test.cpp

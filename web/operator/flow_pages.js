@@ -60,25 +60,22 @@ class FlowList extends Component {
     if (missing) return missing;
     const { flows, next } = source.data;
     if (!flows.length && !after.length) return null;
-    return section(
-      {},
-      h2({}, name),
-      div(
-        { class: 'card flush' },
-        dataTable({
-          name: `${name}, newest first`,
-          class: 'flows',
-          columns: flowColumns,
-          rows: flows,
-          keyOf: x => x.id
-        }),
-        (next || after.length > 0) &&
-          div(
-            { class: 'toolbar pages' },
-            after.length > 0 && action('Previous page', () => this.setState({ after: after.slice(0, -1) })),
-            next && action('Next page', () => this.setState({ after: [...after, next] }))
-          )
-      )
+    return div(
+      { class: 'card flush' },
+      dataTable({
+        name,
+        caption: `${name}, newest first`,
+        class: 'flows',
+        columns: flowColumns,
+        rows: flows,
+        keyOf: x => x.id
+      }),
+      (next || after.length > 0) &&
+        div(
+          { class: 'toolbar pages' },
+          after.length > 0 && action('Previous page', () => this.setState({ after: after.slice(0, -1) })),
+          next && action('Next page', () => this.setState({ after: [...after, next] }))
+        )
     );
   }
 }
