@@ -132,8 +132,16 @@ result<lmdb_environment::reader> lmdb_environment::read() {
   }
   if (place.is_stale)
     place.end_transaction();
-  const auto rc = place.txn == nullptr ? mdb_txn_begin(env_, nullptr, MDB_RDONLY, &place.txn)
-                                       : mdb_txn_renew(place.txn);
+  auto commits = begun_commits_.load();
+  auto rc = place.txn == nullptr ? mdb_txn_begin(env_, nullptr, MDB_RDONLY, &place.txn)
+                                 : mdb_txn_renew(place.txn);
+  // LMDB chooses one of its two meta pages and then copies it, without a lock. A reader that is
+  // delayed in between would see a commit that later reads do not see yet.
+  while (rc == MDB_SUCCESS && commits != begun_commits_.load()) {
+    commits = begun_commits_.load();
+    mdb_txn_reset(place.txn);
+    rc = mdb_txn_renew(place.txn);
+  }
   reader borrowed{*this, place};
   if (rc != MDB_SUCCESS)
     return tl::make_unexpected(error(rc, "start a read transaction on"));

@@ -117,6 +117,12 @@ public:
   /// Borrows a read transaction; waits while all are lent or the map grows.
   result<reader> read();
 
+  /// Commits a transaction while reads may be starting. Returns LMDB's code.
+  int commit(write_transaction& txn) noexcept {
+    ++begun_commits_;
+    return txn.commit();
+  }
+
   /// Doubles the map. Fails with `disk_full` at the limit. For the writing thread, outside of a
   /// transaction.
   result<void> grow();
@@ -182,6 +188,7 @@ private:
   std::atomic<MDB_env*> env_ = nullptr;
   std::array<MDB_dbi, data_tables.size() + 1> dbis_{};
   std::atomic<bool> has_archive_ = false;
+  std::atomic<std::uint64_t> begun_commits_ = 0;
   std::atomic<std::size_t> map_bytes_ = 0;
   std::atomic<std::uint64_t> growths_ = 0;
 

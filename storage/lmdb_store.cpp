@@ -470,7 +470,7 @@ attempt lmdb_store::implementation::write() {
   if (done.rc == MDB_SUCCESS && !done.refused)
     done.rc = put_seal(txn.get(), env.dbi(table::root), format());
   if (done.rc == MDB_SUCCESS && !done.refused)
-    done.rc = txn.commit();
+    done.rc = env.commit(txn);
   if (done.rc == MDB_SUCCESS && !done.refused) {
     log.committed(compaction);
     flows.committed(operations);

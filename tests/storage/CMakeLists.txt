@@ -24,6 +24,8 @@ touchline_joined(storage_test)
 
 touchline_test(storage_archive_test SOURCES archive_test.cpp LINKS touchline_storage)
 
+touchline_test(storage_delayed_reader_test SOURCES delayed_reader_test.cpp LINKS touchline_storage)
+
 touchline_test(storage_damage_test SOURCES damage_test.cpp LINKS touchline_storage)
 
 touchline_test(storage_lost_meta_page_test SOURCES lost_meta_page_test.cpp LINKS touchline_storage)
