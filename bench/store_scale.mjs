@@ -1,9 +1,10 @@
 // What a large store costs: disk, requests, the memory of a backup, and the pause of a compaction.
 //
-//   node bench/store_scale.mjs [--program FILE]... STORE...
+//   node bench/store_scale.mjs [--program FILE]... [--keep FOLDER] STORE...
 //
 // A STORE is "100s" for 100 seasons of England, or "1000l" for 1,000 leagues. Each program builds
-// and measures each store, and gets a column for it.
+// and measures each store, and gets a column for it. --keep saves the stores as they were built, and
+// uses them again in later runs.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -60,10 +61,11 @@ async function chooseSeason(server, { league }) {
   const open = `/v1/leagues/${league}/seasons/${names.at(-1)}`;
   const [{ home, away, score }] = (await server.ask('GET', `${open}/fixtures`)).fixtures;
   let goals = 0;
-  const result = () => ({ home, away, without_goals: true, score: { home: 10 + (++goals % 20) } });
+  const result = () => ({ home, away, score: { home: 10 + (++goals % 20) } });
   if (!score) await server.ask('POST', `${open}/results`, result());
   const season = names.at(score ? -1 : -2);
-  return { season, team: home, correct: () => server.ask('PUT', `${open}/results`, result()) };
+  const correct = () => server.ask('PUT', `${open}/results`, { ...result(), without_goals: true });
+  return { season, team: home, correct };
 }
 
 /** The requests of visitors and secretaries, by name: the path, and whether it is signed. */
@@ -141,9 +143,22 @@ async function measureCompaction(program, data, chosen, note) {
   note('slowest command without, ms', Math.max(...without));
 }
 
-async function measure(program, name, folder, note) {
-  const data = path.join(folder, 'data');
+/** Builds a store in `data`, or copies it from `kept`. */
+async function provide(program, name, data, kept) {
+  if (kept && fs.existsSync(`${kept}.json`)) {
+    fs.cpSync(kept, data, { recursive: true });
+    return JSON.parse(fs.readFileSync(`${kept}.json`, 'utf8'));
+  }
   const store = await (name.endsWith('s') ? england : districts)(program, data, parseInt(name));
+  if (kept) {
+    fs.cpSync(data, kept, { recursive: true });
+    fs.writeFileSync(`${kept}.json`, JSON.stringify(store));
+  }
+  return store;
+}
+
+async function measure(program, store, folder, note) {
+  const data = path.join(folder, 'data');
   const bytes = fs.statSync(`${data}/data.mdb`).size;
   note('data.mdb, MB', bytes / 1e6);
   note('data.mdb per played match, kB', bytes / 1e3 / store.matches);
@@ -158,7 +173,7 @@ async function measure(program, name, folder, note) {
     await server.becomesIdle(2);
     const chosen = await chooseSeason(server, store);
     const history = run(program, data, 'history', `fixture-manager/${store.league}/${chosen.season}`);
-    const [oldFlow] = /[^"\s]*\/result\.create\/[0-9a-f]+/u.exec(history);
+    const [, oldFlow] = /"id":"([^"]*\/result\.create\/[0-9a-f]+)"/u.exec(history);
     await measureRequests(server, store, chosen, note);
     await measureFlows(server, chosen, oldFlow, note);
     await measureCompaction(program, data, chosen, note);
@@ -168,7 +183,7 @@ async function measure(program, name, folder, note) {
 }
 
 const { values, positionals: stores } = parseArgs({
-  options: { program: { type: 'string', multiple: true } },
+  options: { program: { type: 'string', multiple: true }, keep: { type: 'string' } },
   allowPositionals: true
 });
 if (stores.length === 0 || stores.some(x => !/^[1-9]\d*[sl]$/u.test(x)))
@@ -180,6 +195,9 @@ for (const store of stores)
     const column = programs.length > 1 ? `${store}, program ${i + 1}` : store;
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'touchline-scale-'));
     const note = (name, value) => ((figures[name] ??= {})[column] = Number(value.toPrecision(3)));
-    await measure(program, store, folder, note).finally(() => fs.rmSync(folder, { recursive: true }));
+    const kept = values.keep && path.join(values.keep, `${store}-${i + 1}`);
+    await provide(program, store, path.join(folder, 'data'), kept)
+      .then(built => measure(program, built, folder, note))
+      .finally(() => fs.rmSync(folder, { recursive: true }));
   }
 console.table(figures);

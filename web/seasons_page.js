@@ -1,6 +1,6 @@
 // The seasons of a league, the newest first, with who won them.
 import { a, button, Component, div, li, p, span, strong, ul } from './components/elements.js';
-import { readOnce } from './components/data.js';
+import { read, readOnce } from './components/data.js';
 import { divisionHeading } from './division_heading.js';
 import { texts } from './components/language.js';
 import { crest } from './league_pieces.js';
@@ -56,7 +56,7 @@ export class SeasonsPage extends Component {
     const leagues = readLeague(where.league);
     const missing = instead(leagues, texts.frame.theLeagues, 6);
     if (missing) return div({}, divisionHeading(where, texts.seasons.title), missing);
-    const own = leagues.data.leagues.find(x => x.league === where.league);
+    const own = leagues.data?.leagues.find(x => x.league === where.league);
     const seasons = [...(own?.seasons ?? [where.season])].reverse();
     return div(
       { class: 'narrow' },

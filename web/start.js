@@ -1,7 +1,6 @@
 // Where the site opens: addresses that name no page lead to the one that suits the visitor.
 import { a, div } from './components/elements.js';
 import { holder } from './components/account.js';
-import { read } from './components/data.js';
 import { texts } from './components/language.js';
 import { empty, heading, instead } from './components/pieces.js';
 import { loadingPage } from './lazy.js';
@@ -96,7 +95,7 @@ function startAddress(entries, office) {
   const followed = followedTeam();
   const source = followed && readLeague(followed.pyramid);
   if (source && !source.data && !source.problem) return undefined;
-  if (source?.data?.leagues.some(x => leaguesOf(x).includes(followed.pyramid)))
+  if (followed && source?.data?.leagues.some(x => leaguesOf(x).includes(followed.pyramid)))
     return to('team', followed.pyramid, followed.team);
   const usual = usualLeague(entries);
   return usual ? to('league', usual) : to('search');
@@ -123,7 +122,7 @@ export function StartPage({ where, office }) {
   const source = key ? readLeague(key) : readUsualLeagues();
   const missing = instead(source, words.theLeagues, 12);
   if (missing) return div({}, heading('Touchline'), missing);
-  const entries = source.data.leagues;
+  const entries = source.data?.leagues ?? [];
   const address = key ? tableAddress(entries, key) : entries.length ? startAddress(entries, office) : '';
   if (address) queueMicrotask(() => replace(address));
   if (address !== '') return loadingPage();

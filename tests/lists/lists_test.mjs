@@ -134,7 +134,7 @@ test('a deleted league leaves every list', async () => {
 });
 
 /** Opens an address on a phone, and notes the queries with which it reads the league list. */
-async function open(address, account, prepare = async _ => {}) {
+async function open(address, account, prepare = async () => {}) {
   const page = await browser.open({ viewport: sizes.phone });
   await prepare(page);
   const queries = new Set();

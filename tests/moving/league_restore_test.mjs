@@ -40,10 +40,10 @@ test('nothing changes without confirmation', async () => {
 });
 
 test('a restore survives the death of the command and of a node', async () => {
-  let isOver = false;
+  const loading = new AbortController();
   let changes = 0;
   const load = (async () => {
-    for (; !isOver; ++changes) {
+    for (; !loading.signal.aborted; ++changes) {
       await other.send('PATCH', '/v1/pyramids/other', { settings: { name: `Name ${changes}` } });
     }
   })();
@@ -59,7 +59,7 @@ test('a restore survives the death of the command and of a node', async () => {
   const second = cluster.run('', ...restore, '--yes');
   cluster.kill(3);
   await second.catch(() => cluster.run('', ...restore, '--yes'));
-  isOver = true;
+  loading.abort();
   await load;
   assert.deepEqual(await table(), saved);
   assert.equal((await other.get('/v1/pyramids/other/league')).settings.name, `Name ${changes - 1}`);

@@ -71,7 +71,8 @@ function candidatesIn(entries, own) {
  */
 async function fetchEntries(pyramid, token) {
   const entries = [];
-  for (let after = ''; pyramid; ) {
+  if (!pyramid) return entries;
+  for (let after = ''; ; ) {
     const url = '/v1/leagues?' + new URLSearchParams({ pyramid, after });
     const { leagues = [], next } = await (await fetch(url, { headers: { Authorization: 'Bearer ' + token } })).json();
     entries.push(...leagues);

@@ -98,7 +98,7 @@ export function TeamAddressPage({ where }) {
     });
     return loadingPage();
   }
-  const found = firstWithTeam(candidatesFor(leagues.data.leagues, tenant, team.data), key);
+  const found = firstWithTeam(candidatesFor(leagues.data?.leagues ?? [], tenant, team.data), key);
   if (found)
     queueMicrotask(() => {
       replace(toLeague(found, 'team', key));
