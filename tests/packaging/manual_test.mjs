@@ -11,7 +11,7 @@ import { eventually } from '../page/real_cluster.mjs';
 import { BootedRoot, whyNoContainer } from './booted_root.mjs';
 import { PrintedLines } from './printed_lines.mjs';
 
-const pages = ['install', 'https', 'accounts', 'email', 'cluster', 'backup', 'upgrade', 'monitoring', 'shell'];
+const pages = ['install', 'https', 'accounts', 'email', 'cluster', 'backup', 'storage', 'upgrade', 'monitoring', 'shell'];
 const manual = new PrintedLines(pages.map(x => `${x}.md`));
 
 /** Lines that are not meant for a server made by setup. */
@@ -271,6 +271,7 @@ const emptyOthers = () =>
   server.run(`sudo systemctl stop ${otherServices}; sudo rm -r /srv/{2/data/node-2,3/data/node-3}`);
 const startOthers = () => server.run(`sudo systemctl start ${otherServices}`);
 const forgetOld = () => server.run('sudo rm -r /var/lib/touchline/node-1.old');
+const oneLeague = 'Restore or move one league';
 
 step('the cluster is restored, as a whole and in part', async () => {
   const backUp = () => server.run(`sudo touchline backup /var/backups/touchline ${config}`);
@@ -283,7 +284,7 @@ step('the cluster is restored, as a whole and in part', async () => {
   emptyOthers();
   type('backup', 'Restore', /stop|mv -T \/var\/lib/);
   // The line for one league is an alternative to the usual one.
-  assert.match(type('backup', 'Restore', /--league/, { fill }), /The consistency check passed/);
+  assert.match(type('backup', oneLeague, /--beside/, { fill }), /The consistency check passed/);
   server.run('sudo rm -r /var/lib/touchline/node-1');
   assert.match(type('backup', 'Restore', /./, { fill }), /The consistency check passed[^]*into copy/);
   startOthers();
@@ -291,6 +292,27 @@ step('the cluster is restored, as a whole and in part', async () => {
   assert.deepEqual(['first', 'second', 'third'].map(hasTeam), [true, true, false]);
   assert.match(backUp(), /^Backup 1 covers/);
   forgetOld();
+});
+
+step('one league is restored while the cluster runs, and the data is made smaller', async () => {
+  const moment = server.run(`sudo touchline backup /var/backups/touchline ${config}`).match(/up to (.*) UTC/)[1];
+  addTeam('mistake');
+  const fill = { '2026-12-23 14:30': moment, LEAGUE: 'town.1', FOLDER: '/var/backups/touchline' };
+  type('backup', oneLeague, /download/, { fill });
+  type('backup', oneLeague, /--running/, { fill, typed: 'town\n' });
+  assert.deepEqual(['second', 'mistake'].map(hasTeam), [true, false]);
+  type('backup', 'Let old backups expire', /./, { fill });
+  type('storage', 'Compaction');
+  await hasThreeCopies();
+});
+
+step('an operator deletes a league', async () => {
+  const hasClub = () => server.try(`sudo touchline history team/sunday/ash ${config}`).stdout.includes('ash');
+  server.run(`sudo touchline send team.create league=sunday name=Ash --id ash ${config}`);
+  await eventually(hasClub, 'the team');
+  const lines = manual.take('shell.md', 'Delete a league or an entity').map(x => `${x.text}\n`);
+  server.run(`sudo touchline shell ${config}`, lines.join(''));
+  await eventually(() => !hasClub(), 'the deletion');
 });
 
 step('the last of three servers recovers the cluster', async () => {
