@@ -255,7 +255,7 @@ void entity_actor::fail(ErrorCode code, std::string text, bool while_activating)
 void entity_actor::handle(const header& head, uint32_t number,
                           const google::protobuf::Message& body) {
   if (auto current = ending_ ? reactivate_if_loaded() : tl::expected<void, refusal>{}; !current)
-    return fail(current.error().code, current.error().text, true);
+    return fail(current.error().code, current.error().text.text(), true);
   if (is_known(head, number, body))
     return;
   if (auto dropped = check_letter(*environment_->store, head, number, body)) {
@@ -309,9 +309,8 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
                    : handle(head);
   if (auto mistake = decided ? check_reply_types(*decided, number) : std::nullopt)
     return tl::unexpected{std::move(*mistake)};
-  if (decided
-      && (decided->ends_entity
-          || number == number_of<TenantMark>)&&!environment_->routes->uses_archive())
+  const auto is_mark = number == number_of<TenantMark>;
+  if (decided && (decided->ends_entity || is_mark) && !environment_->routes->uses_archive())
     return tl::unexpected{needs_finished_upgrade("deletion")};
   if (!decided || decided->timers.empty() || decided->ends_entity)
     return decided;

@@ -652,9 +652,9 @@ void add_restore(CLI::App& app, arguments& common, chosen_command& chosen,
                    "Take all other data from these data directories of a stopped cluster. List "
                    "every node's directory if there are more nodes than replicas")
       ->needs(tenant);
-    auto* running = command->add_flag(
-      "--running", args->running,
-      "Replace that " + option.name + "'s data in the running server or cluster");
+    auto* running = command->add_flag("--running", args->running,
+                                      "Replace that " + option.name
+                                        + "'s data in the running server or cluster");
     running->needs(tenant)->excludes("--beside");
     command->add_flag("--yes", args->yes, "Do not ask for confirmation")->needs(running);
   }

@@ -19,8 +19,9 @@ class rebuild_folder {
 public:
   rebuild_folder() {
     std::error_code failed;
-    auto name = (std::filesystem::temp_directory_path(failed) / (program_name() + "-restore-XXXXXX"))
-                  .string();
+    auto name
+      = (std::filesystem::temp_directory_path(failed) / (program_name() + "-restore-XXXXXX"))
+          .string();
     if (!failed && ::mkdtemp(name.data()) != nullptr)
       path_ = name;
   }

@@ -52,9 +52,8 @@ private:
     size_t unmeasured_bytes = 0;
     auto done = tenant_file::read(entity, [&](Record& record) -> tenant_outcome {
       detach_foreign_cause(file_, *record.mutable_cause());
-      if (auto valid = check_record(address, record, found).and_then([&] {
-            return apply(record, *rebuilt);
-          });
+      if (auto valid
+          = check_record(address, record, found).and_then([&] { return apply(record, *rebuilt); });
           !valid)
         return valid;
       if (!record.dead_letter().empty())
@@ -115,8 +114,8 @@ private:
       if (const auto added = to.add(record, commands); !added)
         return invalid_tenant_file(added.error());
     } catch (const std::exception& failure) {
-      return invalid_tenant_file("An event of " + to.address() + " cannot be applied: "
-                                 + excerpt(failure.what()) + '.');
+      return invalid_tenant_file("An event of " + to.address()
+                                 + " cannot be applied: " + excerpt(failure.what()) + '.');
     }
     if (commands.error())
       return invalid_tenant_file("A command id of " + to.address() + " is not valid.");
@@ -188,8 +187,8 @@ private:
     const auto body = info ? parse_message(number, bytes) : nullptr;
     // deadline.passed names no receiver in its fields.
     const auto is_addressed = [&] {
-      return number == number_of<DeadlinePassed>
-             || std::ranges::count(catalogue_data::addresses_of(*info, *body), to) > 0;
+      return std::ranges::count(catalogue_data::addresses_of(*info, *body), to) > 0
+             || number == number_of<DeadlinePassed>;
     };
     if (!body || to.size() > max_address_bytes || !is_addressed()
         || number == number_of<EntityDelete>)

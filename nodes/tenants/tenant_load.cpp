@@ -57,9 +57,8 @@ private:
   /// Writing starts only when every partition is locked, so the missing locks were released. Those
   /// partitions may have accepted commands since, which loading again would lose.
   bool was_being_unlocked(const std::vector<TenantLocks::Lock>& locks) const {
-    return !is_everywhere(locks) && std::ranges::all_of(locks, [](const auto& x) {
-      return x.stage() == LOAD_WRITING;
-    });
+    return !is_everywhere(locks)
+           && std::ranges::all_of(locks, [](const auto& x) { return x.stage() == LOAD_WRITING; });
   }
 
   tenant_outcome begin(bool may_delete) {

@@ -1,4 +1,5 @@
-// Loads a tenant's file into a running cluster; docs/adr/0070-moving-a-tenant.md explains the steps.
+// Loads a tenant's file into a running cluster; docs/adr/0070-moving-a-tenant.md explains the
+// steps.
 #pragma once
 
 #include "nodes/access/league_access.hpp"

@@ -80,7 +80,8 @@ public:
                                                   : reflection.GetMessage(content, field),
                                           own))
             return found;
-        } else if (field->type() == FieldDescriptor::TYPE_STRING && holds_league_key(field->name())) {
+        } else if (field->type() == FieldDescriptor::TYPE_STRING
+                   && holds_league_key(field->name())) {
           const auto value = is_list ? reflection.GetRepeatedString(content, field, i)
                                      : reflection.GetString(content, field);
           const auto key = pyramid_of(value);

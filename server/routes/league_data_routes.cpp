@@ -93,9 +93,9 @@ void serve_league_load(league_services& services, const shared_exchange& x) {
   // The key of an account's own league is in use, at least by that account.
   if ((role != OPERATOR && role != LEAGUE_ADMINISTRATOR)
       || !tenant_of_account(x->holder->account()).empty())
-    return x->refuse(wrong(
-      FORBIDDEN, phrase("load.not-permitted", "Only an account that can create leagues on this "
-                                              "server can load one. Ask a server administrator.")));
+    return x->refuse(wrong(FORBIDDEN, phrase("load.not-permitted",
+                                             "Only an account that can create leagues on this "
+                                             "server can load one. Ask a server administrator.")));
   if (role != OPERATOR && replace == "true")
     return x->refuse(
       wrong(FORBIDDEN, phrase("load.replace-needs-operator",
@@ -119,12 +119,13 @@ nlohmann::json loaded_league_schema() {
 } // namespace
 
 void add_league_data_routes(route_list& routes, league_services& services) {
-  routes.add({"GET", "/v1/leagues/{league}/data", "league.download", permission::signed_in,
-              std::bind_front(serve_league_download, std::ref(services)),
-              route_description{.summary = "Download all data of a league as one file",
-                                .parameters = {{"league", "path",
-                                                "The key of the league or of one of its divisions"}},
-                                .content_type = league_file_type}});
+  routes.add(
+    {"GET", "/v1/leagues/{league}/data", "league.download", permission::signed_in,
+     std::bind_front(serve_league_download, std::ref(services)),
+     route_description{.summary = "Download all data of a league as one file",
+                       .parameters
+                       = {{"league", "path", "The key of the league or of one of its divisions"}},
+                       .content_type = league_file_type}});
   auto& load = routes.add(
     {"POST", "/v1/league-data", "league.load", permission::signed_in,
      std::bind_front(serve_league_load, std::ref(services)),

@@ -28,7 +28,28 @@ async function createLeague(page) {
   await page.waitForURL('**/schedule');
 }
 
-test('the first account sets up two leagues, joins them and separates them', async t => {
+async function moveAndDelete(page) {
+  await open(page, 'Settings');
+  await read(page, 'Divisions');
+  await press(page, 'Delete league');
+  await page.locator('main input[name=confirm]').fill('Millbrook Sunday League');
+  await press(page, 'Delete league in 30 days');
+  await sees(page, 'This league will be deleted on');
+  await press(page.locator('body'), 'Cancel deletion');
+  await page.getByText('This league will be deleted').waitFor({ state: 'detached' });
+
+  const saving = page.waitForEvent('download');
+  await open(page, 'Settings', 'Download data', 'Download league data');
+  const file = await (await saving).path();
+  await open(page, 'Settings', 'New league');
+  await read(page, 'Move a league to this server');
+  await fill(page, { 'League data file': file });
+  await page.getByLabel('Replace a league').check();
+  await press(page, 'Load league');
+  await sees(page, 'The league has been loaded.');
+}
+
+test('the first account sets up two leagues, joins and separates them, and moves one', async t => {
   const front = new RealFront('guide');
   t.after(() => front.stop());
   await front.start();
@@ -57,4 +78,5 @@ test('the first account sets up two leagues, joins them and separates them', asy
   await sees(page, 'Millbrook Sunday League now includes Division Three.');
   await press(page, 'Separate');
   await sees(page, 'is a separate league again.');
+  await moveAndDelete(page);
 });
