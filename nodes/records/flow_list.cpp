@@ -201,8 +201,10 @@ std::optional<flow_cursor> flow_cursor::parse(std::string_view text) {
   if (colon == std::string_view::npos)
     return std::nullopt;
   flow_cursor out{0, std::string{text.substr(colon + 1)}};
-  const auto [end, failed] = std::from_chars(text.data(), text.data() + colon, out.began_ms);
-  return failed == std::errc{} && end == text.data() + colon ? std::optional{out} : std::nullopt;
+  const std::string time{text.substr(0, colon)};
+  const auto* time_end = time.data() + time.size();
+  const auto [end, failed] = std::from_chars(time.data(), time_end, out.began_ms);
+  return failed == std::errc{} && end == time_end ? std::optional{out} : std::nullopt;
 }
 
 result<flow_page> list_flows(const storage::store& from, const flow_request& what, int64_t now_ms) {
