@@ -8,6 +8,10 @@ function(pack_page source work)
     --entry-names=[name]-[hash])
   execute_process(COMMAND ${esbuild} embedded.js first.js style.css print.css WORKING_DIRECTORY ${work} COMMAND_ERROR_IS_FATAL ANY)
 
+  # The home page loads these by their own names.
+  execute_process(COMMAND ${ESBUILD} --minify --charset=utf8 --log-level=error --allow-overwrite --outdir=. --outbase=.
+    pages.css components/controls.css site/site.css WORKING_DIRECTORY ${work} COMMAND_ERROR_IS_FATAL ANY)
+
   # esbuild makes a file of each set of modules that the same pages need. When every page that is loaded later needs all of the
   # first view, that is one file.
   file(GLOB modules ${work}/*.js)
