@@ -80,9 +80,11 @@ bool memory_store::continues_archive(std::string_view stream_key) const {
   const auto deleted = in(table::tombstones).find(address);
   if (deleted != in(table::tombstones).end() && covers_predecessor(deleted->second, stream_key))
     return true;
-  auto block = in(table::archive).lower_bound(stream_key);
-  return block != in(table::archive).begin() && split_key((--block)->first).name == address
-         && covers_predecessor(block->second, stream_key);
+  const auto after = in(table::archive).lower_bound(stream_key);
+  if (after == in(table::archive).begin())
+    return false;
+  const auto& [key, block] = *std::prev(after);
+  return split_key(key).name == address && covers_predecessor(block, stream_key);
 }
 
 void memory_store::apply(const ordered_operation& op) {

@@ -12,7 +12,8 @@ namespace touchline::nodes {
 namespace {
 
 /// 0 unless the text is a number.
-uint64_t number_in_id(std::string_view text) {
+uint64_t number_in_id(std::string_view digits) {
+  const std::string text{digits};
   uint64_t number = 0;
   const auto* end = text.data() + text.size();
   return std::from_chars(text.data(), end, number).ptr == end ? number : 0;

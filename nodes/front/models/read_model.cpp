@@ -144,7 +144,7 @@ bool read_model::load(const std::string& address, google::protobuf::Message& sta
     done = (*replay)->step();
   if (!done)
     return done.error().code == DAMAGED
-             ? tolerates({storage::error_code::damaged, done.error().text})
+             ? tolerates({storage::error_code::damaged, done.error().text.text()})
              : keeper_.note_failure();
   return state.ParseFromString((*replay)->state().save()) || keeper_.note_failure();
 }
