@@ -113,10 +113,12 @@ void history_log::collect(const source& from) {
     auto at = query.before.empty()
                 ? entries.end()
                 : std::ranges::lower_bound(entries, query.before, {}, &packed_entry::id);
-    while (at != entries.begin() && is_in_range((--at)->id))
+    while (at != entries.begin() && is_in_range(std::prev(at)->id)) {
+      --at;
       if ((query.before_position == 0 || at->position < query.before_position)
           && (!query.is_wanted || query.is_wanted(stream->entries().unpack(*at))))
         keep(at->id, {stream, *at});
+    }
   }
 }
 
