@@ -194,7 +194,7 @@ BOOST_FIXTURE_TEST_CASE(a_deleted_tenant_gets_no_new_entities_until_it_is_reopen
   restart();
   for (int i = 0; i < 2 * tills; ++i) {
     const auto key = "shop/" + std::to_string(i);
-    BOOST_TEST(std::string{ask(kit::add(key, 1)).text} == "The tenant shop has been deleted.");
+    BOOST_TEST(ask(kit::add(key, 1)).text.text() == "The tenant shop has been deleted.");
     BOOST_TEST(ask(give("shop2/0", key, 1)).ok());
   }
   BOOST_TEST(total("shop2/0") == 100 - 2 * tills);

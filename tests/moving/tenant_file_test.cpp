@@ -76,7 +76,7 @@ public:
         return load_tenant_file(*access_, file, checked, request);
       });
     });
-    return done ? std::string{} : std::string{done.error().text};
+    return done ? std::string{} : done.error().text.text();
   }
 
   Record record(const std::string& address, uint64_t position) {
