@@ -1,6 +1,3 @@
-# The home page loads these style sheets by their own names, so they are minified in place.
-set(minified_styles pages.css components/controls.css site/site.css)
-
 # pack_page(SOURCE WORK): copies the page to the folder WORK, joins its modules to a few files in WORK/packed, and lets its HTML
 # name those. A browser asks for six files at a time, so twenty modules cost a phone four round trips. The names have a hash of
 # the content. Needs ESBUILD, the program.
@@ -10,9 +7,6 @@ function(pack_page source work)
   set(esbuild ${ESBUILD} --bundle --minify --format=esm --charset=utf8 --log-level=error --outdir=packed
     --entry-names=[name]-[hash])
   execute_process(COMMAND ${esbuild} embedded.js first.js style.css print.css WORKING_DIRECTORY ${work} COMMAND_ERROR_IS_FATAL ANY)
-
-  execute_process(COMMAND ${ESBUILD} --minify --charset=utf8 --log-level=error --allow-overwrite --outdir=. --outbase=.
-    ${minified_styles} WORKING_DIRECTORY ${work} COMMAND_ERROR_IS_FATAL ANY)
 
   # esbuild makes a file of each set of modules that the same pages need. When every page that is loaded later needs all of the
   # first view, that is one file.
