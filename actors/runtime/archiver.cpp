@@ -17,7 +17,7 @@ constexpr int64_t failed_archive_pause_ms = 60'000;
 } // namespace
 
 std::string index_owner_of(uint32_t partition, uint32_t partitions) {
-  // Every partition of up to `max_partitions` has such an address; archiver_test checks it.
+  // Every partition of up to `max_partitions` has such an address; archiving_test checks it.
   std::string owner = "\1\1";
   for (unsigned first = 1; first < 256; ++first)
     for (unsigned second = 1; second < 256; ++second) {

@@ -15,7 +15,7 @@ namespace touchline::front {
 
 namespace {
 
-constexpr std::chrono::milliseconds patience{max_wait_for_records_ms};
+constexpr std::chrono::milliseconds record_wait_timeout{max_wait_for_records_ms};
 
 /// True as well when the store does not answer: whoever reads it next says so.
 bool is_written(const storage::store& store, const actors::entity_row& x) {
@@ -26,7 +26,7 @@ bool is_written(const storage::store& store, const actors::entity_row& x) {
 /// A local partition that is asked for its activity writes at once, unless it has more to do.
 void hasten_writing(caf::scoped_actor& self, const caf::actor& partition) {
   if (partition)
-    self->request(partition, patience, actors::activity_query{})
+    self->request(partition, record_wait_timeout, actors::activity_query{})
       .receive([](const actors::activity&) {}, [](const caf::error&) {});
   std::this_thread::sleep_for(std::chrono::milliseconds{1});
 }
@@ -41,7 +41,7 @@ void wait_for(nodes::league_access& league, const caf::actor& partition,
   const auto deadline = time.steady_ms() + max_wait_for_records_ms;
   caf::scoped_actor self{league.system()};
   actors::entity_rows found;
-  self->request(partition, patience, query)
+  self->request(partition, record_wait_timeout, query)
     .receive([&found](const actors::entity_rows& x) { found = x; }, [](const caf::error&) {});
   for (auto& x : found.rows)
     while (!is_written(league.store(), x) && time.steady_ms() < deadline)
