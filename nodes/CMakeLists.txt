@@ -7,6 +7,7 @@ add_subdirectory(telemetry)       # metrics, traces
 add_subdirectory(records)         # what is stored, read back
 add_subdirectory(cluster)         # one node among others
 add_subdirectory(access)          # how a program reaches its entities
+add_subdirectory(erasure)         # finding and erasing people
 add_subdirectory(backup)          # backups and restores
 add_subdirectory(tenants)         # one tenant as a file
 add_subdirectory(simulation)      # whole clusters in one process, and the test kit

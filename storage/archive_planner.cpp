@@ -26,7 +26,9 @@ constexpr std::int64_t max_clock_error_ms = 86'400'000;
 result<archive_step> archive_planner::plan() {
   const auto is_expiring = request_.cursor.starts_with(expiry_cursor);
   const auto after = request_.cursor.empty() ? std::string{} : request_.cursor.substr(1);
-  auto finished = is_expiring ? plan_expiry(after) : plan_entities(after);
+  auto finished = request_.rewrite ? plan_rewrite(*request_.rewrite)
+                  : is_expiring    ? plan_expiry(after)
+                                   : plan_entities(after);
   if (!finished)
     return tl::unexpected{std::move(finished.error())};
   if (flows_.has_changed_counts()) {

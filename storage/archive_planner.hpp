@@ -60,6 +60,12 @@ private:
   result<work> expire_ids(const std::string& address, indexed_records indexed);
   void erase_id_rows(const key_set& keys);
 
+  // In archive_rewrite.cpp.
+  result<bool> plan_rewrite(const stream_rewrite& rewrite);
+  result<void> rewrite_records(const std::string& address, stream_editor& editor);
+  result<void> rewrite_remains(const std::string& address, stream_editor& editor);
+  bool has_room_to_rewrite() const noexcept;
+
   /// The first byte of a cursor says which part of a pass it is in.
   static constexpr char entities_cursor = 'a';
   static constexpr char expiry_cursor = 'x';

@@ -1,11 +1,13 @@
 // One step of archiving: what `store::plan_archiving` is asked, and what it answers.
 #pragma once
 
+#include "storage/stream_editor.hpp"
 #include "storage/write_batch.hpp"
 
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -45,6 +47,9 @@ struct archive_request {
   bool everything = false;
   /// Also looks for ids to forget, which visits every archived entity.
   bool expires_ids = false;
+  /// Instead of a pass, changes the stored values of one entity, which must not write meanwhile.
+  /// The same request is repeated until `archive_step::at_end`.
+  std::optional<stream_rewrite> rewrite = {};
 };
 
 struct archive_step {

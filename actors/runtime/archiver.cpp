@@ -89,6 +89,24 @@ void archiver::planned(const storage::archive_step& step, uint64_t ticket, int64
   }
 }
 
+std::optional<storage::archive_request> archiver::interrupt(int64_t now_ms,
+                                                            uint64_t applied_ticket) {
+  if (is_planning_ || applied_ticket < awaited_ticket_)
+    return std::nullopt;
+  is_planning_ = true;
+  auto request = request_;
+  request.now_ms = now_ms;
+  request.cursor.clear();
+  request.everything = true;
+  request.expires_ids = false;
+  return request;
+}
+
+void archiver::resume(uint64_t ticket) noexcept {
+  is_planning_ = false;
+  awaited_ticket_ = std::max(awaited_ticket_, ticket);
+}
+
 void archiver::failed(int64_t steady_ms) {
   is_planning_ = is_in_pass_ = wants_everything_ = false;
   has_work_ = true;

@@ -46,6 +46,13 @@ public:
   /// The step's batch was submitted under `ticket`, which is 0 if the batch was empty.
   void planned(const storage::archive_step& step, uint64_t ticket, int64_t steady_ms);
 
+  /// Takes the place of the next step, for a request that archives whatever the records' age. There
+  /// is no other step until `resume`.
+  std::optional<storage::archive_request> interrupt(int64_t now_ms, uint64_t applied_ticket);
+
+  /// The interrupting step's batch was submitted under `ticket`, which is 0 if there was none.
+  void resume(uint64_t ticket) noexcept;
+
   /// Ends the pass. The next one starts after a longer pause.
   void failed(int64_t steady_ms);
 

@@ -260,7 +260,7 @@ void partition_actor::deliver_to_entity(const header& head, waiting_message mess
                   head.to);
     return;
   }
-  if (is_taken_for_load(head, message))
+  if (is_taken_for_load(head, message) || is_taken_for_redaction(head, message))
     return;
   auto at = slots_by_address_.find(head.to);
   auto& x = at == slots_by_address_.end() ? activate(head.to, *kind) : slots_.at(at->second);
@@ -739,6 +739,12 @@ void partition_actor::report_overdue() {
 
 caf::response_promise partition_actor::drop_dead_letter(const std::string& id) {
   auto promise = make_response_promise();
+  // The rewritten letter would come back after it was dropped.
+  if (redaction_ && id.starts_with(redaction_->rewrite.address)) {
+    promise.deliver(
+      answer{id, UNAVAILABLE, "The dead letter is being rewritten. Retry shortly.", {}, 0, false});
+    return promise;
+  }
   auto found = environment_.entities->store->read_dead_letter(id);
   if (!found || !*found) {
     auto why = found ? refusal{NOT_FOUND, "There is no dead letter " + id + "."}
@@ -940,6 +946,7 @@ void partition_actor::passivated(entity_passivated& last) {
   if (x->waiting.empty()) {
     environment_.metrics->passivations->inc();
     forget(*x);
+    continue_redaction();
   } else {
     start(*x);
   }

@@ -170,6 +170,21 @@ private:
     std::vector<storage::entity_deadline> deadlines = {};
   };
 
+  /// An entity whose stored records are being rewritten.
+  struct pending_redaction {
+    std::string id;
+    caller from;
+    storage::stream_rewrite rewrite;
+    int64_t drain_until_ms = 0;
+    /// Nothing more is done until this is in the store.
+    uint64_t ticket = 0;
+    /// The entity is out of memory, and its messages are acknowledged.
+    bool is_drained = false;
+    bool is_planning = false;
+    bool is_finished = false;
+    std::deque<waiting_message> held = {};
+  };
+
   // -- beginning and end --------------------------------------------------------------------------
 
   void recover();
@@ -251,6 +266,7 @@ private:
   // -- archiving ----------------------------------------------------------------------------------
 
   void continue_archiving();
+  void plan_archive_step(storage::archive_request request);
   void hurry_archiving();
   void take_archive_step(archiving_planned& planned);
   caf::response_promise archive_everything();
@@ -264,6 +280,16 @@ private:
   void finish_load();
   void note_locks(const in_flight& entry);
   tl::expected<void, storage::storage_error> recover_locks();
+
+  // -- erasure ------------------------------------------------------------------------------------
+
+  /// Handles entity.redact, and holds back the messages to its entity.
+  bool is_taken_for_redaction(const header& head, waiting_message& message);
+  std::optional<refusal> begin_redaction(const header& head, waiting_message& request);
+  void continue_redaction();
+  void drain_for_redaction(pending_redaction& job);
+  void note_redaction_step(const archiving_planned& planned, uint64_t ticket);
+  void end_redaction(const refusal& outcome);
 
   // -- upkeep -------------------------------------------------------------------------------------
 
@@ -316,6 +342,7 @@ private:
   /// The committed state of this partition's loader.
   TenantLocks locks_;
   std::optional<pending_load> load_;
+  std::optional<pending_redaction> redaction_;
 
   size_t commands_ = 0;
   size_t waiting_ = 0;

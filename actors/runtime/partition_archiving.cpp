@@ -23,14 +23,18 @@ answer archiving_answer(const refusal& why) {
 void partition_actor::continue_archiving() {
   if (!open_ || failed_ || !environment_.routes->uses_archive())
     return;
+  continue_redaction();
   if (archiver_.has_archived_everything(applied_ticket_))
     for (auto& waiting : std::exchange(archive_waiters_, {}))
       waiting.deliver(archiving_answer({OK, {}}));
   auto request = archiver_.next(now_ms(), environment_.entities->time->now_ms(), applied_ticket_);
-  if (!request)
-    return;
+  if (request)
+    plan_archive_step(std::move(*request));
+}
+
+void partition_actor::plan_archive_step(storage::archive_request request) {
   auto job
-    = [self = caf::actor{this}, store = environment_.entities->store, asked = std::move(*request)] {
+    = [self = caf::actor{this}, store = environment_.entities->store, asked = std::move(request)] {
         caf::anon_send(self, archiving_planned{store->plan_archiving(asked)});
       };
   if (environment_.background)
@@ -49,6 +53,9 @@ void partition_actor::take_archive_step(archiving_planned& planned) {
   if (failed_)
     return;
   auto& metrics = *environment_.metrics;
+  const auto is_of_redaction = redaction_ && redaction_->is_planning;
+  if (!planned.step && is_of_redaction)
+    return note_redaction_step(planned, 0);
   if (!planned.step) {
     spdlog::warn("partition {} cannot archive: {}", index_, planned.step.error().text);
     metrics.archive_failures->inc();
@@ -71,7 +78,10 @@ void partition_actor::take_archive_step(archiving_planned& planned) {
     // A barrier, so that the replica applies the batch without its usual delay.
     submit({});
   }
-  archiver_.planned(step, writes ? last_ticket_ : 0, now_ms());
+  if (is_of_redaction)
+    note_redaction_step(planned, writes ? last_ticket_ : 0);
+  else
+    archiver_.planned(step, writes ? last_ticket_ : 0, now_ms());
   continue_archiving();
 }
 

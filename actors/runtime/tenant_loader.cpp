@@ -49,6 +49,11 @@ decided<TenantLocks> tenant_loader::decide(const state&, const TenantLoad&, cons
   return refuse(INVALID_ARGUMENT, head.to + " is not the loader of its partition.");
 }
 
+decided<TenantLocks> tenant_loader::decide(const state& locks, const EntityRedact&,
+                                           const header& head) {
+  return decide(locks, TenantLoad{}, head);
+}
+
 void tenant_loader::apply(state& locks, const event& after) {
   locks = after;
 }

@@ -2,6 +2,7 @@
 // one loader, whose state lists such tenants, so the lock survives a restart or a failover.
 #pragma once
 
+#include "messages/runtime/erasure.hpp"
 #include "messages/runtime/loading.hpp"
 #include "storage/store.hpp"
 #include "touchline/entity.hpp"
@@ -22,13 +23,14 @@ struct tenant_loader {
   static constexpr std::string_view kind = "loader";
   using state = TenantLocks;
   using event = TenantLocks;
-  using messages = message_list<TenantLock, TenantLocksGet, TenantLoad>;
+  using messages = message_list<TenantLock, TenantLocksGet, TenantLoad, EntityRedact>;
 
   /// Records the whole new state, so that the last event alone gives it.
   static decided<event> decide(const state&, const TenantLock&, const header&);
   static decided<event> decide(const state&, const TenantLocksGet&, const header&);
   /// Reached only at an address that is not a partition's loader.
   static decided<event> decide(const state&, const TenantLoad&, const header&);
+  static decided<event> decide(const state&, const EntityRedact&, const header&);
 
   static void apply(state&, const event&);
 };

@@ -92,30 +92,20 @@ tl::expected<void, refusal> delete_new_entities(deletion_commands& commands,
   return {};
 }
 
-} // namespace
-
-tl::expected<void, refusal> close_tenant(league_access& access, const std::string& tenant) {
-  return deletion_commands{access}.mark(tenant, true);
-}
-
-tl::expected<size_t, refusal> erase_closed_tenant(league_access& access, const std::string& tenant,
-                                                  const std::function<bool()>& stop) {
+/// Deletes what `find_left` returns, until that is nothing. Returns how many entities it deleted.
+tl::expected<size_t, refusal> delete_until_gone(
+  league_access& access,
+  const std::function<storage::result<std::vector<std::string>>()>& find_left,
+  const std::function<bool()>& stop) {
   deletion_commands commands{access};
-  // Entities that were created just before the markers must be in the store to be found. Flows of
-  // other tenants may be stuck, so a timeout is no reason to give up.
-  access.settle(deletion_settle_ms);
   const auto& time = actors::system_clock();
   std::set<std::string> deleted;
   size_t left_before = 0;
   for (auto progress_ms = time.steady_ms(); !stop || !stop();) {
-    const auto left = addresses_of_tenant(access.store(), tenant);
+    const auto left = find_left();
     if (!left)
       return tl::unexpected{actors::to_refusal(left.error())};
-    const auto is_closed
-      = actors::is_tenant_deleted(access.store(), tenant, 0, access.routes().partitions());
-    if (!is_closed)
-      return tl::unexpected{actors::to_refusal(is_closed.error())};
-    if (left->empty() || !*is_closed)
+    if (left->empty())
       return deleted.size();
     if (auto done = delete_new_entities(commands, *left, deleted); !done)
       return tl::unexpected{std::move(done.error())};
@@ -128,7 +118,39 @@ tl::expected<size_t, refusal> erase_closed_tenant(league_access& access, const s
                         "messages cannot be delivered. Check the cluster's health, then retry.");
     std::this_thread::sleep_for(tombstone_poll_interval);
   }
-  return refuse(UNAVAILABLE, "The deletion of " + tenant + " was interrupted. Repeat it.");
+  return refuse(UNAVAILABLE, "The deletion was interrupted. Repeat it.");
+}
+
+} // namespace
+
+tl::expected<void, refusal> close_tenant(league_access& access, const std::string& tenant) {
+  return deletion_commands{access}.mark(tenant, true);
+}
+
+tl::expected<size_t, refusal> erase_closed_tenant(league_access& access, const std::string& tenant,
+                                                  const std::function<bool()>& stop) {
+  // Entities that were created just before the markers must be in the store to be found. Flows of
+  // other tenants may be stuck, so a timeout is no reason to give up.
+  access.settle(deletion_settle_ms);
+  const auto find_left = [&]() -> storage::result<std::vector<std::string>> {
+    auto left = addresses_of_tenant(access.store(), tenant);
+    const auto is_closed
+      = actors::is_tenant_deleted(access.store(), tenant, 0, access.routes().partitions());
+    if (!is_closed)
+      return tl::unexpected{is_closed.error()};
+    return *is_closed ? std::move(left) : std::vector<std::string>{};
+  };
+  return delete_until_gone(access, find_left, stop);
+}
+
+tl::expected<void, refusal> delete_entities(league_access& access,
+                                            std::vector<std::string> addresses,
+                                            const std::function<bool()>& stop) {
+  const auto find_left = [&] {
+    std::erase_if(addresses, [&](const auto& x) { return access.store().last_position(x) == 0U; });
+    return addresses;
+  };
+  return delete_until_gone(access, find_left, stop).map([](size_t) {});
 }
 
 tl::expected<size_t, refusal> delete_tenant(league_access& access, const std::string& tenant,

@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <string>
+#include <vector>
 
 namespace touchline::nodes {
 
@@ -23,6 +24,11 @@ tl::expected<size_t, refusal> erase_closed_tenant(league_access& access, const s
 
 /// Both of them.
 tl::expected<size_t, refusal> delete_tenant(league_access& access, const std::string& tenant,
+                                            const std::function<bool()>& stop = {});
+
+/// Deletes single entities, and returns once all have their tombstones.
+tl::expected<void, refusal> delete_entities(league_access& access,
+                                            std::vector<std::string> addresses,
                                             const std::function<bool()>& stop = {});
 
 /// Lets a closed tenant have new entities again. Call it after loading or restoring the tenant.

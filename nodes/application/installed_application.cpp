@@ -4,6 +4,7 @@
 #include "actors/identity/identity.hpp"
 #include "actors/operations/operations.hpp"
 #include "actors/runtime/entity.hpp"
+#include "actors/runtime/erasure_ledger.hpp"
 #include "actors/runtime/tenant_loader.hpp"
 #include "actors/runtime/tenant_marker.hpp"
 #include "messages/runtime/access_policy.hpp"
@@ -33,6 +34,7 @@ void complete(detail::application_parts& app) {
   for (auto& own :
        {actors::kind_of_context<actors::identity>(), actors::kind_of_context<actors::email_index>(),
         actors::kind_of_context<actors::audit_trail>(),
+        actors::kind_of_context<actors::erasure_ledger>(),
         actors::kind_of_context<actors::tenant_loader>(),
         actors::kind_of_context<actors::tenant_marker>()})
     if (std::ranges::find(app.kinds, own.name, &actors::entity_kind::name) == app.kinds.end())

@@ -2,6 +2,6 @@
 touchline_protos(backup_protos nodes/backup/backup.proto)
 
 touchline_library(backup HEADERS actor
-  LINKS touchline_access touchline_backup_protos PkgConfig::curl PkgConfig::sodium PkgConfig::xxhash
+  LINKS touchline_erasure touchline_backup_protos PkgConfig::curl PkgConfig::sodium PkgConfig::xxhash
     PkgConfig::zstd
     OpenSSL::Crypto pugixml::pugixml)

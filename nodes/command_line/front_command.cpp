@@ -5,6 +5,7 @@
 #include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/end_signals.hpp"
+#include "nodes/command_line/erasure_worker.hpp"
 #include "nodes/configuration/log_settings.hpp"
 #include "nodes/front/front.hpp"
 #include "nodes/telemetry/span_exporter.hpp"
@@ -83,13 +84,14 @@ int serve(const nodes::common_options& options, const front_configuration& confi
     **league, *key, config, {.traces = {(*league)->node().spans(), options.config.tracing.ratio}});
   if (!running)
     return nodes::fail(running.error().text);
-  auto tasks = nodes::extension<nodes::background_tasks>().start(
-    options.config,
-    {(*league)->system(), (*league)->node().runtime(), [key = *key] { return std::optional{key}; },
-     [&league](const std::function<bool()>&) {
-       // The pointer owns nothing: the node outlives its tasks.
-       return std::shared_ptr<nodes::league_access>{std::shared_ptr<void>{}, league->get()};
-     }});
+  const nodes::task_host host{
+    (*league)->system(), (*league)->node().runtime(), [key = *key] { return std::optional{key}; },
+    [&league](const std::function<bool()>&) {
+      // The pointer owns nothing: the node outlives its tasks.
+      return std::shared_ptr<nodes::league_access>{std::shared_ptr<void>{}, league->get()};
+    }};
+  auto tasks = nodes::extension<nodes::background_tasks>().start(options.config, host);
+  std::optional<nodes::erasure_worker> erasures{host};
   served = running->get();
   spdlog::info("serving http{}://{}", config.server.certificate.empty() ? "" : "s",
                to_string(config.server.listen));
@@ -105,6 +107,7 @@ int serve(const nodes::common_options& options, const front_configuration& confi
     if (auto why = (*league)->failure())
       return nodes::fail(why->text);
   spdlog::info("shutting down after the requests in progress");
+  erasures.reset();
   tasks.reset();
   if (!(*running)->drain())
     spdlog::warn("exiting before some clients have received their responses");

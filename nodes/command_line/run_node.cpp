@@ -8,6 +8,7 @@
 #include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/end_signals.hpp"
+#include "nodes/command_line/erasure_worker.hpp"
 #include "nodes/command_line/service_notice.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/configuration/log_settings.hpp"
@@ -105,11 +106,12 @@ std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_
     return 0;
   std::shared_ptr<companion> beside = options.beside ? options.beside(**node) : nullptr;
   served = beside;
-  auto tasks = extension<background_tasks>().start(
-    options.config, {(*node)->system(), (*node)->runtime(), [&node] { return (*node)->key(); },
-                     [&](std::function<bool()> stop) {
-                       return connect_as("tasks", options, **node, std::move(stop));
-                     }});
+  const task_host host{(*node)->system(), (*node)->runtime(), [&node] { return (*node)->key(); },
+                       [&](std::function<bool()> stop) {
+                         return connect_as("tasks", options, **node, std::move(stop));
+                       }};
+  auto tasks = extension<background_tasks>().start(options.config, host);
+  std::optional<erasure_worker> erasures{host};
   std::optional<backup_schedule> backups;
   if (options.backups)
     backups.emplace(**node, options.config, options.id, *options.backups);
@@ -128,6 +130,7 @@ std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_
   }
   manager.stopping();
   backups.reset();
+  erasures.reset();
   tasks.reset();
   if (beside)
     beside->drain();

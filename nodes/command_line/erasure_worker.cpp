@@ -1,0 +1,85 @@
+#include "nodes/command_line/erasure_worker.hpp"
+
+#include "actors/runtime/erasure_ledger.hpp"
+#include "nodes/erasure/erasure_job.hpp"
+#include "nodes/records/stored_state.hpp"
+
+#include <caf/actor_system.hpp>
+#include <caf/telemetry/metric_registry.hpp>
+
+#include <spdlog/spdlog.h>
+
+#include <chrono>
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+constexpr std::chrono::milliseconds erasure_look_interval{250};
+constexpr int64_t erasure_retry_ms = 5'000;
+
+} // namespace
+
+erasure_worker::erasure_worker(task_host host)
+  : host_{std::move(host)},
+    pending_{host_.system.metrics().gauge_singleton("touchline", "erasures-pending",
+                                                    "Erasures that are not complete.")},
+    failures_{host_.system.metrics().counter_singleton(
+      "touchline", "erasure-failures", "Failed attempts to erase people, which will be retried.",
+      "1", true)},
+    thread_{[this] { run(); }} {}
+
+erasure_worker::~erasure_worker() {
+  {
+    const std::lock_guard guard{mutex_};
+    ending_ = true;
+  }
+  ending_came_.notify_one();
+  thread_.join();
+}
+
+bool erasure_worker::is_ending() {
+  const std::lock_guard guard{mutex_};
+  return ending_;
+}
+
+void erasure_worker::run() {
+  std::unique_lock guard{mutex_};
+  while (!ending_came_.wait_for(guard, erasure_look_interval, [this] { return ending_; })) {
+    guard.unlock();
+    look();
+    guard.lock();
+  }
+}
+
+void erasure_worker::look() {
+  const std::string address{actors::erasure_ledger_address};
+  const auto& routes = host_.runtime.routes();
+  const auto& store = host_.runtime.store();
+  if (!routes.here(routes.index_of(address)) || !routes.suspension().empty()) {
+    pending_->value(0);
+    return;
+  }
+  const auto position = store.last_position(address).value_or(0);
+  if (position == idle_position_ || actors::system_clock().steady_ms() < retry_ms_)
+    return;
+  const auto queue = read_state_of<Erasures>(store, address);
+  pending_->value(queue ? queue->pending_size() : 0);
+  if (queue && queue->pending().empty()) {
+    idle_position_ = position;
+    return;
+  }
+  const auto stop = [this] { return is_ending(); };
+  const auto done
+    = host_.connect(stop).and_then([&stop](const std::shared_ptr<league_access>& access) {
+        return finish_erasures(*access, stop);
+      });
+  if (done || is_ending())
+    return;
+  retry_ms_ = actors::system_clock().steady_ms() + erasure_retry_ms;
+  failures_->inc();
+  spdlog::warn("an erasure will be retried: {}", done.error().text);
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,121 @@
+#include "nodes/erasure/erasure_job.hpp"
+
+#include "actors/runtime/record_parts.hpp"
+#include "nodes/access/tenant_deletion.hpp"
+#include "nodes/erasure/tenant_rewrite.hpp"
+#include "nodes/security/password.hpp"
+
+#include <algorithm>
+#include <map>
+#include <span>
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+constexpr size_t ledger_id_bytes = 16;
+
+actors::client erasure_client(league_access& access) {
+  return {access.system(), access.routes(), actors::system_clock(), access.sending()};
+}
+
+template <class Message>
+tl::expected<std::string, refusal> ask_ledger(actors::client& client, Message message) {
+  auto reply = client.ask(random_hex(ledger_id_bytes), std::move(message));
+  if (!reply.ok())
+    return refuse(reply.code, reply.text);
+  return std::move(reply.body);
+}
+
+tl::expected<void, refusal> advance_erasures(actors::client& client,
+                                             std::span<const Erasure> erasures,
+                                             ErasureStage stage) {
+  for (const auto& erasure : erasures) {
+    ErasureAdvance advance;
+    advance.set_id(erasure.subject().id());
+    advance.set_stage(stage);
+    if (auto done = ask_ledger(client, std::move(advance)); !done)
+      return tl::unexpected{std::move(done.error())};
+  }
+  return {};
+}
+
+/// The entities are deleted last, because they hold the names and details to look for.
+tl::expected<void, refusal> rewrite_records(league_access& access, actors::client& client,
+                                            std::span<const Erasure> erasures,
+                                            const std::function<bool()>& stop) {
+  std::vector<ErasureSubject> subjects;
+  std::vector<std::string> entities;
+  for (const auto& erasure : erasures) {
+    subjects.push_back(erasure.subject());
+    entities.insert(entities.end(), erasure.entities().begin(), erasure.entities().end());
+  }
+  return rewrite_tenant(access, client, erasures.front().tenant(), std::move(subjects), stop)
+    .and_then([&] { return delete_entities(access, entities, stop); })
+    .and_then([&] { return advance_erasures(client, erasures, ERASURE_REWRITTEN); });
+}
+
+} // namespace
+
+std::optional<refusal> check_classified() {
+  static const auto unclassified = actors::unclassified_stored_fields();
+  if (unclassified.empty())
+    return std::nullopt;
+  return refusal{UNSUPPORTED, "Nobody can be erased, because the field " + *unclassified.begin()
+                                + " has no `personal` option. Add one in its .proto file."};
+}
+
+tl::expected<void, refusal> order_erasure(league_access& access, const Erasure& erasure) {
+  if (auto refused = check_classified())
+    return tl::unexpected{std::move(*refused)};
+  ErasureOrder order;
+  *order.mutable_erasure() = erasure;
+  auto client = erasure_client(access);
+  return ask_ledger(client, std::move(order)).map([](const std::string&) {});
+}
+
+tl::expected<Erasures, refusal> pending_erasures(league_access& access) {
+  auto client = erasure_client(access);
+  return ask_ledger(client, ErasureList{}).map([](const std::string& bytes) {
+    Erasures out;
+    out.ParseFromString(bytes);
+    return out;
+  });
+}
+
+/// A tenant that cannot be rewritten does not hold up the others.
+tl::expected<purge_report, refusal> finish_erasures(league_access& access,
+                                                    const std::function<bool()>& stop) {
+  const auto queue = pending_erasures(access);
+  if (!queue)
+    return tl::unexpected{queue.error()};
+  if (auto refused = queue->pending().empty() ? std::nullopt : check_classified())
+    return tl::unexpected{std::move(*refused)};
+  std::map<std::string, std::vector<Erasure>> ordered;
+  std::vector<Erasure> rewritten;
+  for (const auto& erasure : queue->pending())
+    (erasure.stage() == ERASURE_ORDERED ? ordered[erasure.tenant()] : rewritten).push_back(erasure);
+  auto client = erasure_client(access);
+  std::optional<refusal> failure;
+  for (const auto& [tenant, erasures] : ordered) {
+    for (std::span left{erasures}; !left.empty();) {
+      const auto part = left.first(std::min(left.size(), max_people_per_pass));
+      left = left.subspan(part.size());
+      if (auto done = rewrite_records(access, client, part, stop); !done)
+        failure = std::move(done.error());
+      else
+        rewritten.insert(rewritten.end(), part.begin(), part.end());
+    }
+  }
+  auto purged = rewritten.empty() ? purge_report{} : purge_nodes(access, stop);
+  if (!purged)
+    return purged;
+  if (auto done = advance_erasures(client, rewritten, ERASURE_COMPLETE); !done)
+    return tl::unexpected{std::move(done.error())};
+  if (failure)
+    return tl::unexpected{std::move(*failure)};
+  return purged;
+}
+
+} // namespace touchline::nodes

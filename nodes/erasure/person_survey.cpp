@@ -1,0 +1,165 @@
+#include "nodes/erasure/person_survey.hpp"
+
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/person_matcher.hpp"
+#include "nodes/records/message_json.hpp"
+#include "nodes/security/password.hpp"
+#include "text/words.hpp"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+constexpr size_t erasure_id_bytes = 16;
+
+/// Shorter parts of a name occur in too many texts to be worth listing.
+constexpr size_t min_name_part_bytes = 3;
+
+/// Nested messages and lists are left out, because they may describe other people.
+std::string plain_fields(const google::protobuf::Message& message) {
+  auto out = nlohmann::json::object();
+  const auto all = to_json(message);
+  for (const auto& field : all.items())
+    if (!field.value().is_structured() || field.value().contains("minor_units"))
+      out[field.key()] = field.value();
+  return out.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+class finding_collector {
+public:
+  finding_collector(ErasureSubject subject, person_survey& out)
+    : subject_{std::move(subject)},
+      out_{out} {
+    for (const auto& name : out.names)
+      for (const auto& word : folded_words(name))
+        if (word.size() >= min_name_part_bytes)
+          name_parts_.push_back(hashed_words{word}.fingerprint(subject_.id()));
+  }
+
+  void begin(const std::string& address, const Cause& cause) {
+    const auto* info = catalogue_data::find(cause.message());
+    here_.address = address;
+    here_.message = info ? info->name : std::string{};
+    here_.first_ms = here_.last_ms = cause.time_ms();
+    if (cause.from().empty() && is_own_id(cause.by().account()))
+      add(finding_kind::action, cause.by().from(), here_.message, {});
+  }
+
+  void visit(const message_part& part) {
+    const auto& type = part.message().GetDescriptor()->name();
+    const auto is_own = identifies(subject_, part.person());
+    if (is_own)
+      add(finding_kind::record, type, plain_fields(part.message()), part.group());
+    part.edit([&](const classified_field& field, const std::string& value) {
+      const auto what = [&] { return std::string{type}.append(".").append(field.field->name()); };
+      if (is_own && field.personal == PERSON_DETAIL)
+        out_.details.insert(value);
+      else if (field.personal == FREE_TEXT || field.personal == DOCUMENT_TEXT)
+        visit_text(what(), value, part.group());
+      else if (field.personal == PERSON_ID && value != part.id() && is_own_id(value))
+        add(finding_kind::record, type, nlohmann::json{{field.field->name(), value}}.dump(),
+            part.group());
+      else if (is_kept(field.personal, part, is_own) && has_name(hashed_words{value}))
+        add(finding_kind::kept, what(), value, part.group());
+      return false;
+    });
+  }
+
+  void visit_text(const std::string& what, const std::string& text, const std::string& group) {
+    const hashed_words words{text};
+    const auto has_part = [&](const Fingerprint& x) { return words.contains(x, subject_.id()); };
+    if (mentions(subject_, words))
+      add(finding_kind::text, what, text, group);
+    else if (std::ranges::any_of(name_parts_, has_part))
+      add(finding_kind::possible_text, what, text, group);
+  }
+
+  void finish() {
+    for (auto& [key, finding] : found_)
+      out_.findings.push_back(std::move(finding));
+    std::ranges::stable_sort(out_.findings, {}, &person_finding::first_ms);
+  }
+
+private:
+  /// A name with another id is a namesake's, and is not a trace of this person.
+  static bool is_kept(Personal kind, const message_part& part, bool is_own) {
+    return kind == PERSON_NAME ? !is_own && part.id().empty()
+                               : kind == NOT_PERSONAL || kind == PERSON_ID || kind == PERSON_GROUP;
+  }
+
+  bool is_own_id(const std::string& id) const {
+    return std::ranges::find(subject_.person_ids(), id) != subject_.person_ids().end();
+  }
+
+  bool has_name(const hashed_words& words) const {
+    return std::ranges::any_of(subject_.names(),
+                               [&](const auto& x) { return words.contains(x, subject_.id()); });
+  }
+
+  /// The same text is copied into several types of message, and is listed once.
+  void add(finding_kind kind, const std::string& what, const std::string& value,
+           const std::string& group) {
+    const auto is_typed = kind == finding_kind::record || kind == finding_kind::action;
+    auto key = std::tuple{kind, is_typed ? what + ' ' + group : std::string{}, value};
+    if (found_.size() >= max_person_findings && !found_.contains(key)) {
+      ++out_.omitted;
+      return;
+    }
+    auto& finding = found_[std::move(key)];
+    const auto count = finding.count + 1;
+    const auto last_ms = std::max(finding.last_ms, here_.last_ms);
+    if (count == 1 || here_.first_ms < finding.first_ms)
+      finding = {kind, what, value, group, here_.address, here_.message, here_.first_ms};
+    finding.count = count;
+    finding.last_ms = last_ms;
+  }
+
+  ErasureSubject subject_;
+  person_survey& out_;
+  std::vector<Fingerprint> name_parts_;
+  /// The record that is being visited.
+  person_finding here_;
+  std::map<std::tuple<finding_kind, std::string, std::string>, person_finding> found_;
+};
+
+} // namespace
+
+Erasure erasure_of(const person_query& query, std::span<const person_sighting> people) {
+  Erasure erasure;
+  erasure.set_tenant(query.tenant);
+  *erasure.mutable_subject() = make_subject(random_hex(erasure_id_bytes), query, people);
+  return erasure;
+}
+
+storage::result<person_survey> survey_person(const storage::store& from, const person_query& query,
+                                             std::span<const person_sighting> people) {
+  person_survey out;
+  out.erasure = erasure_of(query, people);
+  out.names = names_of(query, people);
+  auto subject = out.erasure.subject();
+  complete_subject(subject, people);
+  finding_collector findings{std::move(subject), out};
+  const auto visit_part = [&findings](const message_part& part) {
+    findings.visit(part);
+    return false;
+  };
+  const auto visit_text = [&findings](Personal kind, const std::string& text) {
+    if (kind == FREE_TEXT)
+      findings.visit_text("error", text, {});
+    return false;
+  };
+  const auto done = visit_tenant(
+    from, query.tenant,
+    [&findings](const std::string& address, const Cause& cause) { findings.begin(address, cause); },
+    {visit_part, visit_text});
+  if (!done)
+    return tl::unexpected{done.error()};
+  findings.finish();
+  return out;
+}
+
+} // namespace touchline::nodes
