@@ -39,8 +39,11 @@ result<bool> archive_planner::plan_rewrite(const stream_rewrite& rewrite) {
   if (!done)
     return tl::unexpected{std::move(done.error())};
   const auto is_complete = is_finished && has_room_to_rewrite();
-  if (rewrite.make_record && !out_.batch.empty() && *last > 0)
-    out_.batch.append(address, *last + 1, rewrite.make_record(*last + 1));
+  if (rewrite.make_record && !out_.batch.empty() && *last > 0) {
+    const auto record = rewrite.make_record(*last + 1);
+    out_.batch.put_command(address, facts_of(record).command, *last + 1);
+    out_.batch.append(address, *last + 1, record);
+  }
   return is_complete;
 }
 

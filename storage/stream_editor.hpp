@@ -33,9 +33,10 @@ struct stream_rewrite {
   std::string address;
   /// Each step starts from the first record, with a new editor.
   std::function<std::unique_ptr<stream_editor>()> make_editor;
-  /// Makes the record that each step with changes appends. Records are then archived before they
-  /// are changed, because replaying a log over a changed row of `streams` would be refused. Leave
-  /// it empty for a store that is not in use: its rows are changed wherever they are.
+  /// Makes the command's record that each step with changes appends. Records are then archived
+  /// before they are changed, because replaying a log over a changed row of `streams` would be
+  /// refused. Leave it empty for a store that is not in use: its rows are changed wherever they
+  /// are.
   std::function<std::string(std::uint64_t position)> make_record = {};
 };
 

@@ -49,6 +49,10 @@ std::vector<std::string> run_transfers(uint64_t seed) {
 // NOLINTNEXTLINE(bugprone-exception-escape): an exception fails the test
 int main() {
   int status = 0;
+  for (const auto& field : touchline::testing::unclassified_fields(bank_application())) {
+    std::cerr << field << " needs a `personal` option.\n";
+    status = 1;
+  }
   for (uint64_t seed = 1; seed <= seeds; ++seed)
     for (const auto& problem : run_transfers(seed)) {
       std::cerr << "seed " << seed << ": " << problem << '\n';

@@ -16,6 +16,10 @@
 
 namespace touchline::testing {
 
+/// The stored string and bytes fields that have no `personal` option, by their full names. Nobody
+/// can be erased until there are none. Throws like the constructor of `simulation`.
+std::vector<std::string> unclassified_fields(const application& app);
+
 /// How a simulated cluster is set up.
 struct simulation_options {
   /// 1, 3 or 5.

@@ -1,6 +1,7 @@
 #include "messages/runtime/personal_fields.hpp"
 
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/record.pb.h"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -91,6 +92,11 @@ Personal personal_class(const protobuf::FieldDescriptor& field) {
     for (int i = 0; i < outer->field_count(); ++i)
       if (outer->field(i)->message_type() == &type)
         return personal_class(*outer->field(i));
+  // A state can keep the header of a flow, which says who began it and from where.
+  if (&type == Origin::descriptor())
+    return field.number() == Origin::kAccountFieldNumber ? PERSON_ID : PERSON_DETAIL;
+  if (&type == FlowHeader::descriptor())
+    return NOT_PERSONAL;
   const auto own = field.options().GetExtension(personal);
   return own != UNCLASSIFIED ? own : class_of_name(*field.file(), field.name());
 }

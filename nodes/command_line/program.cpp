@@ -5,6 +5,7 @@
 #include "nodes/command_line/cluster_commands.hpp"
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/compact_command.hpp"
+#include "nodes/command_line/erasure_commands.hpp"
 #include "nodes/command_line/front_command.hpp"
 #include "nodes/command_line/help_layout.hpp"
 #include "nodes/command_line/setup_command.hpp"
@@ -67,6 +68,7 @@ int run_program(int argc, char** argv) {
   add_backup_commands(app, args, chosen);
   add_tenant_commands(app, args, chosen);
   add_compact_command(app, args, chosen);
+  add_erasure_commands(app, args, chosen);
   add_upgrade_command(app, args, chosen);
   app.footer(general_notes());
   own.adapt(app, args);

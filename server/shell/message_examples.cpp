@@ -46,6 +46,12 @@ std::string_view example_of(std::string_view message) {
     example{"emailindex.get", "digest=status"},
     example{"emailindex.link", "digest=6f1ed002ab5595859014ebf0951522d9 account=sunday/ann"},
     example{"entity.delete", "kind=identity key=sunday/ann"},
+    example{"entity.redact", "loader=0 address=team/sunday/oak"},
+    example{"erasure.advance", "id=6f1ed002ab5595859014ebf0951522d9 stage=ERASURE_COMPLETE"},
+    example{"erasure.list", ""},
+    example{"erasure.order",
+            "erasure.tenant=sunday erasure.subject.id=6f1ed002 erasure.subject.person_ids=oak-3 "
+            "erasure.subject.replacement=Removed"},
     example{"fixture.add", "league=sunday season=2026-27 home=ash away=elm date=2027-05-31"},
     example{"fixture.answer", "league=sunday season=2026-27 request=1 granted=true"},
     example{"fixture.consent", "league=sunday season=2026-27 request=1 team=elm agrees=true"},

@@ -143,6 +143,25 @@ BOOST_AUTO_TEST_CASE(messages_and_accounts_work_on_a_data_directory) {
              == 1);
 }
 
+BOOST_AUTO_TEST_CASE(a_customer_can_be_erased) {
+  const work_folder folder;
+  const auto on_data = [&folder](std::vector<std::string> words) {
+    words.insert(words.end(), {"--data-dir", folder / "data"});
+    return bank(words);
+  };
+  on_data({"account", "create", "ann", "--role", "member", "--name", "Ann Example"});
+  on_data({"send", "bank.open", "account=ann", "--id", "1"});
+  const auto preview = on_data({"erasure", "start", "--id", "ann"});
+  BOOST_TEST(preview.status == 1);
+  BOOST_TEST(contains(preview.out, "Ann Example"), preview.out + preview.err);
+  BOOST_TEST(on_data({"erasure", "list"}).out == "Nobody has been erased.\n");
+  const auto erased = on_data({"erasure", "start", "--id", "ann", "--yes"});
+  BOOST_TEST(erased.status == 0, erased.err);
+  BOOST_TEST(contains(on_data({"erasure", "list"}).out, "complete"));
+  BOOST_TEST(!contains(on_data({"erasure", "start", "--id", "ann"}).out, "Example"));
+  BOOST_TEST(on_data({"send", "bank.balance", "account=ann"}).status == 0);
+}
+
 BOOST_AUTO_TEST_CASE(a_command_without_options_creates_no_data_beside_a_cluster) {
   const work_folder folder;
   const std::filesystem::path data = folder / "bank-data";

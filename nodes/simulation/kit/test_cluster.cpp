@@ -88,7 +88,8 @@ answer test_cluster::ask(const message_info& info, const google::protobuf::Messa
     outcome = exchange(head, message);
   }
   watchers_.request.begin({});
-  if (outcome.ok())
+  // A command that the partition handles itself has no record at its address.
+  if (outcome.ok() && outcome.position > 0)
     acknowledged_.push_back({head.id, head.to, outcome.position});
   return outcome;
 }

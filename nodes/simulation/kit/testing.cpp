@@ -1,5 +1,6 @@
 #include "touchline/testing.hpp"
 
+#include "actors/runtime/record_parts.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/simulation/kit/test_cluster.hpp"
@@ -26,6 +27,13 @@ struct first_text_error final : google::protobuf::io::ErrorCollector {
 };
 
 } // namespace
+
+std::vector<std::string> unclassified_fields(const application& app) {
+  if (auto mistake = nodes::install(app))
+    throw std::invalid_argument{*mistake};
+  const auto fields = actors::unclassified_stored_fields();
+  return {fields.begin(), fields.end()};
+}
 
 struct simulation::implementation : simulated::test_cluster {
   using test_cluster::test_cluster;

@@ -1,0 +1,112 @@
+// Which names, details and texts count as a person's, and what is left of them.
+#define BOOST_TEST_DYN_LINK
+#include <boost/test/unit_test.hpp>
+
+#include "actors/match_desk/match_desk.pb.h"
+#include "actors/runtime/record_parts.hpp"
+#include "messages/match_sheets.hpp"
+#include "messages/notices.hpp"
+#include "messages/runtime/person_matcher.hpp"
+#include "messages/teams.hpp"
+#include "nodes/erasure/subject.hpp"
+
+#include <google/protobuf/text_format.h>
+
+using namespace touchline;
+
+namespace {
+
+const std::vector<nodes::person_sighting> known_people{
+  {"oak-1", "Zoë Anne Müller", "oak", {"2015-11-29"}},
+  {"oak-1", "Zoe Miller", "oak", {}},
+  {"oak-2", "Zac Müller", "oak", {"2015-11-29"}},
+  {"elm-1", "Zoe Miller", "elm", {"2014-01-02"}},
+  {"ash-1", "山田花子", "ash", {}}};
+
+person_redactor redactor_of(const std::string& id, bool keeps_identified = false) {
+  auto subject = nodes::make_subject("salt", {"u12", {id}}, known_people);
+  nodes::complete_subject(subject, known_people);
+  return {{subject}, keeps_identified};
+}
+
+bool is_struck(std::string text, const std::string& id = "oak-1") {
+  return redactor_of(id).redact(FREE_TEXT, text) && text == struck_text;
+}
+
+bool redact_message(google::protobuf::Message& message, bool keeps_identified = false) {
+  const auto redactor = redactor_of("oak-1", keeps_identified);
+  return visit_parts(message, {}, [&redactor](const auto& part) { return redactor.redact(part); });
+}
+
+template <class Message>
+std::string after_erasure(const std::string& text, bool keeps_identified = false) {
+  Message message;
+  BOOST_TEST_REQUIRE(google::protobuf::TextFormat::ParseFromString(text, &message));
+  redact_message(message, keeps_identified);
+  BOOST_TEST(!redact_message(message, keeps_identified), "a second pass changes " << text);
+  return message.ShortDebugString();
+}
+
+} // namespace
+
+BOOST_AUTO_TEST_CASE(every_stored_text_field_has_a_class) {
+  for (const auto& field : actors::unclassified_stored_fields())
+    BOOST_ERROR(field << " needs a (personal) option; see include/touchline/options.proto.");
+  std::set<std::string> found;
+  add_unclassified_fields(*CatalogueEntry::descriptor(), found);
+  BOOST_TEST(found.contains("touchline.Receiver.key"));
+}
+
+BOOST_AUTO_TEST_CASE(a_text_is_struck_however_the_name_was_typed) {
+  for (const auto* text : {"Zoë Anne Müller is ill", "ZOE MULLER", "Zoe\u0308 Mu\u0308ller",
+                           "Müller, Zoë", "zoe_miller.csv", "Zoe Miller's father",
+                           "Zoe Millers Vater", "ask Z. Miller", "Zoe\nMiller", "born 29/11/2015"})
+    BOOST_TEST(is_struck(text), text);
+  BOOST_TEST(is_struck("今日は山田花子が休みです", "ash-1"));
+}
+
+BOOST_AUTO_TEST_CASE(texts_about_others_stay) {
+  // "Z. Müller" could be her brother.
+  for (const auto* text : {"Zoe is ill", "Zac Müller is ill", "ask Z. Müller", "Zoe Millerton", ""})
+    BOOST_TEST(!is_struck(text), text);
+}
+
+BOOST_AUTO_TEST_CASE(a_document_loses_only_the_lines_with_the_person) {
+  NoticePost notice;
+  notice.set_text("Training is off.\nGet well, Zoe Miller!\nSee you soon.");
+  BOOST_TEST(redact_message(notice));
+  BOOST_TEST(notice.text() == "Training is off.\n[…]\nSee you soon.");
+}
+
+BOOST_AUTO_TEST_CASE(a_namesake_and_a_twin_keep_their_data) {
+  BOOST_TEST(after_erasure<Player>("name: 'x' player: 'oak-1' date_of_birth: '2015-11-29'")
+             == R"(name: "Removed person" player: "oak-1")");
+  for (const std::string kept :
+       {R"(name: "Zoe Miller" date_of_birth: "2014-01-02" player: "elm-1")",
+        R"(name: "Zac" date_of_birth: "2015-11-29" player: "oak-2")"})
+    BOOST_TEST(after_erasure<Player>(kept) == kept);
+  BOOST_TEST(after_erasure<Goal>("team: 'elm' player: 'Zoe Miller'")
+             == R"(team: "elm" player: "Zoe Miller")");
+  BOOST_TEST(after_erasure<Goal>("team: 'oak' player: 'zoe miller'")
+             == R"(team: "oak" player: "Removed person")");
+  BOOST_TEST(after_erasure<SquadAdd>("team: 'elm' player { name: 'Zoe Miller' }")
+             == R"(team: "elm" player { name: "Zoe Miller" })");
+}
+
+BOOST_AUTO_TEST_CASE(the_first_phase_keeps_what_leads_to_the_details) {
+  const std::string own = R"(name: "Zoe Miller" date_of_birth: "2015-11-29" player: "oak-1")";
+  BOOST_TEST(after_erasure<Player>(own, true) == own);
+  BOOST_TEST(after_erasure<PlayerChange>("shirt_number: 4 date_of_birth: '2015-11-29'", true)
+             == "shirt_number: 4");
+}
+
+BOOST_AUTO_TEST_CASE(a_message_that_is_stored_as_bytes_is_searched) {
+  LineUpReport report;
+  report.add_players()->set_name("Zoe Miller");
+  actors::WaitingCommand waiting;
+  waiting.set_number(number_of<LineUpReport>);
+  waiting.set_body(report.SerializeAsString());
+  BOOST_TEST(redact_message(waiting));
+  BOOST_TEST_REQUIRE(report.ParseFromString(waiting.body()));
+  BOOST_TEST(report.players(0).name() == "Removed person");
+}
