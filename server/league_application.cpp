@@ -11,6 +11,7 @@
 #include "actors/match_desk/match_desk.hpp"
 #include "actors/pyramid/pyramid.hpp"
 #include "actors/referee_manager/referee_manager.hpp"
+#include "actors/retention/retention.hpp"
 #include "actors/season_calendar/season_calendar.hpp"
 #include "actors/site/site.hpp"
 #include "actors/sponsor_manager/sponsor_manager.hpp"
@@ -55,6 +56,7 @@ application league_application() {
   app.entity<actors::referee_manager>();
   app.entity<actors::import_settings>();
   app.entity<actors::league_deletion>();
+  app.entity<actors::retention>();
 
   app.extend<access_policy>(std::make_shared<league_policy>());
   app.extend<nodes::answer_review>(std::make_shared<nodes::clash_review>());

@@ -121,6 +121,20 @@ decided<event> club_manager::decide(const state& present, const InfoTeamCarried&
                                   message.to_team()));
 }
 
+decided<event> club_manager::decide(const state& present, const InfoAccountDeleted& message,
+                                    const header&) {
+  decision<event> result;
+  for (const auto& club : present.clubs()) {
+    if (std::ranges::count(club.officials(), message.account()) == 0)
+      continue;
+    auto& rest = *result.events.emplace_back().mutable_saved() = club;
+    auto& officials = *rest.mutable_officials();
+    officials.erase(std::ranges::find(officials, message.account()));
+    rest.set_revision(club.revision() + 1);
+  }
+  return result;
+}
+
 void club_manager::apply(state& present, const event& change) {
   present.set_removed_revision(
     clubs::apply(*present.mutable_clubs(), present.removed_revision(), change));

@@ -5,6 +5,7 @@
 #include "messages/clubs.hpp"
 #include "messages/divisions.hpp"
 #include "messages/joining.hpp"
+#include "messages/retention.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -18,8 +19,8 @@ struct club_manager {
   static constexpr std::string_view kind = "club-manager";
   using state = ClubManagerState;
   using event = ClubManagerEvent;
-  using messages
-    = message_list<ClubCreate, ClubUpdate, ClubRemove, ClubList, InfoTeamCarried, ClubSurvey>;
+  using messages = message_list<ClubCreate, ClubUpdate, ClubRemove, ClubList, InfoTeamCarried,
+                                ClubSurvey, InfoAccountDeleted>;
 
   /// Refuses a key or a name that another club has. Its teams leave their old clubs.
   static decided<event> decide(const state&, const ClubCreate&, const header&);
@@ -36,6 +37,9 @@ struct club_manager {
 
   /// Reports the clubs to their league.
   static decided<event> decide(const state&, const ClubSurvey&, const header&);
+
+  /// The account is no longer an official of its club.
+  static decided<event> decide(const state&, const InfoAccountDeleted&, const header&);
 
   static void apply(state&, const event&);
 };

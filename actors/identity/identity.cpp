@@ -3,6 +3,7 @@
 #include "actors/identity/email_index.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "messages/runtime/account_refusals.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/operations.hpp"
@@ -200,10 +201,8 @@ decided<event> count_failure(const header& head) {
   fact.mutable_wrong_password()->set_time_ms(head.time_ms);
   fact.mutable_wrong_password()->set_from(head.by.from);
   decision<event> result;
-  return std::move(
-    result.record(std::move(fact))
-      .refuse_with(UNAUTHENTICATED,
-                   phrase("sign-in.wrong-password", "The user name or password is incorrect.")));
+  result.refused = wrong_password();
+  return std::move(result.record(std::move(fact)));
 }
 
 /// Who becomes an operator, or is none any more, is told to the audit.
@@ -244,6 +243,18 @@ decided<event> record_and_index(const IdentityState& now, const std::string& acc
     for (auto& link : links)
       result->send(std::move(link));
   return result;
+}
+
+decided<event> end_account(const IdentityState& now, const std::string& account) {
+  if (now.rights().role() == OPERATOR)
+    return refuse(CONFLICT, phrase("account.operator-not-deleted",
+                                   "The account {account} is an operator. Another operator must "
+                                   "give it a different role before it can be deleted.",
+                                   {{"account", account}}));
+  decision<event> result;
+  for (auto& link : email_index_changes(account, now.rights().mail(), {}))
+    result.send(std::move(link));
+  return std::move(result.delete_entity());
 }
 
 Grant grant_of(const IdentityState& now, const std::string& account, const OpenGrant& open) {
@@ -588,13 +599,13 @@ decided<event> identity::decide(const state& now, const TokenCheck& message, con
 }
 
 decided<event> identity::decide(const state& now, const EntityDelete& message, const header&) {
-  if (now.rights().role() == OPERATOR)
-    return refuse(CONFLICT, "The account " + message.key()
-                              + " is an operator. Give it another role before you delete it.");
-  decision<event> result;
-  for (auto& link : email_index_changes(message.key(), now.rights().mail(), {}))
-    result.send(std::move(link));
-  return result;
+  return end_account(now, message.key());
+}
+
+decided<event> identity::decide(const state& now, const AccountDelete& message, const header&) {
+  if (!exists(now))
+    return tl::unexpected{no_such_account(message.account())};
+  return end_account(now, message.account());
 }
 
 void identity::apply(state& now, const event& fact) {

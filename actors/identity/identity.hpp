@@ -8,6 +8,7 @@
 
 #include "actors/identity/identity.pb.h"
 #include "actors/identity/password_costs.hpp"
+#include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/deletion.hpp"
 #include "touchline/entity.hpp"
@@ -70,7 +71,7 @@ struct identity {
   using event = IdentityEvent;
   using messages = message_list<AccountCreate, AccountUpdate, AccountInvite, AccountUnlock,
                                 AccountActivate, AccountSetPassword, AccountChallenge, AccountGet,
-                                TokenIssue, TokenRevoke, TokenCheck, EntityDelete>;
+                                TokenIssue, TokenRevoke, TokenCheck, AccountDelete, EntityDelete>;
 
   /// Refuses bad names, roles that do not fit their teams and sponsors, and an account that is
   /// there already.
@@ -113,6 +114,9 @@ struct identity {
   /// Removes the account from the email index. Refuses an operator's account: a cluster that lost
   /// its last operator would be open to everyone.
   static decided<event> decide(const state&, const EntityDelete&, const header&);
+
+  /// The same for an account that exists. The sender calls `check_last_administrator` first.
+  static decided<event> decide(const state&, const AccountDelete&, const header&);
 
   static void apply(state&, const event&);
 

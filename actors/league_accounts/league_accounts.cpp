@@ -4,6 +4,7 @@
 #include "messages/account_rights.hpp"
 #include "messages/league_policy.hpp"
 #include "messages/pyramid.hpp"
+#include "messages/retention.hpp"
 #include "messages/runtime/account_name.hpp"
 
 #include <algorithm>
@@ -47,6 +48,19 @@ decided<event> with_mail(const IdentityState& now, const std::string& account,
   for (const auto& fact : result->events)
     identity::apply(after, fact);
   tell_of_mail(now, after, account, *result);
+  return result;
+}
+
+decided<event> tell_of_deletion(const IdentityState& now, const std::string& account,
+                                decided<event> result) {
+  if (!result)
+    return result;
+  tell_of_mail(now, {}, account, *result);
+  InfoAccountDeleted info;
+  info.set_pyramid(std::string{tenant_of_account(account)});
+  info.set_account(account);
+  if (exists(now) && !info.pyramid().empty())
+    result->send(std::move(info));
   return result;
 }
 
@@ -200,10 +214,23 @@ decided<event> league_accounts::decide(const state& now, const AccountInvite& me
 
 decided<event> league_accounts::decide(const state& now, const EntityDelete& message,
                                        const header& head) {
-  auto result = identity::decide(now, message, head);
-  if (result)
-    tell_of_mail(now, {}, message.key(), *result);
-  return result;
+  return tell_of_deletion(now, message.key(), identity::decide(now, message, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountDelete& message,
+                                       const header& head) {
+  if (!now.league().empty())
+    return refuse(CONFLICT, phrase("account.team-not-deleted",
+                                   "{account} is the team's own account and receives its notices, "
+                                   "so it cannot be deleted while the team is in the league. An "
+                                   "administrator can hand it over or suspend it.",
+                                   {{"account", message.account()}}));
+  if (now.rights().role() == VIEWER && !now.has_password()
+      && message.account().find(link_account_part) != std::string::npos)
+    return refuse(CONFLICT, phrase("account.link-not-deleted",
+                                   "{account} is a read-only link. Revoke the link instead.",
+                                   {{"account", message.account()}}));
+  return tell_of_deletion(now, message.account(), identity::decide(now, message, head));
 }
 
 decided<event> league_accounts::decide(const state& now, const AccountSetMail& message,

@@ -10,6 +10,9 @@
 
 namespace touchline::actors {
 
+/// A read-only link is an account with this in its name, such as "en/jane-link-1".
+inline constexpr std::string_view link_account_part = "-link-";
+
 /// Takes the place of `identity`, with the same kind, state and events.
 struct league_accounts : identity {
   using messages
@@ -17,7 +20,8 @@ struct league_accounts : identity {
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, AccountCreate, AccountUpdate,
                    AccountInvite, AccountUnlock, AccountActivate, AccountSetPassword,
                    AccountSetMail, AccountLosePassword, AccountChallenge, AccountGet, TokenIssue,
-                   TokenRevoke, TokenCheck, InfoTeamCarried, InfoClubTeams, EntityDelete>;
+                   TokenRevoke, TokenCheck, InfoTeamCarried, InfoClubTeams, AccountDelete,
+                   EntityDelete>;
 
   using identity::decide;
 
@@ -48,7 +52,13 @@ struct league_accounts : identity {
   static decided<event> decide(const state&, const AccountCreate&, const header&);
   static decided<event> decide(const state&, const AccountUpdate&, const header&);
   static decided<event> decide(const state&, const AccountInvite&, const header&);
+
+  /// As in `identity`, and the account's league is told.
   static decided<event> decide(const state&, const EntityDelete&, const header&);
+
+  /// The same, but it refuses a link and the account of a team that is in the league. Their names
+  /// are fixed, so neither could be replaced.
+  static decided<event> decide(const state&, const AccountDelete&, const header&);
 
   /// Refuses what is no address.
   static decided<event> decide(const state&, const AccountSetMail&, const header&);

@@ -117,6 +117,15 @@ decided<RefereeManagerEvent> referee_manager::decide(const state& present, const
   return decision<event>{}.answer_with(reply);
 }
 
+decided<RefereeManagerEvent> referee_manager::decide(const state& present,
+                                                     const InfoAccountDeleted& message,
+                                                     const header&) {
+  decision<event> result;
+  if (!availability_of(present, message.account()).unavailable().empty())
+    result.events.emplace_back().mutable_saved()->set_account(message.account());
+  return result;
+}
+
 void referee_manager::apply(state& present, const event& change) {
   auto& all = *present.mutable_referees();
   const auto& saved = change.saved();

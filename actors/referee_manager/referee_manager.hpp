@@ -3,6 +3,7 @@
 
 #include "actors/referee_manager/referee_manager.pb.h"
 #include "messages/referees.hpp"
+#include "messages/retention.hpp"
 #include "messages/values.hpp"
 #include "touchline/entity.hpp"
 
@@ -17,13 +18,17 @@ struct referee_manager {
   static constexpr std::string_view kind = "referee-manager";
   using state = RefereeManagerState;
   using event = RefereeManagerEvent;
-  using messages = message_list<AvailabilitySet, AvailabilityGet, AvailabilityList>;
+  using messages
+    = message_list<AvailabilitySet, AvailabilityGet, AvailabilityList, InfoAccountDeleted>;
 
   /// Refuses an account of another league, so that nobody can fill this league's list.
   static decided<event> decide(const state&, const AvailabilitySet&, const header&);
 
   static decided<event> decide(const state&, const AvailabilityGet&, const header&);
   static decided<event> decide(const state&, const AvailabilityList&, const header&);
+
+  /// Forgets the account's dates.
+  static decided<event> decide(const state&, const InfoAccountDeleted&, const header&);
 
   static void apply(state&, const event&);
 };

@@ -126,7 +126,7 @@ private:
   void become_deleted(Record ending);
   tl::expected<void, refusal> apply_tombstone();
   tl::expected<void, refusal> reactivate_if_loaded();
-  tl::expected<std::optional<refusal>, refusal> deletion_refusal() const;
+  tl::expected<std::optional<refusal>, refusal> deletion_refusal(uint32_t number) const;
   /// Responds, and returns true, if the entity or its tenant is deleted and this is not a read.
   bool is_gone(const header& head, uint32_t number);
 

@@ -3,6 +3,7 @@
 #include "actors/runtime/storage_refusal.hpp"
 #include "actors/runtime/tenant_marker.hpp"
 #include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/account_refusals.hpp"
 #include "messages/runtime/catalogue.hpp"
 
 #include <algorithm>
@@ -73,7 +74,8 @@ tl::expected<void, refusal> entity_actor::reactivate_if_loaded() {
 }
 
 /// Only an entity without records, or a deleted one, asks: the others are deleted one by one.
-tl::expected<std::optional<refusal>, refusal> entity_actor::deletion_refusal() const {
+tl::expected<std::optional<refusal>, refusal> entity_actor::deletion_refusal(
+  uint32_t number) const {
   const auto& routes = *environment_->routes;
   if (const auto tenant = policy().tenant_of(address_); !tenant.empty() && routes.uses_archive()) {
     const auto is_deleted = is_tenant_deleted(*environment_->store, tenant,
@@ -83,13 +85,15 @@ tl::expected<std::optional<refusal>, refusal> entity_actor::deletion_refusal() c
     if (*is_deleted)
       return refusal{NOT_FOUND, policy().deleted_tenant_text(tenant)};
   }
+  if (ending_ && kind_.name == "identity")
+    return account_deleted(address_.substr(kind_.name.size() + 1), number);
   return ending_ ? std::optional{entity_deleted(address_)} : std::nullopt;
 }
 
 bool entity_actor::is_gone(const header& head, uint32_t number) {
   if ((position_ > 0 && !ending_) || catalogue_data::find(number)->mode == message_mode::read)
     return false;
-  const auto found = deletion_refusal();
+  const auto found = deletion_refusal(number);
   const auto why = found.value_or(std::nullopt);
   if (found && !why)
     return false;

@@ -1,6 +1,8 @@
 #include "nodes/access/league_session.hpp"
 
+#include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/permissions.hpp"
+#include "nodes/access/last_administrator.hpp"
 #include "nodes/access/open_access.hpp"
 
 namespace touchline::nodes {
@@ -48,6 +50,10 @@ answer league_session::ask(const std::string& id,
             {}, 0,           false};
   if (holder_)
     if (auto wrong = check_permission(*holder_, info, *body))
+      return {id, wrong->code, wrong->text, {}, 0, false};
+  if (const auto* deletion = dynamic_cast<const AccountDelete*>(body.get()))
+    if (auto wrong = check_last_administrator(access_->store(), holder_.value_or(Grant{}),
+                                              deletion->account()))
       return {id, wrong->code, wrong->text, {}, 0, false};
   answer reply;
   client_.post(id, info.number, std::move(body), [&reply](const answer& x) { reply = x; });

@@ -68,6 +68,8 @@ void add_administration(CLI::App& account, arguments& args, chosen_command& chos
     ->excludes(suspend);
   add("show", "Show an account's details", show_account);
   with_id(add("unlock", "Clear the delay caused by failed sign-in attempts", unlock_account));
+  with_id(add("delete", "Permanently delete an account", delete_account))
+    ->add_flag("--yes", args.account.yes, "Confirm the deletion, which cannot be undone");
   auto* revoke = with_id(add("revoke", "Revoke an account's access tokens", revoke_tokens));
   revoke->add_option("--token-id", args.account.token_id, "Revoke only the token with this ID");
 }

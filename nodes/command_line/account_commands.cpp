@@ -1,3 +1,4 @@
+#include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "nodes/access/league_session.hpp"
 #include "nodes/command_line/commands.hpp"
@@ -134,6 +135,21 @@ int show_account(const common_options& options, const account_request& request) 
   message.set_account(request.account);
   return with_session(options, request.token, [&](league_session& session) {
     return send_and_show(session, "read", message);
+  });
+}
+
+int delete_account(const common_options& options, const account_request& request) {
+  if (!request.yes)
+    return fail("Nothing was changed. Deleting " + request.account
+                + " cannot be undone, and its name cannot be used again. Add --yes to delete it.");
+  AccountDelete message;
+  message.set_account(request.account);
+  return with_session(options, request.token, [&](league_session& session) {
+    const auto reply = session.ask(id_of(request), message);
+    if (!reply.ok())
+      return fail(reply.text);
+    return print("Deleted the account " + request.account
+                 + ". Other records that name its holder remain until the person is erased.");
   });
 }
 

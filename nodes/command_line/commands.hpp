@@ -62,6 +62,8 @@ struct account_request {
   std::map<std::string, std::vector<std::string>> lists;
   bool suspend = false;
   bool restore = false;
+  /// A deletion has been confirmed.
+  bool yes = false;
   /// Of the token to revoke; empty for all.
   std::string token_id;
   /// Minutes that a new token is good for; 0 for the default.
@@ -85,6 +87,8 @@ int update_account(const common_options& options, const account_request& request
 
 int show_account(const common_options& options, const account_request& request);
 int unlock_account(const common_options& options, const account_request& request);
+
+int delete_account(const common_options& options, const account_request& request);
 
 int revoke_tokens(const common_options& options, const account_request& request);
 

@@ -1,7 +1,5 @@
 #include "nodes/records/stream_folds.hpp"
 
-#include "nodes/records/whole_stream.hpp"
-
 #include <iterator>
 
 namespace touchline::nodes {
@@ -11,11 +9,11 @@ storage::result<std::shared_ptr<const stream_fold>> stream_folds::advance(
   slot x{address};
   if (const auto known = index_.find(address); known != index_.end()) {
     const auto at = known->second;
-    if (at->position == last) {
+    if (at->place.position == last) {
       slots_.splice(slots_.begin(), slots_, at);
       return at->fold;
     }
-    if (at->position < last)
+    if (at->place.position < last)
       x = *at;
     drop(at);
   }
@@ -36,19 +34,12 @@ storage::result<std::shared_ptr<const stream_fold>> stream_folds::advance(
 }
 
 storage::result<void> stream_folds::read_into(slot& x, std::uint64_t last, const factory& make) {
-  Record record;
-  return read_whole_stream(
-    from_, x.address, x.position + 1, [&](std::uint64_t position, std::string_view bytes) {
+  return follow_stream(
+    from_, x.address, x.place, last, [&] { x.fold = make(); },
+    [&](const Record* record) {
       ++records_read_;
-      // Positions are never reused, so a stream that was deleted goes on after a gap or its end.
-      if (x.position > 0 && (x.has_ended || position != x.position + 1))
-        x.fold = make();
-      x.position = position;
-      const auto is_valid = record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
-      x.has_ended = is_valid && record.ends_entity();
-      if (is_valid && !record.event().empty())
-        x.fold->take(record);
-      return position < last;
+      if (record && !record->event().empty())
+        x.fold->take(*record);
     });
 }
 

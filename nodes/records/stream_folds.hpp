@@ -2,6 +2,7 @@
 #pragma once
 
 #include "messages/runtime/record.pb.h"
+#include "nodes/records/stream_follower.hpp"
 #include "storage/store.hpp"
 
 #include <atomic>
@@ -56,7 +57,7 @@ public:
       max_bytes_{max_bytes} {}
 
   /// The fold of a stream whose last position is `last`. A cached fold is advanced in place. `make`
-  /// starts a new one if there is none, or if the entity was deleted or has lost records since.
+  /// starts a new one if there is none, or if `follow_stream` says that it is outdated.
   storage::result<std::shared_ptr<const stream_fold>> advance(const std::string& address,
                                                               std::uint64_t last,
                                                               const factory& make);
@@ -68,9 +69,7 @@ private:
   struct slot {
     std::string address;
     std::shared_ptr<stream_fold> fold = nullptr;
-    std::uint64_t position = 0;
-    /// The record at `position` deleted the entity.
-    bool has_ended = false;
+    stream_place place = {};
     std::size_t bytes = 0;
   };
 

@@ -9,6 +9,7 @@
 #include "server/commands/league_command_line.hpp"
 #include "server/deletion/league_deleter.hpp"
 #include "server/mail/mail_sender.hpp"
+#include "server/retention/retention_worker.hpp"
 #include "server/settings/league_settings.hpp"
 
 namespace touchline::nodes {
@@ -57,17 +58,19 @@ public:
   }
 };
 
-/// Deletes leagues after their grace period, and sends the leagues' email if the configuration has
-/// a section `mail`.
+/// Deletes leagues after their grace period, erases people after their retention period, and sends
+/// the leagues' email if the configuration has a section `mail`.
 class league_tasks final : public background_tasks {
 public:
   std::shared_ptr<void> start(const configuration& config, const task_host& host) const override {
     struct running {
       std::optional<league_deleter> deleter;
+      std::optional<retention_worker> retention;
       std::optional<mail::mail_sender> sender;
     };
     auto tasks = std::make_shared<running>();
     tasks->deleter.emplace(host);
+    tasks->retention.emplace(host);
     if (const auto& settings = league_settings_of(config).mail)
       tasks->sender.emplace(mail::sender_surroundings{host.system, host.runtime, host.key},
                             *settings);

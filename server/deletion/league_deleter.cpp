@@ -5,7 +5,7 @@
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/records/stored_state.hpp"
-#include "nodes/security/password.hpp"
+#include "server/deletion/ask_entity.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/telemetry/metric_registry.hpp>
@@ -21,21 +21,10 @@ constexpr std::chrono::milliseconds deletion_look_interval{500};
 constexpr int64_t deletion_retry_ms = 5'000;
 constexpr int64_t deletion_command_timeout_ms = 5'000;
 
-template <class Reply, class Message>
-tl::expected<Reply, refusal> ask_for(actors::client& client, Message message) {
-  constexpr size_t id_bytes = 16;
-  const auto reply = client.ask(random_hex(id_bytes), std::move(message));
-  if (!reply.ok())
-    return refuse(reply.code, reply.text);
-  Reply out;
-  out.ParseFromString(reply.body);
-  return out;
-}
-
 tl::expected<League, refusal> league_described(actors::client& client, const std::string& pyramid) {
   PyramidDescribe question;
   question.set_pyramid(pyramid);
-  return ask_for<League>(client, std::move(question));
+  return ask_entity<League>(client, std::move(question));
 }
 
 /// The league's key, and those of the leagues that say they have joined it. None if it has joined
@@ -67,13 +56,13 @@ tl::expected<LeagueDeletion, refusal> end_grace_period(actors::client& client,
     spdlog::warn("cancelling the deletion of {}, because it has joined another league", pyramid);
     DeletionCancel cancel;
     cancel.set_pyramid(pyramid);
-    return ask_for<LeagueDeletion>(client, std::move(cancel));
+    return ask_entity<LeagueDeletion>(client, std::move(cancel));
   }
   DeletionAdvance advance;
   advance.set_pyramid(pyramid);
   advance.set_completed(GRACE_PERIOD);
   advance.mutable_keys()->Add(keys->begin(), keys->end());
-  return ask_for<LeagueDeletion>(client, std::move(advance));
+  return ask_entity<LeagueDeletion>(client, std::move(advance));
 }
 
 } // namespace
@@ -139,7 +128,7 @@ void league_deleter::look_at(const std::string& address, actors::client& client)
   if (position != known.position) {
     DeletionGet question;
     question.set_pyramid(pyramid);
-    auto request = ask_for<LeagueDeletion>(client, std::move(question));
+    auto request = ask_entity<LeagueDeletion>(client, std::move(question));
     if (!request)
       return;
     known.position = position;
@@ -174,10 +163,11 @@ tl::expected<void, refusal> league_deleter::carry_out(const std::string& pyramid
     DeletionAdvance advance;
     advance.set_pyramid(pyramid);
     advance.set_completed(request.stage());
-    auto next = request.stage() == GRACE_PERIOD ? end_grace_period(client, pyramid)
-                                                : do_stage(request, **access).and_then([&] {
-                                                    return ask_for<LeagueDeletion>(client, advance);
-                                                  });
+    auto next = request.stage() == GRACE_PERIOD
+                  ? end_grace_period(client, pyramid)
+                  : do_stage(request, **access).and_then([&] {
+                      return ask_entity<LeagueDeletion>(client, advance);
+                    });
     if (!next)
       return tl::unexpected{std::move(next.error())};
     if (request.stage() == ERASING_DATA) {

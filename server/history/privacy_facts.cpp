@@ -10,7 +10,6 @@
 #include "messages/transfers.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/records/stream_folds.hpp"
-#include "nodes/records/whole_stream.hpp"
 
 #include <vector>
 
@@ -75,28 +74,22 @@ std::shared_ptr<const Value> privacy_facts::summarise(summaries<Value>& cache,
   if (!last)
     return nullptr;
   const auto* cached = cache.find(address);
-  // A stream is shorter than before when a partition was recovered from an earlier copy.
-  auto known = cached && cached->position <= *last ? *cached : summary<Value>{};
-  if (known.position == *last)
+  auto known = cached ? *cached : summary<Value>{};
+  if (known.place.position == *last)
     return known.value;
   auto value = std::make_shared<Value>(*known.value);
   bool is_readable = true;
-  const auto done = read_whole_stream(
-    from_, address, known.position + 1, [&](uint64_t position, std::string_view bytes) {
-      Record record;
-      is_readable = record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
-      // An entity that was deleted and loaded again starts from nothing.
-      if (known.has_ended || position != known.position + 1)
-        *value = {};
-      if (is_readable)
-        add(record, *value);
-      known.position = position;
-      known.has_ended = record.ends_entity();
-      return is_readable;
+  const auto done = follow_stream(
+    from_, address, known.place, *last, [&value] { *value = {}; },
+    [&](const Record* record) {
+      if (record)
+        add(*record, *value);
+      else
+        is_readable = false;
     });
   if (!done || !is_readable)
     return nullptr;
-  return cache.put(address, {known.position, std::move(value), known.has_ended}).value;
+  return cache.put(address, {known.place, std::move(value)}).value;
 }
 
 std::shared_ptr<const privacy_facts::season_facts> privacy_facts::season_at(

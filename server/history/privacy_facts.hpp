@@ -6,6 +6,7 @@
 #include "messages/people.hpp"
 #include "messages/runtime/record.pb.h"
 #include "messages/visibility.hpp"
+#include "nodes/records/stream_follower.hpp"
 #include "storage/store.hpp"
 
 #include <cstddef>
@@ -61,9 +62,8 @@ public:
 private:
   template <class Value>
   struct summary {
-    uint64_t position = 0;
+    stream_place place = {};
     std::shared_ptr<const Value> value = std::make_shared<const Value>();
-    bool has_ended = false;
   };
 
   template <class Value>

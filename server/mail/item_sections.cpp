@@ -47,6 +47,8 @@ optional_section section_about(league_news& news, const MailItem& item) {
       return missing_result_section(news, item);
     case MailItem::NOTICE:
       return notice_section(news, item);
+    case MailItem::ERASURES_DUE:
+      return retention_section(news, item);
     default:
       return std::nullopt;
   }

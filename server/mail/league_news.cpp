@@ -57,7 +57,14 @@ void league_news::forget() {
 const AccountDetails* league_news::account(const std::string& name) {
   AccountGet get;
   get.set_account(name);
+  answers_.erase({number_of<AccountGet>, get.SerializeAsString()});
   return ask<AccountDetails>(get);
+}
+
+const Retention& league_news::retention(const std::string& pyramid) {
+  RetentionGet get;
+  get.set_pyramid(pyramid);
+  return or_empty(ask<Retention>(get));
 }
 
 const FixtureList* league_news::fixtures(const season_key& season) {

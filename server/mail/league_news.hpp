@@ -7,6 +7,7 @@
 #include "messages/grounds.hpp"
 #include "messages/leagues.hpp"
 #include "messages/match_desk.hpp"
+#include "messages/retention.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
@@ -37,7 +38,11 @@ public:
   /// in that time is incomplete and must not be sent.
   std::string take_failure() { return std::exchange(failure_, {}); }
 
+  /// Always read again, so that no email goes to an address that has just been erased. The pointer
+  /// is valid until the next call for the same account.
   const AccountDetails* account(const std::string& name);
+
+  const Retention& retention(const std::string& pyramid);
   const FixtureList* fixtures(const season_key& season);
   const LeagueTable* table(const season_key& season);
   const TeamDetails* team(const std::string& division, const std::string& key);

@@ -34,7 +34,8 @@ public:
     if (is_email_address(user))
       return reset_by_email(x, user);
     send(*x, typed_user_name(user), [x](const answer& reply, int64_t retry_after_ms) {
-      if (reply.ok())
+      // NOT_FOUND would reveal that the account once existed.
+      if (reply.ok() || reply.code == NOT_FOUND)
         return x->respond(letter_is_on_its_way());
       auto why = problem_of({reply.code, reply.text});
       why.retry_after_ms = retry_after_ms;

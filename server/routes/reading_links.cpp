@@ -1,5 +1,6 @@
 #include "server/routes/reading_links.hpp"
 
+#include "actors/league_accounts/league_accounts.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/field_names.hpp"
 #include "messages/pyramid.hpp"
@@ -29,7 +30,6 @@ using nlohmann::json;
 
 constexpr size_t link_signature_bytes = 16;
 constexpr size_t drawn_bytes = 16;
-constexpr std::string_view link_part = "-link-";
 
 constexpr field_name link_name{"route.link-name", "The link's name"};
 
@@ -79,7 +79,7 @@ bool is_handed_on(publications& records, const Grant& holder, const std::string&
 /// The accounts that a holder's links of a pyramid may have: "en/jane-link-1".
 std::string link_account(const std::string& pyramid, const Grant& holder, size_t number) {
   const auto& own = holder.account();
-  return pyramid + '/' + own.substr(own.find('/') + 1) + std::string{link_part}
+  return pyramid + '/' + own.substr(own.find('/') + 1) + std::string{actors::link_account_part}
          + std::to_string(number);
 }
 
@@ -231,7 +231,7 @@ http_response revoke_link(const std::string& link, const Grant& holder, actors::
   bool is_own = false;
   for (size_t i = 1; i <= max_links; ++i)
     is_own |= link == link_account(pyramid, holder, i);
-  const bool is_link = link.find(link_part) != std::string::npos;
+  const bool is_link = link.find(actors::link_account_part) != std::string::npos;
   if (!is_link || (!is_own && !sees_all(holder, pyramid)))
     return response_of(
       wrong(NOT_FOUND, phrase("route.link-not-found", "The account {account} has no link {link}.",

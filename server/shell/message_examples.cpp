@@ -11,6 +11,7 @@ std::string_view example_of(std::string_view message) {
   static constexpr std::array all{
     example{"account.create", "account=sunday/ann name=Ann role=TEAM_OWNER teams=ash"},
     example{"account.challenge", "account=sunday/ann"},
+    example{"account.delete", "account=sunday/ann"},
     example{"account.get", "account=sunday/ann"},
     example{"account.invite", "account=sunday/ann"},
     example{"account.losepassword", "account=sunday/ann"},
@@ -128,6 +129,9 @@ std::string_view example_of(std::string_view message) {
     example{"result.report",
             "league=sunday season=2026-27 team=ash number=3 score.home=2 score.away=1"},
     example{"result.withdraw", "league=sunday season=2026-27 number=3 reason=\"wrong match\""},
+    example{"retention.extend", "pyramid=sunday person=sunday/ann months=12"},
+    example{"retention.get", "pyramid=sunday"},
+    example{"retention.set", "pyramid=sunday months=36"},
     example{"rollover.confirm", "pyramid=sunday season=2026-27"},
     example{"schedule.change",
             "pyramid=sunday season=2026-27 divisions.0.league=sunday.1 "

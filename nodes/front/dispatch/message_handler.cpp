@@ -2,8 +2,10 @@
 
 #include "actors/runtime/command_check.hpp"
 #include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "messages/runtime/record.pb.h"
+#include "nodes/access/last_administrator.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/message_body.hpp"
 #include "nodes/front/client/written_records.hpp"
@@ -13,6 +15,9 @@
 #include "nodes/front/http/entity_tag.hpp"
 
 #include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
 
 namespace touchline::front {
 
@@ -49,9 +54,27 @@ void message_handler::serve(const shared_exchange& x) {
   auto id = command_id(x->request);
   if (!id)
     return x->refuse(id.error());
+  if (info.number == number_of<AccountDelete>)
+    return check_account_deletion(x, std::move(*id));
+  send_command(x, std::move(*id));
+}
+
+void message_handler::send_command(const shared_exchange& x, std::string id) {
   if (has_condition(x->request))
-    return check_condition(x, std::move(*id));
-  ask(x, std::move(*id));
+    return check_condition(x, std::move(id));
+  ask(x, std::move(id));
+}
+
+void message_handler::check_account_deletion(const shared_exchange& x, std::string id) {
+  const auto check = [this, x, id = std::move(id)] {
+    wait_for_all_records(services_.access);
+    if (const auto why = nodes::check_last_administrator(
+          services_.access.store(), *x->holder, touchline::text_field(*x->message, "account")))
+      return x->refuse(problem_of(*why));
+    send_command(x, id);
+  };
+  if (!services_.account_worker.post(check))
+    x->refuse(wrong(OVERLOADED, server_busy()));
 }
 
 /// Looks whether what the client saw is still there, as it would see it now. Two who saw the same
@@ -127,9 +150,9 @@ void message_handler::finish_command(const shared_exchange& x, const answer& rep
   const auto number = what.info->number;
   auto out = response_of({what, *x->message, reply}, services_.routes, x->warnings);
   // This gateway applies changed rights at once.
-  if (number
-        == number_of<
-          TokenRevoke> || number == number_of<AccountInvite> || number == number_of<AccountUpdate>)
+  constexpr std::array changes_of_rights{number_of<TokenRevoke>, number_of<AccountInvite>,
+                                         number_of<AccountUpdate>, number_of<AccountDelete>};
+  if (std::ranges::count(changes_of_rights, number) > 0)
     services_.tokens.forget(touchline::text_field(*x->message, "account"));
   // The invitation is signed here, where the key is.
   if (number == number_of<AccountCreate> || number == number_of<AccountInvite>)

@@ -21,6 +21,8 @@ public:
   void serve(const shared_exchange& x);
 
 private:
+  void send_command(const shared_exchange& x, std::string id);
+  void check_account_deletion(const shared_exchange& x, std::string id);
   void check_condition(const shared_exchange& x, std::string id);
   void ask(const shared_exchange& x, std::string id);
   void take_answer(const shared_exchange& x, const answer& reply, int64_t retry_after_ms);

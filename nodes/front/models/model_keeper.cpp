@@ -1,6 +1,7 @@
 #include "nodes/front/models/model_keeper.hpp"
 
 #include "actors/runtime/clock.hpp"
+#include "actors/runtime/redaction_editor.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/cluster/admin/operator_questions.hpp"
@@ -265,7 +266,9 @@ void model_keeper::deliver(const cluster::TailBatch& batch) {
   Record record;
   for (const auto& x : batch.record()) {
     const auto kind = kind_of(x.address());
-    const bool is_known = record.ParseFromString(x.record()) && !record.ends_entity();
+    // A deletion or an erasure changes an entity without any event.
+    const bool is_known = record.ParseFromString(x.record()) && !record.ends_entity()
+                          && !actors::is_redaction(record);
     for (auto* model : models_)
       if (model->follows(kind) && (!is_known || model->is_affected_by(kind, record)))
         model->note_change(x.address(), x.position());

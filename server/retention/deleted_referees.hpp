@@ -1,0 +1,18 @@
+// Frees the matches that a deleted account was to referee.
+#pragma once
+
+#include "actors/runtime/client.hpp"
+#include "messages/retention.hpp"
+#include "nodes/access/league_access.hpp"
+
+#include <string>
+
+namespace touchline::nodes {
+
+/// Removes the appointments of `Retention::deleted_accounts` to matches that are still to be
+/// played, in the league and in those that are joined with it. Safe to repeat.
+tl::expected<void, refusal> release_deleted_referees(league_access& access, actors::client& client,
+                                                     const std::string& pyramid,
+                                                     const Retention& league);
+
+} // namespace touchline::nodes
