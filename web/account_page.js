@@ -48,6 +48,7 @@ export function AccountPage({ entered }) {
         el(office.PasswordForm, { key: now.account, account: now.account, entered: redraw })
       ),
     office && el(office.MailForm, { key: 'mail of ' + now.account, account: now.account }),
+    office && el(office.OwnAccountDeletion, {}),
     el(InstallHint, {})
   );
 }

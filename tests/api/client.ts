@@ -105,6 +105,7 @@ async function haveAccount(client: League, viewer: League, show: (token: string)
   await done(client.DELETE('/v1/accounts/{account}/locks', { params }));
   const all = await done(client.GET('/v1/accounts'));
   if (!all.accounts.some(x => x.account === account)) throw new Error('the account is not listed');
+  await done(client.DELETE('/v1/accounts/{account}', { params }));
   return { forbidden, unknown, suspended };
 }
 
@@ -612,6 +613,10 @@ async function nameClubs(client: League) {
   await done(client.POST(deletion, { params: ofPyramid, body: { confirm: 'unwanted' } }));
   await done(client.GET(deletion, { params: ofPyramid }));
   await done(client.DELETE(deletion, { params: ofPyramid }));
+  const retention = '/v1/pyramids/{pyramid}/retention';
+  await done(client.PUT(retention, { params: ofPyramid, body: { months: 0 } }));
+  await done(client.GET(retention, { params: ofPyramid }));
+  await refused(client.POST(`${retention}/extensions`, { params: ofPyramid, body: { person: 'nobody', months: 12 } }));
   return {
     remembered: saved.statements?.map(x => x.value),
     drafted: draft.list?.fixtures?.length,

@@ -22,6 +22,7 @@ const roles = ['administrator', 'owner', 'sponsor', 'viewer', 'operator'];
 /** About whom a role may: "all", only the account's own …, or "-" for nobody. */
 const rights = rowsOf(`
   account.create       pyramid  -        -         -        all
+  account.delete       pyramid  account  account   account  all
   account.get          pyramid  account  account   account  all
   account.invite       pyramid  -        -         -        all
   account.setpassword  account  account  account   account  account
@@ -108,6 +109,9 @@ const rights = rowsOf(`
   result.create        pyramid  -        -         -        all
   result.report        pyramid  teams    -         -        all
   result.withdraw      pyramid  -        -         -        all
+  retention.extend     pyramid  -        -         -        all
+  retention.get        pyramid  -        -         -        all
+  retention.set        pyramid  -        -         -        all
   rollover.confirm     pyramid  -        -         -        all
   schedule.change      pyramid  -        -         -        all
   schedule.undo        pyramid  -        -         -        all
@@ -402,6 +406,8 @@ function bodyOf(name, scope, n) {
       end: '05-28'
     },
     'pyramid.delete': { confirm: scope.pyramid },
+    'retention.extend': { person: 'nobody', months: 12 },
+    'retention.set': { months: 120 },
     'result.correct': { ...result, score: { home: 2, away: n % 9 } },
     'result.create': result,
     'result.report': { team: scope.team, number: matchOf[scope.team], score: { home: 1, away: 1 } },
@@ -672,7 +678,10 @@ const needsMore = operation =>
   /\/(joined-leagues|rollover|team-moves|restorations|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
 
 test('every role may do what is for it', { timeout: 120000 }, async () => {
-  const cases = [...everyCase()].filter(x => isAllowed(x.operation.name, x.caller, x.scope));
+  // Deleting would take the callers' own accounts away. tests/people/account_deletion_test.mjs has it.
+  const cases = [...everyCase()].filter(
+    x => x.operation.name !== 'account.delete' && isAllowed(x.operation.name, x.caller, x.scope)
+  );
   assert.ok(cases.length > 400, `${cases.length}`);
   // A result is corrected and taken back after it was recorded, nothing is decided about a season
   // that is over, and a new password makes the tokens void.
@@ -727,7 +736,7 @@ test('every role may do what is for it', { timeout: 120000 }, async () => {
     // What others were refused is done for whom it is for, unless there is nothing to read, no club
     // that is there twice, no season that is over, no request of another club, no match to referee, no
     // crest, no file to load and nobody who is hidden.
-    const isNothing = /{(transfer|id|proposal|link|person)}$|\/(acceptance|consent|crest|league-data|match-reports|merges|next|referee\/answer)$/.test(x.operation.path);
+    const isNothing = /{(transfer|id|proposal|link|person)}$|\/(acceptance|consent|crest|extensions|league-data|match-reports|merges|next|referee\/answer)$/.test(x.operation.path);
     if (x.caller.role === 'operator' && x.what === 'own' && !isNothing && !needsMore(x.operation))
       assert.ok(status < 300, title);
   }

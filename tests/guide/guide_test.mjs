@@ -6,6 +6,7 @@ import './referee_tasks.mjs';
 import './weekly_tasks.mjs';
 import './people_tasks.mjs';
 import './settings_tasks.mjs';
+import './retention_tasks.mjs';
 import './season_tasks.mjs';
 import './cup_tasks.mjs';
 import './new_site_tasks.mjs';

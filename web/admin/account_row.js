@@ -2,6 +2,7 @@
 import { action, buttonRow, panel, problem, textField } from '../components/controls.js';
 import { badge } from '../components/pieces.js';
 import { a, Component, div, el, li, p, span, strong } from '../components/elements.js';
+import { AccountDeletion, canBeDeleted } from '../office/account_deletion.js';
 import { note } from '../office/audience.js';
 import { me, pyramidOfAccount } from '../office/catalogue.js';
 import { InvitationLink } from '../office/invitation.js';
@@ -123,7 +124,9 @@ export class AccountRow extends Component {
         command('PATCH', path, { suspended: !account.suspended }),
         'small'
       ),
-      account.locks.length > 0 && action(texts.unlock, command('DELETE', path + '/locks'), 'small')
+      account.locks.length > 0 && action(texts.unlock, command('DELETE', path + '/locks'), 'small'),
+      canBeDeleted(account) &&
+        action(office.deleteAccount.open, () => this.setState({ open: 'delete' }), 'small')
     );
   }
 
@@ -164,6 +167,14 @@ export class AccountRow extends Component {
             submit: texts.handOver,
             save: x => handOver(key, x)
           })
+        ),
+      open === 'delete' &&
+        panel(
+          el(
+            AccountDeletion,
+            { ...form, account },
+            a({ href: toLeague(where, 'people') }, office.deleteAccount.erase)
+          )
         ),
       link && linkPanel(link, () => this.finish())
     );

@@ -128,7 +128,7 @@ export async function handOver(account, person) {
  * @param {{role: string, teams?: string[]}} rights
  * @param {any[]} accounts Those that exist.
  */
-export function createAccount(pyramid, person, rights, accounts) {
+export async function createAccount(pyramid, person, rights, accounts) {
   const words = person.name
     .normalize('NFD')
     .replace(/\p{M}/gu, '')
@@ -136,14 +136,18 @@ export function createAccount(pyramid, person, rights, accounts) {
     .match(/[a-z0-9]+/gu);
   const first = `${pyramid}/${(words ?? ['user']).join('-').slice(0, longestUserName)}`;
   const taken = new Set(accounts.map(x => x.account));
-  let account = first;
-  for (let number = 2; taken.has(account); ++number) account = `${first}-${number}`;
-  return sendAboutAccounts({
-    method: 'POST',
-    path: '/v1/accounts',
-    body: { account, ...rights, ...detailsOf(person), ...emailLanguage() },
-    label: person.name
-  });
+  for (let number = 1; ; ++number) {
+    const account = number === 1 ? first : `${first}-${number}`;
+    if (taken.has(account)) continue;
+    const outcome = await sendAboutAccounts({
+      method: 'POST',
+      path: '/v1/accounts',
+      body: { account, ...rights, ...detailsOf(person), ...emailLanguage() },
+      label: person.name
+    });
+    // Deleted accounts are in no list, but their names stay reserved.
+    if (outcome.body?.phrase?.code !== 'account.name-of-deleted') return outcome;
+  }
 }
 
 /** Makes an account follow a club's teams, or stop following them. */

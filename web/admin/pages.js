@@ -13,6 +13,7 @@ import { MoneyPage } from './money_page.js';
 import { MorePage } from './more_page.js';
 import { NoticesPage } from './notice_board.js';
 import { PeoplePage } from './people_page.js';
+import { RetentionBanner } from './retention.js';
 import { RolloverPage } from './rollover_page.js';
 import { RulesPage } from './rules_page.js';
 import { SchedulePage } from './schedule_page.js';
@@ -52,6 +53,8 @@ const pages = {
 /** Addresses of earlier releases. */
 const formerNames = { accounts: 'people', mend: 'schedule' };
 
+const Banners = properties => [el(DeletionBanner, properties), el(RetentionBanner, properties)];
+
 /** The page at an address, or why it cannot be shown. */
 export const AdminPage = ({ where }) =>
   where.area === 'office'
@@ -59,6 +62,6 @@ export const AdminPage = ({ where }) =>
     : el(SignedInPage, {
         where,
         page: pages[formerNames[where.page] ?? where.page],
-        banner: DeletionBanner,
+        banner: Banners,
         isForAdmins: true
       });

@@ -11,6 +11,7 @@ import { DetailsForm, DivisionsForm } from './league_forms.js';
 import { readLeagueSeason } from './league_season.js';
 import { OtherActions } from './other_actions.js';
 import { PublicSwitch } from './public_switch.js';
+import { RetentionPage } from './retention.js';
 import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
 import { page } from './setup_pieces.js';
 import { texts as rolloverTexts } from './texts/rollover.js';
@@ -32,6 +33,7 @@ const subPages = {
   divisions: DivisionsForm,
   ages: AgeLimitsForm,
   end: EndSeason,
+  retention: RetentionPage,
   data: DownloadData,
   delete: DeletionForm
 };
@@ -70,7 +72,7 @@ export function SettingsPage({ where }) {
   return page(
     texts.title,
     el(PublicSwitch, { where }),
-    card(texts.league, links(where, 'details', 'divisions', 'site', 'join', 'new', 'data', 'delete')),
+    card(texts.league, links(where, 'details', 'divisions', 'site', 'join', 'new', 'retention', 'data', 'delete')),
     card(texts.season, links(where, 'calendar', 'rules', 'ages', 'cups', 'import', 'history', 'end', 'rollover')),
     el(OtherActions, { where })
   );

@@ -8,6 +8,7 @@ import { ActionPage } from './action_page.js';
 import { SignedInPage } from './signed_in_page.js';
 
 export { dueEntry, ownLeague, rolesIn } from '../club/roles.js';
+export { OwnAccountDeletion } from './account_deletion.js';
 export { isOfficial, may, me, readRights, usesTransfers } from './catalogue.js';
 export { FirstAccountPage, InvitationPage, PasswordForm } from './first_page.js';
 export { MailForm } from './mail.js';

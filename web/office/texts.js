@@ -270,6 +270,16 @@ export const texts = translated('office', {
     failed: 'The link could not be created'
   },
 
+  deleteAccount: {
+    open: 'Delete account',
+    ownTitle: 'Leave this site',
+    effect: account => `${account} and its calendar links will stop working. This cannot be undone, and the user name cannot be used again.`,
+    namesRemain: 'Deleting an account does not remove its holder’s name from match records.',
+    askToErase: 'To have that erased too, ask a league administrator.',
+    erase: 'Erase the person instead',
+    confirm: 'Delete permanently',
+    cancel: 'Cancel'
+  },
   mail: {
     title: 'Email',
     address: 'Email address',

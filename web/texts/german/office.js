@@ -287,6 +287,16 @@ export const office = {
     failed: 'Der Link konnte nicht erstellt werden'
   },
 
+  deleteAccount: {
+    open: 'Konto löschen',
+    ownTitle: 'Diese Website verlassen',
+    effect: account => `${account} und die zugehörigen Kalenderlinks funktionieren danach nicht mehr. Das lässt sich nicht rückgängig machen, und der Benutzername kann nicht erneut vergeben werden.`,
+    namesRemain: 'Wird ein Konto gelöscht, bleibt der Name der Person in den Spielunterlagen stehen.',
+    askToErase: 'Wenden Sie sich an einen Administrator der Liga, wenn auch dieser gelöscht werden soll.',
+    erase: 'Stattdessen die Person löschen',
+    confirm: 'Endgültig löschen',
+    cancel: 'Abbrechen'
+  },
   mail: {
     title: 'E-Mail',
     address: 'E-Mail-Adresse',

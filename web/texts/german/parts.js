@@ -13,6 +13,7 @@ import { office } from './office.js';
 import { people } from './people.js';
 import { referees } from './referees.js';
 import { registrations } from './registrations.js';
+import { retention } from './retention.js';
 import { rollover } from './rollover.js';
 import { rules } from './rules.js';
 import { settings } from './settings.js';
@@ -36,6 +37,7 @@ export const parts = {
   people,
   referees,
   registrations,
+  retention,
   rollover,
   rules,
   settings,
