@@ -130,7 +130,7 @@ export class AccountRow extends Component {
     );
   }
 
-  render({ account, remark }, { open, link, refused }) {
+  render({ where, account, remark }, { open, link, refused }) {
     const { account: key, name } = account;
     const form = { done: body => this.finish(body), cancel: () => this.finish() };
     const manage = event =>
@@ -173,7 +173,7 @@ export class AccountRow extends Component {
           el(
             AccountDeletion,
             { ...form, account },
-            a({ href: toLeague(where, 'people') }, office.deleteAccount.erase)
+            a({ href: toLeague(where, 'people', 'everyone') }, office.deleteAccount.erase)
           )
         ),
       link && linkPanel(link, () => this.finish())
