@@ -4,6 +4,8 @@
 #include "actors/season_phrases.hpp"
 
 #include <algorithm>
+#include <array>
+#include <charconv>
 #include <chrono>
 
 namespace touchline::actors {
@@ -18,6 +20,21 @@ std::optional<std::chrono::year> year_of_season_key(const std::string& season) {
 }
 
 } // namespace
+
+bool is_youth(const AgeLimits& limits) {
+  return limits.under() > 0 && limits.under() <= adult_age;
+}
+
+bool is_youth_age_group(std::string_view age_group) {
+  const auto digits = std::min(age_group.find_first_of("0123456789"), age_group.size());
+  uint32_t age = 0;
+  std::from_chars(age_group.data() + digits, age_group.data() + age_group.size(), age);
+  const auto before = age_group.substr(0, digits);
+  const bool is_under = std::ranges::any_of(std::array{" u", " U"}, [before](std::string_view x) {
+    return before.starts_with(x.back()) || before.find(x) != std::string_view::npos;
+  });
+  return is_under && age > 0 && age <= adult_age;
+}
 
 bool limits_age(const AgeLimits& limits) {
   return limits.under() > 0 || limits.over() > 0;

@@ -7,11 +7,21 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace touchline::actors {
 
 /// The highest age that a limit can name.
 inline constexpr uint32_t max_age_limit = 100;
+
+/// Players who must be under this age, or a lower one, are children.
+inline constexpr uint32_t adult_age = 18;
+
+/// Whether the limits admit only children.
+bool is_youth(const AgeLimits& limits);
+
+/// Whether a division's age group, such as "U12" or "Under 9s", is for children.
+bool is_youth_age_group(std::string_view age_group);
 
 /// Whether there is an upper or a lower limit.
 bool limits_age(const AgeLimits& limits);

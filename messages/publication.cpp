@@ -1,6 +1,6 @@
 #include "messages/publication.hpp"
 
-#include "messages/people.hpp"
+#include "messages/shown_people.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>

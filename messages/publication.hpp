@@ -1,5 +1,5 @@
 // The one filter for every answer and event that leaves the system: confidential fields
-// (disclosure.hpp), names of people (people.hpp) and free text (visibility.hpp).
+// (disclosure.hpp), names of people (shown_people.hpp) and free text (visibility.hpp).
 #pragma once
 
 #include "messages/disclosure.hpp"

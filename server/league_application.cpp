@@ -9,6 +9,7 @@
 #include "actors/line_ups/line_ups.hpp"
 #include "actors/mail_manager/mail_manager.hpp"
 #include "actors/match_desk/match_desk.hpp"
+#include "actors/people/people.hpp"
 #include "actors/pyramid/pyramid.hpp"
 #include "actors/referee_manager/referee_manager.hpp"
 #include "actors/retention/retention.hpp"
@@ -54,6 +55,7 @@ application league_application() {
   app.entity<actors::ground_manager>();
   app.entity<actors::season_calendar>();
   app.entity<actors::referee_manager>();
+  app.entity<actors::people_register>();
   app.entity<actors::import_settings>();
   app.entity<actors::league_deletion>();
   app.entity<actors::retention>();

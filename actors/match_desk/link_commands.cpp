@@ -31,4 +31,10 @@ decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskShare& me
   return std::move(result.record(std::move(shared)));
 }
 
+decided<MatchDeskEvent> match_desk::decide(const state&, const DeskPeople& message, const header&) {
+  event linked;
+  *linked.mutable_people_linked() = message;
+  return decision<event>{}.record(std::move(linked));
+}
+
 } // namespace touchline::actors

@@ -13,6 +13,7 @@
 #include "actors/match_desk/next_season.hpp"
 #include "actors/match_desk/registrations.hpp"
 #include "actors/match_values.hpp"
+#include "actors/people/person_index.hpp"
 #include "actors/revisions.hpp"
 #include "actors/season_phrases.hpp"
 #include "actors/team_manager/squad_rules.hpp"
@@ -502,6 +503,12 @@ void match_desk::apply(state& now, const event& fact) {
     case event::kShared:
       store_shared(fact.shared(), now);
       drop_outdated_exemptions(now);
+      break;
+    case event::kPeopleLinked:
+      if (fact.people_linked().whole())
+        *now.mutable_people() = fact.people_linked().links();
+      else
+        update_links(fact.people_linked().links(), *now.mutable_people());
       break;
     case event::kRuled:
       *now.mutable_rules() = fact.ruled();

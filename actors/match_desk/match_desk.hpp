@@ -8,6 +8,7 @@
 #include "messages/cup_links.hpp"
 #include "messages/match_desk.hpp"
 #include "messages/match_sheets.hpp"
+#include "messages/person_links.hpp"
 #include "messages/runtime/operations.hpp"
 #include "touchline/entity.hpp"
 
@@ -47,7 +48,7 @@ struct match_desk {
     = message_list<ResultReport, ReportDrop, FixtureConsent, GroundClose, DeskUpdate, LineUpReport,
                    MatchReport, RefereeAppoint, PlayerSuspend, PlayerRegister, PlayerApprove,
                    RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeadlinePassed,
-                   DeskLink, DeskShare, AgeChecked>;
+                   DeskLink, DeskShare, AgeChecked, DeskPeople>;
 
   /// Takes the report of one club in the place of what it said before. When the other one has said
   /// the same, that is the result. Refuses a match that is another's, has no day, or is not due. A
@@ -102,6 +103,9 @@ struct match_desk {
   /// Stores which desks this one shares its records with, and what one of them has shared.
   static decided<event> decide(const state&, const DeskLink&, const header&);
   static decided<event> decide(const state&, const DeskShare&, const header&);
+
+  /// Stores the league's merges and transfers.
+  static decided<event> decide(const state&, const DeskPeople&, const header&);
 
   /// One report has become enough.
   static decided<event> decide(const state&, const DeadlinePassed&, const header&);

@@ -3,7 +3,7 @@
 #include "actors/match_desk/desk_links.hpp"
 #include "actors/match_desk/desk_reports.hpp"
 #include "messages/match_rules.hpp"
-#include "messages/people.hpp"
+#include "messages/shown_people.hpp"
 
 #include <algorithm>
 #include <map>

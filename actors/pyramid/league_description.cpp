@@ -1,5 +1,6 @@
 #include "actors/pyramid/league_description.hpp"
 
+#include "actors/age_limits.hpp"
 #include "actors/fixture_manager/division.hpp"
 #include "actors/fixture_manager/play_offs.hpp"
 #include "actors/pyramid/league_phrases.hpp"
@@ -77,6 +78,7 @@ DivisionTerms terms_without_relegation(const League& league, const Division& div
   terms.set_time_zone(league.settings().time_zone());
   terms.set_promoted(division.promotion().up());
   terms.set_play_offs(division.promotion().play_offs());
+  terms.set_youth(is_youth_age_group(division.age_group()));
   return terms;
 }
 

@@ -1,6 +1,6 @@
 // Privacy rules follow a team that is carried into another league (messages/joining.proto).
 #include "actors/site/site.hpp"
-#include "messages/people.hpp"
+#include "messages/shown_people.hpp"
 
 #include <algorithm>
 
@@ -26,6 +26,7 @@ decided<SiteEvent> site::decide(const state& now, const PrivacyHandOver& message
   *next.mutable_belongings() = message.belongings();
   auto& rules = *next.mutable_rules();
   rules.set_shown(now.look().people());
+  rules.set_youth_names(now.look().youth_names());
   *rules.mutable_struck() = now.struck();
   for (const auto& person : now.hidden())
     if (person.team().empty() || person.team() == carry.team())
@@ -51,9 +52,11 @@ decided<SiteEvent> site::decide(const state& now, const PrivacyAdopt& message, c
   };
   const auto& rules = message.rules();
   // The higher value shows less.
-  if (rules.shown() > now.look().people()) {
+  const bool shows_youth = now.look().youth_names() && rules.youth_names();
+  if (rules.shown() > now.look().people() || shows_youth != now.look().youth_names()) {
     event change;
-    change.mutable_changed()->set_people(rules.shown());
+    change.mutable_changed()->set_people(std::max(rules.shown(), now.look().people()));
+    change.mutable_changed()->set_youth_names(shows_youth);
     record(std::move(change));
   }
   for (const auto& text : rules.struck())

@@ -2,9 +2,9 @@
 
 #include "actors/site/crest_image.hpp"
 #include "messages/field_names.hpp"
-#include "messages/people.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
+#include "messages/shown_people.hpp"
 
 #include <algorithm>
 
@@ -81,6 +81,8 @@ void change(const SiteUpdate& by, state& now) {
     look.set_without_forecast(by.without_forecast());
   if (by.has_people())
     look.set_people(by.people());
+  if (by.has_youth_names())
+    look.set_youth_names(by.youth_names());
 }
 
 std::optional<phrase> check_person(const PersonHide& x) {
@@ -119,6 +121,7 @@ void store_notice(const StoredNotice& notice, state& now) {
 PeopleRules rules_of(const state& now) {
   PeopleRules out;
   out.set_shown(now.look().people());
+  out.set_youth_names(now.look().youth_names());
   *out.mutable_hidden() = now.hidden();
   *out.mutable_struck() = now.struck();
   return out;
@@ -126,13 +129,16 @@ PeopleRules rules_of(const state& now) {
 
 } // namespace
 
-decided<event> site::decide(const state& now, const SiteUpdate& message, const header&) {
+decided<event> site::decide(const state& now, const SiteUpdate& message, const header& head) {
   if (auto stale = check_site_seen(now, message))
     return tl::unexpected{*stale};
   event fact;
   auto& changed = *fact.mutable_changed();
   changed = message;
   changed.clear_revision();
+  // Without it, the event would read as an earlier release's choice for all competitions.
+  if (changed.has_people() && !changed.has_youth_names() && head.allows(3))
+    changed.set_youth_names(now.look().youth_names());
   if (auto wrong = put_right(changed))
     return tl::unexpected{*wrong};
   auto after = now;

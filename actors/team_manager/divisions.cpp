@@ -89,10 +89,15 @@ void configure_new_season(const TeamManagerState& state, const std::string& divi
 void store_division(const DivisionConfigure& configured, TeamManagerState& state) {
   auto& all = *state.mutable_divisions();
   const auto known = std::ranges::find(all, configured.league(), &DivisionConfigure::league);
-  if (known != all.end())
+  auto stored = configured;
+  if (known != all.end()) {
+    // The old seasons of a removed division are still children's.
+    if (known->terms().youth() && !stored.terms().described())
+      stored.mutable_terms()->set_youth(true);
     all.erase(known);
-  if (configured.terms().ByteSizeLong() > 0)
-    *all.Add() = configured;
+  }
+  if (stored.terms().ByteSizeLong() > 0)
+    *all.Add() = std::move(stored);
 }
 
 decided<TeamManagerEvent> survey_teams(const TeamManagerState& state, const TeamSurvey& message) {

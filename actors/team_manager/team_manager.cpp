@@ -7,6 +7,7 @@
 #include "actors/team_manager/linked_desks.hpp"
 #include "actors/team_manager/team_index.hpp"
 #include "actors/team_manager/team_phrases.hpp"
+#include "actors/team_manager/youth_teams.hpp"
 #include "league/team_names.hpp"
 #include "messages/field_mask.hpp"
 #include "messages/field_names.hpp"
@@ -769,6 +770,9 @@ void team_manager::apply(state& now, const event& fact) {
     }
     case event::kDivisionConfigured:
       store_division(fact.division_configured(), now);
+      break;
+    case event::kYouthMarked:
+      store_youth_mark(fact.youth_marked(), now);
       break;
     case event::kReserved:
       store_reservation(fact.reserved(), now);

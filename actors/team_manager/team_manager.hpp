@@ -13,6 +13,7 @@
 #include "messages/seasons.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
+#include "messages/youth.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -29,7 +30,7 @@ struct team_manager {
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, InfoFixtureListGenerated,
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
                    CarriedTeamList, TeamSurvey, DivisionConfigure, EnteredCupList, LeagueSizeGet,
-                   NeighbourList>;
+                   NeighbourList, YouthMark, YouthGet>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
   /// squads, names and keys that are taken in the pyramid, and a 65th team of a league.
@@ -111,6 +112,9 @@ struct team_manager {
 
   /// Keeps a division's terms, and passes them on to its present season and to each later one.
   static decided<event> decide(const state&, const DivisionConfigure&, const header&);
+
+  static decided<event> decide(const state&, const YouthMark&, const header&);
+  static decided<event> decide(const state&, const YouthGet&, const header&);
 
   static void apply(state&, const event&);
 };

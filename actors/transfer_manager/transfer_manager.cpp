@@ -11,7 +11,9 @@
 #include "messages/values.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
+#include <span>
 
 namespace touchline::actors {
 
@@ -242,11 +244,29 @@ event settled(const std::string& proposal) {
 
 // -- what follows ---------------------------------------------------------------------------------
 
+void report_moves(const std::string& league, std::span<const TransferDetails* const> transfers,
+                  decision<event>& out) {
+  PeopleMoved message;
+  message.set_league(league);
+  for (const auto* x : transfers)
+    if (x->state() == COMPLETED && !x->from_team().empty() && !x->to_team().empty()) {
+      auto& move = *message.add_moves();
+      move.set_player(x->player().player());
+      move.set_from_team(x->from_team());
+      move.set_to_team(x->to_team());
+      move.set_date(x->date());
+    }
+  if (!message.moves().empty())
+    out.send(std::move(message));
+}
+
 void add_advance(const state& now, const OpenTransfer& x, const TransferConfirm& message,
                  decision<event>& out) {
   auto after = x;
   advance(after, message);
   send_steps(x, after, now.rules(), out);
+  if (now.followed())
+    report_moves(message.league(), std::array{&after.details()}, out);
   event fact;
   *fact.mutable_confirmed() = message;
   out.record(std::move(fact));
@@ -545,6 +565,16 @@ decided<event> transfer_manager::decide(const state& now, const TransferList& me
   return decision<event>{}.answer_with(reply);
 }
 
+decided<event> transfer_manager::decide(const state& now, const TransferFollow& message,
+                                        const header&) {
+  decision<event> result;
+  report_moves(message.league(), {now.closed().data(), static_cast<size_t>(now.closed_size())},
+               result);
+  event change;
+  change.set_followed(true);
+  return std::move(result.record(std::move(change)));
+}
+
 void transfer_manager::apply(state& now, const event& fact) {
   switch (fact.event_case()) {
     case event::kConfigured:
@@ -560,6 +590,9 @@ void transfer_manager::apply(state& now, const event& fact) {
     case event::kCalledOff:
       change(now, fact.called_off().transfer(),
              [&fact](OpenTransfer& x) { call_off(x, fact.called_off()); });
+      break;
+    case event::kFollowed:
+      now.set_followed(true);
       break;
     case event::kDeadlinePassed:
       now.set_passed_ms(fact.deadline_passed());

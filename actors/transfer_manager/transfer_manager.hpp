@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/transfer_manager/transfer_manager.pb.h"
+#include "messages/person_links.hpp"
 #include "messages/runtime/operations.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
@@ -30,7 +31,7 @@ struct transfer_manager {
   using event = TransferManagerEvent;
   using messages = message_list<TransferIn, TransferOut, TransferPropose, TransferAccept,
                                 TransferDecline, TransferConfirm, InfoLeagueConfigured,
-                                DeadlinePassed, TransferGet, TransferList>;
+                                DeadlinePassed, TransferGet, TransferList, TransferFollow>;
 
   /// Begins a transfer to a team, from another one or from outside the league; the answer comes
   /// when it has ended. Refuses bad keys, players and fees, a team that buys from itself, a day
@@ -66,6 +67,9 @@ struct transfer_manager {
   static decided<event> decide(const state&, const TransferGet&, const header&);
 
   static decided<event> decide(const state&, const TransferList&, const header&);
+
+  /// Reports the completed transfers that it still has, and each later one.
+  static decided<event> decide(const state&, const TransferFollow&, const header&);
 
   static void apply(state&, const event&);
 

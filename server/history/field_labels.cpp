@@ -64,6 +64,7 @@ phrase label_of_field(const std::string& name) {
     {"second_colour", phrase("history.label-second-colour", "Second colour")},
     {"crest", phrase("history.label-crest", "Crest")},
     {"people", phrase("history.label-people", "Players' names")},
+    {"youth_names", phrase("history.label-youth-names", "Names in youth competitions")},
     {"shown_elsewhere", phrase("history.label-shown-elsewhere", "Shown on other sites")},
     {"without_forecast", phrase("history.label-without-forecast", "Forecast hidden")},
     {"sender_name", phrase("history.label-sender-name", "Sender name for emails")},

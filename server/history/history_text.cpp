@@ -20,6 +20,7 @@
 #include "server/history/cup_entries.hpp"
 #include "server/history/field_changes.hpp"
 #include "server/history/notice_entries.hpp"
+#include "server/history/people_entries.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -477,7 +478,7 @@ void add_fact_details(const history_fact& fact, HistoryEntry& out) {
   if (fact.kind == HistoryEntry::RULES_CHANGED || fact.kind == HistoryEntry::CUP_CHANGED
       || fact.kind == HistoryEntry::CUP_ROUND_CHANGED
       || (fact.kind >= HistoryEntry::TEAM && fact.kind != HistoryEntry::SUSPENSION
-          && !is_about_notice(fact)))
+          && !is_about_notice(fact) && !is_about_people(fact)))
     for (const auto& line : field_changes(fact))
       add_detail(line, out);
   add_division_changes(history_as<League>(fact.before), history_as<League>(fact.after), out);
@@ -533,6 +534,9 @@ phrase change_sentence(const history_fact& fact, const League& league) {
     case HistoryEntry::NOTICE:
     case HistoryEntry::LEGAL_TEXTS:
       return notice_sentence(fact);
+    case HistoryEntry::PERSON_MERGED:
+    case HistoryEntry::PEOPLE_DISTINGUISHED:
+      return people_sentence(fact);
     case HistoryEntry::HIDDEN_PERSON: {
       const phrase_parameter name{"name", history_as<HiddenPerson>(value).name()};
       if (fact.after)

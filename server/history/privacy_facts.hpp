@@ -3,8 +3,8 @@
 #pragma once
 
 #include "actors/runtime/recent_table.hpp"
-#include "messages/people.hpp"
 #include "messages/runtime/record.pb.h"
+#include "messages/shown_people.hpp"
 #include "messages/visibility.hpp"
 #include "nodes/records/stream_follower.hpp"
 #include "storage/store.hpp"

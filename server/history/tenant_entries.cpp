@@ -14,6 +14,7 @@
 #include "messages/pyramid.hpp"
 #include "server/history/change_stream.hpp"
 #include "server/history/notice_entries.hpp"
+#include "server/history/people_entries.hpp"
 
 #include <spdlog/fmt/fmt.h>
 
@@ -438,6 +439,54 @@ private:
   actors::RefereeManagerState state_;
 };
 
+// -- people ---------------------------------------------------------------------------------------
+
+class people_stream final : public change_stream_of<actors::PeopleEvent> {
+public:
+  using change_stream_of::change_stream_of;
+
+private:
+  void take_event(const actors::PeopleEvent& event) override {
+    note_people_event(*this, state_, event);
+    actors::people_register::apply(state_, event);
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
+    offer_people_undo(entry, fact, owner(), state_);
+  }
+
+  std::shared_ptr<const history_names> names_for(const history_fact& fact,
+                                                 history_log& log) const override {
+    auto names = std::make_shared<history_names>();
+    for (const auto& id : ids_in(fact))
+      if (auto name = name_of(id, log); !name.empty())
+        names->emplace(id, std::move(name));
+    return names;
+  }
+
+  std::string name_of(const std::string& id, history_log& log) const {
+    if (id.starts_with(owner() + '/'))
+      return log.open<account_stream>("identity/" + id)->holder();
+    const auto teams = team_names_of(log, owner());
+    for (const auto& [team, team_name] : *teams) {
+      if (!actors::is_own_key(team, id))
+        continue;
+      const auto stream = log.open<team_stream>(fmt::format("team/{}/{}", owner(), team));
+      const auto* player = actors::find_player(stream->team(), id);
+      for (const auto& former : stream->team().former_players())
+        if (!player && former.player().player() == id)
+          player = &former.player();
+      if (player)
+        return fmt::format("{} ({})", player->name(), team_name);
+    }
+    return {};
+  }
+
+  std::size_t own_bytes() const override { return state_.SpaceUsedLong(); }
+
+  actors::PeopleState state_;
+};
+
 // -- public pages ---------------------------------------------------------------------------------
 
 void offer_site_undo(history_entry& entry, const history_fact& fact, const std::string& tenant,
@@ -454,6 +503,8 @@ void offer_site_undo(history_entry& entry, const history_fact& fact, const std::
     command.set_second_colour(before.second_colour());
     command.set_shown_elsewhere(before.shown_elsewhere());
     command.set_people(before.people());
+    if (before.youth_names() != state.look().youth_names())
+      command.set_youth_names(before.youth_names());
     command.set_without_forecast(before.without_forecast());
     if (former_crest)
       command.set_crest(*former_crest);
@@ -663,6 +714,7 @@ void include_tenant_history(history_log& log, const std::string& tenant) {
   log.include<sponsor_stream>("sponsor-manager/" + tenant);
   log.include<site_stream>("site/" + tenant);
   log.include<availability_stream>("referee-manager/" + tenant);
+  log.include<people_stream>("people/" + tenant);
   log.include_all<team_stream>("team/" + tenant + '/');
   log.include_all<account_stream>("identity/" + tenant + '/');
 }

@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/people.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/shown_people.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
 #include "touchline/options.pb.h"

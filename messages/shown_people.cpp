@@ -1,4 +1,4 @@
-#include "messages/people.hpp"
+#include "messages/shown_people.hpp"
 
 #include "messages/disclosure.hpp"
 
