@@ -128,19 +128,22 @@ storage::result<void> visit_tenant(
   return {};
 }
 
+person_sighting sighting_of(const message_part& part) {
+  person_sighting sighting{part.id(), part.name(), part.group(), {}};
+  part.edit([&sighting](const classified_field& field, const std::string& value) {
+    if (field.personal == PERSON_DETAIL)
+      sighting.details.push_back(value);
+    return false;
+  });
+  return sighting;
+}
+
 storage::result<std::vector<person_sighting>> read_sightings(const storage::store& from,
                                                              const std::string& tenant) {
   std::set<person_sighting> found;
   const auto note = [&found](const message_part& part) {
-    if (part.id().empty() && part.name().empty())
-      return false;
-    person_sighting sighting{part.id(), part.name(), part.group(), {}};
-    part.edit([&sighting](const classified_field& field, const std::string& value) {
-      if (field.personal == PERSON_DETAIL)
-        sighting.details.push_back(value);
-      return false;
-    });
-    found.insert(std::move(sighting));
+    if (!part.id().empty() || !part.name().empty())
+      found.insert(sighting_of(part));
     return false;
   };
   return visit_tenant(from, tenant, [](const auto&, const auto&) {},

@@ -47,6 +47,8 @@ struct person_sighting {
   friend auto operator<=>(const person_sighting&, const person_sighting&) = default;
 };
 
+person_sighting sighting_of(const message_part& part);
+
 /// All different sightings in a tenant, sorted. It reads all of the tenant's records.
 storage::result<std::vector<person_sighting>> read_sightings(const storage::store& from,
                                                              const std::string& tenant);

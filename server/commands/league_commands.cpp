@@ -7,6 +7,7 @@
 #include "server/commands/fixtures_command.hpp"
 #include "server/commands/forecast_command.hpp"
 #include "server/commands/league_command_line.hpp"
+#include "server/commands/person_commands.hpp"
 #include "server/deletion/league_deleter.hpp"
 #include "server/mail/mail_sender.hpp"
 #include "server/retention/retention_worker.hpp"
@@ -36,6 +37,7 @@ public:
     add_fixtures_command(app, chosen);
     add_forecast_commands(app, *args, chosen);
     add_export_command(app, *args, chosen);
+    add_person_commands(app, *args, chosen);
     app.group(help_groups::inspect);
     add_audit_command(app, *args, chosen);
     return args;

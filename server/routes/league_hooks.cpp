@@ -107,6 +107,8 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_league_data_routes(routes, services_);
   add_league_account_routes(routes, services_);
   add_account_match_routes(routes, services_);
+  add_person_routes(routes, services_);
+  add_duplicate_routes(routes, services_);
   if (services_.base.config.sends_mail)
     add_mail_routes(routes, services_.base);
   add_manifest_route(routes, services_);
@@ -202,6 +204,9 @@ void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
       x->refuse(hidden_in_part({UNAVAILABLE, server_busy()}));
     return;
   }
+  if (may_make_duplicates(info))
+    return warn_of_duplicates(services_, x, reply,
+                              [this, x, reply, then] { conceal_answer(x, reply, then); });
   if (!nodes::clash_review::applies_to(info))
     return conceal_answer(x, reply, std::move(then));
   const auto review = [this, x, &info, reviewed = reply, then]() mutable {
@@ -257,6 +262,9 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
   nodes::show_total(system, "front-pages-without-content",
                     "Pages that were sent without their content, which the browser then reads.",
                     services_.pages_without_content);
+  nodes::show_total(system, "front-people-reads-refused",
+                    "Requests about people that were refused because too many were waiting.",
+                    services_.people_reader.refused());
   services_.histories.show_metrics(system);
 }
 
@@ -265,6 +273,7 @@ void league_hooks::close() {
   services_.mover.close();
   services_.page_writer.close();
   services_.league_reader.close();
+  services_.people_reader.close();
   services_.account_match_reader.close();
   services_.histories.close();
   services_.homes.close();

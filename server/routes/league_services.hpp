@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/front/dispatch/gateway.hpp"
+#include "server/routes/duplicate_index.hpp"
 #include "server/routes/history_services.hpp"
 #include "server/routes/joined_leagues.hpp"
 #include "server/routes/league_directory.hpp"
@@ -25,10 +26,14 @@ inline constexpr std::size_t max_waiting_league_reads = 256;
 /// Downloads and loads that may wait. One more is refused with OVERLOADED.
 inline constexpr std::size_t max_waiting_league_moves = 4;
 
+/// Requests about people that may wait. One more is refused with OVERLOADED.
+inline constexpr std::size_t max_waiting_people_reads = 16;
+
 /// Pages that may wait to be written. One more is sent without content.
 inline constexpr std::size_t max_waiting_pages = 256;
 
-/// Thread safe, except `index`, `leagues` and `directory`, which belong to the model keeper.
+/// Thread safe, except `index`, `leagues`, `directory` and `duplicates`, which belong to the model
+/// keeper.
 class league_services {
 public:
   /// `runtime` must outlive it.
@@ -44,6 +49,7 @@ public:
   league_index index;
   league_list leagues;
   league_directory directory;
+  duplicate_index duplicates{base.models};
   shown_leagues shown;
   publications published;
   joined_leagues joined;
@@ -60,6 +66,8 @@ public:
   worker league_reader{max_waiting_league_reads};
   /// Reads the matches of club officials and referees, so that they do not delay administrators.
   worker account_match_reader{max_waiting_league_reads};
+  /// Reads all records of a league, to find, export or erase a person.
+  worker people_reader{max_waiting_people_reads};
   history_services histories;
   /// Counts the pages that were sent without content, because of a limit or a failure.
   std::atomic<uint64_t> pages_without_content = 0;

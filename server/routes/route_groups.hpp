@@ -50,6 +50,20 @@ void add_account_match_routes(route_list& routes, league_services& services);
 /// Downloading and loading all data of a league.
 void add_league_data_routes(route_list& routes, league_services& services);
 
+/// Finding, exporting and erasing a league's people.
+void add_person_routes(route_list& routes, league_services& services);
+
+/// Players with the same name and date of birth.
+void add_duplicate_routes(route_list& routes, league_services& services);
+
+/// Whether a command adds, changes or registers players.
+bool may_make_duplicates(const message_info& info);
+
+/// Adds a warning to the exchange for each of the command's players who is a likely duplicate, and
+/// then calls `then` on any thread.
+void warn_of_duplicates(league_services& services, const shared_exchange& x, const answer& reply,
+                        const std::function<void()>& then);
+
 /// Makes the routes so far refuse to read a league that is being loaded. Many of them read the
 /// store, which the partitions' locks do not cover.
 void refuse_reads_during_load(route_list& routes, league_services& services);

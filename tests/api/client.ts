@@ -774,6 +774,29 @@ async function seeCluster(client: League) {
   };
 }
 
+/** Finds a player, gives them a copy of their data, and erases them. */
+async function erasePlayer(client: League) {
+  const league = { pyramid: 'leavers' };
+  const ash = { path: { league: 'leavers', team: 'ash' } };
+  const body = { team: 'ash', name: 'Ash', squad: [{ name: 'Una Rook', shirt_number: 1 }] };
+  await done(client.POST('/v1/leagues/{league}/teams', { params: { path: { league: 'leavers' } }, body }));
+  const people = '/v1/pyramids/{pyramid}/people';
+  await done(client.GET('/v1/pyramids/{pyramid}/duplicates', { params: { path: league } }));
+  await done(client.GET('/v1/leagues/{league}/teams/{team}/duplicates', { params: ash }));
+  await done(client.GET(people, { params: { path: league } }));
+  const person = await eventually(async () => {
+    const found = await done(client.POST(`${people}/search`, { params: { path: league }, body: { name: 'rook' } }));
+    return found.people[0]?.id;
+  }, 'the player');
+  const params = { path: { ...league, person } };
+  await done(client.GET(`${people}/{person}`, { params }));
+  await done(client.GET(`${people}/{person}/export.json`, { params }));
+  await done(client.GET(`${people}/{person}/export.html`, { params, parseAs: 'text' }));
+  await done(client.POST(`${people}/{person}/erasure-preview`, { params, body: {} }));
+  await done(client.POST(`${people}/{person}/erasure`, { params, body: { confirm: person } }));
+  await done(client.GET(`${people}/{person}/erasure`, { params }));
+}
+
 /** All of it; `answers` gets every response. */
 export async function useLeague(
   baseUrl: string,
@@ -825,5 +848,6 @@ export async function useLeague(
   await decideSeason(client);
   const rethought = await rethinkSeason(client);
   const clubs = await nameClubs(client);
+  await erasePlayer(client);
   return { ...told, rethought, clubs, town: await runDivisions(client), cup: await runCup(client) };
 }

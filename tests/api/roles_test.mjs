@@ -192,6 +192,16 @@ const ownRights = rowsOf(`
   link.revoke          all      all      all       all      all
   matchday.get         pyramid  -        -         -        all
   minutes.get          all      all      all       all      all
+  person.duplicates    pyramid  -        -         -        all
+  person.erase         pyramid  -        -         -        all
+  person.erasure       pyramid  -        -         -        all
+  person.erasure.preview pyramid -       -         -        all
+  person.export        pyramid  -        -         -        all
+  person.export.html   pyramid  -        -         -        all
+  person.get           pyramid  -        -         -        all
+  person.list          pyramid  -        -         -        all
+  person.search        pyramid  -        -         -        all
+  team.duplicates      pyramid  teams    -         -        all
   positions.get        all      all      all       all      all
   results.csv          all      all      all       all      all
   rollover.preview     pyramid  -        -         -        all

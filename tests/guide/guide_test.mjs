@@ -5,6 +5,7 @@ import './club_tasks.mjs';
 import './referee_tasks.mjs';
 import './weekly_tasks.mjs';
 import './people_tasks.mjs';
+import './person_tasks.mjs';
 import './settings_tasks.mjs';
 import './retention_tasks.mjs';
 import './season_tasks.mjs';

@@ -13,7 +13,7 @@ import { texts as settingsTexts } from './texts/settings.js';
 const texts = settingsTexts.data;
 
 /** Has no timeout, because a large league takes minutes. Throws an Error with a sentence. */
-async function transfer(path, options, read) {
+export async function transfer(path, options, read) {
   const interrupted = () => Promise.reject(new Error(texts.interrupted));
   const reply = await fetch(path, { ...options, headers: headers() }).catch(interrupted);
   if (!reply.ok) throw new Error((await bodyOf(reply)).detail);

@@ -1,4 +1,4 @@
-// People: the clubs' officials and the league's administrators, squads, and referees.
+// People: the clubs' officials and the league's administrators, squads, referees, and everyone by name.
 import {
   a,
   Component,
@@ -22,8 +22,13 @@ import { nextStep } from '../next_step.js';
 import { go, toLeague } from '../route.js';
 import { AccountRow, linkPanel, PersonForm } from './account_row.js';
 import { ClubOfficials, officialsOf } from './club_officials.js';
+import { Duplicates } from './duplicates.js';
 import { clubsOf, createAccount, isReadingLink, isUnclaimed, tenantsOf } from './invitations.js';
 import { competitionsByTeam, readLeagueSeason } from './league_season.js';
+import { PeopleSearch, personDetail } from './people_search.js';
+import { ErasurePage } from './person_erasure.js';
+import { PersonPage } from './person_page.js';
+import { personAddress, playerAddress } from './person_requests.js';
 import { SquadEditor } from './squad_editor.js';
 import { texts } from './texts/people.js';
 import { texts as refereeTexts } from './texts/referees.js';
@@ -181,11 +186,22 @@ function squadsTab(where, season) {
         change: go
       })
     ),
-    el(SquadEditor, { key: chosen.address, where: chosen.division.where, team: chosen.team })
+    el(SquadEditor, {
+      key: chosen.address,
+      where: chosen.division.where,
+      team: chosen.team,
+      addressOf: key => playerAddress(chosen.division.where, key)
+    })
   );
 }
 
+function everyoneTab(where) {
+  const draw = x => linkRow({ title: x.name, detail: personDetail(x), href: personAddress(where, x.id) });
+  return div({}, el(Duplicates, { where }), div({ class: 'card' }, el(PeopleSearch, { key: where.league, where, draw })));
+}
+
 function tabContent(tab, where) {
+  if (tab === 'everyone') return everyoneTab(where);
   const season = readLeagueSeason(where);
   if (!season.data) return instead(season, texts.theLeague, 6);
   if (tab === 'squads') return squadsTab(where, season.data);
@@ -197,6 +213,8 @@ function tabContent(tab, where) {
 /** @param {{where: import('./league_season.js').Where & {rest: string[]}}} properties */
 export function PeoplePage({ where }) {
   const tab = Object.hasOwn(texts.tabs, where.rest[0] ?? '') ? where.rest[0] : 'officials';
+  const [, id, step] = where.rest;
+  if (tab === 'everyone' && id) return el(step === 'erase' ? ErasurePage : PersonPage, { key: id, where, id });
   return div(
     { class: 'middle' },
     heading(texts.title),

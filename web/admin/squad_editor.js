@@ -13,6 +13,7 @@ import {
   textField
 } from '../components/controls.js';
 import {
+  a,
   Component,
   div,
   el,
@@ -217,7 +218,14 @@ class PasteForm extends Component {
   }
 }
 
-/** Properties: `where`, and the key `team`. Give it a `key` that changes with the team. */
+/** The other record may be another club's, so only the league is told whose it is. */
+const duplicateNote = (where, team, player) =>
+  read(teamPath(where, team) + '/duplicates').data?.players.includes(player.player) && hint(texts.duplicate);
+
+/**
+ * Properties: `where`, the key `team`, and for administrators `addressOf(key)` of a player's page.
+ * Give it a `key` that changes with the team.
+ */
 export class SquadEditor extends Component {
   constructor(properties) {
     super(properties);
@@ -239,7 +247,7 @@ export class SquadEditor extends Component {
     );
   }
 
-  render({ where, team }, { open, saved, refused }) {
+  render({ where, team, addressOf }, { open, saved, refused }) {
     const source = read(teamPath(where, team));
     if (!source.data) return instead(source, texts.theSquad, 6);
     const squad = squadOf(where, team);
@@ -264,11 +272,12 @@ export class SquadEditor extends Component {
         { key: x.player },
         playerLine(
           x.shirt_number,
-          x.name,
+          addressOf ? a({ href: addressOf(x.player) }, x.name) : x.name,
           p({ class: 'quiet' }, detailsOf(x.position, x.date_of_birth)),
           open !== x.player &&
             action(texts.edit, show(x.player), 'small', { 'aria-label': texts.editPlayer(x.name) })
         ),
+        x.date_of_birth && duplicateNote(where, team, x),
         open === x.player &&
           panel(
             el(PlayerForm, { ...shared, player: x }),

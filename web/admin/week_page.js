@@ -14,6 +14,7 @@ import { replace, toLeague } from '../route.js';
 import { day } from '../words.js';
 import { ChangeForm } from './change_form.js';
 import { drawTask } from './cup_tasks.js';
+import { readDuplicates } from './duplicates.js';
 import { clashingKeys, grouped, matchesOf } from './league_matches.js';
 import { competitionsOf, readLeagueSeason } from './league_season.js';
 import { linkedKey, RevealLinked } from './linked_match.js';
@@ -22,6 +23,7 @@ import { appointedTo, usesReferees } from './matchday.js';
 import { SmallTable } from './small_table.js';
 import { task, tasksOf } from './tasks.js';
 import { texts } from './texts/matches.js';
+import { texts as personTexts } from './texts/persons.js';
 import { texts as refereeTexts } from './texts/referees.js';
 import { Ties } from './ties.js';
 
@@ -43,6 +45,12 @@ function appointmentTask(where, all) {
     .sort();
   const appoint = link(refereeTexts.title, toLeague(where, 'appointments', dates[0]));
   return dates.length > 0 && task('appointments', refereeTexts.unappointed(dates.length), '', appoint);
+}
+
+function duplicatesTask(where) {
+  const count = readDuplicates(where).pairs.length;
+  const review = link(personTexts.review, toLeague(where, 'people', 'everyone'));
+  return count > 0 && task('duplicates', personTexts.duplicatesTask(count), '', review);
 }
 
 /** `otherWeeks` are the weeks that are not shown. */
@@ -68,6 +76,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
     ...cups.map(drawTask),
     ...playing.flatMap(x => tasksOf(season, x, all)),
     appointmentTask(where, all),
+    duplicatesTask(where),
     clashes.length > 0 &&
       task(
         'clashes',

@@ -43,6 +43,10 @@ void read_model::note_change(const std::string& address, uint64_t position) {
   stale_[key].positions[address] = position;
 }
 
+void read_model::mark_unread(const std::string& address) {
+  stale_[key_of(address)].positions.try_emplace(address, 0);
+}
+
 std::optional<std::string> read_model::next_stale(const std::string& after) const {
   const auto next = stale_.upper_bound(after);
   return next == stale_.end() ? std::nullopt : std::optional{next->first};
@@ -52,6 +56,8 @@ bool read_model::restart() {
   clear();
   stale_.clear();
   is_built_ = false;
+  if (starts_empty())
+    return true;
   for (const auto& kind : kinds_) {
     auto addresses = nodes::addresses_with(store(), kind + '/');
     if (!addresses)

@@ -87,6 +87,12 @@ protected:
   /// The number of entries in memory, for the metrics.
   virtual std::size_t size() const = 0;
 
+  /// Whether it reads only the entities that change, and those that it passes to `mark_unread`.
+  virtual bool starts_empty() const { return false; }
+
+  /// Has `update` called for an entity.
+  void mark_unread(const std::string& address);
+
   /// Has `complete` called for a key that depends on something else that has changed.
   void mark_stale(const std::string& key);
 

@@ -6,7 +6,7 @@ export const texts = translated('people', {
   title: 'People',
   theLeague: 'the league',
   theAccounts: 'the accounts',
-  tabs: { officials: 'Officials', squads: 'Squads', referees: 'Referees' },
+  tabs: { officials: 'Officials', squads: 'Squads', referees: 'Referees', everyone: 'Everyone' },
   noTeams: 'This league has no teams yet',
   noTeamsHelp: 'Add them under Teams and clubs.',
   clubs: 'Club officials',

@@ -11,6 +11,7 @@ export const texts = translated('squads', {
   paste: 'Paste squad',
   edit: 'Edit',
   editPlayer: name => `Edit ${name}`,
+  duplicate: 'This player may already be on record in the league. An administrator can merge the records.',
   release: 'Release player',
   confirmRelease: (name, team) => `Release ${name} from ${team}?`,
   registered: name => `${name} is registered.`,

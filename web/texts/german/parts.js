@@ -11,6 +11,7 @@ import { money } from './money.js';
 import { notices } from './notices.js';
 import { office } from './office.js';
 import { people } from './people.js';
+import { persons } from './persons.js';
 import { referees } from './referees.js';
 import { registrations } from './registrations.js';
 import { retention } from './retention.js';
@@ -35,6 +36,7 @@ export const parts = {
   notices,
   office,
   people,
+  persons,
   referees,
   registrations,
   retention,

@@ -8,7 +8,7 @@ export const people = {
   title: 'Personen',
   theLeague: 'die Liga',
   theAccounts: 'die Konten',
-  tabs: { officials: 'Funktionäre', squads: 'Kader', referees: 'Schiedsrichter' },
+  tabs: { officials: 'Funktionäre', squads: 'Kader', referees: 'Schiedsrichter', everyone: 'Alle' },
   noTeams: 'Diese Liga hat noch keine Mannschaften',
   noTeamsHelp: 'Fügen Sie sie unter „Mannschaften und Vereine“ hinzu.',
   clubs: 'Vereinsvertreter',

@@ -1,0 +1,177 @@
+#include "server/commands/person_commands.hpp"
+
+#include "actors/runtime/clock.hpp"
+#include "nodes/access/open_access.hpp"
+#include "nodes/configuration/whole_file.hpp"
+#include "nodes/shell/text_table.hpp"
+#include "server/people/person_export.hpp"
+#include "storage/private_files.hpp"
+#include "text/program_name.hpp"
+
+#include <spdlog/fmt/fmt.h>
+
+#include <algorithm>
+#include <iostream>
+#include <memory>
+
+namespace touchline::nodes {
+
+namespace {
+
+std::string people_table(const std::vector<people::person>& all) {
+  shell::text_table table{{{"ID"}, {"Name"}, {"Born"}, {"Roles"}, {"Teams"}, {"Left"}}, {}};
+  for (const auto& who : all) {
+    std::set<std::string> teams;
+    for (const auto& team : who.teams)
+      teams.insert(team.name);
+    table.rows.push_back(
+      {who.id, who.name, who.date_of_birth, fmt::format("{}", fmt::join(who.roles, ", ")),
+       fmt::format("{}", fmt::join(teams, ", ")), people::person_json(who).value("left", "")});
+  }
+  return shell::to_text(table, {});
+}
+
+std::string person_json_text(const nlohmann::json& value) {
+  return value.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + '\n';
+}
+
+int print_person_text(const std::string& text) {
+  std::cout << terminal_text(text);
+  return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
+}
+
+int list_people(const common_options& options, const person_arguments& args) {
+  const auto store = open_records(options);
+  if (!store)
+    return fail(store.error());
+  auto directory = people::read_directory(**store, args.league);
+  if (!directory)
+    return fail(directory.error().text);
+  std::erase_if(directory->people, [&args](const people::person& x) {
+    return !people::matches_search(x, args.name) || (args.only_duplicates && x.duplicates.empty());
+  });
+  if (options.format != output_format::json)
+    return print_person_text(directory->people.empty() ? "Nobody was found.\n"
+                                                       : people_table(directory->people));
+  auto list = nlohmann::json::array();
+  for (const auto& who : directory->people) {
+    list.push_back(people::person_json(who));
+    list.back()["duplicates"] = who.duplicates;
+  }
+  return print_person_text(person_json_text({{"people", std::move(list)}}));
+}
+
+tl::expected<nlohmann::json, refusal> read_person_export(const common_options& options,
+                                                         const person_arguments& args) {
+  const auto store = open_records(options);
+  if (!store)
+    return refuse(UNAVAILABLE, store.error());
+  const auto directory = people::read_directory(**store, args.league);
+  if (!directory)
+    return tl::unexpected{directory.error()};
+  return choose_person(*directory, args).and_then([&](const people::person& who) {
+    return people::export_person(**store, *directory, who, actors::system_clock().now_ms());
+  });
+}
+
+int show_person(const common_options& options, const person_arguments& args) {
+  auto exported = read_person_export(options, args);
+  if (!exported)
+    return fail(exported.error().text);
+  exported->erase("records");
+  return print_person_text(options.format == output_format::json ? person_json_text(*exported)
+                                                                 : people::export_text(*exported));
+}
+
+int write_person_export(const common_options& options, const person_arguments& args) {
+  auto out = whole_file::create(args.file, args.overwrite, storage::private_file_mode);
+  if (!out)
+    return fail(out.error());
+  const auto exported = read_person_export(options, args);
+  if (!exported)
+    return fail(exported.error().text);
+  const auto is_html
+    = args.file_format.empty() ? args.file.ends_with(".html") : args.file_format == "html";
+  const auto written
+    = out->write(is_html ? people::export_html(*exported, args.language) : person_json_text(*exported))
+        .and_then([&] { return out->finish(); });
+  return written ? 0 : fail(written.error());
+}
+
+} // namespace
+
+std::string terminal_text(std::string text) {
+  std::ranges::replace_if(
+    text, [](unsigned char c) { return std::iscntrl(c) != 0 && c != '\n'; }, ' ');
+  return text;
+}
+
+tl::expected<people::person, refusal> choose_person(const people::people_directory& directory,
+                                                    const person_arguments& args) {
+  if (const auto* who = people::find_by_id(directory, args.id))
+    return *who;
+  auto found
+    = args.id.empty() ? people::find_by_name(directory, args.name) : std::vector<people::person>{};
+  if (found.empty())
+    return refuse(NOT_FOUND,
+                  fmt::format("Nobody in the league {0} has this {1}. To see who is there, run `{2} "
+                              "person list --league {0}`.",
+                              directory.tenants.front(), args.id.empty() ? "name" : "ID",
+                              program_name()));
+  if (found.size() > 1)
+    return refuse(CONFLICT,
+                  fmt::format("{} people have this name, and nothing was changed.\n{}Choose one "
+                              "of them with --id.",
+                              found.size(), terminal_text(people_table(found))));
+  return std::move(found.front());
+}
+
+void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
+  const auto own = std::make_shared<person_arguments>();
+  auto* person = app.add_subcommand("person", "Find, export or erase a person's data");
+  person->require_subcommand(1);
+  const auto add = [&](const char* name, const char* help, auto run) {
+    auto* command = person->add_subcommand(name, help);
+    command->add_option("--league", own->league, "Key of the league")->required();
+    if (std::string_view{name} == "list") {
+      command->add_option("--name", own->name, "List only names whose words begin like this");
+    } else {
+      auto* by_name = command->add_option(
+        "--name", own->name, "The person's present or earlier name; case and accents are ignored");
+      command->add_option("--id", own->id, "The person's ID from `person list`, or their account")
+        ->excludes(by_name);
+    }
+    const auto needs_person = command->get_option_no_throw("--id") != nullptr;
+    on_chosen(*command, args, chosen, [own, run, needs_person](const common_options& options) {
+      if (!needs_person || !own->name.empty() || !own->id.empty())
+        return run(options, *own);
+      fail("Choose a person with --name or --id.");
+      return 2;
+    });
+    return command;
+  };
+  auto* list = add("list", "List a league's people, including those who have left", list_people);
+  list->add_flag("--duplicates", own->only_duplicates,
+                 "List only people who share their name and date of birth with somebody else");
+  add_report_output(*list, args);
+  add_report_output(*add("show", "Show what a league stores about a person", show_person), args);
+  auto* copy
+    = add("export", "Write everything that is stored about a person to a file", write_person_export);
+  copy->add_option("FILE", own->file, "File to write (default: standard output)");
+  copy->add_option("--format", own->file_format, "Format (default: html for FILE.html, else json)")
+    ->check(CLI::IsMember({"json", "html"}));
+  copy->add_option("--language", own->language, "Language of the HTML page (default: en)")
+    ->check(CLI::IsMember({"en", "de"}));
+  copy->add_flag("--force", own->overwrite, "Overwrite FILE if it exists");
+  auto* erase
+    = add("erase", "Permanently remove a person's names, date of birth and contacts", erase_person_command);
+  erase->footer("Without --yes it lists what would be erased, changes nothing, and exits with "
+                "status 1. If an erasure is interrupted, run the same command again.");
+  erase->add_option("--also", own->also, "Also strike free text with these words (repeatable)")
+    ->take_all()
+    ->expected(1)
+    ->allow_extra_args(false);
+  erase->add_flag("--yes", own->is_confirmed, "Erase the person. This cannot be undone");
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,36 @@
+// person list, show, export and erase.
+#pragma once
+
+#include "nodes/command_line/command_line.hpp"
+#include "server/people/people_directory.hpp"
+
+#include <string>
+#include <vector>
+
+namespace touchline::nodes {
+
+struct person_arguments {
+  std::string league;
+  std::string name;
+  std::string id;
+  std::string file = "-";
+  std::string file_format;
+  std::string language;
+  bool overwrite = false;
+  bool only_duplicates = false;
+  std::vector<std::string> also;
+  bool is_confirmed = false;
+};
+
+void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen);
+
+/// The one person whom the options mean. NOT_FOUND for nobody, and CONFLICT with a list for several.
+tl::expected<people::person, refusal> choose_person(const people::people_directory& directory,
+                                                    const person_arguments& args);
+
+int erase_person_command(const common_options& options, const person_arguments& args);
+
+/// Users' text without the control characters that a terminal would obey, except line ends.
+std::string terminal_text(std::string text);
+
+} // namespace touchline::nodes

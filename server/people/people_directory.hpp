@@ -1,0 +1,44 @@
+// The people of a league: present and former players, referees, account holders, and anyone who is
+// known only by a name on a team sheet or a goal. People who have been erased are not in it.
+#pragma once
+
+#include "messages/runtime/error.hpp"
+#include "server/people/league_traces.hpp"
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace touchline::people {
+
+struct people_directory {
+  /// The league's key, followed by those of the leagues that have joined it.
+  std::vector<std::string> tenants;
+  /// Sorted by name, then by id.
+  std::vector<person> people;
+  std::map<tenant_key, std::string> team_names;
+  /// By tenant, as from `read_sightings`.
+  std::map<std::string, std::vector<nodes::person_sighting>> sightings;
+};
+
+/// The directory's `tenants` alone, which reads no records.
+tl::expected<std::vector<std::string>, refusal> tenants_of_league(const storage::store& from,
+                                                                  const std::string& league);
+
+/// `league` is the key of the league, of one of its divisions or of a league that has joined it.
+/// This reads all of the league's records, so it must not run on a visitor's queue. NOT_FOUND if
+/// there is no such league.
+tl::expected<people_directory, refusal> read_directory(const storage::store& from,
+                                                       const std::string& league);
+
+/// Takes any of a person's ids, or the name of their own account. Null if there is nobody.
+const person* find_by_id(const people_directory& directory, const std::string& id);
+
+/// Everyone who has or had this name. Likely duplicates are returned as one person.
+std::vector<person> find_by_name(const people_directory& directory, std::string_view name);
+
+/// Whether each word of `search` begins a word of one of the person's names.
+bool matches_search(const person& who, std::string_view search);
+
+} // namespace touchline::people

@@ -1,0 +1,157 @@
+#include "server/people/person_erasure.hpp"
+
+#include "actors/runtime/storage_refusal.hpp"
+#include "messages/removed_person.hpp"
+#include "messages/runtime/person_matcher.hpp"
+#include "messages/runtime/revision.hpp"
+#include "nodes/erasure/erasure_job.hpp"
+#include "nodes/erasure/stored_erasures.hpp"
+#include "nodes/records/stored_state.hpp"
+#include "server/people/account_holders.hpp"
+#include "server/people/person_release.hpp"
+
+#include <algorithm>
+
+namespace touchline::people {
+
+namespace {
+
+constexpr std::string_view account_kind = "identity/";
+
+/// The accounts of the read-only links that the person's own accounts have made.
+tl::expected<std::vector<std::string>, refusal> link_accounts(const storage::store& from,
+                                                              const person& who) {
+  std::vector<std::string> out;
+  for (const auto& key : who.keys) {
+    if (key.kind != key_kind::account)
+      continue;
+    const auto found = nodes::addresses_with(
+      from, std::string{account_kind}.append(key.id).append(link_account_infix));
+    if (!found)
+      return refuse(UNAVAILABLE, found.error());
+    for (const auto& address : *found)
+      if (is_link_account(address))
+        out.push_back(address.substr(account_kind.size()));
+  }
+  return out;
+}
+
+bool is_erasure_of(const Erasure& erasure, const std::vector<std::string>& tenants,
+                   const std::string& name, const std::string& id) {
+  const auto listed_id = id.find('/') == std::string::npos ? '#' + id : id;
+  return std::ranges::count(tenants, erasure.tenant()) > 0
+         && identifies(erasure.subject(), {listed_id, name, {}});
+}
+
+} // namespace
+
+/// An account can act in all tenants, but a player's key means somebody else in another one. The
+/// directory's ids match no record; they let a repeated command recognise its erasure.
+nodes::person_query query_for(const std::string& tenant, const person& who,
+                              const std::vector<std::string>& also) {
+  const auto names = all_names(who);
+  nodes::person_query query{.tenant = tenant,
+                            .names = {names.begin(), names.end()},
+                            .mentions = also,
+                            .replacement = replacement_for(who)};
+  for (const auto& key : who.keys) {
+    if (key.kind == key_kind::shared_account)
+      query.shared_ids.push_back(key.id);
+    else if (key.kind == key_kind::account || key.tenant == tenant)
+      query.ids.push_back(key.id);
+  }
+  for (const auto& id : who.ids)
+    query.ids.push_back('#' + id);
+  return query;
+}
+
+std::string replacement_for(const person& who) {
+  return std::string{who.roles.contains("player") ? removed_player : removed_person};
+}
+
+tl::expected<nodes::person_survey, refusal> survey(const storage::store& from,
+                                                   const people_directory& directory,
+                                                   const person& who,
+                                                   const std::vector<std::string>& also) {
+  nodes::person_survey out;
+  for (const auto& [tenant, sightings] : directory.sightings) {
+    auto found = nodes::survey_person(from, query_for(tenant, who, also), sightings);
+    if (!found)
+      return tl::unexpected{actors::to_refusal(found.error())};
+    out.names.merge(found->names);
+    out.details.merge(found->details);
+    std::ranges::move(found->findings, std::back_inserter(out.findings));
+    out.omitted += found->omitted;
+  }
+  std::ranges::stable_sort(out.findings, {}, &nodes::person_finding::first_ms);
+  return out;
+}
+
+tl::expected<ordered_erasure, refusal> erase_person(nodes::league_access& access,
+                                                    const people_directory& directory,
+                                                    const person& who,
+                                                    const erasure_request& request) {
+  // Checked first, so that nobody is released for an erasure that cannot be ordered.
+  if (auto refused = nodes::check_classified())
+    return tl::unexpected{std::move(*refused)};
+  if (const auto queue = nodes::pending_erasures(access); !queue)
+    return tl::unexpected{queue.error()};
+  const auto links = link_accounts(access.store(), who);
+  if (!links)
+    return tl::unexpected{links.error()};
+  auto unreleased = release_person(access, directory, who, request.by);
+  if (!unreleased)
+    return tl::unexpected{std::move(unreleased.error())};
+  ordered_erasure out{{}, std::move(*unreleased)};
+  // The person's own tenant comes last, so that they can still be found after an interruption.
+  auto tenants = directory.tenants;
+  std::ranges::stable_partition(
+    tenants, [&who](const auto& x) { return who.keys.empty() || x != who.keys.front().tenant; });
+  for (const auto& tenant : tenants) {
+    auto query = query_for(tenant, who, request.also);
+    query.shared_ids.insert(query.shared_ids.end(), links->begin(), links->end());
+    auto erasure = nodes::erasure_of(query, directory.sightings.at(tenant));
+    erasure.set_ordered_by(request.by.account);
+    for (const auto& key : who.keys)
+      if (key.kind == key_kind::account && key.tenant == tenant)
+        erasure.add_entities(std::string{account_kind}.append(key.id));
+    for (const auto& account : *links)
+      if (account.starts_with(tenant + '/'))
+        erasure.add_entities(std::string{account_kind}.append(account));
+    if (auto done = nodes::order_erasure(access, erasure); !done)
+      return tl::unexpected{std::move(done.error())};
+    out.ids.push_back(erasure.subject().id());
+  }
+  return out;
+}
+
+tl::expected<std::vector<Erasure>, refusal> erasures_of(const storage::store& from,
+                                                        const std::vector<std::string>& tenants,
+                                                        const std::string& name,
+                                                        const std::string& id) {
+  auto all = nodes::read_erasures(from);
+  if (!all)
+    return tl::unexpected{actors::to_refusal(all.error())};
+  std::erase_if(*all, [&](const Erasure& x) { return !is_erasure_of(x, tenants, name, id); });
+  return std::move(*all);
+}
+
+/// The store can lag behind the queue, so it only says whether there ever was an erasure.
+tl::expected<ErasureStage, refusal> erasure_stage(nodes::league_access& access,
+                                                  const std::vector<std::string>& tenants,
+                                                  const std::string& id) {
+  const auto stored = erasures_of(access.store(), tenants, {}, id);
+  const auto queue = stored.and_then([&](const auto&) { return nodes::pending_erasures(access); });
+  if (!queue)
+    return tl::unexpected{queue.error()};
+  auto stage = ERASURE_COMPLETE;
+  for (const auto& erasure : queue->pending())
+    if (is_erasure_of(erasure, tenants, {}, id))
+      stage = std::min(stage, erasure.stage());
+  if (stage == ERASURE_COMPLETE && stored->empty())
+    return refuse(NOT_FOUND,
+                  phrase("people.no-erasure", "This person's erasure has not been ordered."));
+  return stage;
+}
+
+} // namespace touchline::people

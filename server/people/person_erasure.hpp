@@ -1,0 +1,63 @@
+// Erasing one person from a league and from the leagues that have joined it.
+#pragma once
+
+#include "nodes/access/league_access.hpp"
+#include "nodes/erasure/person_survey.hpp"
+#include "server/people/people_directory.hpp"
+
+#include <string>
+#include <vector>
+
+namespace touchline::people {
+
+/// How the runtime recognises the person in one tenant.
+nodes::person_query query_for(const std::string& tenant, const person& who,
+                              const std::vector<std::string>& also);
+
+/// Everything that is stored about a person in all of the league's tenants, as one survey without
+/// its `erasure`. `also` has further words for which free text is struck. It reads all of the
+/// league's records.
+tl::expected<nodes::person_survey, refusal> survey(const storage::store& from,
+                                                   const people_directory& directory,
+                                                   const person& who,
+                                                   const std::vector<std::string>& also = {});
+
+/// "Removed player" or "Removed person".
+std::string replacement_for(const person& who);
+
+struct erasure_request {
+  /// Further words for which free text is struck, such as a nickname.
+  std::vector<std::string> also = {};
+  /// Who ordered it. The account is empty for an automatic erasure or a local command.
+  origin by = {};
+};
+
+struct ordered_erasure {
+  /// The id of the erasure in each tenant.
+  std::vector<std::string> ids;
+  /// The names of teams that could not release the player, because of the minimum squad size or a
+  /// transfer in progress. They keep a "Removed player" in their squad.
+  std::vector<std::string> unreleased;
+};
+
+/// Releases the person from squads and future appointments, suspends their own accounts, and orders
+/// one erasure for each tenant. Running nodes carry those out; `finish_erasures` waits for that.
+/// One directory can serve many calls. Needs a finished upgrade, and is safe to repeat.
+tl::expected<ordered_erasure, refusal> erase_person(nodes::league_access& access,
+                                                    const people_directory& directory,
+                                                    const person& who,
+                                                    const erasure_request& request = {});
+
+/// The erasures, complete or not, that were ordered in these tenants for a name or a directory's
+/// id.
+tl::expected<std::vector<Erasure>, refusal> erasures_of(const storage::store& from,
+                                                        const std::vector<std::string>& tenants,
+                                                        const std::string& name,
+                                                        const std::string& id);
+
+/// How far the erasure of the person with a directory's id is. NOT_FOUND if none was ordered.
+tl::expected<ErasureStage, refusal> erasure_stage(nodes::league_access& access,
+                                                  const std::vector<std::string>& tenants,
+                                                  const std::string& id);
+
+} // namespace touchline::people

@@ -1,0 +1,178 @@
+#include "server/people/person_release.hpp"
+
+#include "actors/club_manager/club_manager.pb.h"
+#include "actors/identity/identity.pb.h"
+#include "actors/match_desk/match_desk.pb.h"
+#include "actors/referee_manager/referee_manager.pb.h"
+#include "actors/revisions.hpp"
+#include "actors/team_manager/squad.hpp"
+#include "messages/clubs.hpp"
+#include "messages/match_rules.hpp"
+#include "messages/match_sheets.hpp"
+#include "messages/referees.hpp"
+#include "messages/runtime/accounts.hpp"
+#include "nodes/security/password.hpp"
+#include "server/people/league_states.hpp"
+
+#include <algorithm>
+#include <optional>
+
+namespace touchline::people {
+
+namespace {
+
+class person_releaser {
+public:
+  person_releaser(nodes::league_access& access, const people_directory& directory,
+                  const person& who, const origin& by)
+    : store_{access.store()},
+      tenants_{directory.tenants},
+      who_{who},
+      client_{access.system(), access.routes(), actors::system_clock(), access.sending()} {
+    client_.speak_for(by);
+    for (const auto& name : all_names(who))
+      names_.insert(comparable_name(name));
+  }
+
+  tl::expected<std::vector<std::string>, refusal> run() {
+    for (const auto& team : who_.teams)
+      if (team.from_ms != 0 && team.until_ms == 0)
+        leave_squad(team);
+    if (std::ranges::any_of(who_.keys, [](const auto& x) { return x.kind != key_kind::player; })) {
+      // The account goes first, so that nothing below sends it an email.
+      close_accounts();
+      end_appointments();
+      leave_clubs();
+    }
+    if (failure_)
+      return tl::unexpected{std::move(*failure_)};
+    return std::move(unreleased_);
+  }
+
+private:
+  /// Returns false if a rule of the league refused it, which must not hold up an erasure.
+  template <class Message>
+  bool send(Message message) {
+    constexpr size_t id_bytes = 16;
+    if (failure_)
+      return false;
+    const auto reply = client_.ask(nodes::random_hex(id_bytes), std::move(message));
+    if (!reply.ok() && reply.code != CONFLICT && reply.code != NOT_FOUND
+        && reply.code != INVALID_ARGUMENT)
+      failure_ = refusal{reply.code, reply.text};
+    return reply.ok();
+  }
+
+  template <class State, class Visit>
+  void visit(std::string_view prefix, const Visit& each) {
+    if (auto done = visit_states<State>(store_, tenants_, prefix, each); !done)
+      failure_ = std::move(done.error());
+  }
+
+  void leave_squad(const person_team& team) {
+    for (const auto& key : who_.keys) {
+      if (key.kind != key_kind::player || key.tenant != team.tenant)
+        continue;
+      TeamGet question;
+      question.set_league(team.tenant);
+      question.set_team(team.team);
+      const auto reply = client_.ask("squad", std::move(question));
+      TeamDetails details;
+      if (!reply.ok() || !details.ParseFromString(reply.body))
+        failure_ = refusal{reply.code, reply.text};
+      const auto* player = actors::find_player(details, key.id);
+      if (!player)
+        continue;
+      PlayerDelete release;
+      release.set_league(details.league());
+      release.set_team(team.team);
+      release.set_shirt_number(player->shirt_number());
+      release.set_revision(actors::squad_revision(details));
+      if (!send(std::move(release)))
+        unreleased_.push_back(team.name);
+    }
+  }
+
+  bool is_theirs(const std::string& account, const std::string& name) const {
+    return has_key(who_, key_kind::account, account)
+           || (has_key(who_, key_kind::shared_account, account)
+               && names_.contains(comparable_name(name)));
+  }
+
+  /// Removing the email address also removes it from the index of addresses.
+  void close_accounts() {
+    for (const auto& key : who_.keys) {
+      if (key.kind == key_kind::player || std::ranges::count(tenants_, key.tenant) == 0)
+        continue;
+      const auto state = nodes::read_state_of<actors::IdentityState>(store_, "identity/" + key.id);
+      if (!state || !is_theirs(key.id, state->rights().name()))
+        continue;
+      AccountUpdate update;
+      update.set_account(key.id);
+      update.set_mail("");
+      if (key.kind == key_kind::account)
+        update.set_suspended(true);
+      send(std::move(update));
+    }
+  }
+
+  void end_appointments() {
+    visit<actors::MatchDeskState>("match-desk/", [this](auto&, auto&, const auto& desk) {
+      for (const auto& match : desk.matches()) {
+        if (!is_open(match.fixture())
+            || !is_theirs(match.appointment().account(), match.appointment().name()))
+          continue;
+        RefereeAppoint nobody;
+        nobody.set_league(desk.league());
+        nobody.set_season(desk.season());
+        nobody.set_number(match.fixture().number());
+        send(std::move(nobody));
+      }
+    });
+    visit<actors::RefereeManagerState>(
+      "referee-manager/", [this](const auto& tenant, auto&, const auto& state) {
+        for (const auto& referee : state.referees()) {
+          AvailabilitySet none;
+          none.set_pyramid(tenant);
+          none.set_account(referee.account());
+          if (has_key(who_, key_kind::account, referee.account()))
+            send(std::move(none));
+        }
+      });
+  }
+
+  void leave_clubs() {
+    visit<actors::ClubManagerState>(
+      "club-manager/", [this](const auto& tenant, auto&, const auto& state) {
+        for (const auto& club : state.clubs()) {
+          ClubUpdate update;
+          update.set_pyramid(tenant);
+          update.set_club(club.club());
+          for (const auto& official : club.officials())
+            if (has_key(who_, key_kind::account, official))
+              update.add_remove_officials(official);
+          if (!update.remove_officials().empty())
+            send(std::move(update));
+        }
+      });
+  }
+
+  const storage::store& store_;
+  const std::vector<std::string>& tenants_;
+  const person& who_;
+  std::set<std::string> names_;
+  actors::client client_;
+  std::vector<std::string> unreleased_;
+  std::optional<refusal> failure_;
+};
+
+} // namespace
+
+tl::expected<std::vector<std::string>, refusal> release_person(nodes::league_access& access,
+                                                               const people_directory& directory,
+                                                               const person& who,
+                                                               const origin& by) {
+  return person_releaser{access, directory, who, by}.run();
+}
+
+} // namespace touchline::people

@@ -1,0 +1,18 @@
+// Ends what a person still does in a league, before they are erased.
+#pragma once
+
+#include "nodes/access/league_access.hpp"
+#include "server/people/people_directory.hpp"
+
+#include <string>
+#include <vector>
+
+namespace touchline::people {
+
+/// Releases the person from squads, open appointments and clubs, and suspends their own accounts.
+/// Returns the names of the teams whose rules did not let the player go. Safe to repeat.
+tl::expected<std::vector<std::string>, refusal> release_person(nodes::league_access& access,
+                                                               const people_directory& directory,
+                                                               const person& who, const origin& by);
+
+} // namespace touchline::people

@@ -1,0 +1,227 @@
+#include "server/people/person_summary.hpp"
+
+#include "actors/fixture_manager/fixture_manager.pb.h"
+#include "actors/identity/identity.pb.h"
+#include "actors/match_desk/suspensions.hpp"
+#include "actors/referee_manager/referee_manager.pb.h"
+#include "actors/site/site.pb.h"
+#include "actors/stats_manager/stats_manager.pb.h"
+#include "actors/transfer_manager/transfer_manager.hpp"
+#include "messages/runtime/person_matcher.hpp"
+#include "server/people/entity_replay.hpp"
+#include "server/people/league_states.hpp"
+#include "server/people/person_erasure.hpp"
+
+#include <algorithm>
+
+namespace touchline::people {
+
+namespace {
+
+using nlohmann::json;
+
+/// Reads one tenant's part of a summary.
+class summary_reader {
+public:
+  summary_reader(const storage::store& from, const people_directory& directory, const person& who,
+                 const std::string& tenant, json& out)
+    : from_{from},
+      directory_{directory},
+      who_{who},
+      tenant_{tenant},
+      out_{out} {
+    const auto& sightings = directory.sightings.at(tenant);
+    subject_ = nodes::make_subject("summary", query_for(tenant, who, {}), sightings);
+    nodes::complete_subject(subject_, sightings);
+  }
+
+  tl::expected<void, refusal> read() {
+    add_accounts();
+    return each("match-desk/", &summary_reader::add_desk)
+      .and_then([this] { return each("stats-manager/", &summary_reader::add_goals); })
+      .and_then([this] { return each("site/", &summary_reader::add_privacy); })
+      .and_then([this] { return each("referee-manager/", &summary_reader::add_unavailable); })
+      .and_then([this] { return add_transfers().map_error(actors::to_refusal); });
+  }
+
+private:
+  template <class State>
+  tl::expected<void, refusal> each(std::string_view prefix,
+                                   void (summary_reader::*add)(const State&)) {
+    return visit_states<State>(from_, {tenant_}, prefix,
+                               [&](auto&, const std::string& address, const State& state) {
+                                 season_key_ = address.substr(prefix.size());
+                                 (this->*add)(state);
+                               });
+  }
+
+  bool is_meant(const std::string& id, const std::string& name, const std::string& team) const {
+    return identifies(subject_, {id, name, team});
+  }
+
+  std::string team_name(const std::string& team) const {
+    const auto found = directory_.team_names.find({tenant_, team});
+    return found == directory_.team_names.end() || found->second.empty() ? team : found->second;
+  }
+
+  /// Adds a row about the season that is being read, and about one of its matches unless `number`
+  /// is 0.
+  void add_row(const char* list, uint32_t number, const json& fields) {
+    if (const auto address = "fixture-manager/" + season_key_; address != season_address_) {
+      season_ = nodes::read_state_of<actors::FixtureManagerState>(from_, address)
+                  .value_or(actors::FixtureManagerState{});
+      season_address_ = address;
+    }
+    const auto slash = season_key_.find('/');
+    json row{{"competition", season_.league_name().empty() ? season_key_.substr(0, slash)
+                                                           : season_.league_name()},
+             {"season", season_key_.substr(slash + 1)}};
+    const auto match = std::ranges::find(season_.fixtures(), number, &Fixture::number);
+    if (match != season_.fixtures().end())
+      row.update({{"date", match->date()},
+                  {"home", team_name(match->home())},
+                  {"away", team_name(match->away())}});
+    row.update(fields);
+    out_[list].push_back(std::move(row));
+  }
+
+  void add_match(const actors::DeskMatch& match) {
+    const auto& fixture = match.fixture();
+    for (const auto is_away : {false, true}) {
+      const auto& team = is_away ? fixture.away() : fixture.home();
+      for (const auto& x : is_away ? match.away_players() : match.home_players())
+        if (is_meant(x.player(), x.name(), team))
+          add_row("line_ups", fixture.number(),
+                  {{"team", team_name(team)}, {"status", x.substitute() ? "SUBSTITUTE" : "STARTED"}});
+    }
+    for (const auto& x : match.sheet().cards())
+      if (is_meant(x.player(), x.name(), x.team()))
+        add_row("cards", fixture.number(),
+                {{"team", team_name(x.team())},
+                 {"status", CardKind_Name(x.kind())},
+                 {"minute", x.minute()}});
+    if (const auto& x = match.appointment(); is_meant(x.account(), x.name(), {}))
+      add_row("appointments", fixture.number(),
+              {{"status", AppointmentState_Name(x.state())}, {"reason", x.reason()}});
+  }
+
+  void add_desk(const actors::MatchDeskState& desk) {
+    for (const auto& match : desk.matches())
+      add_match(match);
+    for (const auto& x : desk.registrations())
+      if (is_meant(x.player(), x.name(), x.team()))
+        add_row("registrations", 0,
+                {{"team", team_name(x.team())},
+                 {"status", x.state() == WANTED ? "PENDING" : RegistrationState_Name(x.state())},
+                 {"reason", x.reason()}});
+    const actors::discipline suspensions{desk};
+    // A suspension from another competition is listed with that competition.
+    for (const auto& ban : suspensions.bans())
+      if (const auto& x = ban.suspension;
+          x.league().empty() && is_meant(x.player(), x.name(), x.team()))
+        add_row("suspensions", x.number(),
+                {{"date", x.date()},
+                 {"team", team_name(x.team())},
+                 {"matches", x.matches()},
+                 {"matches_left", x.left()},
+                 {"reason", x.reason()}});
+  }
+
+  void add_goals(const actors::StatsManagerState& stats) {
+    std::map<uint32_t, const actors::StatsManagerState::Scorers*> in_order;
+    for (const auto& entry : stats.scorers())
+      in_order[entry.first] = &entry.second;
+    for (const auto& [number, scorers] : in_order)
+      for (const auto& x : scorers->goals())
+        if (is_meant({}, x.player(), x.team()))
+          add_row("goals", number,
+                  {{"team", team_name(x.team())},
+                   {"status", x.own_goal() ? "OWN_GOAL" : (x.penalty() ? "PENALTY" : "")},
+                   {"minute", x.minute()}});
+  }
+
+  void add_privacy(const actors::SiteState& site) {
+    for (const auto& x : site.hidden())
+      if (is_meant(x.player(), x.name(), x.team()))
+        out_["privacy"].push_back({{"status", "HIDDEN"}, {"team", team_name(x.team())}});
+  }
+
+  void add_unavailable(const actors::RefereeManagerState& state) {
+    for (const auto& referee : state.referees())
+      for (const auto& x : referee.unavailable())
+        if (is_meant(referee.account(), {}, {}))
+          out_["unavailable"].push_back({{"date", x.start()}, {"last_date", x.end()}});
+  }
+
+  /// An account that has been handed on has its new holder's details.
+  void add_accounts() {
+    for (const auto& key : who_.keys) {
+      if (key.kind == key_kind::player || key.tenant != tenant_)
+        continue;
+      const auto rights = nodes::read_state_of<actors::IdentityState>(from_, "identity/" + key.id)
+                            .value_or(actors::IdentityState{})
+                            .rights();
+      json row{{"account", key.id}, {"status", "FORMER"}};
+      if (!rights.name().empty() && is_meant(key.id, rights.name(), {})) {
+        row.update({{"status", rights.suspended() ? "SUSPENDED" : "ACTIVE"},
+                    {"email", rights.mail()},
+                    {"contact", rights.contact()}});
+        for (const auto kind : rights.without_mail())
+          out_["privacy"].push_back({{"status", "UNSUBSCRIBED"}, {"topic", MailKind_Name(kind)}});
+      }
+      out_["accounts"].push_back(std::move(row));
+    }
+  }
+
+  /// The state keeps only the latest transfers.
+  storage::result<void> add_transfers() {
+    std::map<std::string, size_t> rows;
+    const auto note = [&](const TransferDetails& x) {
+      if (!is_meant(x.player().player(), x.player().name(), {}))
+        return;
+      auto& list = out_["transfers"];
+      const auto has_ended = x.state() == COMPLETED || x.state() == CANCELLED;
+      list[rows.try_emplace(x.transfer(), list.size()).first->second]
+        = {{"date", x.date()},
+           {"from_team", team_name(x.from_team())},
+           {"to_team", team_name(x.to_team())},
+           {"status", has_ended ? TransferState_Name(x.state()) : "PENDING"}};
+    };
+    uint64_t ended = 0;
+    return replay_entity<actors::transfer_manager>(
+      from_, "transfer-manager/" + tenant_, [&](const auto& state, int64_t) {
+        for (const auto& x : state.open())
+          note(x.details());
+        const auto before = std::exchange(ended, state.completed() + state.cancelled());
+        const auto added = std::min(static_cast<int>(ended - before), state.closed_size());
+        std::for_each(state.closed().end() - added, state.closed().end(), note);
+      });
+  }
+
+  const storage::store& from_;
+  const people_directory& directory_;
+  const person& who_;
+  const std::string& tenant_;
+  json& out_;
+  ErasureSubject subject_;
+  /// "DIVISION/SEASON" of the entity that is being read.
+  std::string season_key_;
+  std::string season_address_;
+  actors::FixtureManagerState season_;
+};
+
+} // namespace
+
+tl::expected<json, refusal> summary_of(const storage::store& from,
+                                       const people_directory& directory, const person& who) {
+  json out;
+  for (const auto* list : {"transfers", "registrations", "line_ups", "goals", "cards",
+                           "suspensions", "appointments", "unavailable", "accounts", "privacy"})
+    out[list] = json::array();
+  for (const auto& tenant : directory.tenants)
+    if (auto done = summary_reader{from, directory, who, tenant, out}.read(); !done)
+      return tl::unexpected{std::move(done.error())};
+  return out;
+}
+
+} // namespace touchline::people
