@@ -95,6 +95,9 @@ public:
 
   compaction_statistics statistics() const;
 
+  /// Why the last compaction failed, if it did.
+  std::optional<storage_error> last_error() const;
+
   // -- for the store --------------------------------------------------------------------------
 
   /// Runs `write`, which commits a transaction, while the file cannot be replaced. If the copy may

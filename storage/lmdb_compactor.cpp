@@ -101,6 +101,11 @@ compaction_statistics compactor::statistics() const {
   return out;
 }
 
+std::optional<storage_error> compactor::last_error() const {
+  const std::lock_guard lock{mutex_};
+  return last_error_;
+}
+
 // -- the writing thread -------------------------------------------------------
 
 std::unique_lock<std::mutex> compactor::take_turn() {

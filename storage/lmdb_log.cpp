@@ -107,7 +107,7 @@ int lmdb_log::write(MDB_txn* txn, const ordered_operations& operations, bool cle
   }
   const auto rewrites = cleans_thoroughly && live_bytes_ <= cleaning_.max_rewritten_bytes
                         && all_bytes_ >= live_bytes_ + cleaning_.min_freed_bytes;
-  if (wanted.empty() && !rewrites)
+  if (wanted.empty() && !rewrites && !has_stale_rows())
     return MDB_SUCCESS;
   // What is moved comes first: what the transaction does to the same entry counts.
   if (auto rc = drop_rows(txn, rewrites); rc != MDB_SUCCESS)
@@ -140,7 +140,9 @@ int lmdb_log::drop_rows(MDB_txn* txn, bool all) {
   for (; dropped_ < rows_.size(); ++dropped_) {
     const auto& row = rows_[dropped_];
     if (row.entries > 0) {
-      if (!all
+      const auto is_due
+        = first_row_ + dropped_ < stale_before_ && moved < cleaning_.max_rewritten_bytes;
+      if (!all && !is_due
           && (left <= 2 * live_bytes_ + cleaning_.slack_bytes || moved >= cleaning_.step_bytes))
         return MDB_SUCCESS;
       if (auto rc = move_row(txn, first_row_ + dropped_); rc != MDB_SUCCESS)

@@ -58,6 +58,10 @@ public:
   /// code. Counts when `committed` is called.
   int write(MDB_txn* txn, const ordered_operations& operations, bool cleans_thoroughly);
 
+  /// The next transactions replace every present row, `max_rewritten_bytes` of them at a time.
+  void mark_rows_stale() noexcept { stale_before_ = first_row_ + rows_.size(); }
+  bool has_stale_rows() const noexcept { return first_row_ < stale_before_; }
+
   /// What the last `write` did is on disk. Tells `compaction` which rows have changed.
   void committed(compactor& compaction);
 
@@ -126,6 +130,7 @@ private:
   /// From `first_row_` on, without a gap.
   std::deque<row_facts> rows_;
   std::uint64_t first_row_ = 1;
+  std::uint64_t stale_before_ = 0;
   std::uint64_t entries_ = 0;
   std::uint64_t all_bytes_ = 0;
   std::uint64_t live_bytes_ = 0;

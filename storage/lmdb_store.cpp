@@ -15,6 +15,7 @@
 #include <chrono>
 #include <initializer_list>
 #include <limits>
+#include <mutex>
 #include <random>
 #include <string>
 #include <thread>
@@ -40,6 +41,9 @@ constexpr std::string_view last_record_row = "touchline/journal-last";
 
 // Replicas are asked to cut the entries that lie beyond so many eighths of the journal.
 constexpr std::uint64_t expiring_eighths = 5;
+
+// Appends wait while so many blocks of the journal are wiped.
+constexpr std::uint64_t wiped_blocks = 256;
 
 std::string numbers(std::initializer_list<std::uint64_t> all) {
   std::string out;
@@ -75,6 +79,7 @@ struct lmdb_store::implementation {
       compaction(env, options.compaction) {}
 
   // -- writing ----------------------------------------------------------------
+  std::unique_lock<std::mutex> take_turn();
   result<void> commit(std::span<const write_batch> batches, std::uint64_t release);
   result<void> transact(std::span<const write_batch> batches, std::uint64_t release);
   bool writes_meta(std::string_view key) const;
@@ -97,8 +102,12 @@ struct lmdb_store::implementation {
   void index_record(const journal_extent& record, std::span<const write_batch* const> batches);
   bool overwrites_journal() const;
   void end_journal();
+  result<void> release_journal();
+  result<void> wipe_journal(std::uint64_t offset);
   const redo_journal* readable_journal() const { return journal ? &*journal : nullptr; }
 
+  std::mutex queue; // held while waiting for `turn`, so that nobody is starved
+  std::mutex turn;  // held by the writer, or by a step of scrub_logs
   mutable lmdb_environment env;
   lmdb_log log;
   compactor compaction;
@@ -388,7 +397,13 @@ result<void> lmdb_store::make_journal(std::uint64_t bytes) {
 
 // -- writing ------------------------------------------------------------------
 
+std::unique_lock<std::mutex> lmdb_store::implementation::take_turn() {
+  const std::lock_guard waiting{queue};
+  return std::unique_lock{turn};
+}
+
 result<void> lmdb_store::commit(std::span<const write_batch> batches) {
+  const auto turn = impl_->take_turn();
   return impl_->commit(batches, 0);
 }
 
@@ -641,6 +656,7 @@ storage_error lmdb_store::implementation::explain(int rc,
 
 result<bool> lmdb_store::journal(std::span<const write_batch* const> batches) {
   auto& self = *impl_;
+  const auto turn = self.take_turn();
   if (!self.appends || self.fatal)
     return false;
   if (self.is_ring)
@@ -708,6 +724,55 @@ void lmdb_store::implementation::end_journal() {
   journal->release(journal_written);
   journal_used = journal->used_bytes();
   expiring_record = journal->newest_beyond(expiring_eighths);
+}
+
+// -- scrubbing ----------------------------------------------------------------
+
+result<void> lmdb_store::scrub_logs() {
+  auto& self = *impl_;
+  auto turn = self.take_turn();
+  const auto let_writer_in = [&] {
+    turn.unlock();
+    turn = self.take_turn();
+  };
+  self.log.mark_rows_stale();
+  auto done = self.release_journal();
+  // The first step shares the turn, because the next record goes to the start of the file.
+  for (std::uint64_t offset = 0; done && self.journal && offset < self.journal->room_bytes();
+       offset += wiped_blocks * redo_journal::block_bytes) {
+    done = self.wipe_journal(offset);
+    let_writer_in();
+  }
+  write_batch clean;
+  clean.put_meta(clean_log_row, {});
+  while (done && self.log.has_stale_rows()) {
+    done = self.commit({&clean, 1}, 0);
+    let_writer_in();
+  }
+  return done;
+}
+
+/// Moves the entries that are still needed to LMDB. Removes a journal that the store has given up.
+result<void> lmdb_store::implementation::release_journal() {
+  if (!journal) {
+    const auto file = env.directory().journal_file();
+    std::error_code failed;
+    fs::remove(file, failed);
+    if (failed)
+      return tl::make_unexpected(system_error(failed.value(), "remove", file));
+    return {};
+  }
+  journal->forget_first();
+  write_batch marked;
+  marked.put_meta(mark_row, encode({journal->last(), 0, now_ms()}));
+  return commit({&marked, 1}, journal->last());
+}
+
+result<void> lmdb_store::implementation::wipe_journal(std::uint64_t offset) {
+  auto done = journal ? journal->wipe(offset, wiped_blocks) : result<void>{};
+  if (!done && done.error().code != error_code::disk_full)
+    fatal = done.error();
+  return done;
 }
 
 // -- reading ------------------------------------------------------------------

@@ -131,6 +131,16 @@ public:
   /// Drops the clean pages of the map from resident memory; they stay in the system's page cache.
   void trim() noexcept override;
 
+  /// Removes erased log entries from the journal and from the log's rows; free pages may still hold
+  /// them. Any thread may call it: it takes turns with the writer, in short steps.
+  result<void> scrub_logs();
+
+  /// The numbers of the pieces that are staged for `group`.
+  result<std::vector<std::uint64_t>> staged_pieces(std::string_view group) const;
+
+  /// The deleted entities whose records a tombstone hides, but which are still stored.
+  result<std::vector<std::string>> deleted_with_records(const address_filter& filter) const;
+
   /// Shrinks the data file.
   compactor& compaction() noexcept;
 

@@ -408,6 +408,24 @@ std::uint64_t redo_journal::due_for_release() const noexcept {
   return may_wrap_ ? newest_beyond(kept_eighths) : 0;
 }
 
+result<void> redo_journal::wipe(std::uint64_t offset, std::uint64_t blocks) {
+  const auto begin = block_bytes + offset;
+  const auto end = std::min(bytes_, begin + blocks * block_bytes);
+  std::vector<bool> is_kept(blocks);
+  for (const auto& record : kept_)
+    for (auto at = std::max(begin, record.offset); at < std::min(end, record.offset + record.bytes);
+         at += block_bytes)
+      is_kept[(at - begin) / block_bytes] = true;
+  const std::string block(block_bytes, unused);
+  auto error = 0;
+  for (auto at = begin; at < end && error == 0; at += block_bytes)
+    if (!is_kept[(at - begin) / block_bytes])
+      error = write_all(descriptor_.get(), block, at);
+  if (error == 0 && ::fdatasync(descriptor_.get()) != 0)
+    error = errno;
+  return error == 0 ? result<void>{} : failed(error, "wipe", file_);
+}
+
 void redo_journal::release(std::uint64_t number) noexcept {
   for (; !kept_.empty() && kept_.front().number <= number; kept_.pop_front())
     used_ -= kept_.front().bytes;

@@ -120,6 +120,14 @@ public:
   /// The records up to `number` are no longer needed.
   void release(std::uint64_t number) noexcept;
 
+  /// Call it, and store the `journal_mark`, before the first record's place is wiped. The file
+  /// would otherwise seem older than its store.
+  void forget_first() noexcept { first_ = 0; }
+
+  /// Overwrites those of the next `blocks` that hold no unreleased record, and syncs them. `offset`
+  /// counts from the first block for records. Fails with `disk_full` or `io_error`.
+  result<void> wipe(std::uint64_t offset, std::uint64_t blocks);
+
   /// Bytes that records take now, and may take.
   std::uint64_t used_bytes() const noexcept { return used_; }
   std::uint64_t room_bytes() const noexcept { return bytes_ - block_bytes; }

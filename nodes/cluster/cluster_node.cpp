@@ -19,6 +19,7 @@
 #include "nodes/cluster/peers/known_peers.hpp"
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/cluster/peers/wire_version.hpp"
+#include "nodes/cluster/purge/file_purge.hpp"
 #include "nodes/cluster/replicas/replica_messages.hpp"
 #include "nodes/cluster/side_read_worker.hpp"
 #include "nodes/configuration/host_port.hpp"
@@ -153,6 +154,7 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   if (!store)
     return tl::unexpected{actors::to_refusal(store.error())};
   store_ = std::move(*store);
+  store_options_ = std::move(options);
   // Of a process that was killed.
   remove_node_door(data_directory_);
   self_->set_id(known ? known->id : lone_id);
@@ -359,6 +361,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   env.runtime = runtime_.get();
   env.store = store_.get();
   env.compaction = &store_->compaction();
+  prepare_purges(setup);
   env.time = x.time;
   env.partitions = config.runtime.partitions;
   env.self = *self_;
@@ -431,6 +434,20 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   return {};
 }
 
+void cluster_node::prepare_purges(const cluster_node_setup& setup) {
+  cluster::copy_eraser erase_aside;
+  if (setup.erase_in_copy)
+    erase_aside = [open = whole_store(setup), erase = setup.erase_in_copy](
+                    const storage::lmdb_options& copy, std::function<bool()> stop) {
+      return open(std::move(stop)).and_then([&](const std::shared_ptr<const storage::store>& all) {
+        return erase(copy, *all).map_error(cluster::purge_refusal);
+      });
+    };
+  replica_environment_->purge->files = store_.get();
+  environment_->files
+    = std::make_shared<cluster::file_purge>(*store_, store_options_, std::move(erase_aside));
+}
+
 void cluster_node::start_node() {
   node_ = system_->spawn<cluster::node_actor>(environment_);
   actors::watch(node_, "node's main actor", failure_);
@@ -489,6 +506,10 @@ tl::expected<void, refusal> cluster_node::wait_until_leading() {
   }
   // The node's actor answers only after it has read the map, which says what the store may use.
   std::ignore = key();
+  // A purge that was interrupted comes first.
+  for (; !may_serve(); std::this_thread::sleep_for(std::chrono::milliseconds{1}))
+    if (auto why = failure())
+      return tl::unexpected{*why};
   return {};
 }
 
@@ -520,7 +541,13 @@ bool cluster_node::is_stalled() const {
   return stall_watch_ && stall_watch_->is_stalled();
 }
 
+bool cluster_node::may_serve() const {
+  return replica_environment_->purge->may_serve;
+}
+
 cluster_node::~cluster_node() {
+  if (environment_ && environment_->files)
+    environment_->files->stop();
   if (has_door_)
     remove_node_door(data_directory_);
   if (side_reads_)

@@ -75,6 +75,10 @@ struct cluster_node_setup {
     open_whole_store = {};
   /// The file that `config` was read from; empty for none.
   std::filesystem::path config_file = {};
+  /// Applies the erasures that `cluster` lists to the closed data directory `copy`, and cleans it.
+  std::function<storage::result<void>(const storage::lmdb_options& copy,
+                                      const storage::store& cluster)>
+    erase_in_copy = {};
 };
 
 /// A node that runs as long as this object lives.
@@ -109,6 +113,9 @@ public:
   /// Whether nothing moves in it: its disk hangs, as a rule. Of one of a cluster. Thread safe.
   bool is_stalled() const;
 
+  /// Whether it knows that it has missed no purge. Thread safe.
+  bool may_serve() const;
+
   /// What the nodes of its cluster sign with; nothing before it knows its cluster, or when it does
   /// not answer.
   std::optional<identity_key> key() const;
@@ -133,6 +140,7 @@ private:
   tl::expected<void, refusal> adopt(const cluster_node_setup& setup);
   tl::expected<void, refusal> run(const cluster_node_setup& setup);
   whole_store_opener whole_store(const cluster_node_setup& setup);
+  void prepare_purges(const cluster_node_setup& setup);
   void start_node();
   tl::expected<void, refusal> listen(const cluster_node_setup& setup);
   tl::expected<void, refusal> wait_until_leading();
@@ -142,6 +150,7 @@ private:
   std::unique_ptr<caf::actor_system_config> caf_config_;
   std::unique_ptr<caf::actor_system> system_;
   std::unique_ptr<span_exporter> spans_;
+  storage::lmdb_options store_options_;
   std::unique_ptr<storage::lmdb_store> store_;
   std::shared_ptr<cluster::replica_table> replicas_;
   std::shared_ptr<cluster::proposal_queues> queues_;

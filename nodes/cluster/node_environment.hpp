@@ -23,6 +23,8 @@ class compactor;
 
 namespace touchline::cluster {
 
+class file_purge;
+
 /// The connections of a process to nodes, by node. Thread safe.
 class peer_table {
 public:
@@ -68,6 +70,8 @@ struct node_environment {
   storage::store* store = nullptr;
   /// Null for a store without a data file.
   storage::compactor* compaction = nullptr;
+  /// Null for the same.
+  std::shared_ptr<file_purge> files;
   const actors::clock* time = nullptr;
   std::string cluster;
   uint32_t partitions = 1;

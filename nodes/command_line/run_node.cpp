@@ -12,6 +12,8 @@
 #include "nodes/command_line/service_notice.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/configuration/log_settings.hpp"
+#include "nodes/erasure/closed_directory.hpp"
+#include "nodes/erasure/stored_erasures.hpp"
 #include "nodes/security/certificate_check.hpp"
 #include "nodes/telemetry/process_limits.hpp"
 #include "storage/data_directory.hpp"
@@ -157,6 +159,10 @@ int run_node(const cluster_node_options& options) {
   setup.certificates = options.certificates;
   setup.config_file = options.config_file;
   setup.open_whole_store = std::bind_front(connect_to_store, std::cref(options));
+  setup.erase_in_copy = [](const storage::lmdb_options& copy, const storage::store& cluster) {
+    return read_erasures(cluster).and_then(
+      [&copy](const auto& erasures) { return erase_in_closed_directory(copy, erasures); });
+  };
   if (options.join) {
     auto seed = parse_host_port(*options.join);
     if (!seed) {

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -54,6 +55,17 @@ tl::expected<void, refusal> rewrite_records(league_access& access, actors::clien
   return rewrite_tenant(access, client, erasures.front().tenant(), std::move(subjects), stop)
     .and_then([&] { return delete_entities(access, entities, stop); })
     .and_then([&] { return advance_erasures(client, erasures, ERASURE_REWRITTEN); });
+}
+
+/// The same for callers that finish the same erasures, so that they share one purge.
+std::string purge_reason(const Erasures& queue, std::span<const Erasure> erasures) {
+  std::set<std::string> ids;
+  for (const auto& erasure : erasures)
+    ids.insert(erasure.subject().id());
+  auto reason = std::to_string(queue.completed());
+  for (const auto& id : ids)
+    reason.append(" ").append(id);
+  return reason;
 }
 
 } // namespace
@@ -108,7 +120,8 @@ tl::expected<purge_report, refusal> finish_erasures(league_access& access,
         rewritten.insert(rewritten.end(), part.begin(), part.end());
     }
   }
-  auto purged = rewritten.empty() ? purge_report{} : purge_nodes(access, stop);
+  auto purged = rewritten.empty() ? purge_report{}
+                                  : purge_nodes(access, stop, purge_reason(*queue, rewritten));
   if (!purged)
     return purged;
   if (auto done = advance_erasures(client, rewritten, ERASURE_COMPLETE); !done)

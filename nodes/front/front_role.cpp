@@ -20,6 +20,9 @@ namespace {
 /// Between two attempts to reach the cluster, in milliseconds.
 constexpr int64_t pause_ms = 500;
 
+/// Between two checks whether the node may serve.
+constexpr int64_t node_poll_ms = 20;
+
 /// Begins on a thread of its own: a cluster that has no map yet lets nobody in, and its nodes must
 /// not wait for their fronts.
 class front_of_node final : public nodes::companion {
@@ -56,11 +59,12 @@ private:
     std::unique_lock guard{mutex_};
     while (!ending_) {
       guard.unlock();
-      auto started = try_once();
+      const auto may_serve = beside_.may_serve();
+      auto started = may_serve && try_once();
       guard.lock();
       if (started)
         return;
-      woken_.wait_for(guard, std::chrono::milliseconds{pause_ms},
+      woken_.wait_for(guard, std::chrono::milliseconds{may_serve ? pause_ms : node_poll_ms},
                       [this] { return ending_.load(); });
     }
   }

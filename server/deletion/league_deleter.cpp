@@ -4,6 +4,7 @@
 #include "actors/pyramid/league_description.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/tenant_deletion.hpp"
+#include "nodes/erasure/node_purge.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/deletion/ask_entity.hpp"
 
@@ -189,6 +190,9 @@ tl::expected<void, refusal> league_deleter::do_stage(const LeagueDeletion& reque
     if (!done)
       return done;
   }
+  // The nodes then remove the league from their logs and free pages too.
+  if (request.stage() == ERASING_DATA)
+    return order_purge(access).map([](uint64_t) {});
   return {};
 }
 

@@ -41,6 +41,7 @@ need need_of(const Request& x) {
   switch (x.kind_case()) {
     case Request::kChange:
     case Request::kFinishUpgrade:
+    case Request::kPurge:
       return need::act;
     case Request::kPassivate:
       return need::look;
@@ -105,6 +106,8 @@ std::string describe(const Request& x) {
   constexpr std::array wishes{"drain", "undrain", "remove"};
   if (x.has_finish_upgrade())
     return "finish upgrade";
+  if (x.has_purge())
+    return "purge erased data from the nodes' files";
   if (x.has_change())
     return std::string{wishes.at(static_cast<size_t>(x.change().wish()))} + " node "
            + std::to_string(x.change().node());

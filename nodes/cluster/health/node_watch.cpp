@@ -38,6 +38,8 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
                    "two processes are running as " + node_text(x.self) + "; stop one of them"));
   if (!x.other_cluster.empty())
     found.push_back(make_trouble(other_cluster_trouble, x.self, x.other_cluster));
+  if (!x.purge.empty())
+    found.push_back(make_trouble(purge_trouble, x.self, x.purge));
   if (yields_)
     found.push_back(make_trouble(
       disk_trouble, x.self,

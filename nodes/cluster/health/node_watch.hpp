@@ -41,6 +41,8 @@ struct seen_cluster {
   std::string conflicts = {};
   /// Which peers belong to another cluster; empty when none do.
   std::string other_cluster = {};
+  /// Why a purge needs attention; empty if none does.
+  std::string purge = {};
 };
 
 /// How far clocks may differ.

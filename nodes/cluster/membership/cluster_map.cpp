@@ -314,6 +314,19 @@ tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const No
   return map;
 }
 
+tl::expected<ClusterMap, refusal> with_purge(ClusterMap map, uint64_t key, int64_t now_ms) {
+  if (!has_archive(revision_in_use(map)))
+    return tl::unexpected{needs_finished_upgrade("erasure")};
+  if (map.has_purge() && map.purge().key() == key)
+    return map;
+  auto& purge = *map.mutable_purge();
+  // With the time, a map that has lost its newest changes does not use a number twice.
+  purge.set_number(std::max(purge.number() + 1, static_cast<uint64_t>(now_ms)));
+  purge.set_key(key);
+  map.set_version(map.version() + 1);
+  return map;
+}
+
 std::vector<consensus::server_id> servers_of(const ClusterMap& map, uint32_t partition) {
   std::vector<consensus::server_id> out;
   if (partition >= static_cast<uint32_t>(map.placement_size()))

@@ -65,4 +65,7 @@ tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const No
 /// The servers that should be members of a partition's group, the leader first.
 std::vector<consensus::server_id> servers_of(const ClusterMap& map, uint32_t partition);
 
+/// The map with a new purge, unless its newest one has this key. It needs a finished upgrade.
+tl::expected<ClusterMap, refusal> with_purge(ClusterMap map, uint64_t key, int64_t now_ms);
+
 } // namespace touchline::cluster

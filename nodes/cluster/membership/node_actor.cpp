@@ -13,6 +13,7 @@ node_actor::node_actor(caf::actor_config& config, std::shared_ptr<node_environme
     environment_{std::move(environment)},
     directory_{this, environment_},
     former_peers_{environment_->peer_files, environment_->cluster, environment_->founders},
+    purge_{environment_},
     leaders_(environment_->partitions),
     watch_{environment_->certificates} {
   // Before `spawn` returns: the caller may open connections at once.
@@ -103,6 +104,7 @@ void node_actor::tick() {
   directory_.look_around(map_, [this](uint32_t partition) { return leaders_[partition].node; });
   dissolve_superfluous();
   end_when_removed();
+  watch_purge();
   watch();
   spread_news(std::exchange(leaders_changed_, false));
 }

@@ -10,6 +10,7 @@
 #include "nodes/cluster/membership/split_watch.hpp"
 #include "nodes/cluster/node_environment.hpp"
 #include "nodes/cluster/peers/known_peers.hpp"
+#include "nodes/cluster/purge/purge_watch.hpp"
 
 #include <caf/event_based_actor.hpp>
 
@@ -141,6 +142,8 @@ private:
   // -- node_health.cpp ----------------------------------------------------------------------------
 
   void watch();
+  void watch_purge();
+  bool awaits_membership() const;
   void yield_leadership(bool yields);
   bool has_successor(uint32_t partition) const;
   caf::result<uint32_t> drain();
@@ -158,6 +161,7 @@ private:
   directory_watch directory_;
   known_peers former_peers_;
   split_watch split_;
+  purge_watch purge_;
   std::vector<known_peer> peers_;
   std::vector<leadership> leaders_;
   std::map<uint32_t, replica_news> replica_states_;

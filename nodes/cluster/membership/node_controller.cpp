@@ -13,6 +13,13 @@ namespace {
 /// Before a change of the map that was proposed and did not happen is proposed again.
 constexpr int64_t proposal_patience_ms = 3'000;
 
+Reply reply_to_change(const ClusterMap& map) {
+  Reply reply;
+  if (map.has_purge())
+    *reply.mutable_purge() = map.purge();
+  return reply;
+}
+
 } // namespace
 
 bool node_actor::is_controller() const {
@@ -26,6 +33,8 @@ caf::result<Reply> node_actor::to_controller(const Request& x) {
       return change_map(with_node(map_, self, false).and_then([&self](ClusterMap map) {
         return with_finished_upgrade(std::move(map), self);
       }));
+    if (x.has_purge())
+      return change_map(with_purge(map_, x.purge(), environment_->time->now_ms()));
     if (x.has_change())
       return change_map(with_wish(map_, x.change(), [this](const Node& node) {
         return node.id() == environment_->self.id() || !is_gone(node.id(), node.incarnation());
@@ -62,7 +71,7 @@ caf::result<Reply> node_actor::change_map(tl::expected<ClusterMap, refusal> next
   if (!next)
     return failed(next.error());
   if (next->version() == map_.version())
-    return Reply{};
+    return reply_to_change(map_);
   if (proposed_version_ > map_.version() && now_ms() - proposed_ms_ < proposal_patience_ms)
     return failed(UNAVAILABLE, "Another cluster change is in progress. Try again.");
   auto replica = environment_->replicas->at(0);
@@ -82,7 +91,7 @@ void node_actor::answer_wishes() {
   auto now = now_ms();
   for (auto at = wishes_.begin(); at != wishes_.end();) {
     if (at->version <= map_.version())
-      at->promise.deliver(Reply{});
+      at->promise.deliver(reply_to_change(map_));
     else if (now > at->until_ms)
       at->promise.deliver(failed(
         UNAVAILABLE,

@@ -23,14 +23,18 @@ void node_actor::watch() {
   seen.conflicts = directory_.conflicts();
   split_.expire(now);
   seen.other_cluster = split_.trouble();
-  auto& routes = environment_->runtime->routes();
-  if (auto why = split_.why_unready(static_cast<size_t>(map_.node_size()));
-      why != routes.suspension())
+  seen.purge = purge_.trouble();
+  auto why = split_.why_unready(static_cast<size_t>(map_.node_size()));
+  if (why.empty() && purge_.is_late())
+    why = "This node is not ready: " + seen.purge + '.';
+  if (auto& routes = environment_->runtime->routes(); why != routes.suspension())
     routes.set_suspension(std::move(why));
   for (auto& peer : peers_)
     if (peer.who.node != 0)
       seen.others.push_back({peer.who.node, peer.ahead_ms, peer.write_ms});
-  auto yields = watch_.yields(seen, environment_->replicas_of->writer->statistics());
+  // Leaders add no member that yields, and such a replica could never purge.
+  auto yields = watch_.yields(seen, environment_->replicas_of->writer->statistics())
+                || (purge_.is_late() && !awaits_membership());
   if (std::exchange(yields_, yields) || yields)
     yield_leadership(yields || ends_);
   // Nothing is wrong with a cluster that is about to elect its first leaders.
@@ -49,6 +53,30 @@ void node_actor::watch() {
     nodes::show_trouble(system(), kind, watch_.troubles().count(kind));
 }
 
+/// A leader has heard from a majority, so a node that knows one also knows of every purge that was
+/// completed without it.
+void node_actor::watch_purge() {
+  auto knows_leader = false;
+  for (uint32_t i = 0; i < environment_->partitions && !knows_leader; ++i)
+    knows_leader = is_led(i)
+                   && (leaders_[i].node == environment_->self.id()
+                       || environment_->peers->at(leaders_[i].node));
+  purge_.look(map_, replica_states_, knows_leader, !directory_.why_apart().empty());
+  purge_.show_metrics(system());
+}
+
+/// Whether a partition that the map places here has a leader which this node does not follow yet.
+bool node_actor::awaits_membership() const {
+  for (uint32_t i = 0; i < environment_->partitions; ++i) {
+    const auto own = replica_states_.find(i);
+    if ((own == replica_states_.end() || own->second.leader == 0)
+        && environment_->peers->at(leaders_[i].node)
+        && std::ranges::count(servers_of(map_, i), environment_->replicas_of->self) > 0)
+      return true;
+  }
+  return false;
+}
+
 /// Hands over what the node leads, as long as leadership is not for it.
 void node_actor::yield_leadership(bool yields) {
   auto self = environment_->self.id();
@@ -58,7 +86,7 @@ void node_actor::yield_leadership(bool yields) {
   }
   if (yields)
     for (auto& [partition, replica] : environment_->replicas->all())
-      if (environment_->runtime->routes().here(partition))
+      if (environment_->runtime->routes().here(partition) || purge_.is_late())
         send(replica, hand_over{0});
 }
 

@@ -41,6 +41,7 @@ void node_actor::take_map(ClusterMap map) {
   if (map_.birth() != 0 && map.birth() != map_.birth())
     return;
   map_ = std::move(map);
+  purge_.note_order(map_.purge().number());
   former_peers_.record(map_, environment_->self.id());
   environment_->connections->birth = map_.birth();
   environment_->identity_key = map_.identity_key();

@@ -67,6 +67,7 @@ caf::result<Reply> node_actor::serve(const serve_request& x) {
       return to_controller(x.body);
     case Request::kChange:
     case Request::kFinishUpgrade:
+    case Request::kPurge:
       return to_controller(x.body);
     default:
       return failed(UNSUPPORTED, "This node's version does not support the request.");
@@ -143,6 +144,7 @@ caf::result<Reply> node_actor::serve_status() {
       status.set_unhealthy(state.failure);
   if (auto trouble = directory_.trouble(); !trouble.empty())
     status.set_unhealthy(trouble);
+  *status.mutable_purge() = purge_.status();
   for (auto& x : watch_.troubles().now())
     *status.add_trouble() = x;
   for (auto& [partition, replica] : environment_->replicas->all()) {

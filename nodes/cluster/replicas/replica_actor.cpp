@@ -190,6 +190,8 @@ void replica_actor::start_core(consensus::stored_state stored) {
 void replica_actor::leave_core(const refusal& why) {
   if (std::exchange(leading_, false))
     environment_->runtime->follow(partition_, why);
+  runs_entities_ = false;
+  purging_ = 0;
   publish_history();
   core_.reset();
   drop_queue();
@@ -316,7 +318,7 @@ void replica_actor::notice_role() {
                                                        std::memory_order_relaxed);
   auto leads = core_->role() == consensus::member_role::leader;
   if (leading_ && (!leads || core_->term() != leading_term_)) {
-    leading_ = false;
+    leading_ = runs_entities_ = false;
     drop_queue();
     own_entries_.clear();
     own_committed_.clear();
@@ -328,9 +330,15 @@ void replica_actor::notice_role() {
     leading_ = true;
     leading_term_ = core_->term();
     preferred_seen_ms_ = environment_->time->steady_ms();
-    environment_->runtime->lead(partition_, leading_term_);
   }
+  if (leading_ && !runs_entities_ && !environment_->purge->is_held_back)
+    run_entities();
   tell();
+}
+
+void replica_actor::run_entities() {
+  if (!std::exchange(runs_entities_, true))
+    environment_->runtime->lead(partition_, leading_term_);
 }
 
 void replica_actor::tell() {
@@ -347,8 +355,10 @@ void replica_actor::tell() {
     news.expelled = !members.servers.empty() && !members.find(environment_->self);
   }
   news.behind = lag_.behind();
+  news.purged = purged_;
   if (news.term == told_.term && news.leader == told_.leader && news.expelled == told_.expelled
-      && news.failure == told_.failure && news.behind == told_.behind)
+      && news.failure == told_.failure && news.behind == told_.behind
+      && news.purged == told_.purged)
     return;
   told_ = news;
   environment_->tell(news);
@@ -841,6 +851,10 @@ void replica_actor::compact(bool at_once) {
 
 /// Consensus cuts only once at each index, so the newest one is left for the last cut.
 bool replica_actor::cut_before(uint64_t from, bool is_last, pending_write what) {
+  // A purge could not cut again at this index, and a quiet partition gets no further one.
+  if (const auto marker = read_marker(*environment_->store, partition_, environment_->partitions);
+      marker.index < applied_)
+    from = std::max(from, marker.index + 1);
   const auto index = is_last || from >= applied_ ? applied_ : applied_ - 1;
   effects fx;
   auto point = core_->compact(index, index + 1 - from, now(), fx);
@@ -990,7 +1004,7 @@ Reply replica_actor::give_content(const ContentQuery& query) {
 
 void replica_actor::wait_for_content(caf::response_promise promise) {
   constexpr size_t max_readers = 1'024;
-  if (!leading_ || core_->term_of(core_->commit_index()) != core_->term()) {
+  if (!runs_entities_ || core_->term_of(core_->commit_index()) != core_->term()) {
     promise.deliver(led_elsewhere(partition_));
     return;
   }
@@ -1038,10 +1052,12 @@ void replica_actor::upkeep() {
     awaited_ = core_->commit_index();
   watch_members();
   watch_disk();
+  purge();
   compact();
   if (core_)
     shrink();
-  if (core_)
+  // A new member would receive the entries that are to be purged.
+  if (core_ && is_purged())
     reconcile();
   settle();
 }

@@ -17,6 +17,7 @@
 #include "nodes/cluster/replicas/log_reach.hpp"
 #include "nodes/cluster/replicas/member_steps.hpp"
 #include "nodes/cluster/replicas/proposal_rounds.hpp"
+#include "nodes/cluster/replicas/purge_marker.hpp"
 #include "nodes/cluster/replicas/replica_messages.hpp"
 #include "nodes/cluster/replicas/replica_options.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
@@ -74,6 +75,7 @@ struct replica_environment {
   std::shared_ptr<content_marks> marks = std::make_shared<content_marks>();
   std::shared_ptr<log_reaches> reaches = std::make_shared<log_reaches>();
   std::shared_ptr<log_histories> histories = std::make_shared<log_histories>();
+  std::shared_ptr<purge_state> purge = std::make_shared<purge_state>();
   /// Told whenever something changes. Thread safe.
   std::function<void(const replica_news&)> tell;
   std::shared_ptr<std::atomic<int64_t>> running = std::make_shared<std::atomic<int64_t>>(0);
@@ -140,6 +142,15 @@ private:
     bool is_under_way = false;
   };
 
+  /// How far a leader has come with the marker of a purge.
+  struct marker_proposal {
+    uint64_t number = 0;
+    uint64_t term = 0;
+    /// What was committed when it began.
+    uint64_t index = 0;
+    bool is_proposed = false;
+  };
+
   // -- life ---------------------------------------------------------------------------------------
 
   void load();
@@ -157,6 +168,7 @@ private:
   void send_messages(std::vector<consensus::outgoing> messages);
   void settle();
   void notice_role();
+  void run_entities();
   void tell();
   void schedule();
   void tick(uint64_t number);
@@ -224,6 +236,16 @@ private:
   void log_cleaned();
   void end_shrinking(const refusal& outcome);
 
+  // -- purging ------------------------------------------------------------------------------------
+
+  bool is_purged() const { return purged_ >= environment_->purge->ordered; }
+  void purge();
+  void propose_marker(uint64_t number);
+  bool has_deleted_records() const;
+  bool is_cut_due(const purge_marker& marker);
+  void erase_staged(uint64_t number);
+  void log_purged();
+
   // -- members ------------------------------------------------------------------------------------
 
   void plan_upkeep();
@@ -262,6 +284,8 @@ private:
   uint64_t written_commit_ = 0;
 
   bool leading_ = false;
+  /// A leader does not while it is held back; see purge_state.
+  bool runs_entities_ = false;
   uint64_t leading_term_ = 0;
   replica_news told_;
   uint64_t tick_number_ = 0;
@@ -307,6 +331,13 @@ private:
   std::optional<shrink_request> shrink_request_;
   /// From a cut of old entries until the store has freed their space.
   bool is_cleaning_log_ = false;
+
+  /// Numbers of purges: the newest that is done here, and the one whose last write is under way.
+  uint64_t purged_ = 0;
+  uint64_t purging_ = 0;
+  marker_proposal marker_proposal_;
+  /// Since when the marker has been applied and the log not cut; 0 otherwise.
+  int64_t marker_applied_ms_ = 0;
 
   content_transfer transfer_;
   /// When another node last asked for content.

@@ -137,6 +137,8 @@ struct replica_news {
   bool dissolved = false;
   /// Nodes whose members stay behind, when it leads. See lag_watch.
   std::vector<uint32_t> behind;
+  /// The number of the newest purge for which it has cut its log.
+  uint64_t purged = 0;
 };
 
 } // namespace touchline::cluster

@@ -23,9 +23,10 @@ tl::expected<uint64_t, storage::storage_error> applied_index(const storage::stor
            : uint64_t{0};
 }
 
-/// Applies the entries of a group's log that its content does not have.
+} // namespace
+
 storage::result<void> add_log(const storage::store& from, const std::string& group,
-                              storage::overlaid_store& to) {
+                              storage::store& to) {
   auto applied = applied_index(from, group);
   auto bounds = from.log_bounds(group);
   if (!applied || !bounds)
@@ -39,20 +40,18 @@ storage::result<void> add_log(const storage::store& from, const std::string& gro
     if (!read_entries(from, group, next, (*bounds)->last, log_piece_bytes, entries))
       return {};
     next += entries.size();
+    std::vector<storage::write_batch> batches;
     for (auto& entry : entries) {
       if (entry.type != consensus::entry_type::command || !entry.data)
         continue;
-      storage::write_batch batch;
-      if (auto added = append_frames(*entry.data, batch); !added)
+      if (auto added = append_frames(*entry.data, batches.emplace_back()); !added)
         return added;
-      if (auto done = to.commit({&batch, 1}); !done)
-        return done;
     }
+    if (auto done = to.commit(batches); !done)
+      return done;
   }
   return {};
 }
-
-} // namespace
 
 tl::expected<std::shared_ptr<const storage::store>, std::string> with_logs(
   const std::shared_ptr<const storage::lmdb_store>& stored) {

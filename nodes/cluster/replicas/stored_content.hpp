@@ -17,4 +17,8 @@ namespace touchline::cluster {
 tl::expected<std::shared_ptr<const storage::store>, std::string> with_logs(
   const std::shared_ptr<const storage::lmdb_store>& stored);
 
+/// Commits to `to` the entries of a group's log that the content of `from` does not have.
+storage::result<void> add_log(const storage::store& from, const std::string& group,
+                              storage::store& to);
+
 } // namespace touchline::cluster
