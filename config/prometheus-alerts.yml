@@ -82,6 +82,13 @@ groups:
         annotations:
           summary: "Another node's clock is more than a second ahead of the clock of {{ $labels.instance }}."
           description: "Deadlines and tokens may expire too early or too late. Run `touchline nodes` to see which clocks differ. See docs/operator/monitoring.md#clocksdiffer"
+      - alert: PurgeStuck
+        expr: touchline_troubles{trouble="purge"} > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} cannot purge erased data from its files."
+          description: "Run `touchline nodes` to see why. See docs/operator/monitoring.md#purgestuck"
       - alert: BackupTooOld
         expr: touchline_backup_age_seconds > 2 * (touchline_backup_interval_seconds > 0)
         for: 5m

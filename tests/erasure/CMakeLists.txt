@@ -4,6 +4,10 @@
 touchline_tests(erasure_tests TESTS person_matcher_test record_rewrite_test LINKS touchline_installed_league touchline_testing)
 
 # Cleaning the nodes' files.
+touchline_tests(purge_tests TESTS node_purge_test store_purge_test LINKS touchline_installed_league touchline_erasure)
+touchline_node_test(cluster_purge_test erasure/cluster_purge_test.mjs NEEDS /usr/bin/zstd LABELS cluster)
+# The stored cluster has fixed ports, which another of these tests uses too.
+touchline_busy_tests(cluster_purge_test)
 
 # Backups and tenants' files.
 

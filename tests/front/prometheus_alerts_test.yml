@@ -205,6 +205,22 @@ tests:
               summary: "Some peers of one belong to a different cluster with the same name."
               description: "Run `touchline nodes` to see which. Restart the nodes of the unwanted cluster with empty data directories. See docs/operator/monitoring.md#twoclusters"
 
+  - name: a purge that keeps failing makes a ticket
+    interval: 15s
+    input_series:
+      - series: 'touchline_troubles{instance="one", trouble="purge"}'
+        values: 1x50
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: PurgeStuck
+      - eval_time: 11m
+        alertname: PurgeStuck
+        exp_alerts:
+          - exp_labels: {instance: one, trouble: purge, severity: ticket}
+            exp_annotations:
+              summary: "one cannot purge erased data from its files."
+              description: "Run `touchline nodes` to see why. See docs/operator/monitoring.md#purgestuck"
+
   - name: messages set aside page somebody, and old ones do not
     interval: 15s
     input_series:
