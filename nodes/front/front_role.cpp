@@ -20,8 +20,9 @@ namespace {
 /// Between two attempts to reach the cluster, in milliseconds.
 constexpr int64_t pause_ms = 500;
 
-/// Between two checks whether the node may serve.
-constexpr int64_t node_poll_ms = 20;
+/// The gateway waits so long for its node to find a leader, instead of refusing the first requests.
+constexpr int leader_polls = 200;
+constexpr std::chrono::milliseconds leader_poll_interval{10};
 
 /// Begins on a thread of its own: a cluster that has no map yet lets nobody in, and its nodes must
 /// not wait for their fronts.
@@ -40,7 +41,7 @@ public:
     front_.reset();
   }
 
-  bool serves() const override { return serves_; }
+  bool serves() const override { return serves_ && beside_.may_serve(); }
 
   void drain() override {
     stop_waiting();
@@ -57,14 +58,15 @@ public:
 private:
   void begin() {
     std::unique_lock guard{mutex_};
+    for (int i = 0; i < leader_polls && !ending_ && !beside_.may_serve(); ++i)
+      woken_.wait_for(guard, leader_poll_interval);
     while (!ending_) {
       guard.unlock();
-      const auto may_serve = beside_.may_serve();
-      auto started = may_serve && try_once();
+      auto started = try_once();
       guard.lock();
       if (started)
         return;
-      woken_.wait_for(guard, std::chrono::milliseconds{may_serve ? pause_ms : node_poll_ms},
+      woken_.wait_for(guard, std::chrono::milliseconds{pause_ms},
                       [this] { return ending_.load(); });
     }
   }
@@ -84,7 +86,8 @@ private:
                               {&beside_.system(),
                                &beside_.runtime().routes(),
                                {beside_.spans(), config_.tracing.ratio},
-                               [&node = beside_] { return node.is_stalled(); }});
+                               [&node = beside_] { return node.is_stalled(); },
+                               [&node = beside_] { return node.may_serve(); }});
     if (!front) {
       if (std::exchange(last_failure_, front.error().text) != front.error().text)
         spdlog::error("the HTTP gateway failed to start: {}", front.error().text);

@@ -21,6 +21,10 @@ struct front_surroundings {
   trace_target traces = {};
   /// Whether the node is stalled; empty without a node.
   std::function<bool()> is_stalled = {};
+  /// False while the node may hold erased data that it has yet to purge; empty without a node.
+  std::function<bool()> may_serve = {};
+
+  bool is_held_back() const { return may_serve && !may_serve(); }
 };
 
 } // namespace touchline::front

@@ -23,10 +23,10 @@ const run = (...words) => cluster.run('', ...words);
 const send = (...words) => run('send', ...words, '--id', randomUUID());
 const eraseWords = name => ['erasure', 'start', '--tenant', 'sunday', '--name', name, '--yes'];
 
-/** The text of a page of a node's gateway; undefined while it serves no HTTP. */
+/** The text of a page of a node's gateway; undefined while it does not serve it. */
 const page = (id, target) =>
   fetch(cluster.base(id) + target).then(
-    x => x.text(),
+    x => x.text().then(text => (x.ok ? text : undefined)),
     () => undefined
   );
 
@@ -44,10 +44,10 @@ async function kill(id) {
   await eventually(() => cluster.nodes.get(id).signalCode, `node ${id} has ended`);
 }
 
-/** Starts a node, and returns the traces in its files at the moment of its first HTTP response. */
+/** Starts a node, and returns the traces in its files at the moment of the first page that it serves. */
 async function tracesWhenServing(id) {
   cluster.startNode(id);
-  await asSoonAs(() => page(id, '/livez'), `node ${id} serves`);
+  await asSoonAs(() => page(id, '/openapi.json'), `node ${id} serves`);
   cluster.nodes.get(id).kill('SIGSTOP');
   const traces = tracesIn(directory(id), jo);
   cluster.nodes.get(id).kill('SIGCONT');

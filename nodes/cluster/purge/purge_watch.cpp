@@ -24,12 +24,15 @@ void purge_watch::note_order(uint64_t number) {
   if (!knows_leader_ && !environment_->alone)
     missed_ = number;
   hold_back();
+  if (is_late())
+    state_.may_serve = false;
   state_.ordered = number;
 }
 
 void purge_watch::look(const ClusterMap& map, const std::map<uint32_t, replica_news>& replicas,
                        bool knows_leader, bool is_quarantined) {
   knows_leader_ = knows_leader;
+  has_known_leader_ = has_known_leader_ || knows_leader;
   obstacle_.clear();
   if (std::max(files_.own_files, files_.started) < ordered())
     obstacle_ = is_quarantined ? "it is quarantined" : find_obstacle(map, replicas);
@@ -43,7 +46,7 @@ void purge_watch::look(const ClusterMap& map, const std::map<uint32_t, replica_n
   hold_back();
   // Nobody has been told that a standalone node's purge is complete, so a failure need not stop it.
   state_.may_serve = environment_->alone ? !is_pending() || files_.failures > 0 || is_slow()
-                                         : knows_leader && !is_late();
+                                         : has_known_leader_ && !is_late();
 }
 
 void purge_watch::hold_back() const {

@@ -54,6 +54,7 @@ private:
   /// The newest purge that the node heard of while it knew no leader.
   uint64_t missed_ = 0;
   bool knows_leader_ = false;
+  bool has_known_leader_ = false;
   int64_t ordered_ms_ = 0;
   /// Why the files cannot be cleaned yet.
   std::string obstacle_;

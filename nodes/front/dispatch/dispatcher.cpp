@@ -3,6 +3,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/dispatch/authorization.hpp"
 #include "nodes/front/dispatch/conditions.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 
 #include <algorithm>
@@ -20,6 +21,10 @@ std::string joined(const std::vector<std::string>& methods) {
   for (auto& x : methods)
     out += (out.empty() ? "" : ", ") + x;
   return out;
+}
+
+bool is_probe(std::string_view path) {
+  return path == "/livez" || path == "/readyz" || path == "/metrics";
 }
 
 /// What a path that is there answers to OPTIONS, and to a method that it does not have.
@@ -44,6 +49,8 @@ void dispatcher::handle(http_request request, reply_function reply) {
   request.peer = client_address(services_.config.trusted_proxies, request.peer,
                                 request.header("x-forwarded-for"));
   const auto x = services_.begin(std::move(request), std::move(reply));
+  if (services_.around.is_held_back() && !is_probe(x->request.path))
+    return x->refuse(wrong(UNAVAILABLE, records_unavailable()));
   if (x->request.method == "GET" || x->request.method == "HEAD") {
     x->request.query = without_marks(x->request.query);
     x->url_credential = hooks_.take_url_credential(x->request);

@@ -26,6 +26,8 @@ std::optional<std::string> why_unready(const gateway& services) {
     return why->text;
   if (auto partition = services.access.partition_without_leader())
     return "Partition " + std::to_string(*partition) + " has no leader.";
+  if (node.is_held_back())
+    return "This node has not found a leader since it started.";
   return std::nullopt;
 }
 
