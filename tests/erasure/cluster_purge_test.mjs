@@ -21,7 +21,7 @@ const directory = id => path.join(cluster.folder, `node-${id}`);
 const aside = id => path.join(directory(id), 'aside');
 const run = (...words) => cluster.run('', ...words);
 const send = (...words) => run('send', ...words, '--id', randomUUID());
-const eraseWords = name => ['erasure', 'start', '--tenant', 'sunday', '--name', name, '--yes'];
+const eraseWords = id => ['erasure', 'start', '--tenant', 'sunday', '--id', id, '--yes'];
 
 /** The text of a page of a node's gateway; undefined while it does not serve it. */
 const page = (id, target) =>
@@ -103,7 +103,7 @@ test('no file of any node has the person, and no command is lost', async t => {
   await eventually(() => tracesIn(directory(3), [jo[1]]).length > 0, 'node 3 has the date');
   await kill(3);
 
-  const erasing = cluster.begin(...eraseWords(jo[0]));
+  const erasing = cluster.begin(...eraseWords('anchor.1'));
   await asSoonAs(async () => {
     assert.equal(erasing.exitCode, null, erasing.errors);
     return /^touchline_purge_pending 1/m.test(await page(2, '/metrics'));
@@ -136,8 +136,8 @@ test('the quarantined data has everything else, including what was only in its j
     encoding: 'utf8',
     maxBuffer: 2 ** 28
   });
-  assert.match(events, /team\/sunday\/club-30/);
-  assert.match(events, /Removed p/);
+  assert.ok(events.includes('team/sunday/club-30'));
+  assert.ok(events.includes('Removed p'));
 });
 
 test('quarantined data that cannot be read fails an erasure until it is deleted', async () => {
@@ -145,7 +145,7 @@ test('quarantined data that cannot be read fails an erasure until it is deleted'
   await send('player.add', 'league=sunday.1', 'team=anchor', `player=${JSON.stringify({ name })}`);
   mkdirSync(aside(2));
   writeFileSync(path.join(aside(2), 'data.mdb'), `not a data file: ${name}`);
-  await assert.rejects(run(...eraseWords(name)), /Node 2 .*aside may still contain/);
+  await assert.rejects(run(...eraseWords('anchor.2')), /Node 2 .*aside may still contain/);
   assert.ok(existsSync(path.join(aside(2), 'data.mdb')));
   await eventually(async () => /purge: node 2 /.test(await run('nodes')), 'nodes shows it');
   assert.ok(await cluster.isReady(2));
