@@ -8,6 +8,7 @@
 #include "nodes/cluster/replicas/stored_content.hpp"
 #include "nodes/consensus/membership_encoding.hpp"
 #include "nodes/erasure/stored_erasures.hpp"
+#include "storage/page_check.hpp"
 #include "storage/purge.hpp"
 
 #include <algorithm>
@@ -23,9 +24,13 @@ namespace {
 storage::result<std::unique_ptr<storage::lmdb_store>> open_existing_directory(
   const storage::lmdb_options& options) {
   const auto file = options.path / "data.mdb";
-  if (std::error_code failed; std::filesystem::file_size(file, failed) == 0 || failed)
+  const auto report = storage::check_data_file(file, storage::check_depth::metadata);
+  if (!report)
+    return tl::unexpected{report.error()};
+  if (report->fresh)
     return tl::unexpected<storage::storage_error>{
-      {storage::error_code::damaged, "the data file " + file.string() + " is missing or empty"}};
+      {storage::error_code::damaged,
+       "the data file " + file.string() + " is missing or incomplete"}};
   return cluster::open_own_directory(options);
 }
 
