@@ -5,4 +5,5 @@ touchline_library(storage HEADERS standard
     ordered_store.cpp
     overlaid_store.cpp
     write_batch.cpp
-  LINKS touchline_text PkgConfig::lmdb PkgConfig::xxhash PkgConfig::zstd tl::expected Threads::Threads)
+  LINKS touchline_text PkgConfig::lmdb PkgConfig::xxhash PkgConfig::zstd PkgConfig::sodium OpenSSL::Crypto
+    tl::expected Threads::Threads)

@@ -91,13 +91,18 @@ data_directory::data_directory(fs::path path, file_descriptor lock) noexcept
   : path_(std::move(path)),
     lock_(std::move(lock)) {}
 
-tl::expected<data_directory, storage_error> data_directory::take(const fs::path& path) {
+tl::expected<data_directory, storage_error> data_directory::take(
+  const fs::path& path, const std::function<result<void>()>& check) {
   if (path.empty())
     return tl::make_unexpected(
       storage_error{error_code::unwritable, "the path of the data directory is empty"});
   if (auto made = make_directory(path); !made)
     return tl::make_unexpected(std::move(made.error()));
   const auto lock_path = path / lock_file_name;
+  // Without a lock file, nobody has the directory.
+  if (std::error_code unknown; check && !fs::exists(lock_path, unknown))
+    if (auto passed = check(); !passed)
+      return tl::make_unexpected(std::move(passed.error()));
   file_descriptor lock{::open(lock_path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, private_file_mode)};
   if (!lock)
     return fail(errno, "write to the data directory: cannot create", lock_path);
@@ -109,6 +114,8 @@ tl::expected<data_directory, storage_error> data_directory::take(const fs::path&
                                           + holder_of(lock.get())
                                           + "; stop that process or choose another directory"});
   }
+  if (auto passed = check ? check() : result<void>{}; !passed)
+    return tl::make_unexpected(std::move(passed.error()));
   write_holder(lock.get());
   std::ignore = give_to_owner_of_parent(lock_path);
   // Versions up to 0.2.0 left the data readable by everybody.
@@ -135,6 +142,20 @@ tl::expected<void, storage_error> set_aside(const fs::path& path) {
   if (error)
     return fail(error.value(), "move the data aside to", to);
   return directory->sync();
+}
+
+result<void> remove_working_copies(const fs::path& directory) {
+  constexpr std::string_view checked = ".upgrade-check";
+  const auto with_slash = directory / "";
+  for (const auto& copy :
+       {with_slash.parent_path().concat(checked), with_slash / checked, with_slash / "restoring"}) {
+    std::error_code failed;
+    if (std::error_code hidden; fs::exists(copy, hidden))
+      fs::remove_all(copy, failed);
+    if (failed)
+      return tl::unexpected{system_error(failed.value(), "remove", copy)};
+  }
+  return {};
 }
 
 tl::expected<void, storage_error> data_directory::sync() const {

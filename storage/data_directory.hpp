@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string_view>
 
 namespace touchline::storage {
@@ -19,8 +20,11 @@ namespace touchline::storage {
 class data_directory {
 public:
   /// Makes the directory, with its parents, if it is missing, and takes it. Fails with `in_use`
-  /// (naming the holder's process id), `unwritable`, `disk_full` or `io_error`.
-  static tl::expected<data_directory, storage_error> take(const std::filesystem::path& path);
+  /// (naming the holder's process id), `unwritable`, `disk_full` or `io_error`. `check` runs before
+  /// anything in the directory changes, and its error is returned.
+  static tl::expected<data_directory, storage_error> take(const std::filesystem::path& path,
+                                                          const std::function<result<void>()>& check
+                                                          = {});
 
   const std::filesystem::path& path() const noexcept { return path_; }
 
@@ -53,6 +57,9 @@ std::filesystem::path aside(const std::filesystem::path& path);
 /// Moves the data of a directory that nobody has open into its folder `aside`, in place of what was
 /// set aside before: the next store there begins empty.
 tl::expected<void, storage_error> set_aside(const std::filesystem::path& path);
+
+/// Removes the working copies that a killed `upgrade check` or restore has left behind.
+result<void> remove_working_copies(const std::filesystem::path& directory);
 
 /// The `storage_error` for the failed system call that left `error_number`: `disk_full`,
 /// `unwritable` or `io_error`, with the sentence "cannot `action` `path`: reason".

@@ -1,6 +1,7 @@
 #include "storage/lmdb_copy.hpp"
 
 #include "storage/content_sums.hpp"
+#include "storage/lmdb_log.hpp"
 #include "storage/private_files.hpp"
 #include "storage/reader_table.hpp"
 
@@ -103,7 +104,11 @@ result<std::uint64_t> lmdb_copy::replace_source(changed_rows changes,
     auto rc = refresh(from, to, changes.keys);
     if (rc == MDB_SUCCESS)
       rc = renumber_sums(from, to);
-    return rc == MDB_SUCCESS ? compare_counts(from, to) : rc;
+    if (rc == MDB_SUCCESS)
+      rc = compare_counts(from, to);
+    if (rc == MDB_SUCCESS && encryption_)
+      rc = put_key_row(to, source_.dbi(table::meta), encryption_->cipher);
+    return rc;
   });
   const auto old = written.and_then([this] { return source_.usage(); });
   if (!old)
@@ -184,7 +189,8 @@ result<void> lmdb_copy::transact(std::uint64_t bytes, const transaction_body& bo
     const auto sealed = mdb_get(from->txn(), root, &key, &value) == MDB_SUCCESS
                           ? decode_seal(view(value))
                           : std::nullopt;
-    rc = sealed ? put_seal(to.get(), root, sealed->format) : MDB_CORRUPTED;
+    rc = sealed ? put_seal(to.get(), root, encryption_ ? encryption_->format : sealed->format)
+                : MDB_CORRUPTED;
     if (rc == MDB_SUCCESS)
       rc = body(from->txn(), to.get());
   }
@@ -267,12 +273,46 @@ int lmdb_copy::append_rows(MDB_txn* from, MDB_txn* to, std::uint64_t bytes) {
         return MDB_SUCCESS;
       }
       copied += key.mv_size + value.mv_size;
+      std::string converted;
+      if (encryption_) {
+        converted = convert_row(copy_order[table_], view(key), view(value));
+        if (converted.empty())
+          return MDB_CORRUPTED;
+        value = lmdb_value(converted);
+      }
       rc = mdb_cursor_put(writing.get(), &key, &value, MDB_APPEND);
     }
     if (rc != MDB_NOTFOUND)
       return rc;
   }
   return MDB_SUCCESS;
+}
+
+/// Empty if the row is damaged.
+std::string lmdb_copy::convert_row(table where, std::string_view key,
+                                   std::string_view stored) const {
+  if (where == table::meta && key == key_row)
+    return std::string{stored};
+  if (where != table::log)
+    return convert_value(where, key, stored);
+  return lmdb_log::convert_row(key, stored, [this](auto entry_key, auto entry) {
+    return convert_value(table::log, entry_key, entry);
+  });
+}
+
+std::string lmdb_copy::convert_value(table where, std::string_view key,
+                                     std::string_view stored) const {
+  std::string buffer;
+  const auto value = source_.from_stored(where, key, stored, buffer);
+  // Encrypting a damaged value would hide the damage.
+  if (!open_value(where, key, value))
+    return {};
+  std::string out;
+  if (const auto* cipher = own_cipher())
+    cipher->encrypt(where, key, value, out);
+  else
+    out = value;
+  return out;
 }
 
 /// The sums count only in the transaction that they name, and the copy has numbers of its own.
@@ -282,13 +322,16 @@ int lmdb_copy::renumber_sums(MDB_txn* from, MDB_txn* to) const {
   MDB_val value{};
   if (const auto rc = mdb_get(from, meta, &key, &value); rc != MDB_SUCCESS)
     return rc == MDB_NOTFOUND ? MDB_SUCCESS : rc;
-  const auto sums = open_value(table::meta, sums_row, view(value));
+  std::string buffer;
+  const auto sums = open_value(table::meta, sums_row,
+                               source_.from_stored(table::meta, sums_row, view(value), buffer));
   if (!sums)
     return MDB_CORRUPTED;
   auto row = std::string(value_header_bytes, '\0')
              + content_sums::renumbered(*sums, mdb_txn_id(from), mdb_txn_id(to));
   seal_value(table::meta, sums_row, row.data(), row.size());
-  value = lmdb_value(row);
+  const auto* cipher = own_cipher();
+  value = lmdb_value(cipher ? cipher->encrypt(table::meta, sums_row, row, buffer) : row);
   return mdb_put(to, meta, &key, &value, 0);
 }
 

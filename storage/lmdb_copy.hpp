@@ -7,17 +7,29 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
 
 namespace touchline::storage {
 
+/// What a copy has in place of its source's encryption.
+struct copy_encryption {
+  /// Null for plaintext.
+  const value_cipher* cipher = nullptr;
+  std::uint64_t format = 0;
+};
+
 /// A copy of an environment, filled table by table in the order of the keys, so that its pages are
 /// full. For one thread.
 class lmdb_copy {
 public:
   explicit lmdb_copy(lmdb_environment& source) noexcept : source_(source) {}
+  /// The source must not change meanwhile, and cannot read the copy once it is replaced.
+  lmdb_copy(lmdb_environment& source, copy_encryption encryption) noexcept
+    : source_(source),
+      encryption_(encryption) {}
   lmdb_copy(const lmdb_copy&) = delete;
   lmdb_copy& operator=(const lmdb_copy&) = delete;
   ~lmdb_copy() { release(true); }
@@ -53,11 +65,18 @@ private:
   void keep_copied(changed_rows& changes) const;
   int refresh(MDB_txn* from, MDB_txn* to, row_keys keys) const;
   int append_rows(MDB_txn* from, MDB_txn* to, std::uint64_t bytes);
+  std::string convert_row(table where, std::string_view key, std::string_view stored) const;
+  std::string convert_value(table where, std::string_view key, std::string_view stored) const;
   int renumber_sums(MDB_txn* from, MDB_txn* to) const;
   int compare_counts(MDB_txn* from, MDB_txn* to) const;
+  const value_cipher* own_cipher() const noexcept {
+    return encryption_ ? encryption_->cipher : source_.cipher();
+  }
   bool has(table where) const noexcept { return has_archive_ || !is_archive_table(where); }
 
   lmdb_environment& source_;
+  /// Nothing if the values are copied as they are.
+  std::optional<copy_encryption> encryption_;
   /// The copy; after `replace_source`, the source's old environment.
   MDB_env* env_ = nullptr;
   bool has_replaced_ = false;

@@ -66,6 +66,16 @@ int put_seal(MDB_txn* txn, MDB_dbi root, std::uint64_t format) noexcept {
   return mdb_put(txn, root, &key, &data, 0);
 }
 
+int put_key_row(MDB_txn* txn, MDB_dbi meta, const value_cipher* cipher) {
+  auto key = lmdb_value(key_row);
+  if (cipher == nullptr)
+    return mdb_del(txn, meta, &key, nullptr);
+  auto value = std::string(value_header_bytes, '\0') + cipher->row();
+  seal_value(table::meta, key_row, value.data(), value.size());
+  auto data = lmdb_value(value);
+  return mdb_put(txn, meta, &key, &data, 0);
+}
+
 // -- readers ------------------------------------------------------------------
 
 lmdb_environment::reader::~reader() {
@@ -295,10 +305,11 @@ void lmdb_environment::trim() noexcept {
 // -- opening and closing ------------------------------------------------------
 
 lmdb_environment::lmdb_environment(data_directory directory, std::size_t max_map_bytes,
-                                   unsigned readers)
+                                   unsigned readers, std::unique_ptr<const value_cipher> cipher)
   : directory_(std::move(directory)),
     max_map_bytes_(max_map_bytes),
     readers_(std::max(readers, 1U)),
+    cipher_(std::move(cipher)),
     slots_(std::make_unique<slot[]>(readers_)) {}
 
 lmdb_environment::~lmdb_environment() {
@@ -391,8 +402,10 @@ result<void> lmdb_environment::create_tables() {
     rc = mdb_dbi_open(txn.get(), nullptr, 0, dbis_.data());
   if (rc == MDB_SUCCESS)
     rc = open_dbis(txn.get(), false, MDB_CREATE);
+  if (rc == MDB_SUCCESS && cipher_)
+    rc = put_key_row(txn.get(), dbi(table::meta), cipher());
   if (rc == MDB_SUCCESS)
-    rc = put_seal(txn.get(), dbis_[0], plain_format);
+    rc = put_seal(txn.get(), dbis_[0], sealed_format(plain_format));
   if (rc == MDB_SUCCESS)
     rc = txn.commit();
   if (rc != MDB_SUCCESS)
@@ -418,7 +431,7 @@ int lmdb_environment::add_archive_tables() {
     if (rc == MDB_SUCCESS)
       rc = open_dbis(txn.get(), true, MDB_CREATE);
     if (rc == MDB_SUCCESS)
-      rc = put_seal(txn.get(), dbis_[0], store_format);
+      rc = put_seal(txn.get(), dbis_[0], sealed_format(store_format));
     if (rc == MDB_SUCCESS)
       rc = txn.commit();
     has_archive_ = rc == MDB_SUCCESS;

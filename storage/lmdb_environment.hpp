@@ -5,6 +5,7 @@
 #include "storage/data_directory.hpp"
 #include "storage/layout.hpp"
 #include "storage/store.hpp"
+#include "storage/value_cipher.hpp"
 
 #include <lmdb.h>
 
@@ -106,7 +107,9 @@ public:
     slot* slot_;
   };
 
-  lmdb_environment(data_directory directory, std::size_t max_map_bytes, unsigned readers);
+  /// `cipher` is null for a store that is not encrypted.
+  lmdb_environment(data_directory directory, std::size_t max_map_bytes, unsigned readers,
+                   std::unique_ptr<const value_cipher> cipher = {});
   lmdb_environment(const lmdb_environment&) = delete;
   lmdb_environment& operator=(const lmdb_environment&) = delete;
   ~lmdb_environment();
@@ -158,6 +161,25 @@ public:
   /// Returns when the old environment can be closed.
   void wait_for_old_readers() noexcept;
 
+  const value_cipher* cipher() const noexcept { return cipher_.get(); }
+
+  /// A sealed value as it is written to the files. The result may lie in `buffer`.
+  std::string_view to_stored(table where, std::string_view key, std::string_view value,
+                             std::string& buffer) const {
+    return cipher_ ? cipher_->encrypt(where, key, value, buffer) : value;
+  }
+
+  /// The reverse. `open_value` refuses the result if the stored value is not authentic.
+  std::string_view from_stored(table where, std::string_view key, std::string_view stored,
+                               std::string& buffer) const {
+    return cipher_ ? cipher_->decrypt(where, key, stored, buffer) : stored;
+  }
+
+  /// The format for the seal, given the one that the store would have without encryption.
+  std::uint64_t sealed_format(std::uint64_t plain) const noexcept {
+    return cipher_ ? encrypted_format : plain;
+  }
+
   /// For the writing thread. Readers take `mdb_txn_env` of their transaction.
   MDB_env* get() const noexcept { return env_; }
   unsigned reader_slots() const noexcept;
@@ -185,6 +207,7 @@ private:
   const data_directory directory_;
   const std::size_t max_map_bytes_;
   const unsigned readers_;
+  const std::unique_ptr<const value_cipher> cipher_;
   std::atomic<MDB_env*> env_ = nullptr;
   std::array<MDB_dbi, data_tables.size() + 1> dbis_{};
   std::atomic<bool> has_archive_ = false;
@@ -201,5 +224,8 @@ private:
 
 /// Writes the seal of `txn`, which names its own transaction number. Returns LMDB's code.
 int put_seal(MDB_txn* txn, MDB_dbi root, std::uint64_t format) noexcept;
+
+/// Writes the `key_row` of `cipher`, or removes the row if that is null. Returns LMDB's code.
+int put_key_row(MDB_txn* txn, MDB_dbi meta, const value_cipher* cipher);
 
 } // namespace touchline::storage

@@ -60,6 +60,41 @@ std::optional<std::vector<lmdb_log::frame>> lmdb_log::frames_of(std::string_view
   return frames;
 }
 
+void lmdb_log::encode_row(std::string_view key, const std::vector<frame>& frames,
+                          std::string& out) {
+  out.assign(value_header_bytes, '\0');
+  add_number(out, static_cast<std::uint32_t>(frames.size()));
+  for (const auto& x : frames) {
+    out += static_cast<char>(x.group.size());
+    out += static_cast<char>(x.erased > 0);
+    add_number(out, x.index);
+    add_number(out, x.erased > 0 ? x.erased : static_cast<std::uint32_t>(x.value.size()));
+    out += x.group;
+  }
+  for (const auto& x : frames)
+    out += x.value;
+  seal_value(table::log, key, out.data(), out.size());
+}
+
+std::string lmdb_log::convert_row(std::string_view key, std::string_view row,
+                                  const entry_converter& convert) {
+  const auto payload = open_value(table::log, key, row);
+  auto frames = payload ? frames_of(*payload) : std::nullopt;
+  if (!frames)
+    return {};
+  std::deque<std::string> values;
+  for (auto& x : *frames) {
+    if (x.erased > 0)
+      continue;
+    x.value = values.emplace_back(convert(key_buffer{x.group, x.index}.view(), x.value));
+    if (x.value.empty())
+      return {};
+  }
+  std::string out;
+  encode_row(key, *frames, out);
+  return out;
+}
+
 result<void> lmdb_log::prepare(const redo_journal* journal, std::uint64_t record) {
   released_.clear();
   released_values_.clear();
@@ -101,7 +136,8 @@ int lmdb_log::write(MDB_txn* txn, const ordered_operations& operations, bool cle
     const auto parts = split_key(op.key);
     const auto index = read_big_endian(parts.suffix);
     if (op.what == verb::put)
-      wanted.push_back({parts.name, index, 0, op.value});
+      wanted.push_back({parts.name, index, 0,
+                        env_.to_stored(table::log, op.key, op.value, moved_.emplace_back())});
     else
       erase(parts.name, index);
   }
@@ -114,19 +150,8 @@ int lmdb_log::write(MDB_txn* txn, const ordered_operations& operations, bool cle
     return rc;
   frames_.insert(frames_.end(), wanted.begin(), wanted.end());
 
-  row_.assign(value_header_bytes, '\0');
-  add_number(row_, static_cast<std::uint32_t>(frames_.size()));
-  for (const auto& x : frames_) {
-    row_ += static_cast<char>(x.group.size());
-    row_ += static_cast<char>(x.erased > 0);
-    add_number(row_, x.index);
-    add_number(row_, x.erased > 0 ? x.erased : static_cast<std::uint32_t>(x.value.size()));
-    row_ += x.group;
-  }
-  for (const auto& x : frames_)
-    row_ += x.value;
   const auto key_bytes = to_big_endian(first_row_ + rows_.size());
-  seal_value(table::log, view(key_bytes), row_.data(), row_.size());
+  encode_row(view(key_bytes), frames_, row_);
   auto key = lmdb_value(view(key_bytes));
   auto data = lmdb_value(row_);
   return mdb_put(txn, env_.dbi(table::log), &key, &data, MDB_APPEND);

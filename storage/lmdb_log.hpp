@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -65,7 +66,14 @@ public:
   /// What the last `write` did is on disk. Tells `compaction` which rows have changed.
   void committed(compactor& compaction);
 
-  /// The sealed value of an entry, valid as long as `txn` and `buffer` are; nothing when it is not
+  /// Changes the stored value of the entry with this key; empty if it cannot.
+  using entry_converter = std::function<std::string(std::string_view key, std::string_view value)>;
+
+  /// The stored `row` under `key` with each entry converted; empty if it is damaged.
+  static std::string convert_row(std::string_view key, std::string_view row,
+                                 const entry_converter& convert);
+
+  /// The stored value of an entry, valid as long as `txn` and `buffer` are; nothing when it is not
   /// there, or was moved since `txn` began.
   result<std::optional<std::string_view>> find(MDB_txn* txn, const redo_journal* journal,
                                                std::string_view group, std::uint64_t index,
@@ -115,6 +123,7 @@ private:
   using group_index = std::map<std::uint64_t, place>;
 
   static std::optional<std::vector<frame>> frames_of(std::string_view payload);
+  static void encode_row(std::string_view key, const std::vector<frame>& frames, std::string& out);
   int move_row(MDB_txn* txn, std::uint64_t row);
   int drop_rows(MDB_txn* txn, bool all);
   void learn(std::uint64_t row, std::string_view payload, const std::vector<frame>& frames);
@@ -142,6 +151,7 @@ private:
   std::vector<frame> released_;
   std::deque<std::string> released_values_;
   std::vector<frame> frames_;
+  /// Holds the bytes of the frames that were moved or encrypted.
   std::deque<std::string> moved_;
   std::string row_;
   std::uint64_t dropped_ = 0;

@@ -1,9 +1,11 @@
 #include "storage/lmdb_store.hpp"
 
 #include "storage/data_directory.hpp"
+#include "storage/directory_key.hpp"
 #include "storage/journaled_fields.hpp"
 #include "storage/layout.hpp"
 #include "storage/lmdb_environment.hpp"
+#include "storage/lmdb_key_change.hpp"
 #include "storage/lmdb_log.hpp"
 #include "storage/ordered_operations.hpp"
 #include "storage/page_check.hpp"
@@ -73,8 +75,10 @@ struct attempt {
 } // namespace
 
 struct lmdb_store::implementation {
-  implementation(data_directory directory, const lmdb_options& options)
-    : env(std::move(directory), options.max_map_bytes, options.max_concurrent_reads),
+  implementation(data_directory directory, const lmdb_options& options,
+                 std::unique_ptr<const value_cipher> cipher)
+    : env(std::move(directory), options.max_map_bytes, options.max_concurrent_reads,
+          std::move(cipher)),
       log(env, {.slack_bytes = options.log_slack_bytes}),
       compaction(env, options.compaction) {}
 
@@ -92,6 +96,7 @@ struct lmdb_store::implementation {
   std::uint64_t format() const noexcept;
   int put(MDB_cursor* cursor, const ordered_operation& op);
   int put_sums(MDB_txn* txn);
+  std::string_view old_value(const ordered_operation& op, const MDB_val& stored);
   result<void> settle(const attempt& done, std::span<const write_batch> batches);
   storage_error explain(int rc, std::span<const write_batch> batches) const;
   std::uint64_t room_needed() const noexcept;
@@ -100,6 +105,7 @@ struct lmdb_store::implementation {
   int put_journal_rows(MDB_txn* txn);
   int put_row(MDB_txn* txn, std::string_view key, std::string_view payload);
   void index_record(const journal_extent& record, std::span<const write_batch* const> batches);
+  bool encrypt_for_journal(std::span<const write_batch* const>& batches);
   bool overwrites_journal() const;
   void end_journal();
   result<void> release_journal();
@@ -113,6 +119,11 @@ struct lmdb_store::implementation {
   compactor compaction;
   ordered_operations operations; // of the current transaction
   std::vector<const ordered_operation*> after_gaps; // its appends whose predecessors have no row
+  // Reused by each write to an encrypted store.
+  std::string encrypted;
+  std::string decrypted;
+  std::vector<write_batch> encrypted_batches;
+  std::vector<const write_batch*> encrypted_record;
   recent_flows flows;
   std::optional<storage_error> fatal;
   std::unique_ptr<content_sums> sums; // null when nobody wants them
@@ -153,10 +164,22 @@ std::size_t map_for(std::uint64_t used_bytes, const lmdb_options& options) {
   return std::max<std::size_t>(std::min(bytes, options.max_map_bytes), used_bytes);
 }
 
+/// Null for a store that is not encrypted.
+result<std::unique_ptr<const value_cipher>> cipher_for(const page_report& report,
+                                                       const lmdb_options& options) {
+  if (report.fresh && options.keys.current)
+    return std::make_unique<const value_cipher>(*options.keys.current);
+  if (report.key_row.empty())
+    return nullptr;
+  return key_for(options.path, value_cipher::key_id_in(report.key_row), options.keys)
+    .map(
+      [&](const auto& key) { return std::make_unique<const value_cipher>(key, report.key_row); });
+}
+
 } // namespace
 
 result<std::unique_ptr<lmdb_store>> lmdb_store::open(const lmdb_options& options) {
-  auto directory = data_directory::take(options.path);
+  auto directory = take_with_keys(options.path, options.keys);
   if (!directory)
     return tl::make_unexpected(std::move(directory.error()));
   const auto file = directory->data_file();
@@ -176,7 +199,10 @@ result<std::unique_ptr<lmdb_store>> lmdb_store::open(const lmdb_options& options
     return tl::make_unexpected(std::move(*loss));
   if (report->fresh)
     fs::remove(file, ignored);
-  auto impl = std::make_unique<implementation>(std::move(*directory), options);
+  auto cipher = cipher_for(*report, options);
+  if (!cipher)
+    return tl::make_unexpected(std::move(cipher.error()));
+  auto impl = std::make_unique<implementation>(std::move(*directory), options, std::move(*cipher));
   if (auto opened = impl->env.open(map_for(report->used_bytes, options)); !opened)
     return tl::make_unexpected(std::move(opened.error()));
   if (auto known = impl->log.recover(); !known)
@@ -189,6 +215,11 @@ result<std::unique_ptr<lmdb_store>> lmdb_store::open(const lmdb_options& options
   if (options.precondition)
     if (auto met = options.precondition(*store); !met)
       return tl::make_unexpected(std::move(met.error()));
+  const auto changes_key
+    = options.applies_current_key && store->key_id() != options.keys.current_id();
+  if (options.applies_current_key)
+    if (auto changed = change_quarantined_key(options, changes_key); !changed)
+      return tl::make_unexpected(std::move(changed.error()));
   if (auto summed = store->add_up_content(options); !summed)
     return tl::make_unexpected(std::move(summed.error()));
   if (loss)
@@ -196,7 +227,23 @@ result<std::unique_ptr<lmdb_store>> lmdb_store::open(const lmdb_options& options
       return tl::make_unexpected(std::move(noted.error()));
   if (auto ready = store->open_journal(options); !ready)
     return tl::make_unexpected(std::move(ready.error()));
-  return store;
+  if (!changes_key)
+    return store;
+  if (auto changed = store->change_key(options); !changed)
+    return tl::make_unexpected(std::move(changed.error()));
+  store.reset();
+  return open(options);
+}
+
+/// The store must be closed afterwards.
+result<void> lmdb_store::change_key(const lmdb_options& options) {
+  auto& self = *impl_;
+  auto done = check_room_for_key_change(self.env, self.journal_used);
+  if (done && options.before_key_change)
+    options.before_key_change(key_id());
+  if (done && self.journal)
+    done = self.commit({}, self.journal->last()).and_then([this] { return forget_journal(); });
+  return done.and_then([&] { return replace_data_file(self.env, options, self.format()); });
 }
 
 // Only after another program has written to the store, or none with sums has yet.
@@ -224,7 +271,8 @@ result<void> lmdb_store::add_up_content(const lmdb_options& options) {
     while (rc == MDB_SUCCESS) {
       rc = mdb_cursor_get(cursor.get(), &key, &value, MDB_NEXT);
       if (rc == MDB_SUCCESS)
-        self.sums->add(where, view(key), view(value));
+        self.sums->add(where, view(key),
+                       self.env.from_stored(where, view(key), view(value), self.decrypted));
     }
     if (rc != MDB_NOTFOUND)
       return tl::make_unexpected(self.env.error(rc, "read"));
@@ -350,7 +398,11 @@ result<void> lmdb_store::replay(std::vector<journal_record> records) {
     for (std::size_t bytes = 0; i < records.size() && bytes < group_bytes; ++i) {
       for (auto& batch : records[i].batches) {
         bytes += batch.size_bytes();
-        group.push_back(std::move(batch));
+        const auto* cipher = impl_->env.cipher();
+        auto plain = cipher ? cipher->decrypt(batch) : std::move(batch);
+        if (!plain)
+          return damaged(table::log, {}, "in the journal is not authentic");
+        group.push_back(std::move(*plain));
       }
       last = records[i].extent.number;
     }
@@ -483,7 +535,7 @@ attempt lmdb_store::implementation::write() {
   if (done.rc == MDB_SUCCESS && !done.refused)
     done.rc = put_sums(txn.get());
   if (done.rc == MDB_SUCCESS && !done.refused)
-    done.rc = put_seal(txn.get(), env.dbi(table::root), format());
+    done.rc = put_seal(txn.get(), env.dbi(table::root), env.sealed_format(format()));
   if (done.rc == MDB_SUCCESS && !done.refused)
     done.rc = env.commit(txn);
   if (done.rc == MDB_SUCCESS && !done.refused) {
@@ -525,6 +577,7 @@ attempt lmdb_store::implementation::check_gaps(MDB_txn* txn) const {
   const auto blocks = open_cursor(txn, env.dbi(table::archive), rc);
   if (rc != MDB_SUCCESS)
     return {rc};
+  std::string buffer;
   for (const auto* op : after_gaps) {
     const auto address = split_key(op->key).name;
     auto key = lmdb_value(op->key);
@@ -533,14 +586,17 @@ attempt lmdb_store::implementation::check_gaps(MDB_txn* txn) const {
     if (rc == MDB_SUCCESS || rc == MDB_NOTFOUND)
       rc = mdb_cursor_get(blocks.get(), &key, &value, rc == MDB_SUCCESS ? MDB_PREV : MDB_LAST);
     if (rc == MDB_SUCCESS && split_key(view(key)).name == address
-        && covers_predecessor(view(value), op->key))
+        && covers_predecessor(env.from_stored(table::archive, view(key), view(value), buffer),
+                              op->key))
       continue;
     key = lmdb_value(address);
     if (rc == MDB_SUCCESS || rc == MDB_NOTFOUND)
       rc = mdb_get(txn, env.dbi(table::tombstones), &key, &value);
     if (rc != MDB_SUCCESS && rc != MDB_NOTFOUND)
       return {rc};
-    if (rc == MDB_NOTFOUND || !covers_predecessor(view(value), op->key))
+    if (rc == MDB_NOTFOUND
+        || !covers_predecessor(env.from_stored(table::tombstones, address, view(value), buffer),
+                               op->key))
       return {MDB_SUCCESS, gap_error(*op)};
   }
   return {};
@@ -559,13 +615,19 @@ attempt lmdb_store::implementation::apply(MDB_cursor* cursor, std::size_t i) {
   if (found != MDB_SUCCESS)
     return {found == MDB_NOTFOUND ? MDB_SUCCESS : found};
   if (sums)
-    sums->remove(op.where, op.key, view(there));
+    sums->remove(op.where, op.key, old_value(op, there));
   return {mdb_cursor_del(cursor, 0)};
+}
+
+/// The sealed value that the row of `op` has so far.
+std::string_view lmdb_store::implementation::old_value(const ordered_operation& op,
+                                                       const MDB_val& stored) {
+  return env.from_stored(op.where, op.key, view(stored), decrypted);
 }
 
 int lmdb_store::implementation::put(MDB_cursor* cursor, const ordered_operation& op) {
   auto key = lmdb_value(op.key);
-  auto data = lmdb_value(op.value);
+  auto data = lmdb_value(env.to_stored(op.where, op.key, op.value, encrypted));
   if (!sums)
     return mdb_cursor_put(cursor, &key, &data, 0);
   sums->add(op.where, op.key, op.value);
@@ -573,7 +635,7 @@ int lmdb_store::implementation::put(MDB_cursor* cursor, const ordered_operation&
   const auto rc = mdb_cursor_put(cursor, &key, &there, MDB_NOOVERWRITE);
   if (rc != MDB_KEYEXIST)
     return rc;
-  sums->remove(op.where, op.key, view(there));
+  sums->remove(op.where, op.key, old_value(op, there));
   return mdb_cursor_put(cursor, &key, &data, 0);
 }
 
@@ -592,14 +654,14 @@ attempt lmdb_store::implementation::append(MDB_cursor* cursor, std::size_t i) {
       return {found};
   }
   auto key = lmdb_value(op.key);
-  auto data = lmdb_value(op.value);
+  auto data = lmdb_value(env.to_stored(op.where, op.key, op.value, encrypted));
   const auto rc = mdb_cursor_put(cursor, &key, &data, MDB_NOOVERWRITE);
   if (rc == MDB_SUCCESS && sums)
     sums->add(op.where, op.key, op.value);
   if (rc != MDB_KEYEXIST)
     return {rc};
   // LMDB has put what is there into `data`.
-  if (view(data) == op.value)
+  if (old_value(op, data) == op.value)
     return {};
   return {MDB_SUCCESS, conflict_error(op)};
 }
@@ -659,6 +721,8 @@ result<bool> lmdb_store::journal(std::span<const write_batch* const> batches) {
   const auto turn = self.take_turn();
   if (!self.appends || self.fatal)
     return false;
+  if (self.env.cipher() && !self.encrypt_for_journal(batches))
+    return false;
   if (self.is_ring)
     self.journal->allow_wrapping();
   auto record = self.journal->append(batches);
@@ -671,6 +735,21 @@ result<bool> lmdb_store::journal(std::span<const write_batch* const> batches) {
   if (record->number != 0)
     self.index_record(*record, batches);
   return record->number != 0;
+}
+
+/// Points `batches` at encrypted copies. False if one may have outgrown the limit of a value, since
+/// the journal could not read it back.
+bool lmdb_store::implementation::encrypt_for_journal(std::span<const write_batch* const>& batches) {
+  encrypted_batches.resize(batches.size());
+  encrypted_record.clear();
+  for (std::size_t i = 0; i < batches.size(); ++i) {
+    env.cipher()->encrypt(*batches[i], encrypted_batches[i]);
+    if (encrypted_batches[i].size_bytes() > max_value_bytes)
+      return false;
+    encrypted_record.push_back(&encrypted_batches[i]);
+  }
+  batches = encrypted_record;
+  return true;
 }
 
 void lmdb_store::implementation::index_record(const journal_extent& record,
@@ -711,7 +790,7 @@ int lmdb_store::implementation::put_row(MDB_txn* txn, std::string_view key,
   seal_value(table::meta, key, value.data(), value.size());
   compaction.note_change(table::meta, key, value.size());
   auto lmdb_key = lmdb_value(key);
-  auto data = lmdb_value(value);
+  auto data = lmdb_value(env.to_stored(table::meta, key, value, encrypted));
   return mdb_put(txn, env.dbi(table::meta), &lmdb_key, &data, 0);
 }
 
@@ -781,15 +860,25 @@ std::uint64_t lmdb_store::content_sum(std::size_t group) const noexcept {
   return impl_->sums ? impl_->sums->of(group) : 0;
 }
 
+std::string lmdb_store::key_id() const {
+  const auto* cipher = impl_->env.cipher();
+  return cipher ? value_cipher::key_id_in(cipher->row()) : std::string{};
+}
+
 std::string lmdb_store::place() const {
   return impl_->env.directory().data_file().string();
 }
 
 result<std::optional<std::string>> lmdb_store::get(table where, std::string_view key) const {
+  const auto& env = impl_->env;
+  const auto payload_in = [&](std::string_view stored) {
+    std::string buffer;
+    return payload_of(where, key, env.from_stored(where, key, stored, buffer))
+      .map([](auto payload) { return std::optional{std::string{payload}}; });
+  };
   if (where == table::replicas)
     if (const auto newer = impl_->fields.find(key))
-      return newer->substr(value_header_bytes);
-  const auto& env = impl_->env;
+      return payload_in(*newer);
   if (!env.has(where))
     return std::nullopt;
   auto reader = impl_->env.read();
@@ -802,10 +891,7 @@ result<std::optional<std::string>> lmdb_store::get(table where, std::string_view
     return std::nullopt;
   if (rc != MDB_SUCCESS)
     return tl::make_unexpected(env.error(rc, "read " + describe(where, key) + " from"));
-  const auto payload = payload_of(where, key, view(data));
-  if (!payload)
-    return tl::make_unexpected(payload.error());
-  return std::string{*payload};
+  return payload_in(view(data));
 }
 
 result<void> lmdb_store::scan(table where, scan_step step, const scan_visitor& visit) const {
@@ -817,6 +903,7 @@ result<void> lmdb_store::scan(table where, scan_step step, const scan_visitor& v
     return tl::make_unexpected(std::move(reader.error()));
   int rc = MDB_SUCCESS;
   const auto cursor = open_cursor(reader->txn(), env.dbi(where), rc);
+  std::string buffer;
   while (rc == MDB_SUCCESS && step.what != scan_step::kind::stop) {
     auto key = lmdb_value(step.key);
     MDB_val data{};
@@ -828,7 +915,7 @@ result<void> lmdb_store::scan(table where, scan_step step, const scan_visitor& v
       rc = mdb_cursor_get(cursor.get(), &key, &data, rc == MDB_SUCCESS ? MDB_PREV : MDB_LAST);
     if (rc != MDB_SUCCESS)
       break;
-    auto next = visit(view(key), view(data));
+    auto next = visit(view(key), env.from_stored(where, view(key), view(data), buffer));
     if (!next)
       return tl::make_unexpected(std::move(next.error()));
     step = *next;
@@ -886,7 +973,9 @@ result<read_progress> lmdb_store::read_log(std::string_view group, std::uint64_t
       continue;
     }
     misses = 0;
-    const auto entry = payload_of(table::log, key.view(), *value);
+    std::string decrypted;
+    const auto entry = payload_of(table::log, key.view(),
+                                  self.env.from_stored(table::log, key.view(), *value, decrypted));
     if (!entry)
       return tl::make_unexpected(entry.error());
     bytes += entry->size();

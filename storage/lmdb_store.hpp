@@ -3,6 +3,7 @@
 
 #include "storage/compactor.hpp"
 #include "storage/content_sums.hpp"
+#include "storage/encryption_key.hpp"
 #include "storage/ordered_store.hpp"
 
 #include <filesystem>
@@ -56,6 +57,14 @@ struct lmdb_options {
   /// Reads the store before the journal is replayed or anything else is written to existing data.
   /// Its error ends the opening.
   std::function<result<void>(const store&)> precondition;
+  /// A new store is encrypted with the current key. An existing one keeps the key that it has,
+  /// or none, unless `applies_current_key` is set.
+  store_keys keys;
+  /// Rewrites the directory while it is opened, if it is not under the current key. Without a
+  /// current key, that decrypts it.
+  bool applies_current_key = false;
+  /// Called before that, with the id of the store's key.
+  std::function<void(const std::string& old_id)> before_key_change;
 };
 
 /// Where a store that was opened in spite of a loss says what was missing.
@@ -108,7 +117,7 @@ class lmdb_store final : public ordered_store {
 public:
   /// Opens or creates the store in `options.path` and takes it for this process. Fails with
   /// `in_use` (naming the holder's process id), `unwritable`, `disk_full`, `incompatible`,
-  /// `damaged` or `io_error`.
+  /// `damaged` or `io_error`. A wrong or missing key is `incompatible`, and changes nothing.
   static result<std::unique_ptr<lmdb_store>> open(const lmdb_options& options);
 
   /// Closes the store. No read may run any more.
@@ -141,6 +150,9 @@ public:
   /// The deleted entities whose records a tombstone hides, but which are still stored.
   result<std::vector<std::string>> deleted_with_records(const address_filter& filter) const;
 
+  /// The id of the key that encrypts the store; empty if none does.
+  std::string key_id() const;
+
   /// Shrinks the data file.
   compactor& compaction() noexcept;
 
@@ -165,6 +177,7 @@ private:
   result<void> open_journal(const lmdb_options& options);
   result<void> recover_journal(const lmdb_options& options);
   result<void> resize_journal(std::uint64_t bytes);
+  result<void> change_key(const lmdb_options& options);
   result<void> forget_journal();
   result<void> make_journal(std::uint64_t bytes);
   result<void> replay(std::vector<journal_record> records);

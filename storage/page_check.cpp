@@ -4,6 +4,7 @@
 #include "storage/file_descriptor.hpp"
 #include "storage/layout.hpp"
 #include "storage/page_format.hpp"
+#include "storage/value_cipher.hpp"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -222,11 +223,11 @@ outcome checker::check_seal(const meta_record& record) {
   const auto found = decode_seal(*seal_);
   if (!found)
     return damaged(page, "the seal of the last transaction does not match its checksum");
-  if (found->format < oldest_format || found->format > store_format)
+  if (found->format < oldest_format || found->format > encrypted_format)
     return tl::make_unexpected(
       storage_error{error_code::incompatible,
                     path_.string() + " uses store format " + std::to_string(found->format)
-                      + "; this program reads format " + std::to_string(store_format)});
+                      + "; this program reads up to format " + std::to_string(encrypted_format)});
   if (found->transaction != record.transaction)
     return damaged(page, "it is marked as transaction " + std::to_string(record.transaction)
                            + " but points to transaction " + std::to_string(found->transaction));
@@ -262,12 +263,17 @@ tl::expected<page_report, storage_error> checker::run(check_depth depth) {
   report_.fresh = false;
   report_.transaction = metas_[newest].transaction;
   report_.used_bytes = (last_page_ + 1) * page_bytes_;
+  const auto is_encrypted = report_.format == encrypted_format;
+  if (depth == check_depth::everything)
+    report_.pages = 0;
+  for (const auto& [name, record] : tables_)
+    if (depth == check_depth::everything || (is_encrypted && name == name_of(table::meta)))
+      if (auto done = check_tree({"table " + name, table_named(name), record}); !done)
+        return tl::make_unexpected(std::move(done.error()));
+  if (is_encrypted && report_.key_row.empty())
+    return damaged(newest, "the id of its encryption key is missing");
   if (depth == check_depth::metadata)
     return report_;
-  report_.pages = 0;
-  for (const auto& [name, record] : tables_)
-    if (auto done = check_tree({"table " + name, table_named(name), record}); !done)
-      return tl::make_unexpected(std::move(done.error()));
   if (auto done = check_tree({"the free list", std::nullopt, metas_[newest].free_tree}); !done)
     return tl::make_unexpected(std::move(done.error()));
   for (std::uint64_t page = 2; page <= last_page_; ++page)
@@ -380,8 +386,11 @@ outcome checker::check_entry(const tree& which, std::uint64_t page, const node& 
   }
   if (!which.where)
     return check_free_pages(page, value);
-  if (!open_value(*which.where, entry.key, value))
+  const auto payload = open_value(*which.where, entry.key, value);
+  if (!payload)
     return damaged(page, describe(*which.where, entry.key) + " does not match its checksum");
+  if (which.where == table::meta && entry.key == key_row)
+    report_.key_row = *payload;
   return {};
 }
 

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <string>
 
 namespace touchline::storage {
 
@@ -21,6 +22,8 @@ struct page_report {
   bool fresh = true;
   /// The store format in the seal of the last transaction.
   std::uint64_t format = 0;
+  /// The payload of `key_row`; empty unless the store is encrypted.
+  std::string key_row;
   /// Pages and entries that were looked at.
   std::uint64_t pages = 0;
   std::uint64_t entries = 0;
@@ -30,7 +33,7 @@ struct page_report {
 
 /// How much of the file `check_data_file` reads.
 enum class check_depth : std::uint8_t {
-  /// The meta pages, the root and the seal.
+  /// The meta pages, the root and the seal, and table meta of an encrypted store.
   metadata,
   /// Every page in use and every value.
   everything,

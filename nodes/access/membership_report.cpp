@@ -106,6 +106,8 @@ json to_json(const cluster::NodeStatus& x) {
            {"disk_bytes", x.disk_bytes()},
            {"connected", std::vector<uint32_t>(x.connected().begin(), x.connected().end())},
            {"replicas", json::array()}};
+  if (!x.key_id().empty())
+    out["key_id"] = x.key_id();
   if (!x.unhealthy().empty())
     out["unhealthy"] = x.unhealthy();
   for (auto& counter : x.counter()) {

@@ -6,6 +6,7 @@
 #include "nodes/cluster/replicas/stored_content.hpp"
 #include "nodes/records/copy_advice.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "nodes/security/storage_keys.hpp"
 
 namespace touchline::nodes {
 
@@ -50,7 +51,11 @@ tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_data_direct
   const configuration& config) {
   if (auto there = check_stored(config); !there)
     return tl::unexpected{there.error()};
+  auto keys = load_storage_keys(config.encryption);
+  if (!keys)
+    return tl::unexpected{keys.error().text};
   storage::lmdb_options options;
+  options.keys = std::move(*keys);
   options.path = config.data_directory;
   auto store = cluster::open_own_directory(options);
   if (!store)

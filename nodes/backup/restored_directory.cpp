@@ -63,9 +63,11 @@ private:
   bool is_new_ = false;
 };
 
-tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_new(const fs::path& path) {
+tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_new(
+  const fs::path& path, const directory_request& where) {
   storage::lmdb_options options;
   options.path = path;
+  options.keys = where.storage_keys;
   auto store = storage::lmdb_store::open(options);
   if (!store)
     return tl::unexpected{store.error().text + '.'};
@@ -75,19 +77,21 @@ tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_new(const f
 /// Fills `to`. The new cluster has this program's revision, which may not have an archive.
 tl::expected<rebuilt_league, std::string> build_content(league_records& from,
                                                         const rebuild_request& what,
-                                                        std::uint32_t partitions,
+                                                        const directory_request& where,
                                                         const work_folder& work,
                                                         storage::store& to) {
-  auto notes = open_new(work / "notes");
+  auto notes = open_new(work / "notes", where);
   if (!notes)
     return tl::unexpected{notes.error()};
   if (!cluster::has_archive(current_revision()))
     return rebuild_league(from, what, to, **notes);
-  auto records = open_new(work / "records");
+  auto records = open_new(work / "records", where);
   if (!records)
     return tl::unexpected{records.error()};
   return rebuild_league(from, what, **records, **notes).and_then([&](const rebuilt_league& built) {
-    return copy_archived(**records, to, partitions, what.stop).map([&built] { return built; });
+    return copy_archived(**records, to, where.partitions, what.stop).map([&built] {
+      return built;
+    });
   });
 }
 
@@ -130,10 +134,10 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
   if (auto vacant = check_vacant(where.directory); !vacant)
     return tl::unexpected{vacant.error()};
   const work_folder work{where.directory};
-  auto store = open_new(work / "data");
+  auto store = open_new(work / "data", where);
   if (!store)
     return tl::unexpected{store.error()};
-  auto built = build_content(from, what, where.partitions, work, **store);
+  auto built = build_content(from, what, where, work, **store);
   if (!built)
     return tl::unexpected{built.error()};
   auto problems = extension<store_check>().problems(**store);

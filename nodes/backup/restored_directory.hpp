@@ -4,6 +4,7 @@
 
 #include "nodes/backup/league_rebuild.hpp"
 #include "nodes/security/identity_key.hpp"
+#include "storage/encryption_key.hpp"
 
 #include <tl/expected.hpp>
 
@@ -18,6 +19,8 @@ namespace touchline::nodes {
 /// Whose directory it becomes.
 struct directory_request {
   std::filesystem::path directory;
+  /// The current key encrypts the directory, and the temporary stores.
+  storage::store_keys storage_keys = {};
   std::uint32_t node = 1;
   std::uint32_t partitions = 1;
   /// What the league signs with; nothing for the key that is in the directory already, or else a

@@ -169,11 +169,11 @@ std::uint64_t partition_remains::missing() const {
 }
 
 tl::expected<std::unique_ptr<survivors>, std::string> survivors::open(
-  const std::vector<fs::path>& directories, const fs::path& work) {
+  const std::vector<fs::path>& directories, const fs::path& work, const storage::store_keys& keys) {
   std::unique_ptr<survivors> out{new survivors};
   for (auto& directory : directories)
     if (auto added
-        = out->add(directory, work.string() + ".copy-" + std::to_string(out->all_.size()));
+        = out->add(directory, keys, work.string() + ".copy-" + std::to_string(out->all_.size()));
         !added)
       return tl::unexpected{added.error()};
   if (auto compared = out->compare(); !compared)
@@ -181,18 +181,21 @@ tl::expected<std::unique_ptr<survivors>, std::string> survivors::open(
   return out;
 }
 
-tl::expected<void, std::string> survivors::add(const fs::path& directory, const fs::path& copy) {
+tl::expected<void, std::string> survivors::add(const fs::path& directory,
+                                               const storage::store_keys& keys,
+                                               const fs::path& copy) {
   // A directory that cannot be read is reported when it is copied.
   if (std::error_code failed; !fs::exists(directory / "data.mdb", failed) && !failed)
     return tl::unexpected{"There is no data in " + directory.string()
                           + ". Specify the data directories of the surviving nodes."};
   survivor out;
-  auto copied = directory_copy::make(directory, copy);
+  auto copied = directory_copy::make(directory, copy, keys);
   if (!copied)
     return tl::unexpected{copied.error()};
   out.copy = std::move(*copied);
   storage::lmdb_options options;
   options.path = copy;
+  options.keys = keys;
   options.accept_loss = true;
   auto opened = cluster::open_own_directory(options, directory);
   if (!opened)

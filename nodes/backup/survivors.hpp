@@ -46,7 +46,8 @@ public:
   /// The copies go beside `work`. One sentence when a directory is none, is in use or of another
   /// cluster, when two disagree about committed entries, or when a partition is in none of them.
   static tl::expected<std::unique_ptr<survivors>, std::string> open(
-    const std::vector<std::filesystem::path>& directories, const std::filesystem::path& work);
+    const std::vector<std::filesystem::path>& directories, const std::filesystem::path& work,
+    const storage::store_keys& keys);
 
   const std::string& cluster() const { return map_.cluster(); }
   std::uint32_t partitions() const { return partitions_; }
@@ -78,6 +79,7 @@ private:
 
   survivors() = default;
   tl::expected<void, std::string> add(const std::filesystem::path& directory,
+                                      const storage::store_keys& keys,
                                       const std::filesystem::path& copy);
   tl::expected<void, std::string> check_agreement(const survivor& added) const;
   tl::expected<void, std::string> compare();

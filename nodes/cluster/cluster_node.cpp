@@ -26,6 +26,7 @@
 #include "nodes/records/copy_advice.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/node_door.hpp"
+#include "nodes/security/storage_keys.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "nodes/telemetry/resident_memory.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
@@ -105,6 +106,13 @@ storage::result<std::unique_ptr<storage::lmdb_store>> open_damaged(
   return cluster::open_own_directory(options);
 }
 
+void log_key_change(const std::filesystem::path& directory, const std::string& from,
+                    const std::string& to) {
+  const auto state = [](const std::string& id) { return id.empty() ? "unencrypted" : "key " + id; };
+  spdlog::info("rewriting the data directory {} from {} to {}", directory.string(), state(from),
+               state(to));
+}
+
 } // namespace
 
 tl::expected<std::unique_ptr<cluster_node>, refusal> cluster_node::start(
@@ -141,6 +149,15 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
       return size_t{actors::partition_of(address, partitions)};
     };
   }
+  auto keys = load_storage_keys(config.encryption);
+  if (!keys)
+    return tl::unexpected<refusal>{{STORAGE_FAILED, keys.error().text}};
+  options.keys = std::move(*keys);
+  // Only a server changes the key, never a command that happens to open the directory.
+  options.applies_current_key = known != nullptr || setup.has_door;
+  options.before_key_change = [this, id = options.keys.current_id()](const std::string& old_id) {
+    log_key_change(data_directory_, old_id, id);
+  };
   auto store = cluster::open_own_directory(options);
   const auto is_damaged = !store && store.error().code == storage::error_code::damaged;
   if (is_damaged && has_others(setup) && !config.accept_loss)
@@ -154,6 +171,8 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   if (!store)
     return tl::unexpected{actors::to_refusal(store.error())};
   store_ = std::move(*store);
+  if (const auto id = store_->key_id(); !id.empty() && options.applies_current_key)
+    spdlog::info("the data directory is encrypted with the key {}", id);
   store_options_ = std::move(options);
   // Of a process that was killed.
   remove_node_door(data_directory_);
@@ -641,6 +660,7 @@ void cluster_node::describe(cluster::NodeStatus& out) const {
   out.set_uptime_ms(static_cast<uint64_t>(actors::system_clock().steady_ms() - started_ms_));
   out.set_memory_bytes(static_cast<uint64_t>(resident_mib()) << 20);
   out.set_load_permille(load_.permille());
+  out.set_key_id(store_->key_id());
   for (auto& role : roles_)
     out.add_role(role);
   if (auto facts = store_->statistics())

@@ -23,6 +23,7 @@
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/security/password_input.hpp"
+#include "nodes/security/storage_keys.hpp"
 #include "nodes/tenants/tenant_backup.hpp"
 #include "text/counted.hpp"
 #include "text/program_name.hpp"
@@ -47,6 +48,7 @@ struct backup_arguments {
   std::string tenant;
   std::vector<std::string> directories;
   std::string into;
+  std::string config_file;
   std::uint32_t node = 0;
   std::int64_t days = 0;
   bool accept_problems = false;
@@ -433,7 +435,11 @@ int restore(const common_options& options, const arguments& common, const backup
   if (!moment)
     return fail(moment.error());
   const auto used = backups_until(some->all, *moment);
+  const auto keys = load_storage_keys(options.config.encryption);
+  if (!keys)
+    return fail(keys.error().text);
   directory_request where;
+  where.storage_keys = *keys;
   where.node = args.node != 0 ? args.node : configured_node_id(options.config);
   where.directory = options.config.data_directory;
   if (const auto* own = options.config.cluster ? options.config.cluster->find(where.node) : nullptr;
@@ -461,7 +467,7 @@ int restore(const common_options& options, const arguments& common, const backup
     what.wanted = only_tenant(args.tenant);
   } else {
     auto opened
-      = survivors::open({args.directories.begin(), args.directories.end()}, where.directory);
+      = survivors::open({args.directories.begin(), args.directories.end()}, where.directory, *keys);
     if (!opened)
       return fail(opened.error());
     others = std::move(*opened);
@@ -534,7 +540,14 @@ int recover(const backup_arguments& args) {
   const end_signals signals;
   if (auto vacant = check_vacant(args.into); !vacant)
     return fail(vacant.error());
-  auto left = survivors::open({args.directories.begin(), args.directories.end()}, args.into);
+  const auto config
+    = args.config_file.empty() ? configuration{} : read_configuration(fs::path{args.config_file});
+  if (!config)
+    return fail(config.error());
+  const auto keys = load_storage_keys(config->encryption);
+  if (!keys)
+    return fail(keys.error().text);
+  auto left = survivors::open({args.directories.begin(), args.directories.end()}, args.into, *keys);
   if (!left)
     return fail(left.error());
   auto newest = (*left)->newest_ms();
@@ -545,6 +558,7 @@ int recover(const backup_arguments& args) {
     return fail("Nothing was changed. Use --yes to create a new cluster from this data.");
   directory_request where;
   where.directory = args.into;
+  where.storage_keys = *keys;
   where.node = args.node != 0 ? args.node : (*left)->nodes().front();
   where.partitions = (*left)->partitions();
   where.key = (*left)->key();
@@ -676,6 +690,8 @@ void add_recover(CLI::App& app, chosen_command& chosen, const shared_backup_argu
                  "Data directories of the surviving nodes, which must be stopped")
     ->required();
   command->add_option("--into", args->into, "Data directory to create")->required();
+  command->add_option("--config", args->config_file,
+                      "Configuration file with the encryption keys of the data directories");
   add_node(*command, args);
   command->add_flag("--yes", args->yes, "Do not ask for confirmation");
   command->callback([&chosen, args] { chosen = [args] { return recover(*args); }; });

@@ -3,6 +3,7 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/backup_configuration.hpp"
 #include "nodes/command_line/file_check.hpp"
+#include "nodes/command_line/key_command.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/security/certificate_check.hpp"
 
@@ -209,6 +210,8 @@ checked_configuration check_configuration(const std::filesystem::path& path,
   if (result.config->cluster)
     check_front_certificates(*file, *result.config->cluster, nodes);
   result.summaries = extension<application_settings>().check(*file, *result.config);
+  if (auto summary = check_encryption(*file, *result.config))
+    result.summaries.push_back(std::move(*summary));
   result.mistakes = file->mistakes();
   return result;
 }

@@ -38,6 +38,9 @@ named_files files_of_node(settings_file file, const configuration& config,
     out.emplace_back("front.tls.certificate", served->server.certificate);
     out.emplace_back("front.tls.key", served->server.key);
   }
+  for (const auto& source : {config.encryption.key, config.encryption.old_key})
+    if (source && source->from == key_source::kind::file)
+      out.emplace_back(source->origin, source->value);
   if (const auto backups = read_backup(file, node.id))
     out.emplace_back("backup.key", backups->key);
   std::ranges::move(extension<application_settings>().files(config), std::back_inserter(out));

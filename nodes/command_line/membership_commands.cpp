@@ -64,7 +64,8 @@ int print_nodes(const common_options& options) {
               << x.node().version() << std::right << std::setw(7) << led_by(x) << std::setw(10)
               << x.replica_size() << std::setw(5) << (x.memory_bytes() >> 20) << " MiB"
               << std::setw(5) << (x.disk_bytes() >> 20) << " MiB" << std::setw(6)
-              << x.uptime_ms() / 1'000 << " s" << (health.empty() ? "" : "  " + health) << '\n';
+              << x.uptime_ms() / 1'000 << " s" << (x.key_id().empty() ? "" : "  key " + x.key_id())
+              << (health.empty() ? "" : "  " + health) << '\n';
   }
   for (auto id : known)
     if (std::ranges::none_of(found, [&](auto& x) { return x.node().id() == id; }))

@@ -8,6 +8,7 @@
 #include "nodes/command_line/erasure_commands.hpp"
 #include "nodes/command_line/front_command.hpp"
 #include "nodes/command_line/help_layout.hpp"
+#include "nodes/command_line/key_command.hpp"
 #include "nodes/command_line/setup_command.hpp"
 #include "nodes/command_line/simulation_command.hpp"
 #include "nodes/command_line/tenant_commands.hpp"
@@ -37,6 +38,8 @@ std::string general_notes() {
            "A command will not create data in the default data directory if that directory holds a "
            "cluster's nodes, or if --config names a cluster that has never run on this machine. "
            "Use --data-dir to choose a directory explicitly.\n"
+           "An encrypted data directory needs its key, from --config or from the file in "
+           "TOUCHLINE_KEY_FILE.\n"
            "Results go to standard output. Progress, logs and errors go to standard error. The "
            "exit status is 0 on success, 1 if the command fails or is refused, 2 for a usage "
            "error, and 130 if Ctrl-C interrupts it before it has finished.";
@@ -59,6 +62,7 @@ int run_program(int argc, char** argv) {
   add_setup_command(app, chosen);
   front::add_front_command(app, args, chosen);
   add_cluster_commands(app, chosen);
+  add_key_command(app, chosen);
   add_membership_commands(app, args, chosen);
   add_account_commands(app, args, chosen);
   app.group(help_groups::inspect);

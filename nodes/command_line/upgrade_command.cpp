@@ -10,6 +10,7 @@
 #include "nodes/records/directory_copy.hpp"
 #include "nodes/records/reading_check.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "nodes/security/storage_keys.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "text/counted.hpp"
 
@@ -37,8 +38,13 @@ std::optional<bool> check_records(common_options options, std::optional<connecti
     // A process that works on the directory, and lets others in, is asked instead.
     auto beside = options.config.data_directory;
     beside += ".upgrade-check";
-    auto made = directory_copy::make(options.config.data_directory, beside,
-                                     ". To check a running cluster, use --connect HOST:PORT.");
+    auto made
+      = load_storage_keys(options.config.encryption)
+          .map_error([](const key_error& why) { return why.text; })
+          .and_then([&](const storage::store_keys& keys) {
+            return directory_copy::make(options.config.data_directory, beside, keys,
+                                        ". To check a running cluster, use --connect HOST:PORT.");
+          });
     if (!made && running) {
       options.connect = std::move(running);
       why_not_copied = ' ' + made.error();

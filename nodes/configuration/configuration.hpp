@@ -4,6 +4,7 @@
 
 #include "actors/runtime/options.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
+#include "nodes/configuration/encryption_settings.hpp"
 #include "nodes/configuration/log_settings.hpp"
 #include "nodes/configuration/trace_settings.hpp"
 #include "text/program_name.hpp"
@@ -25,6 +26,8 @@ struct configuration {
   std::filesystem::path data_directory = program_name() + "-data";
   /// Go on without what a damaged data directory lacks. Said on the command line, for one start.
   bool accept_loss = false;
+  /// Where the keys of data directories come from; see `load_storage_keys`.
+  encryption_settings encryption;
   /// What the node is called in the records of what it handled.
   std::string node = "node-1";
   actors::runtime_options runtime;

@@ -1,6 +1,6 @@
 #include "nodes/records/directory_copy.hpp"
 
-#include "storage/data_directory.hpp"
+#include "storage/directory_key.hpp"
 #include "storage/private_files.hpp"
 
 #include <system_error>
@@ -10,10 +10,13 @@ namespace touchline::nodes {
 namespace fs = std::filesystem;
 
 tl::expected<std::unique_ptr<directory_copy>, std::string> directory_copy::make(
-  const fs::path& directory, const fs::path& to, const std::string& advice) {
-  auto taken = storage::data_directory::take(directory);
+  const fs::path& directory, const fs::path& to, const storage::store_keys& keys,
+  const std::string& advice) {
+  auto taken = storage::take_with_keys(directory, keys);
   if (!taken)
-    return tl::unexpected{taken.error().text + advice};
+    return tl::unexpected{
+      taken.error().text
+      + (taken.error().code == storage::error_code::incompatible ? "." : advice)};
   std::unique_ptr<directory_copy> out{new directory_copy};
   out->path_ = to;
   std::error_code failed;

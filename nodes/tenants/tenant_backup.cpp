@@ -47,13 +47,16 @@ tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_
   std::set wanted{tenant};
   what.wanted
     = [&wanted](std::string_view address) { return wanted.contains(policy().tenant_of(address)); };
+  // Nobody can read what a killed process leaves in TMPDIR.
+  const storage::store_keys temporary_keys{storage::encryption_key::generate()};
   // Which tenants are joined is known only from their data, so each discovery costs another pass.
   for (;;) {
     const rebuild_folder folder;
     if (folder.path().empty())
       return tl::unexpected{
         std::string{"Cannot create a temporary folder. Set TMPDIR to a writable folder."}};
-    const directory_request where{.directory = folder.path() / "data", .accept_problems = true};
+    const directory_request where{
+      .directory = folder.path() / "data", .storage_keys = temporary_keys, .accept_problems = true};
     auto restored = open().and_then(
       [&](const auto& records) { return restore_directory(*records, what, where); });
     if (!restored)
@@ -62,6 +65,7 @@ tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_
       return backed_up_tenant{std::move(*restored), {}};
     storage::lmdb_options options;
     options.path = where.directory;
+    options.keys = temporary_keys;
     const auto store = storage::lmdb_store::open(options);
     if (!store)
       return tl::unexpected{store.error().text + '.'};

@@ -8,6 +8,7 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/command_line/standard_output.hpp"
+#include "nodes/security/storage_keys.hpp"
 #include "server/commands/import_questions.hpp"
 #include "server/imports/interpretation_report.hpp"
 #include "server/imports/played_output.hpp"
@@ -53,11 +54,15 @@ std::string sponsor_lines(const played_season& season) {
   return out;
 }
 
-tl::expected<void, std::string> forget(const std::filesystem::path& directory) {
+tl::expected<void, std::string> forget(const nodes::configuration& config) {
+  const auto& directory = config.data_directory;
   if (!std::filesystem::exists(directory / "data.mdb"))
     return {};
+  const auto keys = nodes::load_storage_keys(config.encryption);
+  if (!keys)
+    return tl::unexpected{keys.error().text};
   // Damaged data may be deleted, but not another application's.
-  if (auto own = cluster::check_directory_owner(directory); !own)
+  if (auto own = cluster::check_directory_owner(directory, *keys); !own)
     return tl::unexpected{own.error().text + '.'};
   // Not below a process that works on it.
   auto taken = storage::data_directory::take(directory);
@@ -162,7 +167,7 @@ int run_default_node(const season_options& options, bool fresh, const season_gue
   if (!job || job->refused())
     return fail(job ? obstacle_text(*job) : job.error());
   if (fresh)
-    if (auto done = forget(options.config.data_directory); !done)
+    if (auto done = forget(options.config); !done)
       return fail(done.error());
   auto access = open_access(options, static_cast<bool>(let_in));
   if (!access)

@@ -12,4 +12,5 @@ touchline_busy_tests(cluster_purge_test)
 # Backups and tenants' files.
 
 # Encryption at rest.
+touchline_node_test(encryption_test erasure/encryption_test.mjs LABELS cluster)
 

@@ -4,6 +4,7 @@
 
 #include "storage/layout.hpp"
 #include "storage/lmdb_store.hpp"
+#include "storage/value_cipher.hpp"
 #include "tests/storage/fixtures.hpp"
 
 #include <fcntl.h>
@@ -224,12 +225,12 @@ BOOST_AUTO_TEST_CASE(a_directory_that_nobody_can_write_to_is_refused) {
 }
 
 BOOST_AUTO_TEST_CASE(a_store_of_an_older_or_newer_format_is_refused) {
-  for (const auto format : {oldest_format - 1, store_format + 1}) {
+  for (const auto format : {oldest_format - 1, encrypted_format + 1}) {
     const temporary_folder folder;
     write_foreign_file(folder.path(), std::string{seal_key}, encode_seal({format, 1}));
     const auto error = refusal(folder.path());
     BOOST_TEST((error.code == error_code::incompatible));
-    for (const auto number : {format, store_format})
+    for (const auto number : {format, encrypted_format})
       BOOST_TEST(error.text.find("format " + std::to_string(number)) != std::string::npos,
                  error.text);
   }

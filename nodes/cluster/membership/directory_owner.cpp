@@ -3,6 +3,7 @@
 #include "nodes/application/application_name.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
+#include "storage/directory_key.hpp"
 
 #include <string>
 #include <utility>
@@ -51,9 +52,14 @@ storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
   return storage::lmdb_store::open(options);
 }
 
-storage::result<void> check_directory_owner(const std::filesystem::path& directory) {
+storage::result<void> check_directory_owner(const std::filesystem::path& directory,
+                                            const storage::store_keys& keys) {
+  if (const auto taken = storage::take_with_keys(directory, keys);
+      !taken && taken.error().code == storage::error_code::incompatible)
+    return tl::unexpected{taken.error()};
   storage::result<void> checked;
   storage::lmdb_options options;
+  options.keys = keys;
   options.path = directory;
   // The precondition always fails, so that the store is not opened for writing.
   options.precondition = [&](const storage::store& store) -> storage::result<void> {

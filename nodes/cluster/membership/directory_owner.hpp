@@ -15,8 +15,10 @@ namespace touchline::cluster {
 storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
   storage::lmdb_options options, const std::filesystem::path& original = {});
 
-/// Fails only if the directory can be read and belongs to another application. Changes nothing.
-storage::result<void> check_directory_owner(const std::filesystem::path& directory);
+/// Fails only if the directory needs another key, or can be read and belongs to another
+/// application. Changes nothing.
+storage::result<void> check_directory_owner(const std::filesystem::path& directory,
+                                            const storage::store_keys& keys);
 
 /// Adds the row that names this process's application as the directory's owner.
 void put_directory_owner(storage::write_batch& batch);

@@ -23,21 +23,6 @@ uint64_t stored_purge(const storage::store& from, std::string_view row) {
   return bytes.size() == storage::position_bytes ? storage::read_big_endian(bytes) : 0;
 }
 
-/// An `upgrade check` or a restore that was killed leaves its working copy behind.
-storage::result<void> remove_working_copies(const fs::path& directory) {
-  constexpr std::string_view checked = ".upgrade-check";
-  const auto with_slash = directory / "";
-  for (const auto& copy :
-       {with_slash.parent_path().concat(checked), with_slash / checked, with_slash / "restoring"}) {
-    std::error_code failed;
-    if (std::error_code hidden; fs::exists(copy, hidden))
-      fs::remove_all(copy, failed);
-    if (failed)
-      return tl::unexpected{storage::system_error(failed.value(), "remove", copy)};
-  }
-  return {};
-}
-
 } // namespace
 
 refusal purge_refusal(storage::storage_error why) {
@@ -116,7 +101,7 @@ void file_purge::work() {
 tl::expected<void, refusal> file_purge::purge_own_files(uint64_t number) {
   if (progress().own_files >= number)
     return {};
-  return remove_working_copies(options_.path)
+  return storage::remove_working_copies(options_.path)
     .and_then([this] { return storage::purge(store_, [this] { return is_stopping(); }); })
     .map_error(purge_refusal)
     .and_then([&] { return note_done(purged_row, number); })
