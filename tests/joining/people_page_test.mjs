@@ -101,7 +101,9 @@ test('one invitation covers a club’s teams in two divisions, and can be handed
   await page.fill('input[name=name]', 'Mia Lund');
   await tap('Hand over');
   await page.locator('.person', { hasText: 'Mia Lund' }).locator('.invitation').waitFor();
-  assert.equal((await get('/v1/accounts/u14%2Fjo-smith')).active, false);
+  const handedOver = (await get('/v1/accounts')).accounts.find(x => x.name === 'Mia Lund');
+  assert.match(handedOver.account, /^u14\/official-\d+$/u);
+  assert.equal(handedOver.active, false);
 
   await tap('Create links for 6 clubs without an official');
   await sees('6 links to send');

@@ -49,6 +49,7 @@ before(
     page.expectsRefusals = true;
     await page.goto(await front.firstLink());
     await page.fill('input[name=name]', 'Erika Muster');
+    await page.fill('input[name=account]', 'erika-muster');
     await page.fill('input[name=password]', 'a whole sentence');
     await page.click('button[type=submit]');
     await page.waitForSelector('a[aria-label^="Account erika-muster"]');

@@ -87,7 +87,7 @@ test('the first person with the code of the start becomes the administrator', as
   await page.click('.first-steps a');
   await page.fill('input[name=code]', 'AAAA-BBBB-CCCC');
   await page.fill('input[name=name]', 'Erika Muster');
-  assert.equal(await page.inputValue('input[name=account]'), 'erika-muster');
+  assert.equal(await page.inputValue('input[name=account]'), 'admin');
   await page.fill('input[name=password]', password);
   await page.click('button[type=submit]');
   assert.match(await page.innerText('.bad-words'), /set-up code is not correct/);
@@ -98,6 +98,7 @@ test('the first person with the code of the start becomes the administrator', as
   const code = await page.inputValue('input[name=code]');
   await page.fill('input[name=code]', code.toLowerCase().replaceAll('-', ' '));
   await page.fill('input[name=name]', 'Erika Muster');
+  await page.fill('input[name=account]', 'erika-muster');
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
   await page.waitForSelector('input[name=clubs], textarea[name=clubs]');

@@ -1,6 +1,7 @@
 // The commands that invite people to a league, and which accounts belong to which club.
 import { read } from '../components/data.js';
 import { pyramidOf, pyramidOfAccount, refreshAccounts } from '../office/catalogue.js';
+import { newUserName } from '../office/keys.js';
 import { emailLanguage, mailIn } from '../office/mail.js';
 import { send } from '../office/outbox.js';
 import { competitionsByTeam, teamId } from './league_season.js';
@@ -15,9 +16,6 @@ import { competitionsByTeam, teamId } from './league_season.js';
  */
 
 /** @typedef {{name: string, contact: string}} Person */
-
-/** Leaves room for a number behind it. */
-const longestUserName = 56;
 
 export const accountPath = account => '/v1/accounts/' + encodeURIComponent(account);
 
@@ -122,22 +120,16 @@ export async function handOver(account, person) {
 }
 
 /**
- * Creates an account with a user name made of the person's name.
+ * Creates an account with a new user name.
  * @param {string} pyramid
  * @param {Person} person
  * @param {{role: string, teams?: string[]}} rights
  * @param {any[]} accounts Those that exist.
  */
 export async function createAccount(pyramid, person, rights, accounts) {
-  const words = person.name
-    .normalize('NFD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
-    .match(/[a-z0-9]+/gu);
-  const first = `${pyramid}/${(words ?? ['user']).join('-').slice(0, longestUserName)}`;
   const taken = new Set(accounts.map(x => x.account));
-  for (let number = 1; ; ++number) {
-    const account = number === 1 ? first : `${first}-${number}`;
+  for (;;) {
+    const account = `${pyramid}/${newUserName(rights.role)}`;
     if (taken.has(account)) continue;
     const outcome = await sendAboutAccounts({
       method: 'POST',

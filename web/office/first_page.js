@@ -9,7 +9,6 @@ import {
   passwordField,
   SecretForm
 } from '../components/secret_form.js';
-import { keyOf } from './keys.js';
 import { texts } from './texts.js';
 
 const newPassword = () =>
@@ -45,30 +44,11 @@ export const FirstAccountPage = ({ code, entered }) =>
       spellcheck: false,
       class: 'code'
     }),
-    field(
-      'name',
-      texts.first.name,
-      {
-        autocomplete: 'name',
-        onInput: event => {
-          // A suggestion, until somebody writes his own.
-          const account = event.currentTarget.form.elements.account;
-          if (!account.dataset.own) account.value = keyOf(event.currentTarget.value);
-        }
-      },
-      texts.audience.administrators
-    ),
+    field('name', texts.first.name, { autocomplete: 'name' }, texts.audience.administrators),
     field(
       'account',
       texts.first.account,
-      {
-        autocomplete: 'username',
-        autocapitalize: 'none',
-        spellcheck: false,
-        onInput: event => {
-          event.currentTarget.dataset.own = 'yes';
-        }
-      },
+      { defaultValue: 'admin', autocomplete: 'username', autocapitalize: 'none', spellcheck: false },
       texts.first.accountHelp
     ),
     newPassword()

@@ -3,7 +3,7 @@
 import { isByGoals } from '../match_rules.js';
 import { day } from '../words.js';
 import { isOfficial, me, pyramidOf } from './catalogue.js';
-import { keyOf } from './keys.js';
+import { keyOf, newUserName } from './keys.js';
 import { drawKey } from './outbox.js';
 import { texts } from './texts.js';
 import { today } from './weeks.js';
@@ -109,8 +109,8 @@ const hints = {
   },
   'account.create': {
     needs: 'name role',
-    adds: ({ account, role, name }, { league }) => ({
-      account: account ?? (role === 'OPERATOR' ? '' : pyramidOf(league) + '/') + newKey(name)
+    adds: ({ account, role }, { league }) => ({
+      account: account ?? (role === 'OPERATOR' ? '' : pyramidOf(league) + '/') + newUserName(role)
     })
   }
 };
