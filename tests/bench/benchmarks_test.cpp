@@ -36,6 +36,7 @@ const std::map<std::string, std::vector<std::string>>& short_runs() {
     {"bench_pyramid", {"1"}},
     {"bench_idle_memory", {"100"}},
     {"bench_cluster_throughput", {"1", "touchline"}},
+    {"bench_cluster_encryption", {"1", "1"}},
     {"bench_cluster_partitions", {"1"}},
     {"bench_cluster_failover", {"1", "0", "touchline"}},
     {"bench_cluster_catch_up", {"2000"}}};

@@ -12,5 +12,6 @@ touchline_busy_tests(cluster_purge_test)
 # Backups and tenants' files.
 
 # Encryption at rest.
+touchline_test(encrypted_store_test SOURCES encrypted_store_test.cpp LINKS touchline_storage APART encrypted_full_disk_test)
 touchline_node_test(encryption_test erasure/encryption_test.mjs LABELS cluster)
 

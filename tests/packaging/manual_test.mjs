@@ -11,7 +11,7 @@ import { eventually } from '../page/real_cluster.mjs';
 import { BootedRoot, whyNoContainer } from './booted_root.mjs';
 import { PrintedLines } from './printed_lines.mjs';
 
-const pages = ['install', 'https', 'accounts', 'email', 'cluster', 'backup', 'storage', 'upgrade', 'monitoring', 'shell'];
+const pages = ['install', 'https', 'accounts', 'email', 'cluster', 'backup', 'storage', 'encryption', 'upgrade', 'monitoring', 'shell'];
 const manual = new PrintedLines(pages.map(x => `${x}.md`));
 
 /** Lines that are not meant for a server made by setup. */
@@ -265,6 +265,27 @@ step('an upgrade restarts the node, unless policy-rc.d forbids it', async () => 
   fs.rmSync(server.file('/usr/sbin/policy-rc.d'));
   assert.match(type('upgrade', 'Upgrade the nodes', /./, { fill }), /The upgrade is finished/);
   assert.notEqual(mainProcess(), before);
+});
+
+step('one server of three is encrypted, with a key file and then with a credential', async () => {
+  const id = type('encryption', 'Switch encryption on', /./, { block: 1 }).match(/key (\w{16})/)[1];
+  const blocks = blocksOf(read('docs/operator/encryption.md')).map(x => x.content);
+  const file = server.file('/etc/touchline/touchline.conf');
+  const section = blocks.find(x => x.startsWith('touchline {')).trim().slice(0, -1);
+  const encrypted = fs.readFileSync(file, 'utf8').replace('touchline {', section);
+  fs.writeFileSync(file, encrypted);
+  assert.ok(type('encryption', 'Switch encryption on').includes(`Encryption: key ${id}`));
+  await works(`sudo touchline nodes | grep 'key ${id}'`);
+
+  const credential = blocks.find(x => x.startsWith('LoadCredential'));
+  server.write('/etc/systemd/system/touchline.service.d/key.conf', `[Service]\n${credential}`);
+  fs.writeFileSync(file, encrypted.replace(/key-file = .*/, 'key-credential = "storage-key"'));
+  server.run('sudo systemctl daemon-reload; sudo systemctl restart touchline');
+  await works(`sudo touchline nodes | grep 'key ${id}'`);
+
+  fs.writeFileSync(file, encrypted.replace('key-file', 'old-key-file'));
+  server.run('sudo systemctl restart touchline');
+  await hasThreeCopies();
 });
 
 const emptyOthers = () =>
