@@ -22,6 +22,13 @@ result<bool> archive_planner::plan_rewrite(const stream_rewrite& rewrite) {
     return tl::unexpected{!unarchived ? unarchived.error() : !last ? last.error() : stored.error()};
   if (rewrite.make_record && *unarchived > 0)
     return plan_entity(address).map([](work) { return false; });
+  if (const auto position = rewrite.tombstone_position) {
+    if (*last == 0 && *position > 0)
+      out_.batch.put_tombstone(address, *position, rewrite.tombstone_record);
+    else if (*last == 0 && *unarchived == 0)
+      out_.batch.erase_row(table::tombstones, address);
+    return true;
+  }
   const auto editor = rewrite.make_editor();
   const auto& snapshot = *stored;
   if (snapshot)

@@ -38,6 +38,9 @@ struct stream_rewrite {
   /// refused. Leave it empty for a store that is not in use: its rows are changed wherever they
   /// are.
   std::function<std::string(std::uint64_t position)> make_record = {};
+  /// For an address without records: the position of a tombstone to write, or 0 to remove it.
+  std::optional<std::uint64_t> tombstone_position = {};
+  std::string tombstone_record = {};
 };
 
 } // namespace touchline::storage

@@ -14,22 +14,18 @@ namespace {
 constexpr int64_t max_redaction_drain_ms = 2'000;
 
 storage::stream_rewrite rewrite_for(const EntityRedact& message, Record closing) {
-  auto redactor = std::make_shared<const person_redactor>(
-    std::vector(message.subjects().begin(), message.subjects().end()), message.keeps_identified());
-  return {message.address(),
-          [address = message.address(), redactor = std::move(redactor)] {
-            return std::make_unique<redaction_editor>(address, redactor);
-          },
-          [closing = std::move(closing)](uint64_t position) {
-            auto record = closing;
-            record.set_position(position);
-            // One command can append several of these records.
-            auto& cause = *record.mutable_cause();
-            cause.set_id(cause.id() + '-' + std::to_string(position));
-            cause.set_correlation(cause.id());
-            record.mutable_answer();
-            return record.SerializeAsString();
-          }};
+  auto rewrite = rewrite_of(message);
+  rewrite.make_record = [closing = std::move(closing)](uint64_t position) {
+    auto record = closing;
+    record.set_position(position);
+    // One command can append several of these records.
+    auto& cause = *record.mutable_cause();
+    cause.set_id(cause.id() + '-' + std::to_string(position));
+    cause.set_correlation(cause.id());
+    record.mutable_answer();
+    return record.SerializeAsString();
+  };
+  return rewrite;
 }
 
 } // namespace

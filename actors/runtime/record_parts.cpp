@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/pseudonym.hpp"
 
 #include <google/protobuf/message.h>
 
@@ -29,7 +30,7 @@ record_parts::record_parts(const std::string& address, stored_visitor visitor)
   const auto kind = kind_of(address);
   if (const auto* found = installed_kinds().find(kind))
     prototype_ = found->create();
-  if (kind == "identity")
+  if (address.starts_with(account_address({})))
     owner_ = address.substr(kind.size() + 1);
 }
 

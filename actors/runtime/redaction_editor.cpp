@@ -1,6 +1,7 @@
 #include "actors/runtime/redaction_editor.hpp"
 
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/deletion.hpp"
 
 #include <utility>
 
@@ -17,6 +18,23 @@ bool parse_stored(Message& message, std::string_view bytes) {
 
 bool is_redaction(const Record& record) {
   return record.cause().message() == number_of<EntityRedact>;
+}
+
+storage::stream_rewrite rewrite_of(const EntityRedact& request) {
+  storage::stream_rewrite rewrite{
+    request.address(),
+    [address = request.address(), redactor = std::make_shared<const person_redactor>(request)] {
+      return std::make_unique<redaction_editor>(address, redactor);
+    }};
+  if (request.has_tombstone_position()) {
+    Record ending;
+    ending.set_position(request.tombstone_position());
+    ending.mutable_cause()->set_message(number_of<EntityDelete>);
+    ending.set_ends_entity(true);
+    rewrite.tombstone_position = ending.position();
+    rewrite.tombstone_record = ending.SerializeAsString();
+  }
+  return rewrite;
 }
 
 redaction_editor::redaction_editor(const std::string& address,
@@ -54,13 +72,15 @@ std::optional<std::string> redaction_editor::edit_record(uint64_t position,
 
 /// The inbox marks stay, because a restore can have corrected them.
 std::optional<std::string> redaction_editor::edit_snapshot() {
-  if (!rebuilt_ || !is_snapshot_outdated_)
+  if (!rebuilt_)
     return std::nullopt;
-  auto state = rebuilt_->save();
-  if (state == snapshot_.state())
-    return std::nullopt;
-  snapshot_.set_state(std::move(state));
-  return snapshot_.SerializeAsString();
+  auto is_changed = redactor_->renamer().rename(snapshot_);
+  if (is_snapshot_outdated_) {
+    auto state = rebuilt_->save();
+    is_changed = is_changed || state != snapshot_.state();
+    snapshot_.set_state(std::move(state));
+  }
+  return is_changed ? std::optional{snapshot_.SerializeAsString()} : std::nullopt;
 }
 
 std::optional<std::string> redaction_editor::edit_dead_letter(std::string_view bytes) {
@@ -68,6 +88,7 @@ std::optional<std::string> redaction_editor::edit_dead_letter(std::string_view b
   if (!parse_stored(letter, bytes))
     return std::nullopt;
   auto is_changed = parts_.visit(letter);
+  is_changed |= redactor_->renamer().rename(letter);
   is_changed |= letter.has_cause() && forget_network_address(*letter.mutable_cause());
   return is_changed ? std::optional{letter.SerializeAsString()} : std::nullopt;
 }
@@ -81,11 +102,13 @@ std::optional<std::string> redaction_editor::edit_tombstone(std::string_view byt
 
 bool redaction_editor::is_in_snapshot(std::string_view snapshot) {
   EntitySnapshot stored;
-  return parse_stored(stored, snapshot) && parts_.visit_state(stored.state());
+  return parse_stored(stored, snapshot)
+         && (parts_.visit_state(stored.state()) || redactor_->renamer().rename(stored));
 }
 
 bool redaction_editor::redact(Record& record) {
   auto is_changed = parts_.visit(record);
+  is_changed |= redactor_->renamer().rename(record);
   is_changed |= record.has_cause() && forget_network_address(*record.mutable_cause());
   for (auto& sent : *record.mutable_outgoing())
     is_changed |= sent.has_flow() && forget_network_address(*sent.mutable_flow());

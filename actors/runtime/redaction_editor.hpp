@@ -15,6 +15,9 @@ namespace touchline::actors {
 /// that stream, or copied it, must read it again from the start.
 bool is_redaction(const Record& record);
 
+/// What a request does to a store that is not in use. See `stream_rewrite::make_record`.
+storage::stream_rewrite rewrite_of(const EntityRedact& request);
+
 /// The snapshot is rebuilt from the changed records rather than edited, because a state can be
 /// sorted or summed by name.
 class redaction_editor final : public storage::stream_editor {

@@ -54,8 +54,23 @@ bool hashed_words::equals(const Fingerprint& wanted, std::string_view salt) cons
   return sums_.size() - 1 == wanted.words() && contains(wanted, salt);
 }
 
+bool has_person_id(const ErasureSubject& subject, std::string_view id) {
+  return !id.empty() && std::ranges::any_of(subject.person_ids(), [&](const std::string& own) {
+    return own == id || (is_pseudonym(own) && own == pseudonym_of(id, subject.id()));
+  });
+}
+
+bool deletes_entity(const Erasure& erasure, std::string_view address) {
+  const auto prefix = account_address({});
+  return lists(erasure.entities(), address)
+         || (address.starts_with(prefix)
+             && lists(erasure.entities(),
+                      account_address(
+                        pseudonym_of(address.substr(prefix.size()), erasure.subject().id()))));
+}
+
 bool identifies(const ErasureSubject& subject, const person_reference& person) {
-  if (lists(subject.person_ids(), person.id))
+  if (has_person_id(subject, person.id))
     return true;
   if (person.name.empty() || lists(subject.other_ids(), person.id)
       || (person.id.empty() && lists(subject.other_groups(), person.group)))
@@ -75,9 +90,16 @@ bool is_struck_class(Personal kind) {
   return kind == FREE_TEXT || kind == DOCUMENT_TEXT || kind == DERIVED_TEXT;
 }
 
-person_redactor::person_redactor(std::vector<ErasureSubject> subjects, bool keeps_identified)
+person_redactor::person_redactor(std::vector<ErasureSubject> subjects, bool keeps_identified,
+                                 account_renamer renamer)
   : subjects_{std::move(subjects)},
-    keeps_identified_{keeps_identified} {}
+    keeps_identified_{keeps_identified},
+    renamer_{std::move(renamer)} {}
+
+person_redactor::person_redactor(const EntityRedact& request)
+  : person_redactor{{request.subjects().begin(), request.subjects().end()},
+                    request.keeps_identified(),
+                    account_renamer{request}} {}
 
 bool person_redactor::redact(const message_part& part) const {
   const auto subject = std::ranges::find_if(
@@ -85,6 +107,8 @@ bool person_redactor::redact(const message_part& part) const {
   const auto is_erased = subject != subjects_.end() && !keeps_identified_;
   const auto is_anonymous = part.id().empty() && part.name().empty();
   return part.edit([&](const classified_field& field, std::string& value) {
+    if (field.personal != EMBEDDED_MESSAGE && renamer_.rename(value))
+      return true;
     if (field.personal == PERSON_NAME)
       return is_erased && std::exchange(value, subject->replacement()) != subject->replacement();
     if (field.personal != PERSON_DETAIL)
@@ -114,7 +138,7 @@ bool person_redactor::redact(Personal kind, std::string& text) const {
 }
 
 bool person_redactor::is_erased_id(const std::string& id) const {
-  return std::ranges::any_of(subjects_, [&id](const auto& x) { return lists(x.person_ids(), id); });
+  return std::ranges::any_of(subjects_, [&id](const auto& x) { return has_person_id(x, id); });
 }
 
 bool person_redactor::is_mentioned(std::string_view text) const {

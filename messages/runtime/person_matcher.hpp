@@ -3,6 +3,7 @@
 
 #include "messages/runtime/erasure.hpp"
 #include "messages/runtime/personal_fields.hpp"
+#include "messages/runtime/pseudonym.hpp"
 
 #include <cstdint>
 #include <string>
@@ -33,6 +34,12 @@ private:
   std::vector<uint64_t> sums_;
 };
 
+/// Whether an id is one of the subject's, or a user name whose pseudonym is.
+bool has_person_id(const ErasureSubject& subject, std::string_view id);
+
+/// Whether an erasure deletes the entity, which it may list under a pseudonym.
+bool deletes_entity(const Erasure& erasure, std::string_view address);
+
 /// Whether the subject is meant: by their id, or by their name without a namesake's id or group.
 bool identifies(const ErasureSubject& subject, const person_reference& person);
 
@@ -46,7 +53,11 @@ bool is_struck_class(Personal kind);
 class person_redactor {
 public:
   /// See EntityRedact for `keeps_identified`.
-  person_redactor(std::vector<ErasureSubject> subjects, bool keeps_identified);
+  person_redactor(std::vector<ErasureSubject> subjects, bool keeps_identified,
+                  account_renamer renamer = {});
+  explicit person_redactor(const EntityRedact& request);
+
+  const account_renamer& renamer() const noexcept { return renamer_; }
 
   /// Returns whether it changed the part.
   bool redact(const message_part& part) const;
@@ -63,6 +74,7 @@ private:
 
   std::vector<ErasureSubject> subjects_;
   bool keeps_identified_;
+  account_renamer renamer_;
 };
 
 } // namespace touchline

@@ -1,5 +1,6 @@
 #include "nodes/command_line/erasure_commands.hpp"
 
+#include "messages/runtime/pseudonym.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/erasure/erasure_job.hpp"
@@ -17,8 +18,6 @@
 namespace touchline::nodes {
 
 namespace {
-
-constexpr int64_t erasure_settle_ms = 5'000;
 
 struct erasure_arguments {
   person_query query;
@@ -74,7 +73,7 @@ int start_erasure(const common_options& options, const erasure_arguments& args) 
   if (!args.is_confirmed)
     return fail("Nothing was changed. Use --yes to erase the person, which cannot be undone.");
   for (const auto& id : args.query.ids)
-    if (const auto account = "identity/" + id; access.store().last_position(account) != 0U)
+    if (const auto account = account_address(id); access.store().last_position(account) != 0U)
       survey->erasure.add_entities(account);
   const auto done = order_erasure(access, survey->erasure).and_then([&access] {
     return finish_erasures(access);

@@ -1,8 +1,9 @@
 #include "nodes/erasure/erasure_job.hpp"
 
 #include "actors/runtime/record_parts.hpp"
+#include "actors/runtime/tenant_loader.hpp"
 #include "nodes/access/tenant_deletion.hpp"
-#include "nodes/erasure/tenant_rewrite.hpp"
+#include "nodes/erasure/erasure_steps.hpp"
 #include "nodes/security/password.hpp"
 
 #include <algorithm>
@@ -15,15 +16,15 @@ namespace touchline::nodes {
 
 namespace {
 
-constexpr size_t ledger_id_bytes = 16;
+constexpr size_t erasure_command_id_bytes = 16;
 
 actors::client erasure_client(league_access& access) {
   return {access.system(), access.routes(), actors::system_clock(), access.sending()};
 }
 
 template <class Message>
-tl::expected<std::string, refusal> ask_ledger(actors::client& client, Message message) {
-  auto reply = client.ask(random_hex(ledger_id_bytes), std::move(message));
+tl::expected<std::string, refusal> ask_for_body(actors::client& client, Message message) {
+  auto reply = client.ask(random_hex(erasure_command_id_bytes), std::move(message));
   if (!reply.ok())
     return refuse(reply.code, reply.text);
   return std::move(reply.body);
@@ -36,25 +37,26 @@ tl::expected<void, refusal> advance_erasures(actors::client& client,
     ErasureAdvance advance;
     advance.set_id(erasure.subject().id());
     advance.set_stage(stage);
-    if (auto done = ask_ledger(client, std::move(advance)); !done)
+    if (auto done = ask_for_body(client, std::move(advance)); !done)
       return tl::unexpected{std::move(done.error())};
   }
   return {};
 }
 
-/// The entities are deleted last, because they hold the names and details to look for.
 tl::expected<void, refusal> rewrite_records(league_access& access, actors::client& client,
                                             std::span<const Erasure> erasures,
                                             const std::function<bool()>& stop) {
-  std::vector<ErasureSubject> subjects;
-  std::vector<std::string> entities;
-  for (const auto& erasure : erasures) {
-    subjects.push_back(erasure.subject());
-    entities.insert(entities.end(), erasure.entities().begin(), erasure.entities().end());
-  }
-  return rewrite_tenant(access, client, erasures.front().tenant(), std::move(subjects), stop)
-    .and_then([&] { return delete_entities(access, entities, stop); })
-    .and_then([&] { return advance_erasures(client, erasures, ERASURE_REWRITTEN); });
+  const auto redact = [&](EntityRedact request) {
+    const auto& routes = access.routes();
+    request.set_loader(actors::loader_key(routes.index_of(request.address()), routes.partitions()));
+    return ask_for_body(client, std::move(request)).map([](const std::string&) {});
+  };
+  // Another tenant's flows may be stuck, so a timeout is no reason to give up.
+  const erasure_site site{access.store(), [&access] { access.settle(erasure_settle_ms); }, redact,
+                          [&](const auto& x) { return delete_entities(access, x, stop); }, stop};
+  return run_erasure_steps(site, {erasures.begin(), erasures.end()}).and_then([&] {
+    return advance_erasures(client, erasures, ERASURE_REWRITTEN);
+  });
 }
 
 /// The same for callers that finish the same erasures, so that they share one purge.
@@ -84,12 +86,12 @@ tl::expected<void, refusal> order_erasure(league_access& access, const Erasure& 
   ErasureOrder order;
   *order.mutable_erasure() = erasure;
   auto client = erasure_client(access);
-  return ask_ledger(client, std::move(order)).map([](const std::string&) {});
+  return ask_for_body(client, std::move(order)).map([](const std::string&) {});
 }
 
 tl::expected<Erasures, refusal> pending_erasures(league_access& access) {
   auto client = erasure_client(access);
-  return ask_ledger(client, ErasureList{}).map([](const std::string& bytes) {
+  return ask_for_body(client, ErasureList{}).map([](const std::string& bytes) {
     Erasures out;
     out.ParseFromString(bytes);
     return out;

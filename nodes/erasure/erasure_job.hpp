@@ -13,6 +13,9 @@ namespace touchline::nodes {
 /// People of one tenant who are removed in the same pass over its records.
 inline constexpr size_t max_people_per_pass = 200;
 
+/// How long to wait for committed records to become readable, in milliseconds.
+inline constexpr int64_t erasure_settle_ms = 5'000;
+
 /// The refusal of any erasure while the application has text fields without a `personal` class.
 std::optional<refusal> check_classified();
 

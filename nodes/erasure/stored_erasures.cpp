@@ -2,7 +2,9 @@
 
 #include "actors/runtime/erasure_ledger.hpp"
 #include "actors/runtime/redaction_editor.hpp"
-#include "nodes/erasure/subject.hpp"
+#include "actors/runtime/storage_refusal.hpp"
+#include "nodes/erasure/erasure_steps.hpp"
+#include "nodes/erasure/stored_tenant.hpp"
 
 #include <map>
 #include <set>
@@ -12,45 +14,19 @@ namespace touchline::nodes {
 
 namespace {
 
-/// Returns whether anything changed.
-storage::result<bool> rewrite_in_store(storage::store& from, const std::string& address,
-                                       const std::shared_ptr<const person_redactor>& redactor) {
+/// Adds the address to `changed` if anything changed.
+storage::result<void> rewrite_in_store(storage::store& from, const EntityRedact& redaction,
+                                       std::set<std::string>& changed) {
   storage::archive_request request;
-  request.rewrite = {address, [&address, &redactor] {
-                       return std::make_unique<actors::redaction_editor>(address, redactor);
-                     }};
-  for (auto is_changed = false;;) {
+  request.rewrite = actors::rewrite_of(redaction);
+  for (auto at_end = false; !at_end;) {
     const auto step = from.plan_archiving(request);
-    if (!step)
-      return tl::unexpected{step.error()};
-    if (step->batch.empty())
-      return is_changed;
+    if (!step || step->batch.empty())
+      return step.map([](const auto&) {});
     if (auto written = from.commit({&step->batch, 1}); !written)
-      return tl::unexpected{std::move(written.error())};
-    is_changed = true;
-    if (step->at_end)
-      return true;
-  }
-}
-
-storage::result<void> erase_in_tenant(storage::store& from, const std::string& tenant,
-                                      std::vector<ErasureSubject> subjects,
-                                      std::set<std::string>& changed) {
-  const auto people = read_sightings(from, tenant);
-  const auto entities = entities_of_tenant(from, tenant);
-  if (!people || !entities)
-    return tl::unexpected{!people ? people.error() : entities.error()};
-  for (auto& subject : subjects)
-    complete_subject(subject, *people);
-  for (const auto keeps_identified : {true, false}) {
-    const auto redactor = std::make_shared<const person_redactor>(subjects, keeps_identified);
-    for (const auto& [address, remains] : *entities) {
-      const auto is_changed = rewrite_in_store(from, address, redactor);
-      if (!is_changed)
-        return tl::unexpected{is_changed.error()};
-      if (*is_changed)
-        changed.insert(address);
-    }
+      return written;
+    changed.insert(redaction.address());
+    at_end = step->at_end;
   }
   return {};
 }
@@ -83,13 +59,23 @@ storage::result<std::vector<Erasure>> read_erasures(const storage::store& from) 
 }
 
 storage::result<uint64_t> erase_in_store(storage::store& from, std::span<const Erasure> erasures) {
-  std::map<std::string, std::vector<ErasureSubject>> by_tenant;
+  std::map<std::string, std::vector<Erasure>> by_tenant;
   for (const auto& erasure : erasures)
-    by_tenant[erasure.tenant()].push_back(erasure.subject());
+    by_tenant[erasure.tenant()].push_back(erasure);
   std::set<std::string> changed;
-  for (auto& [tenant, subjects] : by_tenant)
-    if (auto done = erase_in_tenant(from, tenant, std::move(subjects), changed); !done)
-      return tl::unexpected{std::move(done.error())};
+  std::optional<storage::storage_error> failure;
+  const auto redact = [&](const EntityRedact& request) {
+    return rewrite_in_store(from, request, changed).map_error([&failure](const auto& error) {
+      failure = error;
+      return actors::to_refusal(error);
+    });
+  };
+  const erasure_site site{
+    from, [] {}, redact, [](const auto&) { return tl::expected<void, refusal>{}; }, {}};
+  for (auto& [tenant, own] : by_tenant)
+    if (auto done = run_erasure_steps(site, std::move(own)); !done)
+      return tl::unexpected{
+        failure.value_or(storage::storage_error{.text = done.error().text.text()})};
   return changed.size();
 }
 

@@ -15,7 +15,7 @@ storage::result<std::vector<Erasure>> read_erasures(const storage::store& from);
 
 /// Removes the people from records, snapshots, tombstones and dead letters, and returns how many
 /// entities changed. The store keeps its format and its positions. It does not delete
-/// `Erasure::entities`, change the store's list of erasures, or clean its logs and free pages.
+/// `Erasure::entities`, add to the store's list of erasures, or clean its logs and free pages.
 storage::result<uint64_t> erase_in_store(storage::store& from, std::span<const Erasure> erasures);
 
 } // namespace touchline::nodes

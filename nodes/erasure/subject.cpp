@@ -93,7 +93,7 @@ void complete_subject(ErasureSubject& subject, std::span<const person_sighting> 
   for (const auto& person : people) {
     if (has_id(subject.other_ids(), person.id))
       other_groups.insert(person.group);
-    if (!has_id(subject.person_ids(), person.id))
+    if (!has_person_id(subject, person.id))
       continue;
     own_groups.insert(person.group);
     if (person.name != subject.replacement())

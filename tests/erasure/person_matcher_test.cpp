@@ -26,7 +26,10 @@ const std::vector<nodes::person_sighting> known_people{
 person_redactor redactor_of(const std::string& id, bool keeps_identified = false) {
   auto subject = nodes::make_subject("salt", {"u12", {id}}, known_people);
   nodes::complete_subject(subject, known_people);
-  return {{subject}, keeps_identified};
+  EntityRedact request;
+  *request.add_subjects() = subject;
+  request.set_keeps_identified(keeps_identified);
+  return person_redactor{request};
 }
 
 bool is_struck(std::string text, const std::string& id = "oak-1") {

@@ -5,6 +5,7 @@
 #include "actors/runtime/redaction_editor.hpp"
 #include "actors/runtime/tenant_loader.hpp"
 #include "actors/team_manager/team.hpp"
+#include "messages/referees.hpp"
 #include "messages/teams.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"
@@ -37,16 +38,19 @@ size_t traces_of(const storage::store& store, std::string_view text) {
     found += bytes.find(text) == std::string_view::npos ? 0 : 1;
     return true;
   };
-  for (const auto& address : addresses_with(store, "").value()) {
+  const auto addresses = addresses_with(store, "").value();
+  const auto letters = store.dead_letters("", 100).value();
+  const auto tombstones = store.tombstones("", 100).value();
+  for (const auto& address : addresses) {
     BOOST_TEST(read_whole_stream(store, address, [&](auto, auto bytes) {
                  return search(bytes);
                }).has_value());
     search(store.read_snapshot(address).value().value_or(storage::snapshot{}).bytes);
   }
-  for (const auto& letter : store.dead_letters("", 100).value())
+  for (const auto& letter : letters)
     search(letter.bytes);
-  for (const auto& tombstone : store.tombstones("", 100).value())
-    search(tombstone.bytes);
+  for (const auto& tombstone : tombstones)
+    search(tombstone.address + tombstone.bytes);
   return found;
 }
 
@@ -116,6 +120,13 @@ public:
       BOOST_TEST(traces_of(store(), text) == 0U, text);
     for (const auto* text : {"Bo Stays", "2015-01-01", "Wren Other"})
       BOOST_TEST(traces_of(store(), text) > 0U, text);
+  }
+
+  void copy_to(storage::store& copy) {
+    for (storage::content_piece piece; !piece.at_end;) {
+      piece = store().copy_content([](auto) { return true; }, piece.next_cursor, {}).value();
+      BOOST_TEST_REQUIRE(copy.commit({&piece.batch, 1}).has_value());
+    }
   }
 
   TeamDetails oak() {
@@ -211,24 +222,41 @@ BOOST_FIXTURE_TEST_CASE(commands_during_an_erasure_all_take_effect, youth_league
   BOOST_TEST(oak().balances(0).minor_units() == before - (5 * fines));
 }
 
-BOOST_FIXTURE_TEST_CASE(an_account_is_deleted_with_its_holder, youth_league) {
-  ask<AccountCreate>("account: 'u12/ref' role: VIEWER name: 'Rae Whistle' mail: 'rae@example.org'");
+BOOST_FIXTURE_TEST_CASE(an_account_goes_with_its_holder_and_so_does_its_user_name, youth_league) {
+  const std::string account = "u12/rae-whistle";
+  const auto create
+    = "account: '" + account + "' role: VIEWER name: 'Rae Whistle' mail: 'rae@example.org'";
+  ask<AccountCreate>(create);
   fine("write to RAE@example.org");
-  auto erasure = survey({"u12", {"u12/ref"}}).erasure;
-  erasure.add_entities("identity/u12/ref");
+  actors::client holder{access().system(), access().routes(), actors::system_clock()};
+  holder.speak_for({account, VIEWER, "http 192.0.2.7"});
+  AvailabilitySet dates;
+  dates.set_pyramid("u12");
+  dates.set_account(account);
+  dates.add_unavailable()->set_start("2099-01-01");
+  BOOST_TEST_REQUIRE(holder.ask("dates", dates).ok());
+  storage::memory_store older;
+  copy_to(older);
+  auto erasure = survey({"u12", {account}}).erasure;
+  erasure.add_entities(account_address(account));
   erase(erasure);
-  for (const auto* text : {"Whistle", "example.org"})
+  for (const auto* text : {"histle", "example.org", "192.0.2.7"})
     BOOST_TEST(traces_of(store(), text) == 0U, text);
-  BOOST_TEST(store().read_tombstone("identity/u12/ref").value().has_value());
+  const auto pseudonym = pseudonym_of(account, erasure.subject().id());
+  BOOST_TEST(store().read_tombstone(account_address(pseudonym)).value().has_value());
+  // The stored erasure has only the pseudonym, and still finds the account in older data.
+  BOOST_TEST(erase_in_store(older, read_erasures(store()).value()).has_value());
+  BOOST_TEST(traces_of(older, "example.org") == 0U);
+  // Somebody else can have the user name, and the email index accepts their messages.
+  ask<AccountCreate>(create);
+  BOOST_TEST(traces_of(store(), account_address(account)) > 0U);
+  BOOST_TEST(store().dead_letters("", 1).value().empty());
 }
 
 BOOST_FIXTURE_TEST_CASE(a_closed_store_is_erased_with_its_dead_letters, youth_league) {
   const auto erasure = survey().erasure;
   storage::memory_store copy;
-  for (storage::content_piece piece; !piece.at_end;) {
-    piece = store().copy_content([](auto) { return true; }, piece.next_cursor, {}).value();
-    BOOST_TEST_REQUIRE(copy.commit({&piece.batch, 1}).has_value());
-  }
+  copy_to(copy);
   SquadAdd refused;
   refused.mutable_player()->set_name("Wren Larkspur");
   DeadLetter letter;
