@@ -8,11 +8,16 @@ namespace touchline::nodes {
 
 namespace {
 
-std::string numbered_name(const BackupHead& head, const std::string& label) {
+std::string padded_number(std::uint32_t x) {
   constexpr std::size_t digits = 4;
-  auto number = std::to_string(head.number());
+  auto number = std::to_string(x);
   number.insert(0, digits - std::min(digits, number.size()), '0');
-  return number + '-' + label + backup_extension;
+  return number;
+}
+
+std::string numbered_name(const BackupHead& head, const std::string& label) {
+  const auto version = head.purges() == 0 ? "" : 'v' + padded_number(head.purges() + 1) + '-';
+  return padded_number(head.number()) + '-' + version + label + backup_extension;
 }
 
 /// A time without colons and spaces, for a file name.
@@ -52,6 +57,7 @@ std::string fixed_backup_name(const BackupHead& head) {
     return numbered_name(head, "since-" + time_label(time_text(head.earliest_ms())));
   if (head.since() != 0)
     return numbered_name(head, "merged");
+  // Also if it is full again, so that two writers cannot choose different names.
   return numbered_name(head, head.number() == 1 ? "full" : "incremental");
 }
 

@@ -18,6 +18,7 @@ inline constexpr std::size_t max_backups = 1'000;
 
 /// How their files end.
 inline constexpr const char* backup_extension = ".backup";
+inline constexpr const char* erasure_list_extension = ".erasures";
 
 /// A backup that is complete.
 struct stored_backup {
@@ -39,7 +40,7 @@ std::string dated_backup_name(const BackupHead& head);
 /// "0001-full.backup", "0002-incremental.backup" or "0031-merged.backup". Two writers of the same
 /// backup choose the same name, so a bucket can accept only one of them. After an expiry, a merged
 /// backup is named "0031-since-2026-12-23T143000.000Z.backup": of those with one number, the name
-/// that sorts last replaces the others.
+/// that sorts last replaces the others. After a purge, "v0002-" and so on follow the number.
 std::string fixed_backup_name(const BackupHead& head);
 
 /// Of `all` those that are needed for a moment: up to the first that covers it. All of them when

@@ -40,13 +40,13 @@ public:
     return {};
   }
 
-  backup_result<std::vector<listed_backup>> list() override {
+  backup_result<std::vector<listed_backup>> list(std::string_view extension) override {
     std::vector<listed_backup> out;
     std::error_code failed;
     std::error_code ignored;
     for (fs::directory_iterator at{folder_, failed}, end; !failed && at != end;
          at.increment(failed))
-      if (at->path().extension() == backup_extension)
+      if (at->path().extension() == extension)
         out.push_back({at->path().filename().string(), at->file_size(ignored)});
     if (failed == std::errc::not_a_directory)
       return backup_failure(name() + " is a file. Specify the backup folder instead.");
@@ -57,13 +57,19 @@ public:
 
   backup_result<fs::path> index_file(const listed_backup& x) override { return folder_ / x.name; }
 
-  backup_result<void> download(const std::vector<stored_backup>&) override { return {}; }
+  fs::path local_file(const std::string& file) const override { return folder_ / file; }
+
+  backup_result<void> fetch(const std::string&) override { return {}; }
 
   fs::path file_for(const BackupHead& head) const override {
     return folder_ / (head.since() != 0 ? fixed_backup_name(head) : dated_backup_name(head));
   }
 
-  backup_result<void> publish(const stored_backup&) override {
+  backup_result<void> publish(const stored_backup& x) override {
+    return store(x.file.filename().string());
+  }
+
+  backup_result<void> store(const std::string&) override {
     if (!lock_)
       return backup_failure("The folder " + name() + " is not locked.");
     if (auto synced = lock_->sync(); !synced)
@@ -86,9 +92,9 @@ private:
     std::vector<fs::path> found;
     for (fs::directory_iterator at{folder_, failed}, end; !failed && at != end;
          at.increment(failed))
-      if (at->path().filename().string().find(std::string{backup_extension} + ".part-")
-          != std::string::npos)
-        found.push_back(at->path());
+      for (const std::string extension : {backup_extension, erasure_list_extension})
+        if (at->path().filename().string().find(extension + ".part-") != std::string::npos)
+          found.push_back(at->path());
     for (auto& file : found)
       fs::remove(file, failed);
   }
@@ -119,13 +125,13 @@ public:
 
   backup_result<void> begin_writing() override { return {}; }
 
-  backup_result<std::vector<listed_backup>> list() override {
+  backup_result<std::vector<listed_backup>> list(std::string_view extension) override {
     auto objects = bucket_.list();
     if (!objects)
       return tl::unexpected{objects.error()};
     std::vector<listed_backup> out;
     for (auto& x : *objects)
-      if (x.name.find('/') == std::string::npos && x.name.ends_with(backup_extension))
+      if (x.name.find('/') == std::string::npos && x.name.ends_with(extension))
         out.push_back({std::move(x.name), x.bytes, std::move(x.etag)});
     return out;
   }
@@ -143,11 +149,14 @@ public:
     return path;
   }
 
-  backup_result<void> download(const std::vector<stored_backup>& some) override {
-    for (const auto& x : some)
-      if (auto done = bucket_.fetch(x.file.filename().string(), x.file); !done)
-        return done;
-    return {};
+  fs::path local_file(const std::string& file) const override { return work_ / file; }
+
+  backup_result<void> fetch(const std::string& file) override {
+    return bucket_.fetch(file, local_file(file));
+  }
+
+  backup_result<void> store(const std::string& file) override {
+    return bucket_.store(local_file(file), file);
   }
 
   fs::path file_for(const BackupHead& head) const override {
@@ -157,7 +166,7 @@ public:
   backup_result<void> publish(const stored_backup& x) override {
     const auto file = x.file.filename().string();
     // Saves the upload, and narrows the race in a store that ignores conditional writes.
-    const auto there = list();
+    const auto there = list(backup_extension);
     if (!there)
       return tl::unexpected{there.error()};
     const auto rival = x.head.since() != 0 ? file : file.substr(0, file.find('-') + 1);
@@ -165,7 +174,7 @@ public:
       return backup_failure("Another process wrote backup " + std::to_string(x.head.number())
                               + " to " + name() + " first. Try again.",
                             backup_error::kind::other_writer);
-    return bucket_.store(x.file, file);
+    return store(file);
   }
 
   backup_result<void> remove(const std::string& file) override { return bucket_.remove(file); }
@@ -196,6 +205,13 @@ private:
 };
 
 } // namespace
+
+backup_result<void> backup_place::download(const std::vector<stored_backup>& some) {
+  for (const auto& x : some)
+    if (auto done = fetch(x.file.filename().string()); !done)
+      return done;
+  return {};
+}
 
 backup_result<std::unique_ptr<backup_place>> backup_place::open(const std::string& name,
                                                                 bucket_hooks hooks,

@@ -10,12 +10,13 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace touchline::nodes {
 
-/// A file or object whose name ends with `backup_extension`.
+/// A file or object.
 struct listed_backup {
   std::string name;
   std::uint64_t bytes = 0;
@@ -57,14 +58,22 @@ public:
   /// with `other_writer` if another process has the lock. A bucket has none: see `publish`.
   virtual backup_result<void> begin_writing() = 0;
 
-  /// In no order; none for a folder that does not exist.
-  virtual backup_result<std::vector<listed_backup>> list() = 0;
+  /// The files with this extension, in no order; none for a folder that does not exist.
+  virtual backup_result<std::vector<listed_backup>> list(std::string_view extension) = 0;
+
+  /// Where a file is on this machine after `fetch`, and before `store`.
+  virtual std::filesystem::path local_file(const std::string& file) const = 0;
+
+  virtual backup_result<void> fetch(const std::string& file) = 0;
+
+  /// Stores a new file durably.
+  virtual backup_result<void> store(const std::string& file) = 0;
 
   /// A local file that has at least the backup's index.
   virtual backup_result<std::filesystem::path> index_file(const listed_backup& x) = 0;
 
   /// Makes the files of these backups complete.
-  virtual backup_result<void> download(const std::vector<stored_backup>& some) = 0;
+  backup_result<void> download(const std::vector<stored_backup>& some);
 
   /// The local file in which to write a new backup.
   virtual std::filesystem::path file_for(const BackupHead& head) const = 0;

@@ -1,10 +1,13 @@
 #include "nodes/backup/backup_schedule.hpp"
 
 #include "actors/runtime/clock.hpp"
+#include "actors/runtime/erasure_ledger.hpp"
 #include "nodes/access/beside_access.hpp"
 #include "nodes/backup/backup_check.hpp"
+#include "nodes/backup/erasure_file.hpp"
 #include "nodes/backup/new_backup.hpp"
 #include "nodes/cluster/health/backup_age.hpp"
+#include "nodes/cluster/replicas/replica_state.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -56,8 +59,11 @@ void backup_schedule::run() {
 
 /// The folder is read when the backup that is known is too old: another node may have made one.
 void backup_schedule::look() {
-  if (is_due() && now_ms() >= patient_until_ms_) {
+  const auto mark = erasure_mark();
+  if ((is_due() || mark != seen_mark_) && now_ms() >= patient_until_ms_) {
     const auto done = back_up_if_due();
+    if (done)
+      seen_mark_ = mark;
     // Another writer is no failure: the next look finds its backup.
     if (!done && done.error().cause != backup_error::kind::other_writer && !ending_) {
       spdlog::error("the scheduled backup to {} failed: {}", what_.folder, done.error().text);
@@ -70,6 +76,16 @@ void backup_schedule::look() {
 
 bool backup_schedule::is_due() const {
   return now_ms() - newest_ms_ >= what_.every_ms;
+}
+
+/// Changes whenever the list of erasures may have changed.
+std::uint64_t backup_schedule::erasure_mark() const {
+  auto& runtime = beside_.runtime();
+  const auto group = cluster::group_of(runtime.routes().index_of(actors::erasure_ledger_address));
+  if (const auto groups = runtime.store().groups();
+      groups && std::ranges::count(*groups, group) > 0)
+    return runtime.store().last_position(actors::erasure_ledger_address).value_or(0);
+  return static_cast<std::uint64_t>(now_ms() / erasure_poll_interval_ms);
 }
 
 backup_result<void> backup_schedule::back_up_if_due() {
@@ -91,6 +107,11 @@ backup_result<void> backup_schedule::back_up_if_due() {
   const auto source = source_of(**access);
   if (!source)
     return backup_failure(source.error());
+  const auto erasures = erasures_of(*source);
+  if (!erasures)
+    return tl::unexpected{erasures.error()};
+  if (auto seen = seen_erasures_; !is_due() && !add_erasures(seen, *erasures))
+    return {};
   const auto opened = backup_place::open(what_.folder, {stop_, [this] { ++retries_; }}, &indexes_);
   if (!opened)
     return tl::unexpected{opened.error()};
@@ -104,12 +125,16 @@ backup_result<void> backup_schedule::back_up_if_due() {
     return sound;
   if (!series->usable.empty())
     newest_ms_ = series->usable.back().head.moment_ms();
-  if (!is_due())
-    return {};
+  if (!is_due() && !series->usable.empty()
+      && !has_missed_erasure(series->usable.back().head, *erasures))
+    return keep_erasures(place, source->birth, *erasures, key).map([&] {
+      seen_erasures_ = *erasures;
+    });
   const auto made = make_backup(*source, place, series->usable, key, stop_);
   if (!made)
     return tl::unexpected{made.error()};
   newest_ms_ = made->head.moment_ms();
+  seen_erasures_ = *erasures;
   spdlog::info("backup {} has {} new records: {}", made->head.number(), made->head.records(),
                made->file.filename().string());
   series->usable.push_back(*made);

@@ -19,9 +19,13 @@ namespace touchline::nodes {
 /// A schedule reads the checksums of the backups in a folder at most this often.
 inline constexpr std::int64_t backup_check_interval_ms = 3'600'000;
 
-/// Looks at the folder again and again, and makes a backup whenever the newest one is too old: of
-/// several nodes that share a folder, whoever comes first. The age of the newest one is in the
-/// metric `backup-age-seconds`; a failure is logged, counted, and tried again.
+/// A node without a replica of the list of erasures asks the cluster for it this often.
+inline constexpr std::int64_t erasure_poll_interval_ms = 60'000;
+
+/// Looks at the folder again and again, and makes a backup whenever the newest one is too old or a
+/// person has been erased: of several nodes that share a folder, whoever comes first. The age of
+/// the newest one is in the metric `backup-age-seconds`; a failure is logged, counted, and tried
+/// again.
 class backup_schedule {
 public:
   /// `beside` runs in this process, and outlives it; `config` is that of its cluster.
@@ -42,6 +46,7 @@ private:
   backup_result<void> merge_and_clean(backup_place& place, const optional_key& key);
   std::optional<merge_plan> plan_merge(const std::vector<stored_backup>& series) const;
   bool is_due() const;
+  std::uint64_t erasure_mark() const;
   void show_metrics() const;
 
   cluster_node& beside_;
@@ -54,6 +59,9 @@ private:
   /// No other attempt is made before.
   std::int64_t patient_until_ms_ = 0;
   std::int64_t next_check_ms_ = 0;
+  /// The `erasure_mark` and the cluster's erasures when the folder was last brought up to date.
+  std::uint64_t seen_mark_ = 0;
+  erasure_list seen_erasures_;
   index_cache indexes_;
   /// The merged backup in a bucket whose checksums were read last.
   std::string verified_;

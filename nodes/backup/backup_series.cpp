@@ -97,7 +97,7 @@ backup_result<backup_series> series_of(backup_place& place, const std::vector<li
 }
 
 backup_result<std::vector<listed_backup>> newest_first(backup_place& place) {
-  auto out = place.list();
+  auto out = place.list(backup_extension);
   // A merged backup has the number of the last one that it replaces, and a name that sorts later.
   if (out)
     std::ranges::sort(*out, std::greater{}, [](const listed_backup& x) {

@@ -2,6 +2,7 @@
 
 #include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/backup_file.hpp"
+#include "nodes/backup/erased_records.hpp"
 #include "nodes/backup/merged_backups.hpp"
 
 #include <algorithm>
@@ -29,7 +30,7 @@ tl::expected<std::uint64_t, std::string> next_deleted_position(merged_backups& i
 }
 
 /// Leaves out everything before the tombstone at the position `deleted`.
-tl::expected<void, std::string> merge_entity(merged_backups& from, std::uint64_t deleted,
+tl::expected<void, std::string> merge_entity(league_records& from, std::uint64_t deleted,
                                              backup_file& out, const std::function<bool()>& stop) {
   for (BackupEntity part;;) {
     if (stop())
@@ -51,7 +52,7 @@ tl::expected<void, std::string> merge_entity(merged_backups& from, std::uint64_t
   }
 }
 
-tl::expected<void, std::string> copy_all(merged_backups& from, merged_backups& index,
+tl::expected<void, std::string> copy_all(league_records& from, merged_backups& index,
                                          backup_file& out, const std::function<bool()>& stop) {
   const auto earliest_ms = out.head().earliest_ms();
   for (std::string address;;) {
@@ -102,13 +103,15 @@ backup_result<void> merge_old_backups(backup_place& place, const std::vector<sto
   old.resize(plan.count);
   if (auto there = place.download(old); !there)
     return there;
-  auto from = merged_backups::open(old, backup_section::records, key);
+  auto from = open_erased_backups(old, key, 1, plan.erasures, stop);
   auto index = merged_backups::open(old, backup_section::index, key);
   if (!from || !index)
     return backup_failure(!from ? from.error() : index.error());
   // It has the number of the newest of them but its own name, so nothing is overwritten.
   auto head = old.back().head;
   head.set_since(1);
+  head.clear_is_full_again();
+  head.set_purges(old.front().head.purges() + (plan.erasures.empty() ? 0 : 1));
   head.set_earliest_ms(std::max<std::int64_t>(plan.earliest_ms, old.front().head.earliest_ms()));
   for (const auto& x : series)
     head.set_format(std::max(head.format(), x.head.format()));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/backup/backup_series.hpp"
+#include "nodes/backup/erasure_list.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -22,6 +23,8 @@ struct merge_plan {
   std::size_t count = 0;
   /// Earlier moments expire, with the records of entities that were deleted by then; 0 for none.
   std::int64_t earliest_ms = 0;
+  /// The people to remove.
+  erasure_list erasures = {};
 };
 
 /// The merge after which no moment before `before_ms` can be restored, except that of the newest

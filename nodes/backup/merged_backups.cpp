@@ -3,6 +3,7 @@
 #include "actors/runtime/placement.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 namespace touchline::nodes {
@@ -16,7 +17,7 @@ tl::expected<std::unique_ptr<merged_backups>, std::string> merged_backups::open(
     auto reader = piece_reader::open(backup.file, backup.name, which, key);
     if (!reader)
       return tl::unexpected{reader.error()};
-    out->sources_.push_back({std::move(*reader), {}, 0, 0, false});
+    out->sources_.push_back({std::move(*reader), backup.head.is_full_again()});
   }
   return out;
 }
@@ -56,14 +57,35 @@ tl::expected<bool, std::string> merged_backups::next_entity(std::string& address
     return false;
   address = address_ = std::string{*first};
   position_ = 1;
+  find_replaced_parts();
   return true;
+}
+
+void merged_backups::find_replaced_parts() {
+  auto until = std::numeric_limits<std::uint64_t>::max();
+  for (auto i = sources_.size(); i > 0; --i) {
+    auto& x = sources_[i - 1];
+    x.valid_until = until;
+    if (x.is_full_again && x.has_entity() && x.entity().address() == address_)
+      until = std::min<std::uint64_t>(until, x.entity().has_deleted_ms() ? x.entity().first() : 0);
+  }
+}
+
+/// The tombstone at `valid_until` comes from the later backup.
+tl::expected<bool, std::string> merged_backups::has_valid_part(source& x) {
+  return refill(x).map([&] {
+    return x.has_entity() && x.entity().address() == address_
+           && (x.entity().has_deleted_ms() ? x.entity().last() < x.valid_until
+                                           : x.entity().last() <= x.valid_until);
+  });
 }
 
 tl::expected<bool, std::string> merged_backups::next_records(BackupEntity& out) {
   for (auto& x : sources_) {
-    if (auto done = refill(x); !done)
-      return tl::unexpected{done.error()};
-    if (!x.has_entity() || x.entity().address() != address_)
+    const auto is_there = has_valid_part(x);
+    if (!is_there)
+      return tl::unexpected{is_there.error()};
+    if (!*is_there)
       continue;
     out = std::move(*x.piece.mutable_entity(x.next++));
     // A tombstone has the position of the last record, which may never have been copied.

@@ -11,7 +11,8 @@
 
 namespace touchline::nodes {
 
-/// Has one piece of each backup in memory.
+/// Has one piece of each backup in memory. A backup that is full again replaces the records of the
+/// earlier ones, except those of deleted entities, which it cannot have.
 class merged_backups final : public league_records {
 public:
   /// `which` of their sections; an index has positions and no records. `backups` is a series from
@@ -32,7 +33,10 @@ private:
   /// One backup, and how far it was read.
   struct source {
     piece_reader reader;
-    BackupPiece piece;
+    bool is_full_again = false;
+    /// A later backup replaces the present entity's records after this position.
+    std::uint64_t valid_until = 0;
+    BackupPiece piece = {};
     int next = 0;
     int next_letter = 0;
     bool at_end = false;
@@ -46,6 +50,8 @@ private:
       letters_of_{letters_of} {}
 
   tl::expected<void, std::string> refill(source& x);
+  void find_replaced_parts();
+  tl::expected<bool, std::string> has_valid_part(source& x);
   tl::expected<bool, std::string> next_letter_of(source& x, BackupLetter& out);
   bool is_before(const std::string& a, const std::string& b) const;
 

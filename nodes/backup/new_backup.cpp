@@ -3,7 +3,9 @@
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/runtime/record.pb.h"
+#include "nodes/access/remote_store.hpp"
 #include "nodes/backup/backup_file.hpp"
+#include "nodes/backup/erasure_file.hpp"
 #include "nodes/backup/known_entities.hpp"
 #include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
@@ -139,7 +141,7 @@ private:
       for (auto& x : known_.ahead()) {
         auto& known = *what.add_known();
         known.set_address(x.address);
-        known.set_position(x.position);
+        known.set_position(out_.head().is_full_again() ? 0 : x.position);
       }
       what.set_known_only(known_.ahead().size() == known_entities::at_a_time);
       auto reply = ask(partition, query, StoreReply::kEntities);
@@ -218,7 +220,8 @@ private:
   tl::expected<void, std::string> copy_entity(std::uint32_t partition, const std::string& address,
                                               const StoreReply::Stream* page,
                                               optional_tombstone tombstone) {
-    progress at{known_.take(address)};
+    const auto known = known_.take(address);
+    progress at{out_.head().is_full_again() ? known_entity{address} : known};
     at.is_recognised = at.last.position == 0;
     if (page && !page->records().empty()) {
       if (tombstone && page->first() > std::min(tombstone->position, at.last.position + 1))
@@ -237,10 +240,10 @@ private:
     if (tombstone)
       if (auto done = add_tombstone(*tombstone, at); !done)
         return done;
-    if (page && !at.is_recognised)
+    if (page && (!at.is_recognised || at.last.position < known.position))
       return tl::unexpected{
         "The cluster's data no longer matches the backups in this folder: in " + address
-        + ", record " + std::to_string(at.last.position)
+        + ", record " + std::to_string(known.position)
         + " has changed or is missing. Use a new folder for further backups of this cluster."};
     return {};
   }
@@ -360,8 +363,14 @@ std::uint32_t layout_for(const cluster::ClusterMap& map) {
 }
 
 /// What the next backup of a folder says of itself.
-BackupHead next_head(const backup_source& from, const std::vector<stored_backup>& earlier) {
+BackupHead next_head(const backup_source& from, const std::vector<stored_backup>& earlier,
+                     const erasure_list& erasures) {
   BackupHead head;
+  const auto erased = rewritten_hashes(erasures);
+  head.mutable_erased()->Add(erased.begin(), erased.end());
+  // After the last backup, even if the clock was set back: a restore ends at the newest moment.
+  head.set_moment_ms(std::max<std::int64_t>(
+    actors::system_clock().now_ms(), earlier.empty() ? 0 : earlier.back().head.moment_ms() + 1));
   head.set_format(from.layout);
   head.set_number(earlier.empty() ? 1 : earlier.back().head.number() + 1);
   head.set_birth(from.birth);
@@ -375,6 +384,8 @@ BackupHead next_head(const backup_source& from, const std::vector<stored_backup>
     return head;
   }
   head.set_series(earlier.back().head.series());
+  head.set_is_full_again(erased.size() < erasures.size()
+                         || has_missed_erasure(earlier.back().head, erasures));
   return head;
 }
 
@@ -422,6 +433,20 @@ tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage
                        layout_for(map)};
 }
 
+backup_result<erasure_list> erasures_of(const backup_source& from) {
+  // Erasure needs a finished upgrade.
+  if (from.layout == first_backup_layout)
+    return erasure_list{};
+  auto out = read_dated_erasures(remote_store{*from.reads, from.partitions});
+  if (!out)
+    return backup_failure(out.error().text + '.');
+  return std::move(*out);
+}
+
+bool has_missed_erasure(const BackupHead& head, const erasure_list& erasures) {
+  return !std::ranges::equal(head.erased(), rewritten_hashes(erasures));
+}
+
 backup_result<void> check_same_cluster(const backup_place& place,
                                        const std::vector<stored_backup>& backups,
                                        std::uint64_t birth) {
@@ -445,19 +470,32 @@ backup_result<stored_backup> make_backup(const backup_source& from, backup_place
     return backup_failure("There are " + std::to_string(earlier.size()) + " backups in "
                           + place.name()
                           + ", which is the limit for one folder. Use another folder.");
-  auto known = known_entities::open(earlier, key);
-  if (!known)
-    return backup_failure(known.error());
-  auto head = next_head(from, earlier);
-  // After the last backup, even if the clock was set back: a restore ends at the newest moment.
-  head.set_moment_ms(std::max<std::int64_t>(
-    actors::system_clock().now_ms(), earlier.empty() ? 0 : earlier.back().head.moment_ms() + 1));
-  auto out = backup_file::create(place, std::move(head), key);
-  if (!out)
-    return backup_failure(out.error());
-  if (auto copied = league_copy{from, std::move(*known), **out, stop}.run(); !copied)
-    return backup_failure(copied.error());
-  return (*out)->finish();
+  auto erasures = erasures_of(from);
+  if (!erasures)
+    return tl::unexpected{erasures.error()};
+  if (auto kept = keep_erasures(place, from.birth, *erasures, key); !kept)
+    return tl::unexpected{kept.error()};
+  for (int attempt = 1;; ++attempt) {
+    auto known = known_entities::open(earlier, key);
+    if (!known)
+      return backup_failure(known.error());
+    auto out = backup_file::create(place, next_head(from, earlier, *erasures), key);
+    if (!out)
+      return backup_failure(out.error());
+    const auto copied = league_copy{from, std::move(*known), **out, stop}.run();
+    const auto later = erasures_of(from);
+    if (!later)
+      return backup_failure(copied ? later.error().text : copied.error());
+    if (add_erasures(*erasures, *later)) {
+      if (auto kept = keep_erasures(place, from.birth, *erasures, key); !kept)
+        return tl::unexpected{kept.error()};
+      if (attempt < max_backup_attempts)
+        continue;
+    }
+    if (!copied)
+      return backup_failure(copied.error());
+    return (*out)->finish();
+  }
 }
 
 } // namespace touchline::nodes

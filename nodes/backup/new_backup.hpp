@@ -4,6 +4,7 @@
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/read_channel.hpp"
 #include "nodes/backup/backup_place.hpp"
+#include "nodes/backup/erasure_list.hpp"
 
 #include <tl/expected.hpp>
 
@@ -14,6 +15,10 @@
 #include <vector>
 
 namespace touchline::nodes {
+
+/// A backup starts again when an erasure begins or ends meanwhile. The last attempt is kept; a
+/// restore completes that erasure, and the next backup is a full one.
+inline constexpr int max_backup_attempts = 3;
 
 /// A league that is backed up.
 struct backup_source {
@@ -36,6 +41,11 @@ tl::expected<backup_source, std::string> source_of(cluster_access& access);
 /// every partition.
 tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage::store> stored);
 
+backup_result<erasure_list> erasures_of(const backup_source& from);
+
+/// Whether records have been rewritten since a backup began.
+bool has_missed_erasure(const BackupHead& head, const erasure_list& erasures);
+
 /// Fails if the backups are those of another cluster than the one with this `birth`.
 backup_result<void> check_same_cluster(const backup_place& place,
                                        const std::vector<stored_backup>& backups,
@@ -43,7 +53,8 @@ backup_result<void> check_same_cluster(const backup_place& place,
 
 /// Adds a backup to `earlier`, the complete series that was read after `begin_writing`. It is in
 /// its place when it is complete, on disk, and was read back. Fails when the series is that of
-/// another cluster, or has more than this one. `stop` is asked often, and ends it.
+/// another cluster, or has more than this one. After or during an erasure it copies all records
+/// again. It also updates the folder's list of erasures. `stop` is asked often, and ends it.
 backup_result<stored_backup> make_backup(const backup_source& from, backup_place& place,
                                          const std::vector<stored_backup>& earlier,
                                          const optional_key& key,

@@ -2,6 +2,7 @@
 // takes it in one step.
 #pragma once
 
+#include "nodes/backup/erasure_list.hpp"
 #include "nodes/backup/league_rebuild.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "storage/encryption_key.hpp"
@@ -28,6 +29,10 @@ struct directory_request {
   std::optional<identity_key> key = {};
   /// Go on although the store_check finds something.
   bool accept_problems = false;
+  /// The erasures that the directory lists as complete. The records must be free of these people.
+  erasure_list erasures = {};
+  /// Those of them whose entities may still exist in the records.
+  erasure_list applied = {};
 };
 
 struct restored_league {

@@ -313,6 +313,17 @@ tl::expected<std::int64_t, std::string> survivors::newest_ms() const {
   return newest;
 }
 
+tl::expected<erasure_list, std::string> survivors::erasures() const {
+  erasure_list out;
+  for (const auto& left : all_) {
+    const auto found = read_dated_erasures(*left.content);
+    if (!found)
+      return tl::unexpected{found.error().text + '.'};
+    add_erasures(out, *found);
+  }
+  return out;
+}
+
 std::unique_ptr<league_records> survivors::records() const {
   std::vector<const storage::store*> stores;
   for (auto& x : remains_)

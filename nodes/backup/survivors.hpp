@@ -1,6 +1,7 @@
 // What is left of a cluster that lost its majority: the data directories of some of its nodes.
 #pragma once
 
+#include "nodes/backup/erasure_list.hpp"
 #include "nodes/backup/league_records.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/cluster/replicas/log_histories.hpp"
@@ -61,6 +62,9 @@ public:
 
   /// When the newest record was handled, in milliseconds since 1970.
   tl::expected<std::int64_t, std::string> newest_ms() const;
+
+  /// The erasures that any of them knows of. A replica that was behind may not have had them yet.
+  tl::expected<erasure_list, std::string> erasures() const;
 
   /// Of each partition what the survivor has that came furthest. It lives no longer than
   /// this.

@@ -8,13 +8,16 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/backup_check.hpp"
+#include "nodes/backup/backup_purge.hpp"
 #include "nodes/backup/backup_series.hpp"
+#include "nodes/backup/erased_records.hpp"
+#include "nodes/backup/erasure_file.hpp"
 #include "nodes/backup/joined_records.hpp"
 #include "nodes/backup/merge_old.hpp"
-#include "nodes/backup/merged_backups.hpp"
 #include "nodes/backup/moment.hpp"
 #include "nodes/backup/new_backup.hpp"
 #include "nodes/backup/restored_directory.hpp"
+#include "nodes/backup/restored_erasures.hpp"
 #include "nodes/backup/survivors.hpp"
 #include "nodes/backup/tenant_option.hpp"
 #include "nodes/cluster/replicas/stored_content.hpp"
@@ -53,6 +56,7 @@ struct backup_arguments {
   std::int64_t days = 0;
   bool accept_problems = false;
   bool running = false;
+  bool is_restored = false;
   bool yes = false;
 };
 
@@ -175,10 +179,15 @@ int back_up(const common_options& options, const backup_arguments& args) {
   if (!made)
     return fail(made.error().text);
   const auto& head = made->head;
+  const auto is_full = head.number() == 1 || head.is_full_again();
   std::cout << "Backup " << head.number() << " covers everything up to "
             << time_text(head.moment_ms())
-            << " UTC: " << counted(head.records(), head.number() == 1 ? "record" : "new record")
-            << ", " << (made->file_bytes >> 10U) << " KiB in " << made->name << ".\n";
+            << " UTC: " << counted(head.records(), is_full ? "record" : "new record") << ", "
+            << (made->file_bytes >> 10U) << " KiB in " << made->name << ".\n";
+  if (head.is_full_again())
+    std::cout << "This is a full backup, because of an erasure. To remove erased people from the "
+                 "older backups, run `"
+              << program_name() << " backup purge " << args.folder << "`.\n";
   if (head.number() == 1)
     std::cout << "Backups do not contain the key that signs tokens and invitations. To keep those "
                  "valid after a restore, copy identity.key from the data directory.\n";
@@ -238,6 +247,8 @@ int verify_backups(const backup_arguments& args) {
   auto found = check_backups(all, *key, [&signals] { return signals.wait(0); });
   if (!found)
     return fail(found.error());
+  if (const auto erasures = erasures_of_folder(*some->place, all, *key); !erasures)
+    return fail(erasures.error().text);
   std::cout << "Verified " << counted(found->records, "record") << " of "
             << counted(found->entities, "entity", "entities") << " in "
             << counted(all.size(), "backup") << ". " << restorable_times(all) << '\n';
@@ -290,6 +301,64 @@ int expire_backups(const backup_arguments& args) {
                   ? "No further backups have expired. "
                   : "Older backups have expired. ")
             << restorable_times(series->usable) << '\n';
+  return end_backup_output();
+}
+
+/// The erasures of the cluster that the options name. Without such options, a cluster is used only
+/// if it is there and made these backups.
+tl::expected<std::optional<erasure_list>, std::string> erasures_of_cluster(
+  const arguments& common, const common_options& options, const backup_arguments& args,
+  const BackupHead& newest, const std::function<bool()>& stop) {
+  const auto is_named = args.is_restored || !common.config_file.empty()
+                        || !common.data_directory.empty() || !common.connect.empty();
+  const auto league = open_league(options, stop);
+  const auto is_related = league && (args.is_restored || league->source.birth == newest.birth());
+  if (!is_related && !is_named)
+    return std::nullopt;
+  if (!league)
+    return tl::unexpected{league.error()};
+  if (!is_related)
+    return tl::unexpected{
+      "The backups in " + args.folder
+      + " belong to another cluster, whose people may have the same ids. If "
+        "this cluster was restored or recovered from that one, add --restored."};
+  auto erasures = erasures_of(league->source);
+  if (!erasures)
+    return tl::unexpected{erasures.error().text};
+  return std::move(*erasures);
+}
+
+int purge_old_backups(const arguments& common, const backup_arguments& args) {
+  const auto options = resolve(common);
+  if (!options)
+    return 1;
+  const end_signals signals;
+  const std::function<bool()> stop = [&signals] { return signals.wait(0); };
+  const auto key = find_key(args);
+  if (!key)
+    return fail(key.error());
+  const auto some = find_some(args, *key, signals);
+  if (!some)
+    return fail(some.error());
+  const auto asked = erasures_of_cluster(common, *options, args, some->all.back().head, stop);
+  if (!asked)
+    return fail(asked.error());
+  const auto& more = *asked;
+  const auto purged = purge_backups(*some->place, more.value_or(erasure_list{}), *key, stop);
+  if (!purged)
+    return fail(purged.error().text);
+  if (purged->erasures == 0)
+    std::cout << "No erasures were found, so the backups are unchanged.\n";
+  else
+    std::cout << "Applied " << counted(purged->erasures, "erasure") << " to "
+              << counted(some->all.size(), "backup") << ", now merged into "
+              << purged->series.usable.front().name << ". "
+              << restorable_times(purged->series.usable)
+              << "\nCopies of the backups, exports and downloaded files are not changed.\n";
+  if (!more)
+    std::cout << "Only the erasures listed in " << args.folder
+              << " were used. To include later ones, name the cluster with --config, --data-dir "
+                 "or --connect.\n";
   return end_backup_output();
 }
 
@@ -376,9 +445,31 @@ int report_rebuild(const restored_league& restored, std::int64_t moment_ms,
   return restored.problems.empty() ? 0 : print_problems(restored.problems, args.accept_problems);
 }
 
-/// Sets `moment_ms` to the time that is restored.
+/// Keeps the erasures of the tenant that the option names, if it is given.
+void keep_only_tenant(erasure_list& erasures, const std::string& named) {
+  if (!named.empty())
+    std::erase_if(erasures, [tenant = extension<tenant_option>().tenant_of(named)](const auto& x) {
+      return x.second.erasure.tenant() != tenant;
+    });
+}
+
+/// A moment between two backups may have had the dead letters of either.
+opened_records open_moment(const std::vector<stored_backup>& used, std::int64_t moment_ms,
+                           const optional_key& key, const erasure_list& erasures,
+                           const std::function<bool()>& stop) {
+  return open_erased_backups(used, key, used.back().head.moment_ms() > moment_ms ? 2 : 1, erasures,
+                             stop);
+}
+
+opened_records open_survivors(const survivors& left, const erasure_list& erasures,
+                              const std::function<bool()>& stop) {
+  return open_erased([&left]() -> opened_records { return left.records(); }, erasures, {}, stop);
+}
+
+/// Sets `moment_ms` to the time that is restored, and `applied` to the tenant's later erasures.
 tl::expected<backed_up_tenant, std::string> rebuild_tenant(const backup_arguments& args,
-                                                           std::int64_t& moment_ms) {
+                                                           std::int64_t& moment_ms,
+                                                           erasure_list& applied) {
   const end_signals signals;
   const auto key = find_key(args);
   if (!key)
@@ -391,13 +482,17 @@ tl::expected<backed_up_tenant, std::string> rebuild_tenant(const backup_argument
   const auto used = backups_until(some->all, moment_ms);
   if (auto there = some->place->download(used); !there)
     return tl::unexpected{there.error().text};
-  const auto open = [&]() -> tl::expected<std::unique_ptr<league_records>, std::string> {
-    return merged_backups::open(used, backup_section::records, *key,
-                                used.back().head.moment_ms() > moment_ms ? 2 : 1);
-  };
-  return read_backed_up_tenant(
-    open, {.until_ms = moment_ms, .stop = [&signals] { return signals.wait(0); }},
-    extension<tenant_option>().tenant_of(args.tenant));
+  const auto erasures = erasures_of_folder(*some->place, some->all, *key);
+  if (!erasures)
+    return tl::unexpected{erasures.error().text};
+  const std::function<bool()> stop = [&signals] { return signals.wait(0); };
+  applied = erasures_after(*erasures, used.back().head, moment_ms);
+  auto out
+    = read_backed_up_tenant([&] { return open_moment(used, moment_ms, *key, *erasures, stop); },
+                            {.until_ms = moment_ms, .stop = stop},
+                            extension<tenant_option>().tenant_of(args.tenant), applied);
+  keep_only_tenant(applied, args.tenant);
+  return out;
 }
 
 int restore_into_running(const arguments& common, const backup_arguments& args) {
@@ -407,11 +502,15 @@ int restore_into_running(const arguments& common, const backup_arguments& args) 
   if (const auto stored = check_stored(options->config); !options->connect && !stored)
     return fail(options->why_not_local.empty() ? stored.error() : options->why_not_local);
   std::int64_t moment_ms = 0;
-  const auto tenant = rebuild_tenant(args, moment_ms);
+  erasure_list applied;
+  const auto tenant = rebuild_tenant(args, moment_ms, applied);
   if (!tenant)
     return fail(tenant.error());
   if (const auto status = report_rebuild(tenant->restored, moment_ms, args); status != 0)
     return status;
+  if (!applied.empty())
+    std::cout << "Applied " << counted(applied.size(), "later erasure")
+              << " from the backup folder.\n";
   return load_tenant(*options, tenant->file, {file_source::own_backup, true, args.yes});
 }
 
@@ -452,32 +551,44 @@ int restore(const common_options& options, const arguments& common, const backup
     return fail(vacant.error());
   if (auto there = some->place->download(used); !there)
     return fail(there.error().text);
-  auto records = merged_backups::open(used, backup_section::records, *key,
-                                      used.back().head.moment_ms() > *moment ? 2 : 1);
-  if (!records)
-    return fail(records.error());
+  auto erasures = erasures_of_folder(*some->place, some->all, *key);
+  if (!erasures)
+    return fail(erasures.error().text);
+  where.erasures = std::move(*erasures);
   rebuild_request what;
   what.until_ms = *moment;
   what.stop = [&signals] { return signals.wait(0); };
-  league_records* from = records->get();
   std::unique_ptr<survivors> others;
-  std::unique_ptr<league_records> of_others;
-  std::optional<joined_records> joined;
+  opened_records of_others;
   if (args.directories.empty()) {
     what.wanted = only_tenant(args.tenant);
+    keep_only_tenant(where.erasures, args.tenant);
   } else {
     auto opened
       = survivors::open({args.directories.begin(), args.directories.end()}, where.directory, *keys);
     if (!opened)
       return fail(opened.error());
     others = std::move(*opened);
-    of_others = others->records();
+    of_others = others->erasures().and_then([&](const erasure_list& more) {
+      add_erasures(where.erasures, more);
+      return open_survivors(*others, where.erasures, what.stop);
+    });
+    if (!of_others)
+      return fail(of_others.error());
     what.earlier = only_tenant(args.tenant);
-    joined.emplace(*of_others, **records, what.earlier);
-    from = &*joined;
     where.key = others->key();
     where.partitions = others->partitions();
   }
+  // The other directories may be older than any of the erasures.
+  where.applied
+    = others ? where.erasures : erasures_after(where.erasures, used.back().head, *moment);
+  const auto records = open_moment(used, *moment, *key, where.erasures, what.stop);
+  if (!records)
+    return fail(records.error());
+  league_records* from = records->get();
+  std::optional<joined_records> joined;
+  if (others)
+    from = &joined.emplace(**of_others, **records, what.earlier);
   std::error_code ignored;
   const auto has_key = where.key || fs::exists(where.directory / identity_key_file, ignored);
   auto restored = restore_directory(*from, what, where);
@@ -489,6 +600,9 @@ int restore(const common_options& options, const arguments& common, const backup
             << counted(restored->league.entities, "entity", "entities") << ", as of "
             << time_text(*moment) << " UTC, into " << where.directory.string()
             << (restored->problems.empty() ? ". The consistency check passed.\n" : ".\n");
+  if (!where.applied.empty())
+    std::cout << "Applied " << counted(where.applied.size(), others ? "erasure" : "later erasure")
+              << ".\n";
   print_next_steps(where, *restored, !has_key);
   return end_backup_output();
 }
@@ -565,7 +679,12 @@ int recover(const backup_arguments& args) {
   where.accept_problems = args.accept_problems;
   rebuild_request what;
   what.stop = [&signals] { return signals.wait(0); };
-  auto restored = restore_directory(*(*left)->records(), what, where);
+  const auto restored = (*left)->erasures().and_then([&](const erasure_list& erasures) {
+    where.applied = where.erasures = erasures;
+    return open_survivors(**left, erasures, what.stop).and_then([&](const auto& records) {
+      return restore_directory(*records, what, where);
+    });
+  });
   if (!restored)
     return fail(restored.error());
   if (!restored->problems.empty())
@@ -577,6 +696,8 @@ int recover(const backup_arguments& args) {
   if (restored->league.without_cause > 0)
     std::cout << "Skipped " << counted(restored->league.without_cause, "record")
               << " that depended on missing entries.\n";
+  if (!where.applied.empty())
+    std::cout << "Applied " << counted(where.applied.size(), "erasure") << " again.\n";
   print_next_steps(where, *restored, !where.key);
   std::cout
     << "The old nodes cannot join with their existing data. Empty their data directories first.\n";
@@ -608,7 +729,7 @@ void add_backup(CLI::App& app, arguments& common, chosen_command& chosen,
                 const shared_backup_arguments& args) {
   auto* backup = app.add_subcommand("backup", "Back up a running or stopped cluster");
   backup->footer("Backups are incremental: each one adds the records written since the previous "
-                 "backup in FOLDER.");
+                 "backup in FOLDER. The first backup after an erasure copies all records again.");
   backup->require_subcommand(0, 1);
   add_folder(*backup, args);
   add_key(*backup, args);
@@ -620,11 +741,22 @@ void add_backup(CLI::App& app, arguments& common, chosen_command& chosen,
   expire->footer("Merges the old backups into one, without the records of entities that were "
                  "deleted by then. Earlier times can never be restored again. The newest backup "
                  "can always be restored.");
-  for (auto* command : {list, verify, expire}) {
+  auto* purge
+    = backup->add_subcommand("purge", "Remove erased people from the backups in a folder");
+  purge->footer("Merges all backups into one, without the people who have been erased. It uses the "
+                "erasures listed in FOLDER and those of the cluster, if you name it. You can still "
+                "restore to the same times.");
+  for (auto* command : {list, verify, expire, purge}) {
     add_folder(*command, args)->required();
     add_key(*command, args);
   }
   add_report_output(*list, common);
+  purge->add_flag("--restored", args->is_restored,
+                  "Use the erasures of a cluster that was restored from these backups");
+  add_common(*purge, common);
+  purge->callback([&common, &chosen, args] {
+    chosen = [&common, args] { return purge_old_backups(common, *args); };
+  });
   auto* before = expire->add_option("--before", args->moment,
                                     "Earliest UTC time to keep, such as \"2026-12-23 14:30\"");
   auto* days = expire->add_option("--after-days", args->days, "Number of days to keep")

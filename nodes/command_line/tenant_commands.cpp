@@ -105,12 +105,15 @@ int load_tenant(const common_options& options, std::string_view bytes,
     return fail(access.error().text);
   load_request request{.replace = choices.replace};
   request.by.from = command_line_origin;
-  if (const auto loaded = load_tenant_file(**access, *file, *checked, request); !loaded)
+  const auto loaded = load_tenant_file(**access, *file, *checked, request);
+  if (!loaded)
     return fail(loaded.error().text
                 + (loaded.error().code == ALREADY_EXISTS ? " Use --replace to do that." : ""));
   std::cout << "Loaded " << counted(file->records(), "record") << " of "
             << tenants_text(file->tenants()) << ", as of " << time_text(file->head().time_ms())
             << " UTC. Its users must sign in again.\n";
+  if (*loaded > 0)
+    std::cout << "Applied " << counted(*loaded, "later erasure") << " from this server.\n";
   return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
 }
 

@@ -53,7 +53,7 @@ storage::result<void> add_entities_of(const storage::store& from, const std::str
   const auto deleted = tombstones_of_tenant(from, tenant);
   if (!addresses || !deleted)
     return tl::unexpected{!addresses ? addresses.error() : deleted.error()};
-  out.try_emplace("audit/cluster");
+  out.try_emplace(operators_audit_address);
   for (const auto& address : *addresses)
     out.try_emplace(address);
   for (const auto& [address, position] : *deleted) {

@@ -12,6 +12,8 @@
 
 namespace touchline::nodes {
 
+inline constexpr const char* operators_audit_address = "audit/cluster";
+
 /// What is stored for an entity besides its records and its snapshot.
 struct entity_remains {
   /// Its tombstone's record; empty if it has none.

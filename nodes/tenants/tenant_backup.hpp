@@ -1,6 +1,7 @@
 // Makes a tenant's file from backups, so that it can be loaded into a running cluster.
 #pragma once
 
+#include "nodes/backup/erased_records.hpp"
 #include "nodes/backup/restored_directory.hpp"
 
 #include <functional>
@@ -9,9 +10,6 @@
 
 namespace touchline::nodes {
 
-/// Opens the backups for one pass over their records.
-using records_opener = std::function<tl::expected<std::unique_ptr<league_records>, std::string>()>;
-
 struct backed_up_tenant {
   restored_league restored;
   /// Empty if the backups have nothing of the tenant at that time.
@@ -19,9 +17,11 @@ struct backed_up_tenant {
 };
 
 /// Rebuilds the tenant and those that are joined with it, as of `what.until_ms`, in a temporary
-/// folder. The file is made even if the store_check finds problems.
+/// folder. The file is made even if the store_check finds problems. It lacks the entities of the
+/// erasures in `applied`.
 tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_opener& open,
                                                                   rebuild_request what,
-                                                                  const std::string& tenant);
+                                                                  const std::string& tenant,
+                                                                  const erasure_list& applied);
 
 } // namespace touchline::nodes

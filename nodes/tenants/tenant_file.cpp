@@ -160,7 +160,7 @@ tenant_outcome tenant_file::read(const entity& from,
   TenantFileBlock block;
   Record record;
   for (const auto frame : from.blocks) {
-    if (!parse_tenant_frame(frame, max_tenant_block_bytes, block))
+    if (!parse_tenant_block(frame, block))
       return unreadable();
     for (const auto& bytes : block.record()) {
       if (bytes.size() > storage::max_value_bytes || !record.ParseFromString(bytes)
@@ -174,6 +174,10 @@ tenant_outcome tenant_file::read(const entity& from,
   if (position != from.head->last() + 1)
     return unreadable();
   return {};
+}
+
+bool parse_tenant_block(std::string_view frame, TenantFileBlock& out) {
+  return parse_tenant_frame(frame, max_tenant_block_bytes, out);
 }
 
 void add_tenant_block(std::string& frames, const TenantFileBlock& block) {

@@ -75,6 +75,8 @@ private:
   uint64_t records_ = 0;
 };
 
+bool parse_tenant_block(std::string_view frame, TenantFileBlock& out);
+
 /// Appends a block's frame to the frames of an entity.
 void add_tenant_block(std::string& frames, const TenantFileBlock& block);
 

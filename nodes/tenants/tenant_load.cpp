@@ -5,6 +5,7 @@
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/tenant_addresses.hpp"
+#include "nodes/tenants/erased_tenant_file.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
 #include "nodes/tenants/tenant_rules.hpp"
 #include "nodes/tenants/tenant_writer.hpp"
@@ -17,14 +18,20 @@ namespace {
 
 constexpr int64_t load_settle_ms = 5'000;
 
+/// Makes committed records readable. Messages to a locked tenant wait, so it may time out.
+constexpr int64_t erasure_list_settle_ms = 1'000;
+
 class tenant_load {
 public:
+  /// `checksum` is that of the user's file, and `applied` has been applied to `file` since.
   tenant_load(league_access& access, const tenant_file& file, const checked_entities& checked,
-              const load_request& request)
+              const load_request& request, uint64_t checksum, const erasure_list& applied)
     : access_{access},
       file_{file},
       checked_{checked},
       request_{request},
+      checksum_{checksum},
+      applied_{applied},
       client_{access.system(), access.routes(), actors::system_clock(), access.sending()} {
     client_.speak_for(request.by);
   }
@@ -34,7 +41,7 @@ public:
     if (!locks)
       return tl::unexpected{locks.error()};
     const auto is_repeat = !locks->empty() && std::ranges::all_of(*locks, [this](const auto& x) {
-      return x.checksum() == file_.checksum();
+      return x.checksum() == checksum_;
     });
     if (is_repeat && was_being_unlocked(*locks)) {
       job_ = locks->front().job();
@@ -108,9 +115,23 @@ private:
       .and_then([this] {
         return write_tenant_records(access_, client_, file_, checked_, job_, request_.stop);
       })
+      .and_then([this] { return check_no_new_erasure(); })
       .and_then([this] { return index_email_addresses(); })
       .and_then([this] { return reopen(); })
       .and_then([this] { return lock(LOAD_UNLOCKED); });
+  }
+
+  /// An erasure that ran while the tenant was empty has not seen the file's records.
+  tenant_outcome check_no_new_erasure() const {
+    access_.settle(erasure_list_settle_ms);
+    const auto erasures = erasures_since(file_, access_.store());
+    if (!erasures)
+      return tl::unexpected{erasures.error()};
+    if (std::ranges::all_of(*erasures,
+                            [this](const auto& x) { return applied_.contains(x.first); }))
+      return {};
+    return refuse(CONFLICT,
+                  phrase("load.erased-meanwhile", "A person was erased during the load."));
   }
 
   tenant_outcome index_email_addresses() {
@@ -138,7 +159,7 @@ private:
     *message.mutable_tenants() = file_.head().tenant();
     message.set_job(job_);
     message.set_stage(stage);
-    message.set_checksum(file_.checksum());
+    message.set_checksum(checksum_);
     message.set_file_revision(file_.head().revision());
     return set_locks(client_, access_.routes().partitions(), std::move(message));
   }
@@ -154,15 +175,36 @@ private:
   const tenant_file& file_;
   const checked_entities& checked_;
   const load_request& request_;
+  uint64_t checksum_;
+  const erasure_list& applied_;
   actors::client client_;
   std::string job_ = load_command_id();
 };
 
 } // namespace
 
-tenant_outcome load_tenant_file(league_access& access, const tenant_file& file,
-                                const checked_entities& checked, const load_request& request) {
-  return tenant_load{access, file, checked, request}.run();
+tl::expected<size_t, refusal> load_tenant_file(league_access& access, const tenant_file& file,
+                                               const checked_entities& checked,
+                                               const load_request& request) {
+  access.settle(erasure_list_settle_ms);
+  const auto erasures = erasures_since(file, access.store());
+  if (!erasures)
+    return tl::unexpected{erasures.error()};
+  const auto load = [&](const tenant_file& content, const checked_entities& found) {
+    return tenant_load{access, content, found, request, file.checksum(), *erasures}.run().map(
+      [&] { return erasures->size(); });
+  };
+  if (erasures->empty())
+    return load(file, checked);
+  const auto bytes = erase_from_file(file, *erasures, request.stop);
+  if (!bytes)
+    return tl::unexpected{bytes.error()};
+  return tenant_file::open(*bytes).and_then([&](const tenant_file& erased) {
+    // Its references were checked with the original.
+    return check_tenant_file(erased, file_source::own_backup).and_then([&](const auto& found) {
+      return load(erased, found);
+    });
+  });
 }
 
 } // namespace touchline::nodes

@@ -20,8 +20,10 @@ struct load_request {
 
 /// `checked` is the result of `check_tenant_file`. Needs an operator's connection and a finished
 /// upgrade. A load that fails or is killed leaves the tenants locked, and the same call then
-/// finishes or repeats it.
-tenant_outcome load_tenant_file(league_access& access, const tenant_file& file,
-                                const checked_entities& checked, const load_request& request);
+/// finishes or repeats it. Applies the cluster's later erasures to the file first, and returns
+/// their number.
+tl::expected<size_t, refusal> load_tenant_file(league_access& access, const tenant_file& file,
+                                               const checked_entities& checked,
+                                               const load_request& request);
 
 } // namespace touchline::nodes

@@ -10,6 +10,9 @@ touchline_node_test(cluster_purge_test erasure/cluster_purge_test.mjs NEEDS /usr
 touchline_busy_tests(cluster_purge_test)
 
 # Backups and tenants' files.
+touchline_tests(erased_backup_tests TESTS backup_series_erasure_test LINKS touchline_real_cluster touchline_installed_league
+  NEEDS touchline LABELS cluster)
+touchline_node_test(office_backups_test erasure/office_backups_test.mjs NEEDS /usr/bin/zstd LABELS cluster)
 
 # Encryption at rest.
 touchline_test(encrypted_store_test SOURCES encrypted_store_test.cpp LINKS touchline_storage APART encrypted_full_disk_test)

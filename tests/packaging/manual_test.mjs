@@ -323,6 +323,7 @@ step('one league is restored while the cluster runs, and the data is made smalle
   type('backup', oneLeague, /--running/, { fill, typed: 'town\n' });
   assert.deepEqual(['second', 'mistake'].map(hasTeam), [true, false]);
   type('backup', 'Let old backups expire', /./, { fill });
+  assert.match(type('backup', 'Erased people'), /No erasures were found|Applied/);
   type('storage', 'Compaction');
   await hasThreeCopies();
 });
