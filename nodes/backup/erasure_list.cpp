@@ -41,7 +41,9 @@ bool add_erasures(erasure_list& to, const erasure_list& more) {
   for (const auto& [id, x] : more) {
     const auto [at, is_new] = to.try_emplace(id, x);
     is_changed = is_changed || is_new || x.rewritten_ms < at->second.rewritten_ms;
-    at->second.rewritten_ms = std::min(at->second.rewritten_ms, x.rewritten_ms);
+    // The whole entry, because a finished erasure has pseudonyms in place of user names.
+    if (x.rewritten_ms < at->second.rewritten_ms)
+      at->second = x;
   }
   return is_changed;
 }

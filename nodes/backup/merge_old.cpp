@@ -53,8 +53,8 @@ tl::expected<void, std::string> merge_entity(league_records& from, std::uint64_t
 }
 
 tl::expected<void, std::string> copy_all(league_records& from, merged_backups& index,
-                                         backup_file& out, const std::function<bool()>& stop) {
-  const auto earliest_ms = out.head().earliest_ms();
+                                         std::int64_t earliest_ms, backup_file& out,
+                                         const std::function<bool()>& stop) {
   for (std::string address;;) {
     auto found = from.next_entity(address);
     if (!found)
@@ -118,7 +118,9 @@ backup_result<void> merge_old_backups(backup_place& place, const std::vector<sto
   auto out = backup_file::create(place, std::move(head), key);
   if (!out)
     return backup_failure(out.error());
-  if (auto copied = copy_all(**from, **index, **out, stop); !copied)
+  // A purge renames accounts, so its entities differ from those of the index.
+  const auto expired_ms = plan.erasures.empty() ? (*out)->head().earliest_ms() : 0;
+  if (auto copied = copy_all(**from, **index, expired_ms, **out, stop); !copied)
     return backup_failure(copied.error());
   if (auto made = (*out)->finish(); !made)
     return tl::unexpected{made.error()};

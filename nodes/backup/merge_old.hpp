@@ -23,7 +23,7 @@ struct merge_plan {
   std::size_t count = 0;
   /// Earlier moments expire, with the records of entities that were deleted by then; 0 for none.
   std::int64_t earliest_ms = 0;
-  /// The people to remove.
+  /// The people to remove. It cannot be combined with an expiry.
   erasure_list erasures = {};
 };
 

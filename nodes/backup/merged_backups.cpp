@@ -44,6 +44,12 @@ bool merged_backups::is_before(const std::string& a, const std::string& b) const
 }
 
 tl::expected<bool, std::string> merged_backups::next_entity(std::string& address) {
+  for (;;)
+    if (auto found = next_address(address); !found || !*found || find_replaced_parts())
+      return found;
+}
+
+tl::expected<bool, std::string> merged_backups::next_address(std::string& address) {
   const std::string* first = nullptr;
   for (auto& x : sources_) {
     do {
@@ -57,18 +63,23 @@ tl::expected<bool, std::string> merged_backups::next_entity(std::string& address
     return false;
   address = address_ = std::string{*first};
   position_ = 1;
-  find_replaced_parts();
   return true;
 }
 
-void merged_backups::find_replaced_parts() {
+/// False if all parts of the entity are replaced.
+bool merged_backups::find_replaced_parts() {
   auto until = std::numeric_limits<std::uint64_t>::max();
+  auto is_left = false;
   for (auto i = sources_.size(); i > 0; --i) {
     auto& x = sources_[i - 1];
     x.valid_until = until;
-    if (x.is_full_again && x.has_entity() && x.entity().address() == address_)
-      until = std::min<std::uint64_t>(until, x.entity().has_deleted_ms() ? x.entity().first() : 0);
+    const auto has_it = x.has_entity() && x.entity().address() == address_;
+    is_left = is_left || (has_it && until > 0);
+    if (x.is_full_again)
+      until = std::min<std::uint64_t>(
+        until, has_it && x.entity().has_deleted_ms() ? x.entity().first() : 0);
   }
+  return is_left;
 }
 
 /// The tombstone at `valid_until` comes from the later backup.

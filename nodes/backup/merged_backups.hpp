@@ -12,7 +12,8 @@
 namespace touchline::nodes {
 
 /// Has one piece of each backup in memory. A backup that is full again replaces the records of the
-/// earlier ones, except those of deleted entities, which it cannot have.
+/// earlier ones, except those of deleted entities, which it cannot have. An entity of which it has
+/// not even a tombstone is left out: that is an erased account, which now has a pseudonym.
 class merged_backups final : public league_records {
 public:
   /// `which` of their sections; an index has positions and no records. `backups` is a series from
@@ -50,7 +51,8 @@ private:
       letters_of_{letters_of} {}
 
   tl::expected<void, std::string> refill(source& x);
-  void find_replaced_parts();
+  tl::expected<bool, std::string> next_address(std::string& address);
+  bool find_replaced_parts();
   tl::expected<bool, std::string> has_valid_part(source& x);
   tl::expected<bool, std::string> next_letter_of(source& x, BackupLetter& out);
   bool is_before(const std::string& a, const std::string& b) const;

@@ -2,6 +2,7 @@
 
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/placement.hpp"
+#include "messages/runtime/pseudonym.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/access/remote_store.hpp"
 #include "nodes/backup/backup_file.hpp"
@@ -240,7 +241,10 @@ private:
     if (tombstone)
       if (auto done = add_tombstone(*tombstone, at); !done)
         return done;
-    if (page && (!at.is_recognised || at.last.position < known.position))
+    // An erased account moves to a pseudonym, and its user name is free again.
+    const auto is_shorter
+      = at.last.position < known.position && !address.starts_with(account_address({}));
+    if (page && (!at.is_recognised || is_shorter))
       return tl::unexpected{
         "The cluster's data no longer matches the backups in this folder: in " + address
         + ", record " + std::to_string(known.position)

@@ -463,7 +463,7 @@ opened_records open_moment(const std::vector<stored_backup>& used, std::int64_t 
 
 opened_records open_survivors(const survivors& left, const erasure_list& erasures,
                               const std::function<bool()>& stop) {
-  return open_erased([&left]() -> opened_records { return left.records(); }, erasures, {}, stop);
+  return open_erased([&left]() -> opened_records { return left.records(); }, erasures, stop);
 }
 
 /// Sets `moment_ms` to the time that is restored, and `applied` to the tenant's later erasures.

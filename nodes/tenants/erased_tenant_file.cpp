@@ -1,6 +1,7 @@
 #include "nodes/tenants/erased_tenant_file.hpp"
 
 #include "actors/runtime/storage_refusal.hpp"
+#include "messages/runtime/pseudonym.hpp"
 #include "nodes/backup/erased_records.hpp"
 
 #include <algorithm>
@@ -67,13 +68,15 @@ private:
   int letter_ = 0;
 };
 
-/// Fills `head` and `frames`, leaving out the entities in `dropped`.
+/// Fills `head` and `frames`, leaving out the entities in `dropped`. Adds new pseudonyms to those.
 tl::expected<void, std::string> copy_file_records(const tenant_file& file, league_records& from,
-                                                  const std::set<std::string>& dropped,
+                                                  std::set<std::string>& dropped,
                                                   TenantFileHead& head,
                                                   std::vector<std::string>& frames) {
   std::map<std::string, TenantFileHead::Entity*> by_letter_id;
   for (std::string address; from.next_entity(address).value_or(false);) {
+    if (!file.entities().contains(address))
+      dropped.insert(address);
     if (dropped.contains(address))
       continue;
     auto& entity = *head.add_entity();
@@ -116,18 +119,20 @@ tl::expected<std::string, refusal> erase_from_file(const tenant_file& file,
   auto head = file.head();
   head.clear_entity();
   std::set<std::string> dropped{head.deleted().begin(), head.deleted().end()};
-  for (const auto& [id, x] : erasures)
-    for (const auto& address : x.erasure.entities())
-      if (file.entities().contains(address))
-        dropped.insert(address);
-  head.mutable_deleted()->Assign(dropped.begin(), dropped.end());
+  for (const auto& [id, x] : erasures) {
+    dropped.insert(x.erasure.entities().begin(), x.erasure.entities().end());
+    for (const auto& person : x.erasure.subject().person_ids())
+      if (is_pseudonym(person))
+        dropped.insert(account_address(person));
+  }
   const auto open = [&file]() -> opened_records { return std::make_unique<file_records>(file); };
   std::vector<std::string> frames;
-  const auto copied = open_erased(open, erasures, {}, stop).and_then([&](const auto& from) {
+  const auto copied = open_erased(open, erasures, stop).and_then([&](const auto& from) {
     return copy_file_records(file, *from, dropped, head, frames);
   });
   if (!copied)
     return tl::unexpected{refusal{UNAVAILABLE, copied.error()}};
+  head.mutable_deleted()->Assign(dropped.begin(), dropped.end());
   return make_tenant_file(std::move(head), std::move(frames));
 }
 

@@ -12,8 +12,9 @@ const program = path.join(process.env.TOUCHLINE_BINARY_DIR ?? '', 'touchline');
 const inTests = (/** @type {string} */ name) => new URL(`../${name}`, import.meta.url).pathname;
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'touchline-erased-backups-'));
 const at = (/** @type {string[]} */ ...names) => path.join(folder, ...names);
-const child = ['Quillfeather', '2015-11-29'];
-const account = 'u12/oak';
+// The first account gets a pseudonym. The second keeps its user name, which is also a team's key.
+const accounts = ['u12/ref', 'u12/oak'];
+const erased = ['Quillfeather', '2015-11-29', 'u12/ref'];
 const env = { ...process.env };
 /** @type {import('node:child_process').ChildProcess[]} */
 const started = [];
@@ -35,11 +36,11 @@ const filesIn = (/** @type {string} */ name, /** @type {string} */ ending) =>
 
 /** @param {string} data */
 function checkErased(data, hasAccounts = true) {
-  assert.deepEqual(tracesIn(at(data), child), []);
+  assert.deepEqual(tracesIn(at(data), erased), []);
   assert.notDeepEqual(tracesIn(at(data), ['Anna Ashson']), []);
   const isActive = (/** @type {string} */ name) =>
     attempt(`history identity/${name} --data-dir ${data}`).stdout.includes('account.activate');
-  assert.deepEqual(['u12/admin', account].map(isActive), [hasAccounts, false]);
+  assert.deepEqual(['u12/admin', ...accounts].map(isActive), [hasAccounts, false, false]);
   const erasures = JSON.parse(run(`erasure list --data-dir ${data} --format json`));
   assert.deepEqual(
     erasures.map((/** @type {{stage: string}} */ x) => x.stage),
@@ -57,7 +58,7 @@ before(() => {
   copy('data', 'unerased');
   // The player ash.13 has the same date of birth.
   run('erasure start --tenant u12 --id ash.9 --id ash.13 --yes --data-dir data');
-  run(`erasure start --tenant u12 --id ${account} --yes --data-dir data`);
+  run(`erasure start --tenant u12 --id ${accounts.join(' --id ')} --yes --data-dir data`);
   assert.match(run('backup backups --data-dir data'), /Backup 3 covers[^]*full backup[^]*backup purge backups/);
 });
 
@@ -67,8 +68,8 @@ after(() => {
 });
 
 test('the new backup and the list of erasures do not contain the child', () => {
-  const files = new Set(tracesIn(at('backups'), child).map(x => x.slice(0, 4)));
-  assert.deepEqual([...files], ['0001']);
+  const files = new Set(tracesIn(at('backups'), erased).map(x => x.slice(0, 4)));
+  assert.deepEqual([...files].filter(x => x !== '0002'), ['0001']);
   for (const file of [at('backups', filesIn('backups', '.erasures')[0] ?? ''), at('u12.touchline')])
     assert.equal(fs.statSync(file).mode & 0o777, 0o600);
   assert.doesNotMatch(run('restore backups --data-dir newest'), /Applied/);
@@ -79,7 +80,7 @@ test('a restore of an older moment applies the erasures, and its backups carry t
   assert.match(run(`restore backups --data-dir older --at ${oldMoment}`), /Applied 2 later erasures/);
   checkErased('older');
   run('backup next --data-dir older');
-  assert.deepEqual(tracesIn(at('next'), child), []);
+  assert.deepEqual(tracesIn(at('next'), erased), []);
   assert.equal(filesIn('next', '.erasures').length, 1);
 });
 
@@ -97,7 +98,7 @@ test('so does a restore of one league, alone or beside the others', () => {
 test('a league that is restored or loaded into a cluster does not bring the child back', () => {
   assert.match(run(`restore backups --league u12 --running --yes --at ${oldMoment} --data-dir newest`), /Applied 2/);
   checkErased('newest');
-  assert.notDeepEqual(tracesIn(at('u12.touchline'), child), []);
+  assert.notDeepEqual(tracesIn(at('u12.touchline'), erased), []);
   assert.match(run('load u12.touchline --replace --yes --data-dir older'), /Applied 2 later erasures/);
   checkErased('older');
 });
@@ -115,12 +116,12 @@ test('a damaged list is refused, and a missing one is replaced by the backups', 
   assert.match(attempt('restore damaged --data-dir refused').stderr, /list of erasures .* is damaged/);
   fs.rmSync(list);
   assert.match(run(`restore damaged --data-dir unlisted --at ${oldMoment}`), /Applied 2/);
-  assert.deepEqual(tracesIn(at('unlisted'), child), []);
+  assert.deepEqual(tracesIn(at('unlisted'), erased), []);
 });
 
 test('a purge keeps the restore points, and backups continue', () => {
   assert.match(run('backup purge backups --data-dir data'), /Applied 2 erasures to 3 backups/);
-  assert.deepEqual(tracesIn(at('backups'), child), []);
+  assert.deepEqual(tracesIn(at('backups'), erased), []);
   run(`restore backups --data-dir purged --at ${oldMoment}`);
   checkErased('purged');
   assert.match(run('backup backups --data-dir data'), /Backup 4 covers .* new record/);
@@ -132,9 +133,9 @@ test('a purge keeps the restore points, and backups continue', () => {
 test('a purge learns of erasures from a cluster, but not by accident from another one', () => {
   assert.match(run('backup purge unaware'), /No erasures were found[^]*--config/);
   assert.match(attempt('backup purge unaware --data-dir alone').stderr, /another cluster.*--restored/);
-  assert.notDeepEqual(tracesIn(at('unaware'), child), []);
+  assert.notDeepEqual(tracesIn(at('unaware'), erased), []);
   run('backup purge unaware --data-dir alone --restored');
-  assert.deepEqual(tracesIn(at('unaware'), child), []);
+  assert.deepEqual(tracesIn(at('unaware'), erased), []);
   assert.match(run('backup verify unaware'), /Verified 686 records/);
 });
 
@@ -143,7 +144,7 @@ test('encrypted backups have an encrypted list', () => {
   assert.deepEqual(tracesIn(at('encrypted'), ['ash.9']), []);
   fs.rmSync(at('encrypted', filesIn('encrypted', '.erasures')[0] ?? ''));
   assert.doesNotMatch(run('restore encrypted --key backup.key --data-dir decrypted'), /Applied/);
-  assert.deepEqual(tracesIn(at('decrypted'), child), []);
+  assert.deepEqual(tracesIn(at('decrypted'), erased), []);
 });
 
 test('a purge of a bucket that refuses deletions says so, and can be repeated', async t => {
@@ -163,9 +164,9 @@ test('a purge of a bucket that refuses deletions says so, and can be repeated', 
   fail([{ method: 'DELETE', status: 403, code: 'AccessDenied' }]);
   assert.match(attempt('backup purge s3://league/nightly --data-dir data').stderr, /still in old files/);
   assert.match(run('restore s3://league/nightly --data-dir downloaded'), /Applied 2/);
-  assert.deepEqual(tracesIn(at('downloaded'), child), []);
+  assert.deepEqual(tracesIn(at('downloaded'), erased), []);
   fail([]);
   run('backup purge s3://league/nightly');
-  assert.deepEqual(tracesIn(at('bucket/objects'), child), []);
+  assert.deepEqual(tracesIn(at('bucket/objects'), erased), []);
   assert.equal(filesIn('bucket/objects', '.backup').length, 1);
 });
