@@ -1,7 +1,5 @@
 #include "messages/publication.hpp"
 
-#include "messages/shown_people.hpp"
-
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
 
@@ -35,7 +33,7 @@ bool may_read_entity(const Grant& who, std::string_view pyramid, const publicati
 bool filter_message(const Grant& who, std::string_view pyramid, const publication& rules,
                     google::protobuf::Message& message, const std::string& team) {
   bool changed = conceal(who, pyramid, rules.disclosure, message, team);
-  changed |= conceal_people(who, pyramid, rules.people, message, team);
+  changed |= conceal_people(who, pyramid, rules.people, message, team, rules.youth);
   changed |= conceal_text(who, pyramid, rules.texts(), message, team);
   return changed;
 }
@@ -53,8 +51,9 @@ void filter_answer(const Grant& who, const message_info& info, const message_sub
   if (!type || sees_all(who, about.pyramid))
     return;
   const bool checks_fields = may_be_confidential(*type);
-  const bool checks_people = (rules.people.shown() != FULL_NAMES || !rules.people.hidden().empty())
-                             && may_name_people(*type);
+  const bool checks_people
+    = (rules.people.shown() != FULL_NAMES || !rules.people.hidden().empty() || rules.youth.league)
+      && may_name_people(*type);
   const bool checks_text = has_public_answer(info) && may_conceal_text(*type, rules.texts());
   if (!checks_fields && !checks_people && !checks_text)
     return;
@@ -64,7 +63,8 @@ void filter_answer(const Grant& who, const message_info& info, const message_sub
   if (!body->ParseFromString(reply))
     return reply.clear();
   bool changed = checks_fields && conceal(who, about.pyramid, rules.disclosure, *body, about.team);
-  changed |= checks_people && conceal_people(who, about.pyramid, rules.people, *body, about.team);
+  changed |= checks_people
+             && conceal_people(who, about.pyramid, rules.people, *body, about.team, rules.youth);
   changed |= checks_text && conceal_text(who, about.pyramid, rules.texts(), *body, about.team);
   if (changed)
     reply = body->SerializeAsString();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "messages/disclosure.hpp"
+#include "messages/shown_people.hpp"
 #include "messages/visibility.hpp"
 
 #include <memory>
@@ -22,6 +23,7 @@ struct publication {
   std::shared_ptr<const copied_reasons> copied = {};
   /// Its season or league has been removed: only the league's own accounts may read it.
   bool is_removed = false;
+  youth_scope youth = {};
 
   text_rules texts() const { return {knows_struck ? &people : nullptr, copied.get()}; }
 };

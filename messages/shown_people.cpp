@@ -1,6 +1,7 @@
 #include "messages/shown_people.hpp"
 
 #include "messages/disclosure.hpp"
+#include "messages/removed_person.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -66,16 +67,21 @@ bool is_own_report(const FieldDescriptor& field) {
 /// One look at a message for one account.
 class people_view {
 public:
-  people_view(const Grant& who, std::string_view pyramid, const PeopleRules& rules)
+  people_view(const Grant& who, std::string_view pyramid, const PeopleRules& rules,
+              const youth_scope& youth)
     : who_{who},
       pyramid_{pyramid},
-      rules_{rules} {
+      rules_{rules},
+      youth_{is_insider(who, pyramid) ? youth_scope{} : youth} {
     shown_ = is_insider(who, pyramid) ? FULL_NAMES : rules.shown();
     for (auto& x : rules.hidden())
-      hidden_.emplace(folded_name(x.name()), &x);
+      if (!is_removed_name(x.name()))
+        hidden_.emplace(folded_name(x.name()), &x);
   }
 
-  bool hides_nobody() const { return shown_ == FULL_NAMES && hidden_.empty(); }
+  bool hides_nobody() const {
+    return shown_ == FULL_NAMES && rules_.hidden().empty() && !youth_.league;
+  }
 
   /// `team` is the one that was named nearest to the message. In a transfer, `seller` is the club
   /// that the player comes from.
@@ -131,8 +137,9 @@ private:
     // The team of an own goal is not that of whoever scored it.
     const auto of = is_own_goal(message) ? std::string{} : team;
     const auto player = type.is_person ? text_in(message, "player") : std::string{};
-    if (shown_ == NO_NAMES || is_hidden(name, player, of)
-        || (!seller.empty() && is_hidden(name, {}, seller))) {
+    const bool is_child = youth_.covers(team) || (is_own_goal(message) && youth_.has_youth_teams);
+    if (shown_ == NO_NAMES || is_child || is_hidden(name, player, of)
+        || (!seller.empty() && (youth_.covers(seller) || is_hidden(name, {}, seller)))) {
       if (type.is_person)
         message.Clear();
       else
@@ -140,7 +147,7 @@ private:
                                             message.GetDescriptor()->FindFieldByName(type.name));
       return true;
     }
-    if (shown_ != SHORT_NAMES)
+    if (shown_ != SHORT_NAMES || is_removed_name(name))
       return false;
     message.GetReflection()->SetString(
       &message, message.GetDescriptor()->FindFieldByName(type.name), shortened_name(name));
@@ -169,6 +176,7 @@ private:
   const Grant& who_;
   std::string_view pyramid_;
   const PeopleRules& rules_;
+  youth_scope youth_;
   PeopleShown shown_ = FULL_NAMES;
   std::multimap<std::string, const HiddenPerson*> hidden_;
 };
@@ -262,11 +270,29 @@ bool may_name_people(const Descriptor& type) {
   return any_naming(type, seen);
 }
 
+void youth_scope::narrow_to(std::string_view address) {
+  is_youth_season = has_youth_teams = false;
+  const auto first = address.find('/');
+  const auto second = address.rfind('/');
+  if (!league || first == second || !team_of_address(address).empty())
+    return;
+  const auto key = address.substr(first + 1, second - first - 1);
+  const auto season = address.substr(second + 1);
+  is_youth_season = std::ranges::any_of(league->competitions(), [&](const auto& x) {
+    return x.league() == key && (x.season().empty() || season <= x.season());
+  });
+  has_youth_teams = std::ranges::count(league->cups(), key) > 0;
+}
+
+bool youth_scope::covers(const std::string& team) const {
+  return league && (is_youth_season || !std::ranges::binary_search(league->adult_teams(), team));
+}
+
 bool conceal_people(const Grant& who, std::string_view pyramid, const PeopleRules& rules,
-                    Message& message, const std::string& team) {
+                    Message& message, const std::string& team, const youth_scope& youth) {
   if (sees_all(who, pyramid))
     return false;
-  const people_view look{who, pyramid, rules};
+  const people_view look{who, pyramid, rules, youth};
   const bool had_wish = forget_wish_to_hide(message);
   return (!look.hides_nobody() && look.conceal(message, team)) || had_wish;
 }
@@ -289,14 +315,16 @@ void follow_transfers(PeopleRules& rules, const player_careers* careers) {
         added.set_team(team);
         added.set_player(key);
       }
+    for (const auto& id : path.ids)
+      rules.add_hidden()->set_player(id);
   };
   // Entries without a key are found by name and club.
   std::multimap<std::string, const HiddenPerson*> by_name;
   for (const auto& person : entered)
-    if (person.player().empty())
-      by_name.emplace(folded_name(person.name()), &person);
-    else if (auto at = careers->find(person.player()); at != careers->end())
+    if (auto at = careers->find(person.player()); at != careers->end())
       extend(person, at->first, at->second);
+    else if (person.player().empty() && !is_removed_name(person.name()))
+      by_name.emplace(folded_name(person.name()), &person);
   if (by_name.empty())
     return;
   for (const auto& [key, path] : *careers)

@@ -21,6 +21,7 @@ import { crest } from './league_pieces.js';
 import { empty, instead } from './components/pieces.js';
 import { PageTools } from './page_tools.js';
 import { nextStep } from './next_step.js';
+import { isRemovedName } from './removed_player.js';
 import { leaguePath, toLeague } from './route.js';
 
 export function ScorersPage({ where }) {
@@ -32,9 +33,9 @@ export function ScorersPage({ where }) {
   const scorers = stats.data.top_scorers;
   if (!scorers.length)
     return div({}, divisionHeading(where, words.title), empty(words.none, words.noneHelp, nextStep(where, 'results')));
-  const most = scorers[0].goals;
+  const most = Math.max(...scorers.map(x => x.goals));
   // Who has as many goals has the same place.
-  const placeOf = x => 1 + scorers.findIndex(y => y.goals === x.goals);
+  const placeOf = x => (isRemovedName(x.player) ? '–' : 1 + scorers.findIndex(y => y.goals === x.goals));
   return div(
     {},
     divisionHeading(where, words.title, el(PageTools, {})),
@@ -67,10 +68,9 @@ export function ScorersPage({ where }) {
                   crest(x.team, names.get(x.team) ?? ''),
                   span(
                     {},
-                    a(
-                      { class: 'player', href: toLeague(where, 'player', x.team, x.player) },
-                      x.player
-                    ),
+                    isRemovedName(x.player)
+                      ? span({ class: 'player' }, x.player)
+                      : a({ class: 'player', href: toLeague(where, 'player', x.team, x.player) }, x.player),
                     a(
                       { class: 'quiet-link', href: toLeague(where, 'team', x.team) },
                       names.get(x.team) ?? ''

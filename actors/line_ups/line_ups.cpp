@@ -1,5 +1,7 @@
 #include "actors/line_ups/line_ups.hpp"
 
+#include "messages/removed_person.hpp"
+
 #include <algorithm>
 #include <map>
 #include <string>
@@ -24,6 +26,8 @@ decided<LineUpsEvent> line_ups::decide(const state& now, const LineUpGet& messag
     if (message.number() == 0 || message.number() == side.number())
       *reply.add_line_ups() = side;
     for (auto& x : side.players()) {
+      if (x.player().empty() && is_removed_name(x.name()))
+        continue;
       auto& count = matches[{side.team(), x.player().empty() ? x.name() : x.player()}];
       count.set_team(side.team());
       count.set_player(x.player());

@@ -1,6 +1,8 @@
 #include "actors/match_desk/age_checks.hpp"
 
+#include "actors/age_limits.hpp"
 #include "actors/match_desk/desk_links.hpp"
+#include "messages/youth.hpp"
 
 #include <algorithm>
 #include <set>
@@ -65,6 +67,15 @@ bool may_change_age_watches(const MatchDeskState& before, const MatchDeskEvent& 
 
 void update_age_watches(const MatchDeskState& before, const MatchDeskState& after,
                         decision<MatchDeskEvent>& result) {
+  const auto is_for_youth
+    = [](const MatchDeskState& x) { return x.known() && is_youth(x.rules().age_limits()); };
+  if (is_for_youth(before) != is_for_youth(after)) {
+    YouthMark mark;
+    mark.set_league(after.league());
+    mark.set_season(after.season());
+    mark.set_youth(is_for_youth(after));
+    result.send(std::move(mark));
+  }
   const auto was_watched = watched_teams(before);
   const auto is_watched = watched_teams(after);
   const auto has_same_limits

@@ -42,7 +42,8 @@ bool needs_dispensation(const Registration& shown);
 /// Whether an event can change which teams must check their squads, or against which limits.
 bool may_change_age_watches(const MatchDeskState& before, const MatchDeskEvent& event);
 
-/// Tells each team whose limits differ between two states.
+/// Tells each team whose limits differ between two states, and the team manager whether they are
+/// for youth.
 void update_age_watches(const MatchDeskState& before, const MatchDeskState& after,
                         decision<MatchDeskEvent>& result);
 

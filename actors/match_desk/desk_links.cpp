@@ -1,6 +1,7 @@
 #include "actors/match_desk/desk_links.hpp"
 
 #include "actors/match_desk/desk_reports.hpp"
+#include "actors/people/person_index.hpp"
 
 #include <algorithm>
 #include <set>
@@ -20,7 +21,7 @@ const EnteredCup* linked_cup(const DeskLink& link, const std::string& key) {
   return at == link.cups().end() ? nullptr : &*at;
 }
 
-/// Divisions have no teams in common, so they are not linked to each other.
+/// The competitions with teams in common. Two divisions have none.
 std::set<std::string> linked_keys(const MatchDeskState& desk) {
   std::set<std::string> keys;
   if (!desk.known())
@@ -51,14 +52,66 @@ Fixture shared_fixture(const Fixture& match) {
   return out;
 }
 
-/// A cup gets only what concerns its teams. A division gets all of a cup, because teams can move
-/// into it during the season.
-SharedRecord record_for(const MatchDeskState& desk, const std::string& receiver) {
-  const auto* cup = linked_cup(desk.link(), receiver);
+/// The teams whose matches can decide a suspension of a player who was transferred or merged.
+std::set<std::string_view> teams_of_linked_players(const MatchDeskState& desk,
+                                                   const person_index& people) {
   std::set<std::string_view> teams;
+  const auto add_all = [&](const auto& cards_or_suspensions) {
+    for (const auto& x : cards_or_suspensions) {
+      if (people.is_linked(x.player()))
+        teams.insert(x.team());
+      for (const auto* move : people.moves_of(x.player()))
+        teams.insert(move->to_team());
+    }
+  };
+  add_all(desk.suspensions());
+  for (const auto& match : desk.matches())
+    add_all(match.sheet().cards());
+  for (const auto& record : desk.shared()) {
+    add_all(record.decided().suspensions());
+    for (const auto& match : record.matches())
+      add_all(match.cards());
+  }
+  return teams;
+}
+
+/// What one state of a desk shares, and with whom. The desk must outlive it.
+struct shared_view {
+  explicit shared_view(const MatchDeskState& state)
+    : desk{state},
+      people{state.people()},
+      linked{linked_keys(state)},
+      followed_teams{teams_of_linked_players(state, people)},
+      receivers{linked} {
+    const auto is_followed = [this](const DeskMatch& x) {
+      return followed_teams.contains(x.fixture().home())
+             || followed_teams.contains(x.fixture().away());
+    };
+    const auto is_linked = [this](const Registration& x) { return people.is_linked(x.player()); };
+    if (desk.known()
+        && (std::ranges::any_of(desk.matches(), is_followed)
+            || std::ranges::any_of(desk.registrations(), is_linked)))
+      receivers.insert(desk.people().leagues().begin(), desk.people().leagues().end());
+    receivers.erase(desk.league());
+  }
+
+  const MatchDeskState& desk;
+  person_index people;
+  std::set<std::string> linked;
+  std::set<std::string_view> followed_teams;
+  std::set<std::string> receivers;
+};
+
+/// A cup gets what concerns its teams. A division gets all of a cup, because teams can move into it
+/// during the season. Every receiver gets what concerns transferred and merged players.
+SharedRecord record_for(const shared_view& view, const std::string& receiver) {
+  const auto& desk = view.desk;
+  const auto* cup = linked_cup(desk.link(), receiver);
+  auto teams = view.followed_teams;
   if (cup)
     teams.insert(cup->teams().begin(), cup->teams().end());
-  const auto is_wanted = [&](const std::string& team) { return !cup || teams.contains(team); };
+  const bool wants_all = !cup && view.linked.contains(receiver);
+  const auto is_wanted = [&](const std::string& team) { return wants_all || teams.contains(team); };
   SharedRecord record;
   record.set_league(desk.league());
   record.set_cup(own_cup(desk) != nullptr);
@@ -81,10 +134,11 @@ SharedRecord record_for(const MatchDeskState& desk, const std::string& receiver)
       *decided.add_suspensions() = x;
   auto& registered = *record.mutable_registered();
   for (const auto& x : desk.registrations())
-    if (!record.cup() && is_wanted(x.team())) {
+    if (!record.cup() && (is_wanted(x.team()) || view.people.is_linked(x.player()))) {
       auto& shared = *registered.add_registrations() = x;
       shared.clear_dispensation();
       shared.clear_age();
+      shared.clear_rejected_before();
     }
   return record;
 }
@@ -138,11 +192,18 @@ const EnteredCup* own_cup(const MatchDeskState& desk) {
 }
 
 const DeskRules* followed_rules(const MatchDeskState& desk) {
-  if (!own_cup(desk))
+  const auto* cup = own_cup(desk);
+  if (!cup)
     return nullptr;
   // Divisions with teams in the cup come first, and "en.2" comes before "en.10".
-  const auto rank = [](const SharedRecord& x) {
-    return std::tuple{x.matches().empty(), x.league().size(), std::string_view{x.league()}};
+  const auto has_entrant = [cup](const SharedRecord::Match& x) {
+    return std::ranges::any_of(cup->teams(), [&x](const std::string& team) {
+      return x.fixture().home() == team || x.fixture().away() == team;
+    });
+  };
+  const auto rank = [&has_entrant](const SharedRecord& x) {
+    return std::tuple{std::ranges::none_of(x.matches(), has_entrant), x.league().size(),
+                      std::string_view{x.league()}};
   };
   const SharedRecord* first = nullptr;
   for (const auto& x : desk.shared())
@@ -151,33 +212,34 @@ const DeskRules* followed_rules(const MatchDeskState& desk) {
   return first ? &first->rules() : nullptr;
 }
 
-std::vector<Registration> registrations_for(const MatchDeskState& desk, const std::string& team) {
-  std::vector<Registration> all;
-  for (const auto& x : desk.registrations())
-    if (x.team() == team)
-      all.push_back(x);
-  for (const auto& record : desk.shared())
-    for (const auto& x : record.registered().registrations()) {
-      if (x.team() != team)
-        continue;
-      const auto own = std::ranges::find(all, x.player(), &Registration::player);
-      if (own == all.end())
-        all.push_back(x);
-      else if (own->state() == WANTED && x.state() == REGISTERED)
-        *own = x;
-    }
-  return all;
+void follow_people(const MatchDeskState& desk, decision<MatchDeskEvent>& result) {
+  if (!desk.known() || desk.has_people())
+    return;
+  const auto rules = rules_of(desk);
+  if (!rules.cards() && !rules.line_ups() && !rules.registration() && desk.suspensions().empty())
+    return;
+  PeopleFollow follow;
+  follow.set_league(desk.league());
+  follow.set_season(desk.season());
+  result.send(std::move(follow));
+}
+
+bool may_share(const MatchDeskState& desk) {
+  return desk.has_link() || !desk.people().people().empty() || !desk.people().moves().empty();
 }
 
 bool may_change_shared_record(const MatchDeskEvent& event) {
   return event.has_told() || event.has_sheet() || event.has_suspended() || event.has_registered()
-         || event.has_ruled() || event.has_linked() || event.has_shared();
+         || event.has_ruled() || event.has_linked() || event.has_shared()
+         || event.has_people_linked();
 }
 
 void share_changes(const MatchDeskState& before, const MatchDeskState& after,
                    decision<MatchDeskEvent>& result) {
-  const auto was_linked = linked_keys(before);
-  const auto is_linked = linked_keys(after);
+  const shared_view earlier{before};
+  const shared_view present{after};
+  const auto& was_linked = earlier.receivers;
+  const auto& is_linked = present.receivers;
   auto receivers = was_linked;
   receivers.insert(is_linked.begin(), is_linked.end());
   for (const auto& key : receivers) {
@@ -188,8 +250,8 @@ void share_changes(const MatchDeskState& before, const MatchDeskState& after,
     if (!is_linked.contains(key)) {
       share.mutable_record()->set_league(after.league());
     } else {
-      *share.mutable_record() = record_for(after, key);
-      if (was_linked.contains(key) && !keep_changes(record_for(before, key), share))
+      *share.mutable_record() = record_for(present, key);
+      if (was_linked.contains(key) && !keep_changes(record_for(earlier, key), share))
         continue;
     }
     result.send(std::move(share));

@@ -1,5 +1,6 @@
 // A cup's match desk is linked to the desks of its season's divisions and other cups. Each desk
-// owns its own records, and sends the others a copy of the parts that concern their teams.
+// owns its own records, and sends the others a copy of the parts that concern their teams. Any two
+// desks of a season also share the records of players who have been transferred or merged.
 #pragma once
 
 #include "actors/match_desk/match_desk.pb.h"
@@ -18,8 +19,11 @@ const EnteredCup* own_cup(const MatchDeskState& desk);
 /// any.
 const DeskRules* followed_rules(const MatchDeskState& desk);
 
-/// A team's registrations. In a cup, these include the ones in the team's division.
-std::vector<Registration> registrations_for(const MatchDeskState& desk, const std::string& team);
+/// Subscribes to the league's merges and transfers, once the desk deals with players.
+void follow_people(const MatchDeskState& desk, decision<MatchDeskEvent>& result);
+
+/// Whether a desk can have anything to share.
+bool may_share(const MatchDeskState& desk);
 
 /// Whether an event can change what a desk shares.
 bool may_change_shared_record(const MatchDeskEvent& event);

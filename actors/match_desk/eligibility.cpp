@@ -4,6 +4,8 @@
 #include "actors/match_desk/age_checks.hpp"
 #include "actors/match_desk/desk_links.hpp"
 #include "actors/match_desk/desk_reports.hpp"
+#include "actors/match_desk/registrations.hpp"
+#include "messages/runtime/account_name.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -13,7 +15,7 @@ namespace touchline::actors {
 
 namespace {
 
-/// A player keeps their key through transfers. One without a key cannot be recognised in another
+/// Lists a person under each of their keys. A player without a key cannot be recognised in another
 /// team, because different people can have the same name.
 std::map<std::string, CupTiedPlayer> first_cup_appearances(const MatchDeskState& desk) {
   std::vector<const DeskMatch*> played;
@@ -24,15 +26,22 @@ std::map<std::string, CupTiedPlayer> first_cup_appearances(const MatchDeskState&
     return std::tie(x->fixture().date(), x->fixture().time());
   });
   std::map<std::string, CupTiedPlayer> first;
+  if (played.empty())
+    return first;
+  const person_index people{desk.people()};
   for (const auto* match : played)
     for (const auto away : {false, true})
       for (const auto& x : away ? match->away_players() : match->home_players()) {
         if (x.player().empty() || first.contains(x.player()))
           continue;
-        auto& tied = first[x.player()];
-        tied.set_team(away ? match->fixture().away() : match->fixture().home());
-        tied.set_player(x.player());
-        tied.set_date(match->fixture().date());
+        for (const auto& key : people.ids_of(x.player())) {
+          if (!tenant_of_account(key).empty())
+            continue;
+          auto& tied = first[key];
+          tied.set_team(away ? match->fixture().away() : match->fixture().home());
+          tied.set_player(key);
+          tied.set_date(match->fixture().date());
+        }
       }
   return first;
 }

@@ -205,9 +205,8 @@ std::string first_match_date(const state& now, const std::string& otherwise) {
 /// what a referee writes is that of the league.
 void add_sheets(const state& now, const std::string& team, Desk& reply) {
   const eligibility judge{now};
-  for (const auto& ban : judge.suspensions().bans())
-    if (const auto& x = ban.suspension; x.left() > 0 && (team.empty() || x.team() == team))
-      *reply.add_suspensions() = x;
+  for (auto& x : judge.suspensions().running(team))
+    *reply.add_suspensions() = std::move(x);
   for (const auto& [player, tied] : judge.cup_tied())
     if (tied.team() != team)
       *reply.add_cup_tied() = tied;
@@ -415,15 +414,19 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
 void match_desk::add_consequences(const state& before, const header& head, decision<event>& made) {
   const auto matters = [&before](const event& x) {
     return may_change_fair_play(before, x) || may_change_age_watches(before, x) || x.has_linked()
-           || (before.has_link() && may_change_shared_record(x));
+           || x.has_people_linked() || (may_share(before) && may_change_shared_record(x));
   };
   const bool is_shared = std::ranges::any_of(made.events, matters);
-  if (!is_shared && std::ranges::none_of(made.events, may_need_alert))
+  const bool may_follow
+    = !before.has_people() && std::ranges::any_of(made.events, &event::has_lined);
+  if (!is_shared && !may_follow && std::ranges::none_of(made.events, may_need_alert))
     return;
   auto after = before;
   for (auto& fact : made.events)
     apply(after, fact);
   send_desk_alerts(before, after, head, made);
+  if (head.allows(3))
+    follow_people(after, made);
   if (!is_shared)
     return;
   update_fair_play(before, after, made);

@@ -3,6 +3,7 @@
 #include "actors/age_limits.hpp"
 #include "actors/match_desk/desk_reports.hpp"
 #include "actors/match_desk/suspensions.hpp"
+#include "actors/team_manager/squad.hpp"
 #include "messages/match_desk.hpp"
 #include "messages/match_sheets.hpp"
 #include "messages/pyramid.hpp"
@@ -73,15 +74,15 @@ void carry_over_division(const MatchDeskState& desk, const DeskNews& news,
     const auto& moves = news.succession().teams();
     const auto move = std::ranges::find(moves, x.team(), &Succession::Team::team);
     const auto& league = move == moves.end() ? news.league() : move->to_league();
-    if (x.left() == 0 || league.empty())
+    if (x.left() == 0 || league.empty() || record.has_left(ban))
       continue;
     auto& message = carried.add(
       x, league, x.this_competition_only() || (ban.is_for_yellow_cards && counts_yellows_apart));
     if (move != moves.end())
       message.set_team(move->to_team());
-    // Players of a joined league get new keys, so only the name identifies them.
-    if (pyramid_of(league) != pyramid_of(news.league()))
-      message.clear_player();
+    if (const auto from = pyramid_of(news.league());
+        pyramid_of(league) != from && !x.player().empty())
+      message.set_player(carried_player_key(message.team(), from, x.player()));
   }
   carried.send(result);
 }

@@ -20,12 +20,17 @@ namespace {
 using event = MatchDeskEvent;
 using state = MatchDeskState;
 
-std::optional<Registration> own_registration(const state& now, const std::string& team,
-                                             const std::string& player) {
+std::optional<Registration> own_registration(const state& now, const earlier_decisions& earlier,
+                                             const std::string& team, const std::string& player) {
   const auto at = std::ranges::find_if(now.registrations(), [&](const Registration& x) {
     return x.team() == team && x.player() == player;
   });
-  return at == now.registrations().end() ? std::nullopt : std::optional{*at};
+  if (at != now.registrations().end())
+    return *at;
+  for (auto& x : earlier.approvals_for(team))
+    if (x.player() == player)
+      return std::move(x);
+  return std::nullopt;
 }
 
 /// A dispensation can also be for a player whom a cup knows only from their division, or whom a
@@ -53,9 +58,10 @@ std::optional<Registration> dispensation_subject(const state& now, const std::st
 
 /// The registration after the league's decision, or why it cannot be approved.
 tl::expected<Registration, refusal> decided_registration(const state& now, const team_ages& ages,
+                                                         const earlier_decisions& earlier,
                                                          const Registration& stored,
                                                          const PlayerApprove& message) {
-  auto x = ages.shown(stored);
+  auto x = ages.shown(earlier.with_dispensation(stored));
   if (message.approved() && needs_dispensation(x) && !message.dispensation())
     return refuse(CONFLICT,
                   phrase("age.dispensation-needed",
@@ -70,6 +76,9 @@ tl::expected<Registration, refusal> decided_registration(const state& now, const
   x.set_dispensation(message.approved() && x.age() != WITHIN_LIMITS);
   if (!x.dispensation())
     x.clear_age();
+  x.clear_rejected_before();
+  if (const auto rejection = earlier.rejection_of(x))
+    x.mutable_rejected_before()->set_team(rejection->team());
   return x;
 }
 
@@ -138,9 +147,10 @@ decided<event> match_desk::decide(const state& now, const PlayerApprove& message
     return refuse(INVALID_ARGUMENT,
                   phrase("age.dispensation-for-whom",
                          "To grant a dispensation, name the players and approve them."));
+  const earlier_decisions earlier{now};
   std::vector<Registration> changed;
   for (const auto& player : message.players()) {
-    auto known = own_registration(now, team, player);
+    auto known = own_registration(now, earlier, team, player);
     if (!known && message.dispensation())
       known = dispensation_subject(now, team, player);
     if (!known)
@@ -149,15 +159,16 @@ decided<event> match_desk::decide(const state& now, const PlayerApprove& message
         phrase("sheet.registration-not-found",
                "There is no request to register the player \"{player}\" for {team, team}.",
                {{"player", excerpt(player)}, {"team", excerpt(team)}}));
-    auto made = decided_registration(now, ages, *known, message);
+    auto made = decided_registration(now, ages, earlier, *known, message);
     if (!made)
       return tl::unexpected{made.error()};
     changed.push_back(std::move(*made));
   }
   if (message.players().empty())
     for (const auto& x : now.registrations())
-      if (x.team() == team && x.state() == WANTED)
-        if (auto made = decided_registration(now, ages, x, message))
+      if (x.team() == team && x.state() == WANTED
+          && !(message.approved() && earlier.rejection_of(x)))
+        if (auto made = decided_registration(now, ages, earlier, x, message))
           changed.push_back(std::move(*made));
   return registered(now, team, std::move(changed));
 }

@@ -13,6 +13,7 @@
 #include "actors/revisions.hpp"
 #include "actors/season_phrases.hpp"
 #include "messages/field_names.hpp"
+#include "messages/removed_person.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -47,7 +48,7 @@ std::optional<phrase> check_players(const LineUpReport& message) {
   for (auto& x : message.players()) {
     if (auto wrong = check_person(x.player(), x.name()))
       return wrong;
-    if (!seen.insert(x.player().empty() ? x.name() : x.player()).second)
+    if (!seen.insert(player_id(x)).second && !is_removed_name(player_id(x)))
       return phrase("sheet.player-twice", "{player} is in the line-up twice.",
                     {{"player", x.name()}});
     if (x.shirt_number() > max_lined_shirt)
@@ -360,6 +361,16 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
   if (message.number() == 0 && (head.allows(3) || !is_inherited))
     discipline{now}.exempt_played_matches(made);
   decision<event> result;
+  // The player's earlier suspension from a date ends, also if it names their former team.
+  for (const auto& x : now.suspensions())
+    if (message.number() == 0 && x.number() == 0 && !x.player().empty()
+        && x.player() == made.player() && x.team() != made.team()) {
+      event lifted;
+      auto& ended = *lifted.mutable_suspended() = x;
+      ended.clear_matches();
+      ended.clear_left();
+      result.record(std::move(lifted));
+    }
   result.answer_with(made);
   return std::move(result.record(std::move(fact)));
 }

@@ -3,6 +3,7 @@
 #include "actors/match_desk/desk_links.hpp"
 #include "actors/match_desk/desk_reports.hpp"
 #include "messages/match_rules.hpp"
+#include "messages/removed_person.hpp"
 #include "messages/shown_people.hpp"
 
 #include <algorithm>
@@ -20,11 +21,10 @@ bool is_counted(const Fixture& x, const std::string& team) {
          && (x.has_score() || is_scheduled(x));
 }
 
-/// A name that was typed without a key also matches the squad's player of that name.
-template <class First, class Second>
-bool is_same_player(const First& a, const Second& b) {
-  return a.player().empty() || b.player().empty() ? folded_name(a.name()) == folded_name(b.name())
-                                                  : a.player() == b.player();
+/// Whether this kind of suspension counts beyond the competition that has these rules.
+bool is_in_scope(const DeskRules& rules, bool for_yellow_cards) {
+  return rules.suspension_scope() == ALL_COMPETITIONS
+         || (rules.suspension_scope() == RED_CARDS_IN_ALL && !for_yellow_cards);
 }
 
 Suspension suspension_after(const Fixture& match, const Card& card, uint32_t matches,
@@ -59,24 +59,42 @@ Suspension suspension_for_yellow_cards(const Fixture& match, const Card& card, u
            {{"count", count}, {"date", match.date()}}));
 }
 
-struct booked_player {
-  /// Their first card that has a key, or else their first card.
-  const Card* card = nullptr;
-  uint32_t yellow_cards = 0;
+/// Counts each person's yellow cards. The cards must outlive it.
+class yellow_cards {
+public:
+  /// A name that was typed without a key stands for the team's player of that name.
+  void note_key(const Card& card) {
+    if (!card.player().empty() && !is_removed_name(card.name()))
+      keys_.try_emplace({card.team(), folded_name(card.name())}, card.player());
+  }
+
+  /// Empty if no card gives it.
+  std::string_view key_of(const Card& card) const {
+    if (!card.player().empty())
+      return card.player();
+    const auto at = keys_.find({card.team(), folded_name(card.name())});
+    return at == keys_.end() ? std::string_view{} : at->second;
+  }
+
+  /// The first key under which a person was booked in a competition.
+  std::string_view first_key(size_t place, std::string_view person, std::string_view key) {
+    return first_keys_.try_emplace({place, person}, key).first->second;
+  }
+
+  /// Returns how many the person now has. `id` is empty for a player without a key.
+  uint32_t add(std::string_view pool, std::string_view id, const Card& card) {
+    return ++counts_[{pool,
+                      id.empty() ? card.team() + '/' + folded_name(card.name()) : std::string{id}}];
+  }
+
+private:
+  std::map<std::pair<std::string_view, std::string>, std::string_view> keys_;
+  std::map<std::pair<size_t, std::string_view>, std::string_view> first_keys_;
+  std::map<std::pair<std::string_view, std::string>, uint32_t> counts_;
 };
 
-/// Returns how many yellow cards the player now has.
-uint32_t add_yellow_card(std::vector<booked_player>& team, const Card& card) {
-  const auto known
-    = std::ranges::find_if(team, [&card](const auto& x) { return is_same_player(*x.card, card); });
-  auto& player = known == team.end() ? team.emplace_back(booked_player{&card}) : *known;
-  if (player.card->player().empty())
-    player.card = &card;
-  return ++player.yellow_cards;
-}
-
-std::set<std::string_view> teams_at(const MatchDeskState& desk) {
-  std::set<std::string_view> teams;
+std::set<std::string> teams_at(const MatchDeskState& desk) {
+  std::set<std::string> teams;
   if (const auto* cup = own_cup(desk))
     teams.insert(cup->teams().begin(), cup->teams().end());
   for (const auto& x : desk.matches())
@@ -95,6 +113,15 @@ const Fixture* find_shared_match(const MatchDeskState& desk, const Suspension::O
 
 } // namespace
 
+/// The new team's matches count from the day after a transfer.
+const std::string& discipline::ban::team_on(const std::string& date) const {
+  const auto* team = moves.empty() ? &suspension.team() : &first_team;
+  for (const auto* move : moves)
+    if (date > move->date())
+      team = &move->to_team();
+  return *team;
+}
+
 bool discipline::competition::has_team(const std::string& team) const {
   return std::ranges::any_of(matches, [&team](const match_record& x) {
     return x.fixture->home() == team || x.fixture->away() == team;
@@ -102,8 +129,7 @@ bool discipline::competition::has_team(const std::string& team) const {
 }
 
 bool discipline::competition::is_pooled(bool for_yellow_cards) const {
-  return !is_cup || rules.suspension_scope() == ALL_COMPETITIONS
-         || (rules.suspension_scope() == RED_CARDS_IN_ALL && !for_yellow_cards);
+  return !is_cup || is_in_scope(rules, for_yellow_cards);
 }
 
 discipline::moment discipline::when(size_t place, const Fixture& match) const {
@@ -122,10 +148,30 @@ discipline::moment discipline::begin_of(const ban& x) const {
 }
 
 bool discipline::applies_in(const ban& x, size_t place) const {
-  return place == x.origin
+  const auto& origin = competitions_[x.origin];
+  if (place == x.origin)
+    return true;
+  if (!origin.is_cup && !competitions_[place].is_cup)
+    return !x.suspension.this_competition_only() || people_.is_linked(x.suspension.player());
+  return !x.suspension.this_competition_only() && origin.is_pooled(x.is_for_yellow_cards)
+         && competitions_[place].is_pooled(x.is_for_yellow_cards);
+}
+
+/// Between two divisions, the scope of the one in which it was incurred decides.
+bool discipline::reaches_other_teams(const ban& x) const {
+  const auto& origin = competitions_[x.origin];
+  return x.origin == own_ || origin.is_cup || competitions_[own_].is_cup
          || (!x.suspension.this_competition_only()
-             && competitions_[x.origin].is_pooled(x.is_for_yellow_cards)
-             && competitions_[place].is_pooled(x.is_for_yellow_cards));
+             && is_in_scope(origin.rules, x.is_for_yellow_cards));
+}
+
+/// Without a key, a name identifies a player only within a team that they have played for.
+bool discipline::is_same_person(const Suspension& x, const std::string& team,
+                                const std::string& key, const std::string& name) const {
+  if (!x.player().empty() && !key.empty())
+    return people_.person_of(x.player()) == people_.person_of(key);
+  return (x.team() == team || people_.has_moved_with(key, x.team()))
+         && folded_name(x.name()) == folded_name(name);
 }
 
 bool discipline::is_after_begin(const ban& x, size_t place, const Fixture& match) const {
@@ -143,10 +189,16 @@ uint32_t discipline::count_matches(const ban& x, const Filter& is_meant) const {
   uint32_t count = 0;
   for (size_t place = 0; place < competitions_.size(); ++place)
     if (applies_in(x, place))
-      for (const auto& match : competitions_[place].matches)
-        if (is_counted(*match.fixture, x.suspension.team())
-            && is_after_begin(x, place, *match.fixture) && is_meant(place, *match.fixture))
+      for (const auto& match : competitions_[place].matches) {
+        const auto& fixture = *match.fixture;
+        const auto& team = x.team_on(fixture.date());
+        // A new team's match on the day of the offence was not missed because of it.
+        const bool is_too_soon
+          = !x.moves.empty() && team != x.first_team && fixture.date() <= x.suspension.date();
+        if (is_counted(fixture, team) && !is_too_soon && is_after_begin(x, place, fixture)
+            && is_meant(place, fixture))
           ++count;
+      }
   return count;
 }
 
@@ -189,17 +241,25 @@ void discipline::add_bans_for_cards() {
           with_cards.emplace_back(place, x);
   std::ranges::sort(with_cards, {},
                     [this](const auto& x) { return when(x.first, *x.second.fixture); });
-  // By competition and team. The pooled competitions share the empty key.
-  std::map<std::pair<std::string_view, std::string_view>, std::vector<booked_player>> yellow;
+  yellow_cards yellow;
+  for (const auto& [place, match] : with_cards)
+    for (const auto& card : *match.cards)
+      yellow.note_key(card);
   for (const auto& [place, match] : with_cards) {
     const auto& here = competitions_[place];
+    // The pooled competitions share the empty key.
     const auto pool = here.is_pooled(true) ? std::string_view{} : here.key;
     for (const auto& card : *match.cards) {
       if (card.kind() != YELLOW) {
         bans_.push_back({suspension_for_sending_off(*match.fixture, card, here.rules), place});
         continue;
       }
-      const auto count = add_yellow_card(yellow[{pool, card.team()}], card);
+      const auto key = yellow.key_of(card);
+      if (key.empty() && is_removed_name(card.name()))
+        continue;
+      const auto person = people_.person_of(key);
+      const auto count = yellow.add(
+        pool, is_in_scope(here.rules, true) ? person : yellow.first_key(place, person, key), card);
       if (const auto limit = yellow_card_limit(place, card.team()); limit > 0 && count % limit == 0)
         bans_.push_back({suspension_for_yellow_cards(*match.fixture, card, count), place, true});
     }
@@ -211,22 +271,47 @@ void discipline::add_decided_bans(size_t place) {
     if (decided.number() > 0)
       std::erase_if(bans_, [&](const ban& x) {
         return x.origin == place && x.suspension.number() == decided.number()
-               && x.suspension.team() == decided.team() && is_same_player(x.suspension, decided);
+               && is_same_person(x.suspension, decided.team(), decided.player(), decided.name());
       });
     bans_.push_back({decided, place});
   }
 }
 
-discipline::discipline(const MatchDeskState& desk) {
+/// The old team goes on serving it if the new one has no matches in which it applies.
+void discipline::follow_transfers(ban& x) const {
+  const auto moves = people_.moves_of(x.suspension.player());
+  const auto& team = x.suspension.team();
+  auto first = std::ranges::find(moves, team, &PlayerMove::from_team);
+  for (auto at = first; at != moves.end(); ++at)
+    if ((*at)->to_team() == team && (*at)->date() <= x.suspension.date())
+      first = at + 1;
+  for (auto at = first; at != moves.end(); ++at)
+    for (size_t place = 0; place < competitions_.size(); ++place)
+      if (applies_in(x, place) && competitions_[place].has_team((*at)->to_team())) {
+        x.moves.push_back(*at);
+        break;
+      }
+  if (x.moves.empty())
+    return;
+  x.first_team = team;
+  x.suspension.set_team(x.moves.back()->to_team());
+}
+
+discipline::discipline(const MatchDeskState& desk)
+  : people_{desk.people()},
+    own_teams_{teams_at(desk)} {
   add_competitions(desk);
   add_bans_for_cards();
   for (size_t place = 0; place < competitions_.size(); ++place)
     add_decided_bans(place);
-  const auto teams = teams_at(desk);
-  std::erase_if(bans_, [&](const ban& x) {
-    return x.origin != own_ && (!applies_in(x, own_) || !teams.contains(x.suspension.team()));
+  std::erase_if(bans_, [this](const ban& x) {
+    return x.origin != own_
+           && (!applies_in(x, own_)
+               || (!own_teams_.contains(x.suspension.team())
+                   && !people_.is_linked(x.suspension.player())));
   });
   for (auto& x : bans_) {
+    follow_transfers(x);
     const auto served
       = count_matches(x, [](size_t, const Fixture& match) { return match.has_score(); });
     x.suspension.set_left(x.suspension.matches() - std::min(x.suspension.matches(), served));
@@ -238,13 +323,48 @@ discipline::discipline(const MatchDeskState& desk) {
 
 const Suspension* discipline::against(const Fixture& match, const std::string& team,
                                       const LinedPlayer& player) const {
-  const auto is_earlier
-    = [&](size_t place, const Fixture& other) { return when(place, other) < when(own_, match); };
-  for (const auto& x : bans_)
-    if (x.suspension.team() == team && is_same_player(x.suspension, player)
-        && is_after_begin(x, own_, match) && count_matches(x, is_earlier) < x.suspension.matches())
+  if (player.player().empty() && is_removed_name(player.name()))
+    return nullptr;
+  for (const auto& x : bans_) {
+    if (!is_same_person(x.suspension, team, player.player(), player.name())
+        || (x.suspension.player().empty() && is_removed_name(player.name())))
+      continue;
+    const bool is_serving_team = x.team_on(match.date()) == team;
+    if (!is_serving_team && player.player() != x.suspension.player() && !reaches_other_teams(x))
+      continue;
+    // The person's other teams must wait until the day after the last match that is missed.
+    const auto is_earlier = [&](size_t place, const Fixture& other) {
+      return is_serving_team ? when(place, other) < when(own_, match) : other.date() < match.date();
+    };
+    if (is_after_begin(x, own_, match) && count_matches(x, is_earlier) < x.suspension.matches())
       return &x.suspension;
+  }
   return nullptr;
+}
+
+std::vector<Suspension> discipline::running(const std::string& team) const {
+  std::vector<Suspension> all;
+  for (const auto& ban : bans_) {
+    const auto& x = ban.suspension;
+    if (x.left() == 0)
+      continue;
+    if (team.empty() ? ban.origin == own_ || own_teams_.contains(x.team()) : x.team() == team)
+      all.push_back(x);
+    if (team.empty() || !people_.is_linked(x.player()))
+      continue;
+    for (const auto& key : people_.ids_of(x.player()))
+      if (people_.plays_for(key, team)
+          && (key == x.player() ? x.team() != team : reaches_other_teams(ban))) {
+        auto& listed = all.emplace_back(x);
+        listed.set_team(team);
+        listed.set_player(key);
+      }
+  }
+  return all;
+}
+
+bool discipline::has_left(const ban& x) const {
+  return !own_teams_.contains(x.suspension.team()) && (x.origin != own_ || !x.moves.empty());
 }
 
 bool discipline::applies_in_a_division(const ban& x) const {

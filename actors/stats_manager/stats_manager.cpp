@@ -3,6 +3,7 @@
 #include "actors/old_records.hpp"
 #include "actors/season_phrases.hpp"
 #include "actors/season_rules.hpp"
+#include "messages/removed_person.hpp"
 #include "messages/values.hpp"
 
 #include <algorithm>
@@ -167,6 +168,9 @@ void add_top_scorers(const state& now, LeagueStats& out) {
     x.set_penalties(count.second);
   }
   std::ranges::stable_sort(scorers, std::ranges::greater{}, &TopScorer::goals);
+  // The goals of a team's erased players may be several people's, so they have no position.
+  std::ranges::stable_partition(scorers,
+                                [](const TopScorer& x) { return !is_removed_name(x.player()); });
   scorers.resize(std::min(scorers.size(), max_top_scorers));
   for (auto& x : scorers)
     *out.add_top_scorers() = std::move(x);

@@ -2,6 +2,7 @@
 
 #include "actors/site/site.pb.h"
 #include "actors/team_manager/team_manager.pb.h"
+#include "actors/team_manager/youth_teams.hpp"
 #include "messages/disclosure.hpp"
 #include "messages/publication.hpp"
 #include "messages/pyramid.hpp"
@@ -251,7 +252,8 @@ private:
     const auto manager = state_at<actors::TeamManagerState>("team-manager/" + pyramid);
     const auto site = state_at<actors::SiteState>("site/" + pyramid);
     const auto careers = facts_->careers_of(pyramid);
-    if (!manager || !site || !careers)
+    const auto has_chosen = facts_->chose_names_earlier(pyramid);
+    if (!manager || !site || !careers || !has_chosen)
       return nullptr;
     auto& rules = pyramids_[pyramid];
     rules.disclosure = manager->rules().disclosure();
@@ -259,6 +261,9 @@ private:
     *rules.people.mutable_hidden() = site->hidden();
     *rules.people.mutable_struck() = site->struck();
     follow_transfers(rules.people, careers->get());
+    if (auto youth = actors::youth_competitions(*manager);
+        !youth.competitions().empty() && !site->look().youth_names() && !*has_chosen)
+      rules.youth.league = std::make_shared<const YouthCompetitions>(std::move(youth));
     return &rules;
   }
 
@@ -272,6 +277,7 @@ private:
       return nullptr;
     rules->is_removed = at->second->is_removed;
     rules->copied = at->second->copied;
+    rules->youth.narrow_to(address);
     *rules = for_events(std::move(*rules), address);
     return rules;
   }

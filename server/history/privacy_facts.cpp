@@ -2,6 +2,9 @@
 
 #include "actors/fixture_manager/fixture_manager.pb.h"
 #include "actors/identity/identity.pb.h"
+#include "actors/people/people.hpp"
+#include "actors/site/site.pb.h"
+#include "actors/team_manager/squad.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "actors/transfer_manager/transfer_manager.pb.h"
 #include "messages/disclosure.hpp"
@@ -52,6 +55,28 @@ void add_transfers(const Record& record, player_careers& out) {
     if (TransferSign sign;
         sent.message() == number_of<TransferSign> && sign.ParseFromString(sent.body()))
       add_to_career(sign.player(), sign.team(), out);
+}
+
+void add_squad_changes(const Record& record, const std::string& team, player_careers& out) {
+  for (const auto& event : events_in<actors::TeamEvent>(record)) {
+    for (const auto& player : event.created().details().squad())
+      add_to_career(player, team, out);
+    add_to_career(event.player_added(), team, out);
+    add_to_career(event.player_updated().player(), team, out);
+  }
+}
+
+void add_merges(const Record& record, actors::PeopleState& out) {
+  for (const auto& event : events_in<actors::PeopleEvent>(record))
+    if (event.has_merged() || event.has_split())
+      actors::people_register::apply(out, event);
+}
+
+void extend_career(career& path, const player_careers& known, const std::string& key) {
+  if (const auto at = known.find(key); at != known.end()) {
+    path.teams.insert(at->second.teams.begin(), at->second.teams.end());
+    path.names.insert(at->second.names.begin(), at->second.names.end());
+  }
 }
 
 } // namespace
@@ -205,14 +230,71 @@ std::optional<entity_standing> privacy_facts::standing_of(const std::string& add
   return status ? std::optional{entity_standing{*status == season_status::removed}} : std::nullopt;
 }
 
+/// Gives all keys of a person the same career. Null when a stream cannot be read.
+std::shared_ptr<const player_careers> privacy_facts::with_merges(const std::string& pyramid,
+                                                                 const actors::PeopleState& people,
+                                                                 player_careers careers) {
+  const auto teams = addresses_with(from_, "team/" + pyramid + '/');
+  if (!teams)
+    return nullptr;
+  for (const auto& person : people.links().people()) {
+    career path;
+    path.ids.insert(person.ids().begin(), person.ids().end());
+    for (const auto& key : path.ids)
+      extend_career(path, careers, key);
+    for (const auto& address : *teams) {
+      const auto team = team_of_address(address);
+      const auto is_issued = [&team](const auto& key) { return actors::is_own_key(team, key); };
+      if (!path.teams.contains(team) && std::ranges::none_of(path.ids, is_issued))
+        continue;
+      const auto squad = summarise(squads_, address, [&team](const Record& x, player_careers& out) {
+        add_squad_changes(x, team, out);
+      });
+      if (!squad)
+        return nullptr;
+      for (const auto& key : path.ids)
+        extend_career(path, *squad, key);
+    }
+    for (const auto& key : path.ids)
+      careers[key] = path;
+  }
+  return std::make_shared<const player_careers>(std::move(careers));
+}
+
 std::optional<std::shared_ptr<const player_careers>> privacy_facts::careers_of(
   const std::string& pyramid) {
   auto careers = summarise(careers_, "transfer-manager/" + pyramid, add_transfers);
-  if (!careers)
+  const auto people = summarise(people_, "people/" + pyramid, add_merges);
+  if (!careers || !people)
     return std::nullopt;
   if (careers->size() > max_careers)
     careers.reset();
-  return careers;
+  if (!careers || people->links().people().empty())
+    return careers;
+  const auto manager = "team-manager/" + pyramid;
+  if (before_reading_)
+    before_reading_(manager);
+  const auto position = from_.last_position(manager);
+  if (!position)
+    return std::nullopt;
+  if (const auto* known = merged_careers_.find(pyramid);
+      known && known->people == people && known->transfers == careers
+      && known->team_manager_position == *position)
+    return known->all;
+  auto all = with_merges(pyramid, *people, *careers);
+  if (!all)
+    return std::nullopt;
+  return merged_careers_.put(pyramid, {people, careers, *position, std::move(all)}).all;
+}
+
+std::optional<bool> privacy_facts::chose_names_earlier(const std::string& pyramid) {
+  const auto has_chosen
+    = summarise(earlier_choices_, "site/" + pyramid, [](const Record& record, bool& out) {
+        for (const auto& event : events_in<actors::SiteEvent>(record))
+          if (const auto& x = event.changed(); x.has_people() || x.has_youth_names())
+            out = !x.has_youth_names() && x.people() != NO_NAMES;
+      });
+  return has_chosen ? std::optional{*has_chosen} : std::nullopt;
 }
 
 std::optional<int64_t> privacy_facts::invited_ms(const std::string& account) {

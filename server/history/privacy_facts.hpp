@@ -2,6 +2,7 @@
 // the stored records, so they also hold for data that earlier releases wrote.
 #pragma once
 
+#include "actors/people/people.pb.h"
 #include "actors/runtime/recent_table.hpp"
 #include "messages/runtime/record.pb.h"
 #include "messages/shown_people.hpp"
@@ -53,8 +54,14 @@ public:
 
   std::optional<entity_standing> standing_of(const std::string& address);
 
-  /// Null when there are more than `max_careers`.
+  /// Of the players who have been transferred or merged. Null when there are more than
+  /// `max_careers`.
   std::optional<std::shared_ptr<const player_careers>> careers_of(const std::string& pyramid);
+
+  /// Whether the league's last choice of how to show names was made in a release that had no
+  /// separate setting for youth competitions, and shows them. Such a choice covers all
+  /// competitions.
+  std::optional<bool> chose_names_earlier(const std::string& pyramid);
 
   /// When an account was created or last invited, in milliseconds since 1970.
   std::optional<int64_t> invited_ms(const std::string& account);
@@ -77,6 +84,17 @@ private:
     std::set<std::string> teams;
   };
 
+  /// Every change to a squad passes through the team manager or the transfer manager.
+  struct merged_careers {
+    std::shared_ptr<const actors::PeopleState> people;
+    std::shared_ptr<const player_careers> transfers;
+    uint64_t team_manager_position = 0;
+    std::shared_ptr<const player_careers> all;
+  };
+
+  std::shared_ptr<const player_careers> with_merges(const std::string& pyramid,
+                                                    const actors::PeopleState& people,
+                                                    player_careers careers);
   template <class Value, class Add>
   std::shared_ptr<const Value> summarise(summaries<Value>& cache, const std::string& address,
                                          Add add);
@@ -91,6 +109,10 @@ private:
   summaries<season_facts> seasons_{max_summarised_streams};
   summaries<player_careers> careers_{max_summarised_streams};
   summaries<int64_t> invitations_{max_summarised_streams};
+  summaries<bool> earlier_choices_{max_summarised_streams};
+  summaries<actors::PeopleState> people_{max_summarised_streams};
+  summaries<player_careers> squads_{max_summarised_streams};
+  actors::recent_table<merged_careers> merged_careers_{max_summarised_streams};
   /// For a league or pyramid, the season that last showed it to be live. Saves listing them all.
   actors::recent_table<std::string> live_seasons_{max_summarised_streams};
 };

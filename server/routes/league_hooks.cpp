@@ -207,6 +207,16 @@ void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
   if (may_make_duplicates(info))
     return warn_of_duplicates(services_, x, reply,
                               [this, x, reply, then] { conceal_answer(x, reply, then); });
+  if (info.number == number_of<SiteGet>)
+    return services_.published.find_earlier_choice(
+      subject_of(info, *x->message).pyramid,
+      [this, x, seen = reply, then](bool has_chosen) mutable {
+        if (Site site; has_chosen && site.ParseFromString(seen.body)) {
+          site.set_youth_names(true);
+          seen.body = site.SerializeAsString();
+        }
+        conceal_answer(x, seen, then);
+      });
   if (!nodes::clash_review::applies_to(info))
     return conceal_answer(x, reply, std::move(then));
   const auto review = [this, x, &info, reviewed = reply, then]() mutable {

@@ -2,6 +2,7 @@
 
 #include "messages/cups.hpp"
 #include "messages/fixtures.hpp"
+#include "messages/match_desk.hpp"
 #include "messages/seasons.hpp"
 #include "messages/teams.hpp"
 #include "nodes/front/client/written_records.hpp"
@@ -15,6 +16,15 @@
 namespace touchline::front {
 
 using standing = std::optional<nodes::entity_standing>;
+
+namespace {
+
+bool may_change_youth(const message_info& info) {
+  return info.receivers.front().kind == "pyramid"
+         || info.number == number_of<DeskUpdate> || info.number == number_of<TeamCreate>;
+}
+
+} // namespace
 
 std::string published_address(const message_info& info, const google::protobuf::Message& body) {
   const auto addresses = catalogue_data::addresses_of(info, body);
@@ -41,7 +51,10 @@ publications::publications(nodes::league_access& league, shown_leagues& shown,
     careers_{thread_, time, 0,
              [this](const std::string& pyramid) { return facts_.careers_of(pyramid); }},
     invitations_{thread_, time, 0,
-                 [this](const std::string& account) { return facts_.invited_ms(account); }} {}
+                 [this](const std::string& account) { return facts_.invited_ms(account); }},
+    earlier_choices_{thread_, time, shown_memory_ms, [this](const std::string& pyramid) {
+                       return facts_.chose_names_earlier(pyramid);
+                     }} {}
 
 void publications::find_access(
   const std::string& address, std::function<void(const tl::expected<publication, problem>&)> done) {
@@ -61,10 +74,10 @@ void publications::find_access(
 void publications::find_filter(const std::string& address, const google::protobuf::Descriptor& type,
                                std::function<void(const publication&)> done) {
   const auto pyramid = pyramid_of_address(address);
-  auto with_people = [this, pyramid, names_people = may_name_people(type),
+  auto with_people = [this, address, names_people = may_name_people(type),
                       done = std::move(done)](publication rules) {
     if (names_people)
-      return add_careers(pyramid, std::move(rules), done);
+      return add_people(address, std::move(rules), done);
     done(rules);
   };
   shown_.ask(pyramid, [this, address, has_matches = may_hold_matches(type),
@@ -77,6 +90,26 @@ void publications::find_filter(const std::string& address, const google::protobu
         rules.copied = found->copied;
       with_people(std::move(rules));
     });
+  });
+}
+
+void publications::find_earlier_choice(const std::string& pyramid, std::function<void(bool)> done) {
+  earlier_choices_.ask(pyramid, [done = std::move(done)](const std::optional<bool>& has_chosen) {
+    done(has_chosen.value_or(false));
+  });
+}
+
+void publications::add_people(const std::string& address, publication rules,
+                              std::function<void(const publication&)> done) {
+  const auto pyramid = pyramid_of_address(address);
+  if (!rules.youth.league)
+    return add_careers(pyramid, std::move(rules), std::move(done));
+  find_earlier_choice(pyramid, [this, address, pyramid, rules = std::move(rules),
+                                done = std::move(done)](bool has_chosen) mutable {
+    if (has_chosen)
+      rules.youth = {};
+    rules.youth.narrow_to(address);
+    add_careers(pyramid, std::move(rules), done);
   });
 }
 
@@ -96,12 +129,12 @@ publication publications::wait_for(const std::string& address) {
   auto result = std::make_shared<std::promise<publication>>();
   auto found_rules = result->get_future();
   standings_.ask(
-    address, [this, pyramid, result, rules = shown_.known(pyramid)](const standing& found) mutable {
+    address, [this, address, result, rules = shown_.known(pyramid)](const standing& found) mutable {
       rules.is_removed = !found || found->is_removed;
       if (found)
         rules.copied = found->copied;
-      add_careers(pyramid, std::move(rules),
-                  [result](const publication& all) { result->set_value(all); });
+      add_people(address, std::move(rules),
+                 [result](const publication& all) { result->set_value(all); });
     });
   return found_rules.get();
 }
@@ -116,11 +149,13 @@ void publications::find_handed_on(const std::string& account, const std::string&
 }
 
 void publications::note_command(const message_info& info, const google::protobuf::Message& body) {
+  if (info.number == number_of<SiteUpdate>)
+    earlier_choices_.forget([](bool has_chosen) { return has_chosen; });
   if (info.number == number_of<SeasonRemove>)
     standings_.forget([](const nodes::entity_standing&) { return true; });
   else if (info.number == number_of<FixtureListGenerate> || info.number == number_of<CupCreate>)
     standings_.forget([](const nodes::entity_standing& x) { return x.is_removed; });
-  else if (info.receivers.front().context == "site" || sets_audience(info))
+  if (info.receivers.front().context == "site" || sets_audience(info) || may_change_youth(info))
     shown_.forget(subject_of(info, body).pyramid);
 }
 

@@ -49,12 +49,17 @@ public:
   void find_handed_on(const std::string& account, const std::string& link,
                       std::function<void(std::optional<bool>)> done);
 
+  /// See privacy_facts::chose_names_earlier. False when the store fails.
+  void find_earlier_choice(const std::string& pyramid, std::function<void(bool)> done);
+
   /// Applies a command that succeeded at this front at once, and not only when the caches expire.
   void note_command(const message_info& info, const google::protobuf::Message& body);
 
   uint64_t failed_lookups() const { return thread_.failures; }
 
 private:
+  void add_people(const std::string& address, publication rules,
+                  std::function<void(const publication&)> done);
   void add_careers(const std::string& pyramid, publication rules,
                    std::function<void(const publication&)> done);
 
@@ -66,6 +71,7 @@ private:
   /// Not cached: a hidden player must not show at the new club even for a moment.
   store_lookup<std::shared_ptr<const player_careers>> careers_;
   store_lookup<int64_t> invitations_;
+  store_lookup<bool> earlier_choices_;
 };
 
 } // namespace touchline::front

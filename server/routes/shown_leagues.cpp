@@ -76,13 +76,35 @@ void shown_leagues::fetch_people(const std::string& pyramid, const Disclosure& d
                   shown.people = shown_to_own().people;
                   shown.knows_struck = false;
                 }
-                {
-                  std::lock_guard guard{mutex_};
-                  auto until_ms = time_.steady_ms() + shown_memory_ms;
-                  known_.put(pyramid, {shown, until_ms, until_ms});
-                }
+                if (shown.people.shown() != NO_NAMES && !shown.people.youth_names())
+                  return fetch_youth(pyramid, std::move(shown), done);
+                remember(pyramid, shown);
                 done(std::move(shown));
               });
+}
+
+void shown_leagues::fetch_youth(const std::string& pyramid, publication shown,
+                                disclosure_callback done) {
+  auto get = std::make_shared<YouthGet>();
+  get->set_league(pyramid);
+  client_.ask(
+    "league-youth", *catalogue_data::find(number_of<YouthGet>), std::move(get),
+    [this, pyramid, shown = std::move(shown), done = std::move(done)](const answer& x, int64_t) {
+      auto all = shown;
+      auto youth = std::make_shared<YouthCompetitions>();
+      if (!is_of_old_node(x) && (!x.ok() || !youth->ParseFromString(x.body)))
+        all.people.set_shown(NO_NAMES);
+      else if (!youth->competitions().empty())
+        all.youth.league = std::move(youth);
+      remember(pyramid, all);
+      done(std::move(all));
+    });
+}
+
+void shown_leagues::remember(const std::string& pyramid, const publication& shown) {
+  const std::lock_guard guard{mutex_};
+  const auto until_ms = time_.steady_ms() + shown_memory_ms;
+  known_.put(pyramid, {shown, until_ms, until_ms});
 }
 
 publication shown_leagues::known(const std::string& pyramid) {

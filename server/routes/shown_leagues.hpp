@@ -55,6 +55,8 @@ private:
   void fetch(const std::string& pyramid, disclosure_callback done);
   void fetch_people(const std::string& pyramid, const Disclosure& disclosure,
                     disclosure_callback done);
+  void fetch_youth(const std::string& pyramid, publication shown, disclosure_callback done);
+  void remember(const std::string& pyramid, const publication& shown);
 
   guarded_client& client_;
   const actors::clock& time_;

@@ -510,6 +510,11 @@ async function runDivisions(client: League) {
   await done(client.PUT(`${league}/referees/{account}/availability`, { params: referee, body: { unavailable } }));
   await done(client.GET(`${league}/referees/{account}/availability`, { params: referee }));
   await done(client.GET(`${league}/availability`, { params }));
+  const twins = { person: 'ash.1', other: 'birch.1' };
+  await done(client.POST(`${league}/identities/merges`, { params, body: twins }));
+  await done(client.POST(`${league}/identities/splits`, { params, body: { ids: [twins.other] } }));
+  await done(client.POST(`${league}/identities/distinctions`, { params, body: twins }));
+  await done(client.GET(`${league}/identities`, { params }));
   await done(client.GET(`${season}/matchdays/{date}`, { params: referee }));
   await done(client.POST(`${league}/joined-leagues`, { params, body: { joining: 'hamlet' } }));
   const joined = await done(client.GET(season, { params }));

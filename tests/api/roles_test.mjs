@@ -87,9 +87,13 @@ const rights = rowsOf(`
   notice.post          pyramid  -        -         -        all
   notice.remove        pyramid  -        -         -        all
   notice.update        pyramid  -        -         -        all
+  person.distinguish   pyramid  -        -         -        all
   person.hide          pyramid  teams    -         -        all
+  person.identities    pyramid  -        -         -        all
+  person.merge         pyramid  -        -         -        all
   person.rules         pyramid  -        -         -        all
   person.show          pyramid  -        -         -        all
+  person.split         pyramid  -        -         -        all
   player.add           pyramid  teams    -         -        all
   player.approve       pyramid  -        -         -        all
   player.delete        pyramid  teams    -         -        all
@@ -395,6 +399,9 @@ function bodyOf(name, scope, n) {
     'notice.post': { title: `Notice ${n}`, on_home_page: true },
     'notice.update': { text: `Text ${n}` },
     'legal.update': { legal_notice: `Text ${n}` },
+    'person.distinguish': { person: 'ann', other: `bea-${n}` },
+    'person.merge': { person: `ann-${n}`, other: `anna-${n}` },
+    'person.split': { ids: ['anna'] },
     'person.hide': { name: `Somebody ${n}`, team: scope.team },
     'text.strike': { text: `Struck ${n}` },
     'player.add': { player },
@@ -746,7 +753,7 @@ test('every role may do what is for it', { timeout: 120000 }, async () => {
     // What others were refused is done for whom it is for, unless there is nothing to read, no club
     // that is there twice, no season that is over, no request of another club, no match to referee, no
     // crest, no file to load and nobody who is hidden.
-    const isNothing = /{(transfer|id|proposal|link|person)}$|\/(acceptance|consent|crest|extensions|league-data|match-reports|merges|next|referee\/answer)$/.test(x.operation.path);
+    const isNothing = /{(transfer|id|proposal|link|person)}$|\/(acceptance|consent|crest|extensions|league-data|match-reports|merges|splits|next|referee\/answer)$/.test(x.operation.path);
     if (x.caller.role === 'operator' && x.what === 'own' && !isNothing && !needsMore(x.operation))
       assert.ok(status < 300, title);
   }

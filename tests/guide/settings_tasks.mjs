@@ -67,6 +67,9 @@ test('names are shortened, one is hidden, and a reason is removed', async () => 
   await press(page.locator('li', { hasText: name }).last(), 'Show again');
   await published(team, name, true);
 
+  await fill(page, { 'Also show names in youth competitions': true });
+  await published(`${division}/site`, '"youth_names":true', true);
+
   await fill(page, { 'Visitors see': 'First name and initial (Anna B.)' });
   await published(team, name, false);
   assert.ok((await squadOf('park-rangers')).includes(name));

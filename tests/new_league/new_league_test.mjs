@@ -270,7 +270,8 @@ test('a past table marks the teams that really moved, and teams can meet less of
   const teams = 'Division 1\nAsh\nBay\nElm\n\nDivision 2\nFir\nOak\nYew\n\nU12\nCubs\nColts';
   const league = await accept(await draftLeague('Juniors', teams));
   const lower = league.replace('.1', '.2');
-  assert.equal((await api('GET', `/v1/leagues/${league}/site`)).people, 'NO_NAMES');
+  const { people, youth_names } = await api('GET', `/v1/leagues/${league}/site`);
+  assert.deepEqual([people, youth_names], ['FULL_NAMES', false]);
   for (const { list } of (await secretary.season('juniors', first)).divisions)
     for (const { number, home, away } of list.fixtures)
       await api('POST', `/v1/leagues/${list.league}/seasons/${first}/results`, {

@@ -1,6 +1,9 @@
 # People in a league.
 
 # One identity.
+foreach(suite identity following shown_names)
+  touchline_node_test(people_${suite}_test people/${suite}_test.mjs LABELS cluster)
+endforeach()
 
 # A person's page, export and erasure.
 touchline_node_test(office_erasure_test people/office_erasure_test.mjs)

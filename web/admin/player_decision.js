@@ -15,14 +15,15 @@ import { texts } from './texts/registrations.js';
 
 /**
  * A Registration, or a player of a line-up, who has no `state`.
- * @typedef {{team: string, player: string, name: string, age: string, state?: string}} Candidate
+ * @typedef {{team: string, player: string, name: string, age: string, state?: string, dispensation?: boolean,
+ *   rejected_before?: {team: string, reason: string}}} Candidate
  */
 
 /** @param {Candidate} x */
 const aboutPlayer = (where, x) => `${where.league}/${where.season}/registration/${x.team}/${x.player}`;
 
 /** @param {Candidate} x */
-export const isFlagged = x => Object.hasOwn(texts.findings, x.age);
+export const isFlagged = x => Object.hasOwn(texts.findings, x.age) && !x.dispensation;
 
 /** Whether a player was decided on this device just now. */
 export const isDecided = (where, x) => Boolean(latest(aboutPlayer(where, x)));
@@ -104,7 +105,8 @@ export class PlayerDecision extends Component {
           { class: 'grow' },
           strong({}, candidate.name),
           isFlagged(candidate) && [' ', badge(texts.findings[candidate.age], 'bad')],
-          p({ class: 'quiet' }, details(where, candidate))
+          p({ class: 'quiet' }, details(where, candidate)),
+          candidate.rejected_before && p({ class: 'bad-words' }, texts.rejectedBefore(candidate.rejected_before.reason))
         ),
         !form &&
           buttonRow(

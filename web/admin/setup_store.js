@@ -150,10 +150,6 @@ export async function storeLeague(plan, lists, progress, remember) {
             disclosure: { audience },
             mask: ['audience']
           }),
-    async () =>
-      plan.hasChildren
-        ? command('PATCH', leagueOf(divisions[0]) + 'site', { people: 'NO_NAMES' })
-        : undefined,
     ...divisions.map((x, i) => () => storeList(x, i))
   ]);
   return outcome.ok

@@ -1,5 +1,5 @@
 // What a league leaves out of its public pages: players' names, and texts that it has removed.
-import { action, row, rowList, selectField } from '../components/controls.js';
+import { action, checkField, row, rowList, selectField } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { button, form, h2, input, label, option, p, section, select, span } from '../components/elements.js';
 import { audienceNote, note } from '../office/audience.js';
@@ -17,7 +17,13 @@ export class HiddenPeople extends SiteSender {
   /** @param {string} people */
   showNames(people) {
     // Only hiding spreads to joined leagues: each must be made public separately.
-    return this.send('site', { people }, 'PATCH', people === 'NO_NAMES' ? { people } : undefined);
+    return this.send('site', { people, ...(this.props.site.youth_names && { youth_names: true }) }, 'PATCH',
+      people === 'NO_NAMES' ? { people } : undefined);
+  }
+
+  /** @param {boolean} youth_names */
+  showYouthNames(youth_names) {
+    return this.send('site', { youth_names }, 'PATCH', youth_names ? undefined : { youth_names });
   }
 
   async hide(event) {
@@ -67,6 +73,15 @@ export class HiddenPeople extends SiteSender {
         options: Object.entries(words.shown),
         change: x => this.showNames(x)
       }),
+      site.people !== 'NO_NAMES' && [
+        checkField({
+          name: 'youth_names',
+          label: words.youthNames,
+          value: site.youth_names,
+          change: x => this.showYouthNames(x)
+        }),
+        p({ class: 'quiet' }, words.youthHelp)
+      ],
       p({ class: 'quiet' }, words.peopleHelp),
       this.hideForm(),
       this.status(),

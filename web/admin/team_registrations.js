@@ -18,17 +18,23 @@ export class TeamRegistrations extends Component {
 
   render({ where, registrations }, { isOpen }) {
     const wanted = registrations.filter(x => x.state === 'WANTED').length;
-    const plain = registrations.filter(x => !isFlagged(x));
-    const flagged = registrations.length - plain.length;
+    const plain = registrations.filter(x => !isFlagged(x) && !x.rejected_before);
+    const flagged = registrations.filter(isFlagged).length;
+    const rejected = registrations.filter(x => x.rejected_before).length;
     const approveAll = () => plain.map(x => decide(where, x, { approved: true }));
-    const summary = [wanted > 0 && texts.wants(wanted), flagged > 0 && texts.flagged(flagged)];
+    const summary = [
+      wanted > 0 && texts.wants(wanted),
+      flagged > 0 && texts.flagged(flagged),
+      rejected > 0 && texts.rejected(rejected)
+    ];
+    const approveWords = rejected > 0 ? texts.approveOthers : flagged > 0 ? texts.approveRest : texts.approveAll;
     return div(
       {},
       p({}, summary.filter(Boolean).join(' ')),
       isOpen && ageLimitsNote(deskOf(where)),
       isOpen &&
         rowList(
-          [...registrations.filter(isFlagged), ...plain],
+          [...registrations.filter(x => !plain.includes(x)), ...plain],
           candidate => el(PlayerDecision, { where, candidate }),
           x => x.player
         ),
@@ -36,7 +42,7 @@ export class TeamRegistrations extends Component {
         !isOpen && action(texts.review, () => this.setState({ isOpen: true }), 'small'),
         isOpen &&
           plain.length > 1 &&
-          action((flagged > 0 ? texts.approveRest : texts.approveAll)(plain.length), approveAll, 'small')
+          action(approveWords(plain.length), approveAll, 'small')
       )
     );
   }

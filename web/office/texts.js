@@ -256,6 +256,8 @@ export const texts = translated('office', {
       remove: 'Remove text',
       restore: 'Publish again'
     },
+    youthNames: 'Also show names in youth competitions',
+    youthHelp: 'Otherwise visitors see no players’ names in competitions for under-18s or younger.',
     peopleHelp:
       'Dates of birth and wages are normally shown only to the player’s club and the league. You can also hide one person’s name from squads, scorers and match pages. Results do not change.',
     hide: 'Name to hide, as it appears in squads and results',

@@ -5,6 +5,9 @@ import { many } from '../../texts/english_grammar.js';
 export const texts = translated('registrations', {
   wants: count => `Wants to register ${many(count, 'player')}.`,
   flagged: count => `${many(count, 'player')} did not pass the age check.`,
+  rejected: count => `${many(count, 'player')} had an earlier registration rejected.`,
+  rejectedBefore: reason => `An earlier registration of this player was rejected${reason ? `: ${reason}` : '.'}`,
+  approveOthers: count => `Approve the other ${count}`,
   review: 'Review players',
   approveAll: count => `Approve all ${count}`,
   approveRest: count => `Approve the ${count} within the limits`,

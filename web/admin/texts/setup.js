@@ -17,7 +17,7 @@ export const texts = translated('setup', {
       ? 'No sign-in is needed. You can change this in Settings.'
       : 'Only people you invite can see the league. You can change this in Settings.',
   childrenHelp:
-    'This league has youth teams, so visitors will not see players’ names. You can change this in Settings, under Public pages.',
+    'This league has youth teams, so visitors will not see those players’ names. You can change this in Settings, under Public pages.',
   timeZone: zone => `Kick-off times use the time zone ${zone.replaceAll('_', ' ')}.`,
   dates: 'Dates',
   create: 'Create league',

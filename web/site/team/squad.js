@@ -18,6 +18,7 @@ import {
 import { texts as common } from '../../components/language.js';
 import { badge, card, empty } from '../../components/pieces.js';
 import { loadedOffice } from '../../lazy.js';
+import { isRemovedName } from '../../removed_player.js';
 import { toLeague } from '../../route.js';
 import { birthday, money } from '../../words.js';
 import { texts } from '../texts/team.js';
@@ -65,7 +66,7 @@ function optionalColumns(team) {
 }
 
 function SquadTable({ where, team, stats, actionsOf }) {
-  const scorers = (stats?.top_scorers ?? []).filter(x => x.team === team.team);
+  const scorers = (stats?.top_scorers ?? []).filter(x => x.team === team.team && !isRemovedName(x.player));
   const goals = { title: texts.goals, kind: 'n', valueOf: x => scorers.find(y => y.player === x.name)?.goals };
   const columns = [...optionalColumns(team), goals];
   const playerRow = x =>
@@ -74,7 +75,9 @@ function SquadTable({ where, team, stats, actionsOf }) {
       td({ class: 'n shirt' }, x.shirt_number || '–'),
       th(
         { scope: 'row' },
-        a({ class: 'player', href: toLeague(where, 'player', team.team, x.name) }, x.name),
+        isRemovedName(x.name)
+          ? span({ class: 'player' }, x.name)
+          : a({ class: 'player', href: toLeague(where, 'player', team.team, x.name) }, x.name),
         x.transfer && badge(texts.toBePaid),
         ' ',
         actionsOf(x)

@@ -273,6 +273,8 @@ export const office = {
       remove: 'Text entfernen',
       restore: 'Wieder veröffentlichen'
     },
+    youthNames: 'Namen auch in Jugendwettbewerben zeigen',
+    youthHelp: 'Sonst sehen Besucher in Wettbewerben bis zur U18 keine Spielernamen.',
     peopleHelp:
       'Geburtsdaten und Gehälter sehen normalerweise nur der Verein des Spielers und die Liga. Sie können auch den Namen einer einzelnen Person in Kadern, Torjägerlisten und auf Spielseiten ausblenden. Die Ergebnisse ändern sich dadurch nicht.',
     hide: 'Auszublendender Name, wie er in Kadern und Ergebnissen steht',

@@ -7,6 +7,9 @@ import { many } from './grammar.js';
 export const registrations = {
   wants: count => `Möchte ${count} Spieler anmelden.`,
   flagged: count => `${many(count, 'Spieler hat', 'Spieler haben')} die Altersprüfung nicht bestanden.`,
+  rejected: count => `Bei ${many(count, 'Spieler', 'Spielern')} wurde eine frühere Anmeldung abgelehnt.`,
+  rejectedBefore: reason => `Eine frühere Anmeldung dieses Spielers wurde abgelehnt${reason ? `: ${reason}` : '.'}`,
+  approveOthers: count => `Die übrigen ${count} freigeben`,
   review: 'Spieler prüfen',
   approveAll: count => `Alle ${count} freigeben`,
   approveRest: count => `Die ${count} innerhalb der Altersgrenzen freigeben`,

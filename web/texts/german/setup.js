@@ -19,7 +19,7 @@ export const setup = {
       ? 'Eine Anmeldung ist nicht nötig. Sie können das in den Einstellungen ändern.'
       : 'Nur wen Sie einladen, kann die Liga sehen. Sie können das in den Einstellungen ändern.',
   childrenHelp:
-    'In dieser Liga spielen Jugendmannschaften, deshalb sehen Besucher keine Spielernamen. Sie können das in den Einstellungen unter „Öffentliche Seiten“ ändern.',
+    'In dieser Liga spielen Jugendmannschaften, deshalb sehen Besucher die Namen dieser Spieler nicht. Sie können das in den Einstellungen unter „Öffentliche Seiten“ ändern.',
   timeZone: zone => `Die Anstoßzeiten gelten in der Zeitzone ${zone.replaceAll('_', ' ')}.`,
   dates: 'Termine',
   create: 'Liga anlegen',
