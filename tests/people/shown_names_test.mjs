@@ -1,9 +1,14 @@
 // Which names visitors see: none of children, of hidden people under any key, or of erased players.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 import { password, Server } from '../api/privacy_league.mjs';
 import { becomes, season } from '../cups/club_league.mjs';
 import { RealCluster } from '../page/real_cluster.mjs';
+import { RealFront } from '../page/real_front.mjs';
 import { IdentityLeague } from './identity_league.mjs';
 
 const cluster = new RealCluster({ name: 'shown-names', front: 'public-reads = true\nevents { heartbeat = 200ms }' });
@@ -114,4 +119,28 @@ test("erased players' goals stay public, and come last among the top scorers", a
   await becomes(async () => (await scorers()).map(y => `${y.player} ${y.goals}`), ['Al A. 1', `${removed} 2`]);
   const { squad } = await server.must(undefined, 'GET', teamPath(x, 'ash'));
   assert.deepEqual(squad.map(y => y.player), ['ash.1']);
+});
+
+test('a league that chose full names in 0.2.0 keeps them until it changes the setting', async t => {
+  const front = new RealFront('chosen-names');
+  t.after(() => front.stop());
+  const archive = fileURLToPath(new URL('../data/stored/2c41290-office.tar.xz', import.meta.url));
+  execFileSync('tar', ['-xJf', archive, '-C', front.folder, '--strip-components=1']);
+  const config = path.join(front.folder, 'front.conf');
+  writeFileSync(config, 'front {\npublic-reads = true\n}\n');
+  await front.start('--config', config);
+  const old = new Server(front.base);
+  await old.signIn('op');
+  const namesOf = x => async () =>
+    (await old.must(undefined, 'GET', `/v1/leagues/${x.key}.9/teams/cubs`).catch(() => ({}))).squad?.length;
+  const [chosen, silent] = ['u12', 'pub'].map(key => new IdentityLeague(old, key));
+  for (const x of [chosen, silent]) {
+    await x.addDivision(`${x.key}.9`, ['cubs colts 09-01']);
+    await x.setRules(`${x.key}.9`, { age_limits: { under: 12 } });
+  }
+  await becomes(namesOf(silent), 0);
+  await becomes(namesOf(chosen), 2);
+  assert.equal((await chosen.op('GET', '/v1/leagues/u12.9/site')).youth_names, true);
+  await chosen.op('PATCH', '/v1/leagues/u12.9/site', { youth_names: false });
+  await becomes(namesOf(chosen), 0);
 });
