@@ -195,7 +195,8 @@ std::string_view example_of(std::string_view message) {
     example{"transfer.in", "league=sunday team=ash player.name=\"Nell New\" date=2026-07-01"},
     example{"transfer.list", "league=sunday"},
     example{"transfer.out", "league=sunday team=ash shirt_number=9 date=2026-07-01"},
-    example{"transfer.propose", "league=sunday team=ash with=elm player=ash.9 date=2026-07-01"}};
+    example{"transfer.propose", "league=sunday team=ash with=elm player=ash.9 date=2026-07-01"},
+    example{"youth.get", "league=sunday"}};
   const auto* at = std::ranges::find(all, message, &example::first);
   return at == all.end() ? std::string_view{} : at->second;
 }

@@ -154,6 +154,7 @@ const rights = rowsOf(`
   transfer.list        all      all      all       all      all
   transfer.out         pyramid  teams    -         -        all
   transfer.propose     pyramid  teams    -         -        all
+  youth.get            pyramid  -        -         -        all
 `);
 
 /** The same where the league sends mail: this one does not, and has no such operations. */

@@ -274,7 +274,7 @@ const std::vector<expected_row> table{
   {"transfer.follow", {}},
   {"people.moved", {}},
   {"youth.mark", {}},
-  {"youth.get", {}},
+  {"youth.get", {league, nobody, nobody, nobody}},
   {"calendar.set", {league, nobody, nobody, nobody}},
   {"calendar.get", {any, any, any, any}},
   {"fixtures.change", {league, nobody, nobody, nobody}},

@@ -150,6 +150,11 @@ export async function storeLeague(plan, lists, progress, remember) {
             disclosure: { audience },
             mask: ['audience']
           }),
+    // Age groups cannot be stored during an upgrade, so the server would not know to hide the names.
+    async () =>
+      isUpgrading && plan.hasChildren
+        ? command('PATCH', leagueOf(divisions[0]) + 'site', { people: 'NO_NAMES' })
+        : undefined,
     ...divisions.map((x, i) => () => storeList(x, i))
   ]);
   return outcome.ok
