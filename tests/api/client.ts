@@ -153,6 +153,7 @@ async function haveSite(client: League) {
   await done(client.PATCH(site, { params, body: { colour: '#0b3d27', crest: dot } }));
   const { colour } = await done(client.GET(site, { params }));
   const { image } = await done(client.GET('/v1/leagues/{league}/crest', { params }));
+  await done(client.GET('/v1/leagues/{league}/youth-competitions', { params }));
   const people = '/v1/leagues/{league}/hidden-people';
   const { person = 0 } = await done(client.POST(people, { params, body: { name: 'Kim Roth' } }));
   const { hidden } = await done(client.GET(people, { params }));
