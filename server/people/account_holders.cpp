@@ -1,6 +1,7 @@
 #include "server/people/account_holders.hpp"
 
 #include "actors/identity/identity.hpp"
+#include "actors/league_accounts/league_accounts.hpp"
 #include "messages/removed_person.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "server/people/entity_replay.hpp"
@@ -81,9 +82,9 @@ person holder_of(const person_key& key, const holder_names& names, const account
 } // namespace
 
 bool is_link_account(const std::string& account) {
-  const auto at = account.rfind(link_account_infix);
+  const auto at = account.rfind(actors::link_account_part);
   return at != std::string::npos
-         && account.find_first_not_of("0123456789", at + link_account_infix.size())
+         && account.find_first_not_of("0123456789", at + actors::link_account_part.size())
               == std::string::npos;
 }
 

@@ -11,9 +11,6 @@
 
 namespace touchline::people {
 
-/// What follows an account's name in the accounts of its read-only links.
-inline constexpr std::string_view link_account_infix = "-link-";
-
 /// Whether an account, or its address, is that of a read-only link.
 bool is_link_account(const std::string& account);
 

@@ -1,5 +1,6 @@
 #include "server/people/person_erasure.hpp"
 
+#include "actors/league_accounts/league_accounts.hpp"
 #include "actors/runtime/storage_refusal.hpp"
 #include "messages/removed_person.hpp"
 #include "messages/runtime/person_matcher.hpp"
@@ -26,7 +27,7 @@ tl::expected<std::vector<std::string>, refusal> link_accounts(const storage::sto
     if (key.kind != key_kind::account)
       continue;
     const auto found = nodes::addresses_with(
-      from, std::string{account_kind}.append(key.id).append(link_account_infix));
+      from, std::string{account_kind}.append(key.id).append(actors::link_account_part));
     if (!found)
       return refuse(UNAVAILABLE, found.error());
     for (const auto& address : *found)

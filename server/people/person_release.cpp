@@ -1,15 +1,11 @@
 #include "server/people/person_release.hpp"
 
-#include "actors/club_manager/club_manager.pb.h"
 #include "actors/identity/identity.pb.h"
 #include "actors/match_desk/match_desk.pb.h"
-#include "actors/referee_manager/referee_manager.pb.h"
 #include "actors/revisions.hpp"
 #include "actors/team_manager/squad.hpp"
-#include "messages/clubs.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/match_sheets.hpp"
-#include "messages/referees.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "nodes/security/password.hpp"
 #include "server/people/league_states.hpp"
@@ -42,7 +38,6 @@ public:
       // The account goes first, so that nothing below sends it an email.
       close_accounts();
       end_appointments();
-      leave_clubs();
     }
     if (failure_)
       return tl::unexpected{std::move(*failure_)};
@@ -61,12 +56,6 @@ private:
         && reply.code != INVALID_ARGUMENT)
       failure_ = refusal{reply.code, reply.text};
     return reply.ok();
-  }
-
-  template <class State, class Visit>
-  void visit(std::string_view prefix, const Visit& each) {
-    if (auto done = visit_states<State>(store_, tenants_, prefix, each); !done)
-      failure_ = std::move(done.error());
   }
 
   void leave_squad(const person_team& team) {
@@ -117,7 +106,7 @@ private:
   }
 
   void end_appointments() {
-    visit<actors::MatchDeskState>("match-desk/", [this](auto&, auto&, const auto& desk) {
+    const auto free_matches = [this](auto&, auto&, const actors::MatchDeskState& desk) {
       for (const auto& match : desk.matches()) {
         if (!is_open(match.fixture())
             || !is_theirs(match.appointment().account(), match.appointment().name()))
@@ -128,33 +117,11 @@ private:
         nobody.set_number(match.fixture().number());
         send(std::move(nobody));
       }
-    });
-    visit<actors::RefereeManagerState>(
-      "referee-manager/", [this](const auto& tenant, auto&, const auto& state) {
-        for (const auto& referee : state.referees()) {
-          AvailabilitySet none;
-          none.set_pyramid(tenant);
-          none.set_account(referee.account());
-          if (has_key(who_, key_kind::account, referee.account()))
-            send(std::move(none));
-        }
-      });
-  }
-
-  void leave_clubs() {
-    visit<actors::ClubManagerState>(
-      "club-manager/", [this](const auto& tenant, auto&, const auto& state) {
-        for (const auto& club : state.clubs()) {
-          ClubUpdate update;
-          update.set_pyramid(tenant);
-          update.set_club(club.club());
-          for (const auto& official : club.officials())
-            if (has_key(who_, key_kind::account, official))
-              update.add_remove_officials(official);
-          if (!update.remove_officials().empty())
-            send(std::move(update));
-        }
-      });
+    };
+    if (auto done
+        = visit_states<actors::MatchDeskState>(store_, tenants_, "match-desk/", free_matches);
+        !done)
+      failure_ = std::move(done.error());
   }
 
   const storage::store& store_;

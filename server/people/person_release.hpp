@@ -9,7 +9,7 @@
 
 namespace touchline::people {
 
-/// Releases the person from squads, open appointments and clubs, and suspends their own accounts.
+/// Releases the person from squads and open appointments, and suspends their own accounts.
 /// Returns the names of the teams whose rules did not let the player go. Safe to repeat.
 tl::expected<std::vector<std::string>, refusal> release_person(nodes::league_access& access,
                                                                const people_directory& directory,

@@ -1,7 +1,6 @@
 #include "server/routes/duplicate_index.hpp"
 
 #include "actors/people/person_index.hpp"
-#include "actors/runtime/redaction_editor.hpp"
 #include "actors/team_manager/team_manager.pb.h"
 #include "messages/disclosure.hpp"
 #include "messages/removed_person.hpp"
@@ -91,8 +90,7 @@ std::string duplicate_index::key_of(const std::string& address) const {
 }
 
 bool duplicate_index::is_affected_by(std::string_view kind, const Record& record) const {
-  return kind == "people" || actors::is_redaction(record)
-         || std::ranges::any_of(record.event(), changes_squad);
+  return kind == "people" || std::ranges::any_of(record.event(), changes_squad);
 }
 
 bool duplicate_index::update(const std::string& address) {

@@ -71,6 +71,7 @@ function addressesOf({ league }, lists) {
       ...[...lists.admin, ...lists.officials.filter(x => !ownPages.includes(x))].map(inDivision),
       ...['table', 'fixtures', 'match', 'team'].map(inDivision),
       `/league/${pyramid}`,
+      ...['', '/erase'].map(x => `${inDivision('people')}/everyone/${team}.1${x}`),
       inDivision('cups') + '/new',
       inCup('cups') + '/manage'
     ]
