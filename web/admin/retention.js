@@ -2,16 +2,19 @@
 // that tells administrators about coming erasures.
 import { action, confirmation, hint, problem, row, rowList, selectField } from '../components/controls.js';
 import { load, read } from '../components/data.js';
-import { Component, div, el, p } from '../components/elements.js';
+import { a, Component, div, el, p } from '../components/elements.js';
 import { dates } from '../components/formats.js';
 import { card, instead, linkButton, notice } from '../components/pieces.js';
 import { ask } from '../office/outbox.js';
 import { toLeague } from '../route.js';
 import { Form } from './forms.js';
 import { pyramidPath } from './league_season.js';
+import { askAboutPeople, personAddress } from './person_requests.js';
 import { texts } from './texts/retention.js';
 
 const monthsInYear = 12;
+/** One page of a search for people. */
+const peoplePerRequest = 50;
 const offeredMonths = [0, 6, 12, 24, 36, 60, 72, 120];
 
 const readRetention = where => read(pyramidPath(where) + 'retention');
@@ -49,6 +52,56 @@ export function RetentionBanner({ where }) {
   );
 }
 
+/** The notices hold only IDs, so it asks for the names. Properties: `where`, `people`, `extend(id, months)`. */
+class RetainedPeople extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { count: peoplePerRequest, failure: '' };
+    /** @type {Map<string, string>} By ID. Empty while it is being read. */
+    this.names = new Map();
+  }
+
+  componentDidMount() {
+    this.loadNames();
+  }
+
+  componentDidUpdate() {
+    this.loadNames();
+  }
+
+  async loadNames() {
+    const shown = this.props.people.slice(0, this.state.count).map(x => x.person);
+    const ids = shown.filter(x => !this.names.has(x)).slice(0, peoplePerRequest);
+    if (ids.length === 0) return;
+    for (const id of ids) this.names.set(id, '');
+    const { ok, body } = await askAboutPeople(pyramidPath(this.props.where) + 'people/search', { ids });
+    for (const id of ids)
+      this.names.set(id, ok ? (body.people.find(x => x.ids.includes(id))?.name ?? texts.alreadyErased) : id);
+    this.setState({ failure: ok ? '' : body.detail });
+  }
+
+  personRow(x) {
+    const { where, extend } = this.props;
+    const name = this.names.get(x.person) || '…';
+    const title = a({ href: personAddress(where, x.person) }, name);
+    const button = (words, months) =>
+      action(words, () => extend(x.person, months), 'small', { 'aria-label': `${words}: ${name}` });
+    if (x.erasing) return row({ title, detail: texts.erasing });
+    return Number(x.erase_ms) > 0
+      ? row({ title, detail: texts.dates(dateText(x.left_ms), dateText(x.erase_ms)) }, button(texts.keep, monthsInYear))
+      : row({ title, detail: texts.keptUntil(dateText(x.kept_until_ms)) }, button(texts.stopKeeping, 0));
+  }
+
+  render({ people }, { count, failure }) {
+    return [
+      problem(failure),
+      rowList(people.slice(0, count), x => this.personRow(x), x => x.person),
+      people.length > count &&
+        action(texts.showMore(people.length - count), () => this.setState({ count: count + peoplePerRequest }))
+    ];
+  }
+}
+
 /** Properties: `where`. */
 export class RetentionPage extends Component {
   constructor(properties) {
@@ -82,44 +135,25 @@ export class RetentionPage extends Component {
     );
   }
 
-  lists(retention) {
-    const nameOf = readNames(this.props.where, retention);
-    const button = (x, words, label, months) =>
-      action(words, () => this.extend(x.person, months), 'small', { 'aria-label': label(nameOf(x)) });
-    const dueRow = x =>
-      row(
-        {
-          title: nameOf(x),
-          detail: x.erasing ? texts.erasing : texts.dates(dateText(x.left_ms), dateText(x.erase_ms))
-        },
-        !x.erasing && button(x, texts.keep, texts.keepPerson, monthsInYear)
-      );
-    const keptRow = x =>
-      row(
-        { title: nameOf(x), detail: texts.keptUntil(dateText(x.kept_until_ms)) },
-        button(x, texts.stopKeeping, texts.stopKeepingPerson, 0)
-      );
+  render({ where }, { refused }) {
+    const source = readRetention(where);
+    const retention = source.data;
+    if (!retention) return instead(source, texts.theSetting);
     const due = dueOf(retention);
-    const kept = retention.people.filter(x => !due.includes(x));
+    const kept = retention.people.filter(x => Number(x.erase_ms) === 0);
+    const list = people => el(RetainedPeople, { where, people, extend: (...x) => this.extend(...x) });
     const isChecking = Number(retention.next_check_ms) <= Date.now();
     return [
+      this.periodForm(retention),
+      problem(refused),
       retention.months > 0 &&
         card(
           texts.due,
-          due.length > 0
-            ? [hint(texts.dueHelp), rowList(due, dueRow, x => x.person)]
-            : p({}, isChecking ? texts.checking : texts.nobodyDue),
+          hint(due.length > 0 ? texts.dueHelp : isChecking ? texts.checking : texts.nobodyDue),
+          due.length > 0 && list(due),
           retention.waiting > 0 && p({}, texts.waiting(retention.waiting))
         ),
-      kept.length > 0 && card(texts.kept, rowList(kept, keptRow, x => x.person))
+      kept.length > 0 && card(texts.kept, list(kept))
     ];
   }
-
-  render({ where }, { refused }) {
-    const source = readRetention(where);
-    if (!source.data) return instead(source, texts.theSetting);
-    return [this.periodForm(source.data), problem(refused), ...this.lists(source.data)];
-  }
 }
-
-const readNames = () => x => x.person;

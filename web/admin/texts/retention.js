@@ -20,11 +20,11 @@ export const texts = translated('retention', {
   dates: (left, erased) => `Left on ${left}. Will be erased after ${erased}.`,
   erasing: 'Being erased now.',
   keep: 'Keep for a year',
-  keepPerson: name => `Keep for a year: ${name}`,
   kept: 'Kept for longer',
   keptUntil: date => `Kept until ${date}.`,
   stopKeeping: 'Stop keeping',
-  stopKeepingPerson: name => `Stop keeping: ${name}`,
+  alreadyErased: 'Already erased',
+  showMore: count => `Show more (${count} left)`,
   task: count => `${many(count, 'person is', 'people are')} due to be erased`,
   taskHelp: date => `They have left the league. Erasure starts after ${date}.`,
   viewList: 'View list'

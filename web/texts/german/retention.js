@@ -22,11 +22,11 @@ export const retention = {
   dates: (left, erased) => `Ausgetreten am ${left}. Wird nach dem ${erased} gelöscht.`,
   erasing: 'Wird gerade gelöscht.',
   keep: 'Ein Jahr behalten',
-  keepPerson: name => `Ein Jahr behalten: ${name}`,
   kept: 'Länger aufbewahrt',
   keptUntil: date => `Wird bis zum ${date} aufbewahrt.`,
   stopKeeping: 'Nicht mehr behalten',
-  stopKeepingPerson: name => `Nicht mehr behalten: ${name}`,
+  alreadyErased: 'Bereits gelöscht',
+  showMore: count => `Weitere anzeigen (noch ${count})`,
   task: count => `${many(count, 'Person ist', 'Personen sind')} zur Löschung vorgemerkt`,
   taskHelp: date => `Sie haben die Liga verlassen. Die Löschung beginnt nach dem ${date}.`,
   viewList: 'Liste ansehen'

@@ -1,0 +1,74 @@
+// The notice of coming erasures, and deleting accounts, on a phone. The league is one that release
+// 0.2.0 stored, so its former players left long enough ago.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { accountPath, Server } from '../api/privacy_league.mjs';
+import { enter, Secretary, sees, tap } from '../new_league/secretary.mjs';
+import { checkPage } from '../page/real_browser.mjs';
+
+const secretary = new Secretary();
+const { front } = secretary;
+let server;
+
+const admin = (...request) => server.must('u12/admin', ...request);
+const retention = () => admin('GET', '/v1/pyramids/u12/retention');
+const phone = (account, address) => secretary.phone(address, { holder: { account, token: server.tokens[account] } });
+let pages;
+
+before(async () => {
+  const archive = fileURLToPath(new URL('../data/stored/2c41290-office.tar.xz', import.meta.url));
+  execFileSync('tar', ['-xJf', archive, '-C', front.folder, '--strip-components=1']);
+  const upgrade = await front.run('', 'upgrade', 'finish');
+  assert.equal(upgrade.status, 0, upgrade.errors);
+  await Promise.all([front.start(), secretary.browser.start()]);
+  server = new Server(front.base);
+  await server.signIn('u12/admin');
+  const { leagues } = await admin('GET', '/v1/leagues');
+  pages = `/#/league/u12/${leagues.find(x => x.league === 'u12').seasons.at(-1)}`;
+});
+
+after(() => secretary.stop());
+
+test('the administrator is told who is due, and keeps one of them', async () => {
+  await admin('PUT', '/v1/pyramids/u12/retention', { months: 1 });
+  const page = await phone('u12/admin', `${pages}/weekend`);
+  await sees(page, 'due to be erased');
+  await checkPage(page, 'retention-notice');
+  await tap(page, 'View list');
+  const [{ person }] = (await retention()).people;
+  const { name } = (await admin('GET', `/v1/pyramids/u12/people/${person}`)).person;
+  await tap(page, `Keep for a year: ${name}`);
+  await sees(page, 'Kept until');
+  await checkPage(page, 'retention', { whole: true });
+  assert.equal(Number((await retention()).people[0].erase_ms), 0);
+  await tap(page, `Stop keeping: ${name}`);
+  await page.getByText('Kept until').waitFor({ state: 'detached' });
+
+  await enter(page, { months: 'For ever' });
+  await tap(page, 'Save');
+  await sees(page, 'Nobody will be erased automatically.');
+  assert.deepEqual((await retention()).people, []);
+});
+
+test('a holder deletes their account, and can be invited again under the same name', async () => {
+  const account = 'u12/lee-tarn';
+  await server.activate(account, await admin('POST', '/v1/accounts', { account, name: 'Lee Tarn', role: 'VIEWER' }));
+  const own = await phone(account, '/#/account');
+  await tap(own, 'Delete account');
+  await sees(own, 'does not remove its holder’s name');
+  await checkPage(own, 'delete-own-account', { whole: true });
+  await tap(own, 'Delete permanently');
+  await own.locator('input[type=password]').waitFor();
+  assert.equal((await server.ask('u12/admin', 'GET', accountPath(account))).status, 404);
+
+  const page = await phone('u12/admin', `${pages}/people`);
+  await tap(page, 'Invite administrator');
+  await enter(page, { name: 'Lee Tarn' });
+  await tap(page, 'Create link');
+  const row = page.locator('.person', { hasText: 'u12/lee-tarn-2' });
+  await tap(page, 'Manage Lee Tarn', row);
+  await tap(page, 'Delete account', row);
+  await checkPage(page, 'delete-account');
+});
