@@ -80,11 +80,17 @@ people_response list_people_page(const people_request& request) {
     return refuse(INVALID_ARGUMENT,
                   "\"after\" must be the value of \"next\" from the previous page.");
   const auto name = request.fields.value("name", "");
+  const auto ids = request.fields.value("ids", std::set<std::string>{});
+  const auto is_wanted = [&](const people::person& who) {
+    return people::matches_search(who, name)
+           && (ids.empty()
+               || std::ranges::any_of(who.ids, [&ids](const auto& x) { return ids.contains(x); }));
+  };
   return request.directory().map([&](const people::people_directory& directory) {
     auto page = json::array();
     size_t total = 0;
     for (const auto& who : directory.people)
-      if (people::matches_search(who, name) && ++total > skipped && page.size() < people_per_page)
+      if (is_wanted(who) && ++total > skipped && page.size() < people_per_page)
         page.push_back(listed_person_json(directory, who));
     const auto listed = skipped + page.size();
     return json_response({{"people", std::move(page)},

@@ -61,8 +61,9 @@ json export_fields() {
 named_schema search() {
   return {"PeopleSearch",
           object_of({{"name", text("The beginnings of words of a present or earlier name.")},
+                     {"ids", texts("Only the people who have one of these IDs.")},
                      {"after", text("The value of `next` from the previous page.")}},
-                    {"name", "after"})};
+                    {"name", "ids", "after"})};
 }
 
 named_schema list() {
