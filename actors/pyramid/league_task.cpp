@@ -125,7 +125,7 @@ void league_task::end() {
   made_.cancel_timer(task_timer);
 }
 
-std::optional<refusal> check_can_start(const PyramidState& state, const std::string& pyramid) {
+std::optional<refusal> check_league_key(const std::string& pyramid) {
   if (auto wrong = check_key(field_names::league_key, pyramid))
     return refusal{INVALID_ARGUMENT, *wrong};
   if (pyramid_of(pyramid) != pyramid)
@@ -134,6 +134,12 @@ std::optional<refusal> check_can_start(const PyramidState& state, const std::str
       phrase("league.key-of-division",
              "\"{key}\" is a division's key. Use the league's key, \"{league}\", instead.",
              {{"key", pyramid}, {"league", pyramid_of(pyramid)}})};
+  return std::nullopt;
+}
+
+std::optional<refusal> check_can_start(const PyramidState& state, const std::string& pyramid) {
+  if (auto wrong = check_league_key(pyramid))
+    return wrong;
   if (const auto& other = state.league().joined_to(); !other.empty())
     return refusal{CONFLICT,
                    phrase("league.has-joined",

@@ -84,6 +84,9 @@ private:
   uint32_t awaited_ = 0;
 };
 
+/// Refuses an invalid key, and that of a division.
+std::optional<refusal> check_league_key(const std::string& pyramid);
+
 /// Why a league cannot start a task, if so: its key is not valid, it has joined another league, or
 /// it has a task already.
 std::optional<refusal> check_can_start(const PyramidState& state, const std::string& pyramid);

@@ -1,5 +1,6 @@
 #include "actors/retention/retention.hpp"
 
+#include "actors/pyramid/league_task.hpp"
 #include "messages/mail.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -128,8 +129,9 @@ int64_t retention_notice_ms(int64_t left_ms, uint32_t months) {
 
 decided<event> retention::decide(const state& present, const RetentionSet& message,
                                  const header& head) {
-  if (auto wrong = check_months(message.months()))
-    return tl::unexpected{std::move(*wrong)};
+  for (const auto& wrong : {check_league_key(message.pyramid()), check_months(message.months())})
+    if (wrong)
+      return tl::unexpected{*wrong};
   decision<event> result;
   if (message.months() == present.months())
     return std::move(result.answer_with(present));

@@ -412,7 +412,7 @@ private:
     const auto before = history_copy(actors::availability_of(state_, account));
     actors::referee_manager::apply(state_, event);
     const auto after = history_copy(actors::availability_of(state_, account));
-    note({HistoryEntry::AVAILABILITY, before, after, {}, account}, {});
+    note({HistoryEntry::AVAILABILITY, before, after, {}, account}, {.is_shown = is_from_outside()});
   }
 
   void offer(history_entry& entry, const history_fact& fact, history_log&) const override {

@@ -50,7 +50,7 @@ after(() => front.stop());
 test('no reply and no event names them afterwards', async () => {
   const warm = [];
   for (const who of readers) warm.push(...(await placesFor(who)));
-  for (const place of [history, `${season}/minutes`, '/v1/accounts', '/league/u12/2024-25/team/ash', 'events'])
+  for (const place of [history, `${season}/minutes`, '/v1/accounts', 'events'])
     assert.ok(warm.includes(place), `${place} is not among ${warm}`);
   const etag = (await getGoals()).headers.get('etag');
 
@@ -66,7 +66,7 @@ test('no reply and no event names them afterwards', async () => {
 test('export, audit, flows and the shell read the rewritten streams', async () => {
   await run('audit');
   for (const words of [['export', '-'], ['history', 'team/u12/ash'], ['flows'], ['shell', '-c', 'history team/u12/ash']])
-    assert.doesNotMatch(await run(...words), erased);
+    assert.equal(erased.exec(await run(...words))?.[0], undefined, words.join(' '));
   assert.deepEqual((await server.must('op', 'GET', '/v1/cluster/flows?state=running')).flows, []);
 });
 

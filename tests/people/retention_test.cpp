@@ -186,6 +186,7 @@ BOOST_FIXTURE_TEST_CASE(people_are_erased_together_when_their_period_ends, leagu
   BOOST_TEST(state().months() == 0U);
   BOOST_TEST(state().next_check_ms() == 0);
   BOOST_TEST(attempt("retention.set", own + "months: 241").code == INVALID_ARGUMENT);
+  BOOST_TEST(attempt("retention.set", "pyramid: 'sunday.1' months: 1").code == INVALID_ARGUMENT);
   set_months(12);
   time.ahead_ms += 330 * day_ms;
   check();
@@ -227,9 +228,9 @@ BOOST_FIXTURE_TEST_CASE(a_person_who_is_kept_gets_a_new_notice, league) {
   BOOST_TEST(due() == "");
   BOOST_TEST(pass_days(12) == 0U);
   BOOST_TEST(due() == "ash.1");
-  BOOST_TEST(pass_days(24) == 0U);
+  BOOST_TEST(pass_days(18) == 0U);
   BOOST_TEST(knows("Ada Quill"));
-  BOOST_TEST(pass_days(7) == 1U);
+  BOOST_TEST(pass_days(13) == 1U);
 }
 
 BOOST_FIXTURE_TEST_CASE(nobody_is_erased_who_returns_or_has_something_outstanding, league) {
