@@ -133,7 +133,7 @@ test('a league that chose full names in 0.2.0 keeps them until it changes the se
   await old.signIn('op');
   const namesOf = x => async () =>
     (await old.must(undefined, 'GET', `/v1/leagues/${x.key}.9/teams/cubs`).catch(() => ({}))).squad?.length;
-  const [chosen, silent] = ['u12', 'pub'].map(key => new IdentityLeague(old, key));
+  const [chosen, silent] = ['u12', 'u14'].map(key => new IdentityLeague(old, key));
   for (const x of [chosen, silent]) {
     await x.addDivision(`${x.key}.9`, ['cubs colts 09-01']);
     await x.setRules(`${x.key}.9`, { age_limits: { under: 12 } });
