@@ -233,10 +233,13 @@ decided<event> retention::decide(const state& present, const InfoAccountDeleted&
   return result;
 }
 
-decided<event> retention::decide(const state&, const RetentionRelease& message, const header&) {
+decided<event> retention::decide(const state& present, const RetentionRelease& message,
+                                 const header&) {
   decision<event> result;
+  // An erasure may have replaced a name meanwhile, which must not be recorded again.
   for (const auto& account : message.accounts())
-    result.events.emplace_back().set_account_released(account);
+    if (std::ranges::count(present.deleted_accounts(), account) > 0)
+      result.events.emplace_back().set_account_released(account);
   return result;
 }
 

@@ -78,9 +78,8 @@ test('every undo that History offers works or says why not', async () => {
     const entry = (await admin('GET', `${history}?limit=100`)).entries.find(x => x.id === id);
     if (entry?.state !== 'UNDOABLE') continue;
     const { method, path: target, body } = entry.undo;
-    const { status, text } = await server.ask('u12/admin', method, target, body ? JSON.parse(body) : undefined);
+    const { status, text } = await server.ask('op', method, target, body ? JSON.parse(body) : undefined);
     assert.ok(status < 300 || status === 409, `${entry.text}: ${status} ${text}`);
-    if (process.env.SHOW) console.log(entry.text, status, status < 300 ? '' : text);
   }
 });
 

@@ -52,7 +52,7 @@ test('the administrator is told who is due, and keeps one of them', async () => 
   assert.deepEqual((await retention()).people, []);
 });
 
-test('a holder deletes their account, and can be invited again under the same name', async () => {
+test('a holder deletes their own account', async () => {
   const account = 'u12/lee-tarn';
   await server.activate(account, await admin('POST', '/v1/accounts', { account, name: 'Lee Tarn', role: 'VIEWER' }));
   const own = await phone(account, '/#/account');
@@ -62,13 +62,15 @@ test('a holder deletes their account, and can be invited again under the same na
   await tap(own, 'Delete permanently');
   await own.locator('input[type=password]').waitFor();
   assert.equal((await server.ask('u12/admin', 'GET', accountPath(account))).status, 404);
+});
 
+test("an administrator is shown the way to erasure before deleting somebody's account", async () => {
+  await admin('POST', '/v1/accounts', { account: 'u12/kim', name: 'Kim Roe', role: 'LEAGUE_ADMINISTRATOR' });
   const page = await phone('u12/admin', `${pages}/people`);
-  await tap(page, 'Invite administrator');
-  await enter(page, { name: 'Lee Tarn' });
-  await tap(page, 'Create link');
-  const row = page.locator('.person', { hasText: 'u12/lee-tarn-2' });
-  await tap(page, 'Manage Lee Tarn', row);
+  const row = page.locator('.person', { hasText: 'Kim Roe' });
+  await tap(page, 'Manage Kim Roe', row);
   await tap(page, 'Delete account', row);
   await checkPage(page, 'delete-account');
+  await tap(page, 'Erase the person instead', row);
+  await page.waitForURL('**/people/everyone');
 });
