@@ -36,8 +36,8 @@ public:
 };
 
 /// Ash has four players, of whom Ada and Bea have just left.
-struct league {
-  league() {
+struct small_league {
+  small_league() {
     start();
     send("team.create", "league: 'sunday' team: 'ash' name: 'Ash' "
                         "squad { name: 'Ada Quill' shirt_number: 1 position: 'FW' } "
@@ -182,7 +182,7 @@ bool contains(const std::string& text, std::string_view part) {
 
 } // namespace
 
-BOOST_FIXTURE_TEST_CASE(people_are_erased_together_when_their_period_ends, league) {
+BOOST_FIXTURE_TEST_CASE(people_are_erased_together_when_their_period_ends, small_league) {
   BOOST_TEST(state().months() == 0U);
   BOOST_TEST(state().next_check_ms() == 0);
   BOOST_TEST(attempt("retention.set", own + "months: 241").code == INVALID_ARGUMENT);
@@ -204,7 +204,7 @@ BOOST_FIXTURE_TEST_CASE(people_are_erased_together_when_their_period_ends, leagu
   BOOST_TEST(nodes::read_erasures(access->store()).value().size() == 2U);
 }
 
-BOOST_FIXTURE_TEST_CASE(changing_the_period_never_skips_the_notice, league) {
+BOOST_FIXTURE_TEST_CASE(changing_the_period_never_skips_the_notice, small_league) {
   give_notice();
   BOOST_TEST(pass_days(24) == 0U);
   set_months(1);
@@ -219,7 +219,7 @@ BOOST_FIXTURE_TEST_CASE(changing_the_period_never_skips_the_notice, league) {
   BOOST_TEST(pass_days(2) == 2U);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_person_who_is_kept_gets_a_new_notice, league) {
+BOOST_FIXTURE_TEST_CASE(a_person_who_is_kept_gets_a_new_notice, small_league) {
   give_notice();
   BOOST_TEST(attempt("retention.extend", own + "person: 'ash.3' months: 3").code == NOT_FOUND);
   send("retention.extend", own + "person: 'ash.1' months: 3");
@@ -233,7 +233,7 @@ BOOST_FIXTURE_TEST_CASE(a_person_who_is_kept_gets_a_new_notice, league) {
   BOOST_TEST(pass_days(13) == 1U);
 }
 
-BOOST_FIXTURE_TEST_CASE(nobody_is_erased_who_returns_or_has_something_outstanding, league) {
+BOOST_FIXTURE_TEST_CASE(nobody_is_erased_who_returns_or_has_something_outstanding, small_league) {
   send("desk.update", season + "rules { cards: true referees: true }");
   send("player.suspend", season + "team: 'ash' player: 'ash.3' name: 'Cy Fennel' matches: 2");
   release(3);
@@ -251,7 +251,8 @@ BOOST_FIXTURE_TEST_CASE(nobody_is_erased_who_returns_or_has_something_outstandin
     BOOST_TEST(is_stored("identity/sunday/" + name, "Whistle"), name);
 }
 
-BOOST_FIXTURE_TEST_CASE(the_worker_continues_after_a_restart_and_waits_after_a_long_pause, league) {
+BOOST_FIXTURE_TEST_CASE(the_worker_continues_after_a_restart_and_waits_after_a_long_pause,
+                        small_league) {
   time.ahead_ms += 800 * day_ms;
   start_worker();
   set_months(12);
@@ -271,7 +272,7 @@ BOOST_FIXTURE_TEST_CASE(the_worker_continues_after_a_restart_and_waits_after_a_l
   BOOST_TEST(!knows("Ada Quill"));
 }
 
-BOOST_FIXTURE_TEST_CASE(the_administrator_gets_one_email_without_names, league,
+BOOST_FIXTURE_TEST_CASE(the_administrator_gets_one_email_without_names, small_league,
                         *boost::unit_test::precondition(has_mail_server)) {
   const mail_server server;
   send("account.create", "account: 'sunday/sec' name: 'Sec' role: LEAGUE_ADMINISTRATOR "
@@ -289,7 +290,7 @@ BOOST_FIXTURE_TEST_CASE(the_administrator_gets_one_email_without_names, league,
   BOOST_TEST(!contains(notices, "Quill"));
 }
 
-BOOST_FIXTURE_TEST_CASE(waiting_emails_neither_name_nor_reach_an_erased_person, league,
+BOOST_FIXTURE_TEST_CASE(waiting_emails_neither_name_nor_reach_an_erased_person, small_league,
                         *boost::unit_test::precondition(has_mail_server)) {
   const mail_server server;
   send("account.setmail", "account: 'sunday/elm' mail: 'elm@league.test'");
