@@ -21,7 +21,7 @@ const directory = id => path.join(cluster.folder, `node-${id}`);
 const aside = id => path.join(directory(id), 'aside');
 const run = (...words) => cluster.run('', ...words);
 const send = (...words) => run('send', ...words, '--id', randomUUID());
-const eraseWords = id => ['erasure', 'start', '--tenant', 'sunday', '--id', id, '--yes'];
+const eraseWords = name => ['person', 'erase', '--league', 'sunday', '--name', name, '--yes'];
 
 /** The text of a page of a node's gateway; undefined while it does not serve it. */
 const page = (id, target) =>
@@ -57,6 +57,7 @@ async function tracesWhenServing(id) {
 /** Creates teams through node 1 until `stop` is called, which returns the acknowledged ones. */
 function startLoad() {
   const teams = [];
+  const load = { pauseMs: 10 };
   let isStopped = false;
   const writing = (async () => {
     for (let i = 0; !isStopped; i += 1) {
@@ -67,7 +68,7 @@ function startLoad() {
       }).catch(() => undefined);
       await reply?.text();
       if (reply?.ok) teams.push(`"Team ${i}"`);
-      await pause(20);
+      await pause(load.pauseMs);
     }
   })();
   const gets = count => {
@@ -79,7 +80,7 @@ function startLoad() {
     await writing;
     return teams;
   };
-  return { gets, stop };
+  return Object.assign(load, { gets, stop });
 }
 
 before(async () => {
@@ -103,16 +104,19 @@ test('no file of any node has the person, and no command is lost', async t => {
   await eventually(() => tracesIn(directory(3), [jo[1]]).length > 0, 'node 3 has the date');
   await kill(3);
 
-  const erasing = cluster.begin(...eraseWords('anchor.1'));
+  // Each of the search's many reads waits for the writes before it.
+  load.pauseMs = 500;
+  const erasing = cluster.begin(...eraseWords(jo[0]));
   await asSoonAs(async () => {
     assert.equal(erasing.exitCode, null, erasing.errors);
     return /^touchline_purge_pending 1/m.test(await page(2, '/metrics'));
   }, 'node 2 is purging');
   await kill(2);
+  load.pauseMs = 10;
   assert.notDeepEqual(tracesIn(directory(2), jo), []);
   assert.deepEqual(await tracesWhenServing(2), []);
   assert.equal(await erasing.ended, 0, erasing.errors);
-  assert.match(erasing.output, /node 3 is down/i);
+  assert.match(erasing.output, /are down.*\n +node 3$/m);
   for (const id of [1, 2]) assert.deepEqual(tracesIn(directory(id), jo), []);
   await load.gets(10);
 
@@ -145,7 +149,7 @@ test('quarantined data that cannot be read fails an erasure until it is deleted'
   await send('player.add', 'league=sunday.1', 'team=anchor', `player=${JSON.stringify({ name })}`);
   mkdirSync(aside(2));
   writeFileSync(path.join(aside(2), 'data.mdb'), `not a data file: ${name}`);
-  await assert.rejects(run(...eraseWords('anchor.2')), /Node 2 .*aside may still contain/);
+  await assert.rejects(run(...eraseWords(name)), /Node 2 .*aside may still contain/);
   assert.ok(existsSync(path.join(aside(2), 'data.mdb')));
   await eventually(async () => /purge: node 2 /.test(await run('nodes')), 'nodes shows it');
   assert.ok(await cluster.isReady(2));

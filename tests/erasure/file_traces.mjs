@@ -1,6 +1,7 @@
 // Finds words in the files of a folder, including inside Zstandard frames. Needs the `zstd` program.
 import { spawnSync } from 'node:child_process';
-import { readFileSync, readdirSync, statSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 
 const frameMagic = Buffer.from([0x28, 0xb5, 0x2f, 0xfd]);
@@ -50,12 +51,16 @@ function framesIn(bytes) {
  */
 function decompress(frames) {
   if (frames.length === 0) return Buffer.alloc(0);
-  const run = spawnSync('zstd', ['-dcq', '--no-check'], { input: Buffer.concat(frames), maxBuffer: 2 ** 31 });
-  // zstd stops reading at a damaged frame.
-  if (run.error && /** @type {NodeJS.ErrnoException} */ (run.error).code !== 'EPIPE') throw run.error;
-  if (run.status === 0 || frames.length === 1) return run.stdout;
-  const half = frames.length >> 1;
-  return Buffer.concat([decompress(frames.slice(0, half)), decompress(frames.slice(half))]);
+  // Each gets its own file, because zstd abandons a file at the first damaged frame.
+  const folder = mkdtempSync(join(tmpdir(), 'touchline-frames-'));
+  try {
+    frames.forEach((frame, i) => writeFileSync(join(folder, `${i}.zst`), frame));
+    const run = spawnSync('zstd', ['-dcqr', '--no-check', folder], { maxBuffer: 2 ** 31 });
+    if (run.error) throw run.error;
+    return run.stdout;
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }
 
 /**
