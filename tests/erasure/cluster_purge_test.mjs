@@ -57,10 +57,9 @@ async function tracesWhenServing(id) {
 /** Creates teams through node 1 until `stop` is called, which returns the acknowledged ones. */
 function startLoad() {
   const teams = [];
-  const load = { pauseMs: 10 };
-  let isStopped = false;
+  const load = { pauseMs: 10, isStopped: false };
   const writing = (async () => {
-    for (let i = 0; !isStopped; i += 1) {
+    for (let i = 0; !load.isStopped; i += 1) {
       const reply = await fetch(`${cluster.base(1)}/v1/leagues/load-${i >> 5}/teams`, {
         method: 'POST',
         headers: { 'Content-Type': 'application/json', Authorization: `Bearer ${cluster.token}` },
@@ -76,7 +75,7 @@ function startLoad() {
     return eventually(() => teams.length >= wanted, 'commands are acknowledged', 60000);
   };
   const stop = async () => {
-    isStopped = true;
+    load.isStopped = true;
     await writing;
     return teams;
   };
