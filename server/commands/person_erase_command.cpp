@@ -23,8 +23,6 @@ namespace touchline::nodes {
 
 namespace {
 
-constexpr int64_t erase_settle_ms = 5'000;
-
 template <class Texts>
 void print_erasure_list(std::string_view heading, const Texts& texts,
                         const people::word_mask& hidden = {}) {
@@ -132,7 +130,7 @@ tl::expected<void, refusal> order_chosen_erasure(league_access& access,
 /// because what it has left of the person could be taken for somebody else.
 tl::expected<bool, refusal> order_unless_erased(league_access& access, const person_arguments& args,
                                                 bool has_resumed = false) {
-  access.settle(erase_settle_ms);
+  access.settle(erasure_settle_ms);
   const auto directory = people::read_directory(access.store(), args.league);
   const auto earlier = directory.and_then([&](const auto& x) {
     return people::erasures_of(access.store(), x.tenants, args.name, args.id);

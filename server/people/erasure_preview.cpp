@@ -1,5 +1,6 @@
 #include "server/people/erasure_preview.hpp"
 
+#include "actors/league_accounts/league_accounts.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/people/person_erasure.hpp"
 
@@ -19,12 +20,16 @@ tl::expected<erasure_preview, refusal> preview_erasure(const storage::store& fro
   out.names = std::move(found->names);
   out.details = std::move(found->details);
   out.omitted = found->omitted;
+  // A deleted account gets a pseudonym, as do the accounts of its links.
+  const auto is_renamed = [&who](const std::string& value) {
+    return has_key(who, key_kind::account, value.substr(0, value.rfind(actors::link_account_part)));
+  };
   for (auto& x : found->findings) {
     if (x.kind == nodes::finding_kind::text)
       out.texts.push_back(std::move(x.value));
     else if (x.kind == nodes::finding_kind::possible_text)
       out.possible_texts.push_back(std::move(x.value));
-    else if (x.kind == nodes::finding_kind::kept)
+    else if (x.kind == nodes::finding_kind::kept && !is_renamed(x.value))
       out.kept.push_back(std::move(x.value));
   }
   for (const auto& key : who.keys)
