@@ -78,10 +78,9 @@ tl::expected<void, refusal> finish_upgrade_for_erasure(league_access& access) {
   const auto reply = ask_node(access, question);
   if (!reply)
     return tl::unexpected{reply.error()};
-  if (cluster::revision_in_use(reply->map()) >= current_revision())
+  if (cluster::revision_in_use(reply->map()) >= current_revision()
+      || !reply->map().cluster().empty())
     return {};
-  if (!reply->map().cluster().empty())
-    return tl::unexpected{needs_finished_upgrade("erasure")};
   std::cout << "Erasure needs the new store format, so the upgrade of this data directory is being "
                "finished first. Older versions can no longer use it.\n"
             << std::flush;

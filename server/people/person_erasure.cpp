@@ -5,6 +5,8 @@
 #include "messages/removed_person.hpp"
 #include "messages/runtime/person_matcher.hpp"
 #include "messages/runtime/revision.hpp"
+#include "nodes/access/node_request.hpp"
+#include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/erasure/erasure_job.hpp"
 #include "nodes/erasure/stored_erasures.hpp"
 #include "nodes/records/stored_state.hpp"
@@ -95,8 +97,13 @@ tl::expected<ordered_erasure, refusal> erase_person(nodes::league_access& access
   // Checked first, so that nobody is released for an erasure that cannot be ordered.
   if (auto refused = nodes::check_classified())
     return tl::unexpected{std::move(*refused)};
-  if (const auto queue = nodes::pending_erasures(access); !queue)
-    return tl::unexpected{queue.error()};
+  cluster::Request question;
+  question.set_map(true);
+  const auto reply = nodes::ask_node(access, question);
+  if (!reply)
+    return tl::unexpected{reply.error()};
+  if (cluster::revision_in_use(reply->map()) < current_revision())
+    return tl::unexpected{needs_finished_upgrade("erasure")};
   const auto links = link_accounts(access.store(), who);
   if (!links)
     return tl::unexpected{links.error()};

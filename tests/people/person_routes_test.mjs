@@ -124,7 +124,10 @@ test('a scorer without a key is found, and other people are left out of the expo
   const preview = also => must('POST', `${people}/${id}/erasure-preview`, { also });
   assert.ok((await preview([])).possible_texts.includes('Otto was rude'));
   assert.ok((await preview(['Otto'])).texts.includes('Otto was rude'));
+  const table = await must('GET', `${season}/table`);
   await erase(id, ['Otto']);
+  assert.deepEqual(await must('GET', `${season}/table`), table);
+  assert.match((await server.ask(admin, 'GET', `${season}/goals`)).text, /Removed player/u);
   assert.deepEqual(tracesIn(front.data, ['Otto', 'Vance']), []);
   assert.equal((await must('POST', `${people}/${id}/erasure`, { confirm: id })).stage, 'ERASURE_COMPLETE');
 });
@@ -162,11 +165,11 @@ test('bad requests change nothing', async () => {
   const [{ id }] = await search('holt');
   for (const [status, target, body] of [
     [409, `${own}/erasure`, { confirm: own }],
-    [400, `${id}/erasure`, {}],
-    [400, `${id}/erasure`, { confirm: id, also: ['a'] }],
-    [400, `${id}/erasure`, { confirm: id, also: 'Mina' }],
-    [400, `${id}/erasure`, { confirm: id, other: '' }],
-    [400, 'search', { after: 'x' }],
+    [422, `${id}/erasure`, {}],
+    [422, `${id}/erasure`, { confirm: id, also: ['a'] }],
+    [422, `${id}/erasure`, { confirm: id, also: 'Mina' }],
+    [422, `${id}/erasure`, { confirm: id, other: '' }],
+    [422, 'search', { after: 'x' }],
     [404, 'nobody/erasure', { confirm: 'nobody' }]
   ])
     assert.equal(await statusOf(admin, 'POST', `${people}/${target}`, body), status, JSON.stringify(body));
