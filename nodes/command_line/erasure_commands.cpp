@@ -70,6 +70,8 @@ int start_erasure(const common_options& options, const erasure_arguments& args) 
     return fail("Nothing is stored about this person. Check --tenant, --id and --name.");
   if (const auto status = print_result(survey_lines(*survey)); status != 0)
     return status;
+  if (args.query.ids.empty() && !survey->erasure.subject().other_ids().empty())
+    return fail("Nothing was changed, because this name belongs to an id. Choose it with --id.");
   if (!args.is_confirmed)
     return fail("Nothing was changed. Use --yes to erase the person, which cannot be undone.");
   for (const auto& id : args.query.ids)

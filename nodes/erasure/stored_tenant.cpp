@@ -10,7 +10,11 @@ namespace touchline::nodes {
 
 namespace {
 
-constexpr size_t rows_per_page = 256;
+constexpr size_t rows_per_page = 1'024;
+
+/// In a cluster, scanning this many addresses takes fewer requests than asking every partition
+/// about every kind of entity.
+constexpr size_t max_scanned_entities = 8'192;
 
 /// Visits the rows of a list that the store returns in pages.
 template <class Read, class Key, class Visit>
@@ -28,15 +32,14 @@ storage::result<void> visit_pages(const Read& read, const Key& key_of, const Vis
   }
 }
 
-/// Entities without a tenant have no common prefix.
-storage::result<void> add_entities_without_tenant(const storage::store& from,
-                                                  tenant_entities& out) {
-  const auto add_stream = [&out](const std::string& address) {
-    if (policy().tenant_of(address).empty())
+storage::result<void> add_entities_by_scan(const storage::store& from, const std::string& tenant,
+                                           tenant_entities& out) {
+  const auto add_stream = [&](const std::string& address) {
+    if (policy().tenant_of(address) == tenant)
       out.try_emplace(address);
   };
-  const auto add_tombstone = [&out](storage::tombstone x) {
-    if (policy().tenant_of(x.address).empty())
+  const auto add_tombstone = [&](storage::tombstone x) {
+    if (policy().tenant_of(x.address) == tenant)
       out[x.address].tombstone = std::move(x.bytes);
   };
   return visit_pages([&](const auto& after) { return from.addresses({}, after, rows_per_page); },
@@ -49,11 +52,17 @@ storage::result<void> add_entities_without_tenant(const storage::store& from,
 
 storage::result<void> add_entities_of(const storage::store& from, const std::string& tenant,
                                       tenant_entities& out) {
+  out.try_emplace(operators_audit_address);
+  const auto first = from.addresses({}, {}, max_scanned_entities);
+  if (!first)
+    return tl::unexpected{first.error()};
+  // Entities without a tenant have no common prefix.
+  if (tenant.empty() || first->size() < max_scanned_entities)
+    return add_entities_by_scan(from, tenant, out);
   const auto addresses = addresses_of_tenant(from, tenant);
   const auto deleted = tombstones_of_tenant(from, tenant);
   if (!addresses || !deleted)
     return tl::unexpected{!addresses ? addresses.error() : deleted.error()};
-  out.try_emplace(operators_audit_address);
   for (const auto& address : *addresses)
     out.try_emplace(address);
   for (const auto& [address, position] : *deleted) {
@@ -74,8 +83,7 @@ storage::result<tenant_entities> entities_of_tenant(const storage::store& from,
     if (const auto at = out.find(letter.id.substr(0, letter.id.rfind('@'))); at != out.end())
       at->second.dead_letters.push_back(std::move(letter.bytes));
   };
-  return (tenant.empty() ? add_entities_without_tenant(from, out)
-                         : add_entities_of(from, tenant, out))
+  return add_entities_of(from, tenant, out)
     .and_then([&] {
       return visit_pages([&](const auto& after) { return from.dead_letters(after, rows_per_page); },
                          &storage::dead_letter::id, add_letter);
