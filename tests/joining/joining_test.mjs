@@ -184,7 +184,8 @@ test('at the rollover a joined league’s teams move in with all that they have'
   await u16('PATCH', `teams/ash/players/${shown.shirt_number}`, {
     player: { name: 'Sam Visible' }
   });
-  await u16('PATCH', 'site', { people: 'SHORT_NAMES' });
+  await u16('PATCH', 'site', { people: 'SHORT_NAMES', youth_names: true });
+  await asOperator('PATCH', '/v1/leagues/u14/site', { youth_names: true });
   await u16('PATCH', 'teams/ash', { stadium: 'Behind 12 Mill Lane' });
   await u16('POST', 'struck-texts', { text: '12 Mill Lane' });
   await u16('POST', 'teams/ash/aliases', { add: ['Ash U16s'] });
