@@ -13,8 +13,8 @@ const inTests = (/** @type {string} */ name) => new URL(`../${name}`, import.met
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'touchline-erased-backups-'));
 const at = (/** @type {string[]} */ ...names) => path.join(folder, ...names);
 // The first account gets a pseudonym. The second keeps its user name, which is also a team's key.
-const accounts = ['u12/ref', 'u12/oak'];
-const erased = ['Quillfeather', '2015-11-29', 'u12/ref'];
+const accounts = ['u12/viewer', 'u12/oak'];
+const erased = ['Quillfeather', '2015-11-29', 'u12/viewer'];
 const env = { ...process.env };
 /** @type {import('node:child_process').ChildProcess[]} */
 const started = [];
@@ -136,7 +136,8 @@ test('a purge learns of erasures from a cluster, but not by accident from anothe
   assert.notDeepEqual(tracesIn(at('unaware'), erased), []);
   run('backup purge unaware --data-dir alone --restored');
   assert.deepEqual(tracesIn(at('unaware'), erased), []);
-  assert.match(run('backup verify unaware'), /Verified 686 records/);
+  // All but the three records of the account that is now a tombstone.
+  assert.match(run('backup verify unaware'), /Verified 683 records/);
 });
 
 test('encrypted backups have an encrypted list', () => {
