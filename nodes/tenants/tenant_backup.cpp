@@ -43,7 +43,8 @@ private:
 
 tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_opener& open,
                                                                   rebuild_request what,
-                                                                  const std::string& tenant, const erasure_list& applied) {
+                                                                  const std::string& tenant,
+                                                                  const erasure_list& applied) {
   std::set wanted{tenant};
   what.wanted
     = [&wanted](std::string_view address) { return wanted.contains(policy().tenant_of(address)); };
@@ -55,8 +56,10 @@ tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_
     if (folder.path().empty())
       return tl::unexpected{
         std::string{"Cannot create a temporary folder. Set TMPDIR to a writable folder."}};
-    const directory_request where{
-      .directory = folder.path() / "data", .storage_keys = temporary_keys, .accept_problems = true, .applied = applied};
+    const directory_request where{.directory = folder.path() / "data",
+                                  .storage_keys = temporary_keys,
+                                  .accept_problems = true,
+                                  .applied = applied};
     auto restored = open().and_then(
       [&](const auto& records) { return restore_directory(*records, what, where); });
     if (!restored)

@@ -92,9 +92,10 @@ int write_person_export(const common_options& options, const person_arguments& a
     return fail(exported.error().text);
   const auto is_html
     = args.file_format.empty() ? args.file.ends_with(".html") : args.file_format == "html";
-  const auto written
-    = out->write(is_html ? people::export_html(*exported, args.language) : person_json_text(*exported))
-        .and_then([&] { return out->finish(); });
+  const auto written = out
+                         ->write(is_html ? people::export_html(*exported, args.language)
+                                         : person_json_text(*exported))
+                         .and_then([&] { return out->finish(); });
   return written ? 0 : fail(written.error());
 }
 
@@ -113,11 +114,11 @@ tl::expected<people::person, refusal> choose_person(const people::people_directo
   auto found
     = args.id.empty() ? people::find_by_name(directory, args.name) : std::vector<people::person>{};
   if (found.empty())
-    return refuse(NOT_FOUND,
-                  fmt::format("Nobody in the league {0} has this {1}. To see who is there, run `{2} "
-                              "person list --league {0}`.",
-                              directory.tenants.front(), args.id.empty() ? "name" : "ID",
-                              program_name()));
+    return refuse(
+      NOT_FOUND,
+      fmt::format("Nobody in the league {0} has this {1}. To see who is there, run `{2} "
+                  "person list --league {0}`.",
+                  directory.tenants.front(), args.id.empty() ? "name" : "ID", program_name()));
   if (found.size() > 1)
     return refuse(CONFLICT,
                   fmt::format("{} people have this name, and nothing was changed.\n{}Choose one "
@@ -155,16 +156,16 @@ void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen)
                  "List only people who share their name and date of birth with somebody else");
   add_report_output(*list, args);
   add_report_output(*add("show", "Show what a league stores about a person", show_person), args);
-  auto* copy
-    = add("export", "Write everything that is stored about a person to a file", write_person_export);
+  auto* copy = add("export", "Write everything that is stored about a person to a file",
+                   write_person_export);
   copy->add_option("FILE", own->file, "File to write (default: standard output)");
   copy->add_option("--format", own->file_format, "Format (default: html for FILE.html, else json)")
     ->check(CLI::IsMember({"json", "html"}));
   copy->add_option("--language", own->language, "Language of the HTML page (default: en)")
     ->check(CLI::IsMember({"en", "de"}));
   copy->add_flag("--force", own->overwrite, "Overwrite FILE if it exists");
-  auto* erase
-    = add("erase", "Permanently remove a person's names, date of birth and contacts", erase_person_command);
+  auto* erase = add("erase", "Permanently remove a person's names, date of birth and contacts",
+                    erase_person_command);
   erase->footer("Without --yes it lists what would be erased, changes nothing, and exits with "
                 "status 1. If an erasure is interrupted, run the same command again.");
   erase->add_option("--also", own->also, "Also strike free text with these words (repeatable)")

@@ -24,7 +24,8 @@ struct person_arguments {
 
 void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen);
 
-/// The one person whom the options mean. NOT_FOUND for nobody, and CONFLICT with a list for several.
+/// The one person whom the options mean. NOT_FOUND for nobody, and CONFLICT with a list for
+/// several.
 tl::expected<people::person, refusal> choose_person(const people::people_directory& directory,
                                                     const person_arguments& args);
 

@@ -144,7 +144,8 @@ tl::expected<bool, refusal> order_unless_erased(league_access& access, const per
   const auto who = choose_person(*directory, args);
   if (!who && who.error().code == NOT_FOUND && !earlier->empty())
     return has_resumed;
-  return who.and_then([&](const auto& x) { return order_chosen_erasure(access, *directory, x, args); })
+  return who
+    .and_then([&](const auto& x) { return order_chosen_erasure(access, *directory, x, args); })
     .map([] { return true; });
 }
 

@@ -34,7 +34,8 @@ tl::expected<erasure_preview, refusal> preview_erasure(const storage::store& fro
   }
   for (const auto& key : who.keys)
     if (key.kind != key_kind::player)
-      (key.kind == key_kind::account ? out.deleted_accounts : out.shared_accounts).push_back(key.id);
+      (key.kind == key_kind::account ? out.deleted_accounts : out.shared_accounts)
+        .push_back(key.id);
   for (const auto& team : who.teams)
     if (team.from_ms != 0 && team.until_ms == 0)
       out.squads.push_back(team.name);

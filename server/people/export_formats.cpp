@@ -118,9 +118,9 @@ html records_html(const json& records) {
         .append(": ")
         .append(field.value().is_string() ? field.value().get<std::string>()
                                           : field.value().dump());
-    items += element("li", {},
-                     {x.value("first_date", ""), " ", element("b", {}, {x.value("type", "")}), " ",
-                      content});
+    items += element(
+      "li", {},
+      {x.value("first_date", ""), " ", element("b", {}, {x.value("type", "")}), " ", content});
   }
   return element("ul", {}, {items});
 }
@@ -135,11 +135,11 @@ std::string export_html(const json& exported, std::string_view language) {
   auto body = element("h1", {}, {title});
   body += element(
     "p", {},
-    {say(phrase("person.export-intro",
-                "Everything that the league {league} stored about this person on {date}. Other "
-                "people's names and details have been replaced.",
-                {{"league", exported.value("league", "")},
-                 {"date", exported.value("exported", "")}}))});
+    {say(phrase(
+      "person.export-intro",
+      "Everything that the league {league} stored about this person on {date}. Other "
+      "people's names and details have been replaced.",
+      {{"league", exported.value("league", "")}, {"date", exported.value("exported", "")}}))});
   html facts;
   for (const auto& [label, value] : words.facts())
     facts += element("tr", {}, {element("th", {}, {label}), element("td", {}, {value})});
@@ -154,10 +154,10 @@ std::string export_html(const json& exported, std::string_view language) {
   body += element("h2", {}, {say(phrase("person.export-records", "All stored records"))});
   body += records_html(exported["records"]);
   if (exported["omitted"] != 0)
-    body += element("p", {},
-                    {say(phrase("person.export-omitted",
-                                "Further occurrences that are not listed: {count}.",
-                                {{"count", exported["omitted"].dump()}}))});
+    body += element(
+      "p", {},
+      {say(phrase("person.export-omitted", "Further occurrences that are not listed: {count}.",
+                  {{"count", exported["omitted"].dump()}}))});
   return ("<!doctype html>\n<html lang=\"" + words.language().tag)
     .append(R"("><meta charset="utf-8"><meta name="viewport" content="width=device-width">)")
     .append(element("title", {}, {title}).markup())

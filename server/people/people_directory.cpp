@@ -103,8 +103,9 @@ tl::expected<std::vector<std::string>, refusal> tenants_of_league(const storage:
   if (!addresses)
     return tl::unexpected{actors::to_refusal(addresses.error())};
   if (addresses->empty())
-    return refuse(NOT_FOUND, phrase("people.no-league", "There is no league with the key \"{key}\".",
-                                    {{"key", tenant}}));
+    return refuse(
+      NOT_FOUND,
+      phrase("people.no-league", "There is no league with the key \"{key}\".", {{"key", tenant}}));
   return nodes::extension<nodes::tenant_rules>().joined_tenants(from, tenant);
 }
 

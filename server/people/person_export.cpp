@@ -85,9 +85,11 @@ void add_findings(json& out, const nodes::person_survey& found, const word_mask&
   auto& emails = out["summary"]["emails"] = json::array();
   std::set<std::string> letters;
   for (const auto& x : found.findings) {
-    json record{{"kind", kind_word(x.kind)}, {"type", x.what},         {"team", x.group},
-                {"address", x.address},      {"message", x.message},   {"first_ms", x.first_ms},
-                {"last_ms", x.last_ms}, {"first_date", day_text(x.first_ms)}, {"occurrences", x.count}};
+    json record{{"kind", kind_word(x.kind)}, {"type", x.what},
+                {"team", x.group},           {"address", x.address},
+                {"message", x.message},      {"first_ms", x.first_ms},
+                {"last_ms", x.last_ms},      {"first_date", day_text(x.first_ms)},
+                {"occurrences", x.count}};
     if (x.kind == nodes::finding_kind::record) {
       auto fields = json::parse(x.value, nullptr, false);
       if (x.what == "MailLetter" && letters.insert(x.address + fields["letter"].dump()).second)
@@ -113,9 +115,8 @@ void add_findings(json& out, const nodes::person_survey& found, const word_mask&
 json person_json(const person& who) {
   auto teams = json::array();
   for (const auto& team : who.teams)
-    teams.push_back({{"team", team.name},
-                     {"joined", day_text(team.from_ms)},
-                     {"left", day_text(team.until_ms)}});
+    teams.push_back(
+      {{"team", team.name}, {"joined", day_text(team.from_ms)}, {"left", day_text(team.until_ms)}});
   return {{"id", who.id},
           {"ids", who.ids},
           {"name", who.name},

@@ -73,8 +73,8 @@ private:
       season_address_ = address;
     }
     const auto slash = season_key_.find('/');
-    json row{{"competition", season_.league_name().empty() ? season_key_.substr(0, slash)
-                                                           : season_.league_name()},
+    json row{{"competition",
+              season_.league_name().empty() ? season_key_.substr(0, slash) : season_.league_name()},
              {"season", season_key_.substr(slash + 1)}};
     const auto match = std::ranges::find(season_.fixtures(), number, &Fixture::number);
     if (match != season_.fixtures().end())
@@ -91,8 +91,9 @@ private:
       const auto& team = is_away ? fixture.away() : fixture.home();
       for (const auto& x : is_away ? match.away_players() : match.home_players())
         if (is_meant(x.player(), x.name(), team))
-          add_row("line_ups", fixture.number(),
-                  {{"team", team_name(team)}, {"status", x.substitute() ? "SUBSTITUTE" : "STARTED"}});
+          add_row(
+            "line_ups", fixture.number(),
+            {{"team", team_name(team)}, {"status", x.substitute() ? "SUBSTITUTE" : "STARTED"}});
     }
     for (const auto& x : match.sheet().cards())
       if (is_meant(x.player(), x.name(), x.team()))

@@ -238,7 +238,8 @@ BOOST_FIXTURE_TEST_CASE(nobody_is_erased_who_returns_or_has_something_outstandin
   send("player.suspend", season + "team: 'ash' player: 'ash.3' name: 'Cy Fennel' matches: 2");
   release(3);
   for (const std::string name : {"rex", "sam", "tia"})
-    send("account.create", "account: 'sunday/" + name + "' name: '" + name + " Whistle' role: VIEWER");
+    send("account.create",
+         "account: 'sunday/" + name + "' name: '" + name + " Whistle' role: VIEWER");
   send("referee.appoint", season + "number: 1 account: 'sunday/rex' name: 'rex Whistle'");
   send("account.update", "account: 'sunday/rex' suspended: true");
   send("account.update", "account: 'sunday/sam' suspended: true");
