@@ -71,11 +71,11 @@ test('export, audit, flows and the shell read the rewritten streams', async () =
 });
 
 test('every undo that History offers works or says why not', async () => {
-  const { entries } = await admin('GET', `${history}?limit=100`);
+  const { entries } = await server.must('op', 'GET', `${history}?limit=100`);
   const offered = entries.filter(x => x.state === 'UNDOABLE').map(x => x.id);
   assert.ok(offered.length > 5);
   for (const id of offered) {
-    const entry = (await admin('GET', `${history}?limit=100`)).entries.find(x => x.id === id);
+    const entry = (await server.must('op', 'GET', `${history}?limit=100`)).entries.find(x => x.id === id);
     if (entry?.state !== 'UNDOABLE') continue;
     const { method, path: target, body } = entry.undo;
     const { status, text } = await server.ask('op', method, target, body ? JSON.parse(body) : undefined);

@@ -15,7 +15,7 @@ let server;
 const admin = (...request) => server.must('u12/admin', ...request);
 const retention = () => admin('GET', '/v1/pyramids/u12/retention');
 const phone = (account, address) => secretary.phone(address, { holder: { account, token: server.tokens[account] } });
-let pages;
+const pages = '/#/league/u12/2027-28';
 
 before(async () => {
   const archive = fileURLToPath(new URL('../data/stored/2c41290-office.tar.xz', import.meta.url));
@@ -25,8 +25,10 @@ before(async () => {
   await Promise.all([front.start(), secretary.browser.start()]);
   server = new Server(front.base);
   await server.signIn('u12/admin');
-  const { leagues } = await admin('GET', '/v1/leagues');
-  pages = `/#/league/u12/${leagues.find(x => x.league === 'u12').seasons.at(-1)}`;
+  // Its only season was removed.
+  const teams = ['ash', 'elm'].map(team => ({ team, name: team }));
+  const season = { league_name: 'Under 12', teams, start: '2027-09-05', end: '2028-04-30' };
+  await admin('POST', '/v1/leagues/u12/seasons/2027-28/fixtures', season);
 });
 
 after(() => secretary.stop());
@@ -60,7 +62,7 @@ test('a holder deletes their own account', async () => {
   await sees(own, 'does not remove its holder’s name');
   await checkPage(own, 'delete-own-account', { whole: true });
   await tap(own, 'Delete permanently');
-  await own.locator('input[type=password]').waitFor();
+  await own.locator('input[name=password]').waitFor();
   assert.equal((await server.ask('u12/admin', 'GET', accountPath(account))).status, 404);
 });
 

@@ -149,7 +149,7 @@ export class RetentionPage extends Component {
       retention.months > 0 &&
         card(
           texts.due,
-          hint(due.length > 0 ? texts.dueHelp : isChecking ? texts.checking : texts.nobodyDue),
+          p({}, due.length > 0 ? texts.dueHelp : isChecking ? texts.checking : texts.nobodyDue),
           due.length > 0 && list(due),
           retention.waiting > 0 && p({}, texts.waiting(retention.waiting))
         ),

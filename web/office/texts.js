@@ -274,7 +274,7 @@ export const texts = translated('office', {
 
   deleteAccount: {
     open: 'Delete account',
-    ownTitle: 'Leave this site',
+    ownTitle: 'Delete your account',
     effect: account => `${account} and its calendar links will stop working. This cannot be undone, and the user name cannot be used again.`,
     namesRemain: 'Deleting an account does not remove its holder’s name from match records.',
     askToErase: 'To have that erased too, ask a league administrator.',

@@ -291,7 +291,7 @@ export const office = {
 
   deleteAccount: {
     open: 'Konto löschen',
-    ownTitle: 'Diese Website verlassen',
+    ownTitle: 'Eigenes Konto löschen',
     effect: account => `${account} und die zugehörigen Kalenderlinks funktionieren danach nicht mehr. Das lässt sich nicht rückgängig machen, und der Benutzername kann nicht erneut vergeben werden.`,
     namesRemain: 'Wird ein Konto gelöscht, bleibt der Name der Person in den Spielunterlagen stehen.',
     askToErase: 'Wenden Sie sich an einen Administrator der Liga, wenn auch dieser gelöscht werden soll.',
