@@ -279,7 +279,7 @@ BOOST_FIXTURE_TEST_CASE(the_administrator_gets_one_email_without_names, small_le
   send("account.create", "account: 'sunday/sec' name: 'Sec' role: LEAGUE_ADMINISTRATOR "
                          "mail: 'sec@league.test'");
   give_notice();
-  pass_days(2);
+  pass_days(1);
   start_sender(server);
   BOOST_TEST_REQUIRE(eventually([this] { return ask<Mail>("mail.get", own).waiting() == 0; }));
   std::string notices;
