@@ -2,6 +2,7 @@
 
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/command_line/end_signals.hpp"
+#include "nodes/command_line/erasure_worker.hpp"
 #include "nodes/front/front.hpp"
 #include "server/demo/demo_league.hpp"
 #include "server/demo/demo_teams.hpp"
@@ -46,6 +47,12 @@ int serve_demo(const std::filesystem::path& directory, front::front_configuratio
   const auto served = front::front::start(**league, *key, page);
   if (!served)
     return fail(served.error().text + " Choose another address with --listen HOST:PORT.");
+  const erasure_worker erasures{task_host{
+    (*league)->system(), (*league)->node().runtime(), [key = *key] { return std::optional{key}; },
+    [&league](const std::function<bool()>&) {
+      // The pointer owns nothing: the node outlives the worker.
+      return std::shared_ptr<league_access>{std::shared_ptr<void>{}, league->get()};
+    }}};
   page.server.listen.port = (*served)->port();
   print_demo_address(to_string(page.server.listen));
   constexpr int step_ms = 200;

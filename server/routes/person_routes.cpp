@@ -139,7 +139,7 @@ people_response preview_person_erasure(const people_request& request,
                                        const people::people_directory& directory,
                                        const people::person& who) {
   return people::preview_erasure(request.store, directory, who, request.also())
-    .map([](const people::erasure_preview& x) {
+    .map([&who](const people::erasure_preview& x) {
       return json_response({{"replacement", x.replacement},
                             {"names", x.names},
                             {"details", x.details},
@@ -149,6 +149,7 @@ people_response preview_person_erasure(const people_request& request,
                             {"deleted_accounts", x.deleted_accounts},
                             {"shared_accounts", x.shared_accounts},
                             {"squads", x.squads},
+                            {"duplicates", who.duplicates},
                             {"omitted", x.omitted}});
     });
 }

@@ -108,6 +108,8 @@ named_schema erasure_preview() {
        {"kept", texts("Keys and other names that contain the name, and are kept.")},
        {"deleted_accounts", texts("The accounts that are deleted.")},
        {"shared_accounts", texts("The accounts that are kept without the person's name.")},
+       {"duplicates",
+        texts("The IDs of likely duplicates, which are kept unless they are merged.")},
        {"squads", texts("The names of the teams that release the player.")},
        {"omitted", number("The number of occurrences that are erased without being listed.")}})};
 }

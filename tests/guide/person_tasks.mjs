@@ -10,7 +10,7 @@ const register = (team, name) =>
   api('POST', `/v1/leagues/millbrook.1/teams/${team}/players`, { player: { name, date_of_birth: '2001-02-03' } });
 
 test('duplicates are merged, or marked as different', async () => {
-  for (const name of ['Wyn Corrigan', 'Lee Abara']) for (const team of ['ashby-town', 'oakwood']) await register(team, name);
+  for (const name of ['Wyn Corrigan', 'Lee Abara']) for (const team of ['ashby-town', 'northgate-rovers']) await register(team, name);
   const page = await secretary();
   await open(page, 'This week', 'Review duplicates');
   await read(page, 'Possible duplicates');
@@ -23,7 +23,7 @@ test('duplicates are merged, or marked as different', async () => {
 
 test('a person is found, downloaded and erased', async () => {
   const fine = { amount: { minor_units: 100, currency: 'GBP' }, reason: 'Wyn argued' };
-  await api('POST', '/v1/leagues/millbrook.1/teams/oakwood/fines', fine);
+  await api('POST', '/v1/leagues/millbrook.1/teams/northgate-rovers/fines', fine);
   const page = await secretary();
   await open(page, 'People', 'Everyone');
   await fill(page, { Name: 'corri' });
@@ -43,5 +43,5 @@ test('a person is found, downloaded and erased', async () => {
   await fill(page, { 'I understand that this cannot be undone': true });
   await press(page, 'Erase permanently');
   await sees(page, 'The person has been erased.');
-  for (const team of ['ashby-town', 'oakwood']) assert.ok(!(await squadOf(team)).includes('Wyn Corrigan'));
+  for (const team of ['ashby-town', 'northgate-rovers']) assert.ok(!(await squadOf(team)).includes('Wyn Corrigan'));
 });

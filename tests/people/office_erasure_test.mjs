@@ -1,7 +1,7 @@
 // A child is looked up, exported and erased in data that release 0.2.0 wrote.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
@@ -27,7 +27,7 @@ const person = (command, ...words) => front.run('', 'person', command, '--league
 
 /** Runs `read` against a server on the data directory. */
 async function served(read) {
-  await front.start();
+  await front.start('--config', inFolder('front.conf'));
   const server = new Server(front.base);
   await server.signIn('op');
   const found = await read(server);
@@ -35,11 +35,11 @@ async function served(read) {
   return found;
 }
 
-/** Her own season has been removed, so its results are compared as events. */
+/** Her league’s seasons have been removed, so their results are compared as events. */
 async function standings(server) {
   const get = target => server.must('op', 'GET', target);
   const teams = await Promise.all(['ash', 'elm'].map(x => get(`/v1/leagues/u12/teams/${x}`)));
-  return { table: await get('/v1/leagues/u12.14/seasons/2026-27/table'), money: teams.map(x => [x.balances, x.totals]) };
+  return { table: await get('/v1/leagues/u14/seasons/2026-27/table'), money: teams.map(x => [x.balances, x.totals]) };
 }
 
 const events = async () => (await run('export', '-', '--league', 'u12')).trim().split('\n');
@@ -71,6 +71,7 @@ let earlier;
 
 before(async () => {
   execFileSync('tar', ['-xJf', archive, '-C', front.folder, '--strip-components=1']);
+  writeFileSync(inFolder('front.conf'), 'front {\nevents { heartbeat = 200ms }\n}\n');
   earlier = await served(async server => ({ ...(await standings(server)), traces: await everyReply(server) }));
 });
 

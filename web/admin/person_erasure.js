@@ -31,8 +31,7 @@ export class ErasurePage extends Loading {
 
   /** An erasure may be under way, or complete, when the page is opened again. */
   async componentDidMount() {
-    await this.load(this.path + '/erasure-preview', {});
-    if (this.state.source.problem?.status === 404 || !this.state.source.data) this.poll();
+    if (!(await this.load(this.path + '/erasure-preview', {}))) this.poll();
   }
 
   componentWillUnmount() {
@@ -86,6 +85,7 @@ export class ErasurePage extends Loading {
     return [
       section(
         { class: 'card stack' },
+        x.duplicates.length > 0 && hint(texts.duplicates),
         listOf(texts.names(x.replacement), x.names),
         ...['details', 'squads', 'deleted_accounts', 'shared_accounts', 'texts', 'possible_texts', 'kept'].map(name =>
           listOf(texts.lists[name], x[name])

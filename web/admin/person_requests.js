@@ -32,11 +32,11 @@ export async function decide(decision, pyramid, person, other) {
 
 /** A component whose state has a `source`, as `instead` takes it. */
 export class Loading extends Component {
-  /** Only the latest request counts. */
+  /** Resolves to whether it succeeded. Only the latest request is shown. */
   async load(path, body) {
     const request = (this.request = askAboutPeople(path, body));
     const { ok, status, body: data } = await request;
-    if (request !== this.request) return;
-    this.setState({ source: ok ? { data } : { problem: { status, sentence: data.detail } } });
+    if (request === this.request) this.setState({ source: ok ? { data } : { problem: { status, sentence: data.detail } } });
+    return ok;
   }
 }

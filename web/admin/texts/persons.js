@@ -122,6 +122,7 @@ export const texts = translated('persons', {
       possible_texts: 'Texts with only part of the name, which are kept',
       kept: 'User names and other names that are kept'
     },
+    duplicates: 'Another record has the same name and date of birth, and is kept. To erase both, go back and merge them first.',
     omitted: count => `Also erased, but not listed: ${many(count, 'further occurrence')}.`,
     resultsKept: 'Results, tables and money do not change.',
     also: 'Also remove texts with these words',

@@ -124,6 +124,7 @@ export const persons = {
       possible_texts: 'Texte mit nur einem Teil des Namens, die bestehen bleiben',
       kept: 'Benutzernamen und andere Namen, die bestehen bleiben'
     },
+    duplicates: 'Ein anderer Eintrag hat denselben Namen und dasselbe Geburtsdatum und bleibt bestehen. Um beide zu löschen, gehen Sie zurück und führen Sie sie zuerst zusammen.',
     omitted: count => `Ebenfalls gelöscht, aber nicht aufgeführt: ${many(count, 'weitere Fundstelle', 'weitere Fundstellen')}.`,
     resultsKept: 'Ergebnisse, Tabellen und Finanzen ändern sich nicht.',
     also: 'Auch Texte mit diesen Wörtern entfernen',
