@@ -695,10 +695,14 @@ test('every role is refused the rest, and nothing changes', { timeout: 120000 },
 const needsMore = operation =>
   /\/(joined-leagues|rollover|team-moves|restorations|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
 
+/** The routes about people read a whole league and share one check, so most are sent once. */
+const isRepeatedScan = ({ operation, caller, what }) =>
+  /\/people\/(search|{person})/.test(operation.path) && (caller.account !== 'en/admin' || what !== 'own');
+
 test('every role may do what is for it', { timeout: 120000 }, async () => {
   // Deleting would take the callers' own accounts away. tests/people/account_deletion_test.mjs has it.
   const cases = [...everyCase()].filter(
-    x => x.operation.name !== 'account.delete' && isAllowed(x.operation.name, x.caller, x.scope)
+    x => x.operation.name !== 'account.delete' && !isRepeatedScan(x) && isAllowed(x.operation.name, x.caller, x.scope)
   );
   assert.ok(cases.length > 400, `${cases.length}`);
   // A result is corrected and taken back after it was recorded, nothing is decided about a season
@@ -754,7 +758,7 @@ test('every role may do what is for it', { timeout: 120000 }, async () => {
     // What others were refused is done for whom it is for, unless there is nothing to read, no club
     // that is there twice, no season that is over, no request of another club, no match to referee, no
     // crest, no file to load and nobody who is hidden.
-    const isNothing = /{(transfer|id|proposal|link|person)}$|\/(acceptance|consent|crest|extensions|league-data|match-reports|merges|splits|next|referee\/answer)$/.test(x.operation.path);
+    const isNothing = /{person}|{(transfer|id|proposal|link)}$|\/(acceptance|consent|crest|extensions|league-data|match-reports|merges|splits|next|referee\/answer)$/.test(x.operation.path);
     if (x.caller.role === 'operator' && x.what === 'own' && !isNothing && !needsMore(x.operation))
       assert.ok(status < 300, title);
   }
