@@ -56,8 +56,6 @@ bool erasure_scope::select(const std::string& address) {
   selected_ = at == by_tenant_.end() ? nullptr : &at->second;
   if (owner_.empty())
     selected_ = &of_all_tenants_;
-  if (address == operators_audit_address)
-    owner_ = address;
   const auto deleted = deleted_.find(address);
   deleted_position_ = deleted == deleted_.end() ? any_position : deleted->second;
   editor_.reset();
@@ -82,7 +80,7 @@ actors::redaction_editor* erasure_scope::editor_for(std::uint64_t position, std:
     EntityRedact request;
     for (const auto* x : erasures) {
       request.MergeFrom(renames_[x]);
-      if (x->erasure.tenant() == owner_ || owner_ == operators_audit_address)
+      if (x->erasure.tenant() == owner_)
         *request.add_subjects() = x->erasure.subject();
     }
     redactor_ = std::make_shared<const person_redactor>(request);
@@ -173,10 +171,9 @@ void erasure_scope::note_user_names(const Cause& cause) {
 
 void erasure_scope::complete_erasure(dated_erasure& x, std::vector<renamed_account>& renamed) {
   std::vector<person_sighting> people;
-  for (const auto& owner : {x.erasure.tenant(), std::string{operators_audit_address}})
-    for (const auto& [person, first_ms] : sightings_[owner])
-      if (first_ms <= x.rewritten_ms)
-        people.push_back(person);
+  for (const auto& [person, first_ms] : sightings_[x.erasure.tenant()])
+    if (first_ms <= x.rewritten_ms)
+      people.push_back(person);
   complete_subject(*x.erasure.mutable_subject(), people);
   const auto pseudonyms = pseudonyms_in(x.erasure);
   if (pseudonyms.empty())

@@ -52,7 +52,6 @@ storage::result<void> add_entities_by_scan(const storage::store& from, const std
 
 storage::result<void> add_entities_of(const storage::store& from, const std::string& tenant,
                                       tenant_entities& out) {
-  out.try_emplace(operators_audit_address);
   const auto first = from.addresses({}, {}, max_scanned_entities);
   if (!first)
     return tl::unexpected{first.error()};

@@ -12,8 +12,6 @@
 
 namespace touchline::nodes {
 
-inline constexpr const char* operators_audit_address = "audit/cluster";
-
 /// What is stored for an entity besides its records and its snapshot.
 struct entity_remains {
   /// Its tombstone's record; empty if it has none.
@@ -24,7 +22,8 @@ struct entity_remains {
 /// By address.
 using tenant_entities = std::map<std::string, entity_remains>;
 
-/// The tenant's entities, deleted ones included, and the operators' audit log.
+/// The tenant's entities, deleted ones included. The operators' audit log is not among them,
+/// because a tenant's administrator must be able neither to search it nor to strike from it.
 storage::result<tenant_entities> entities_of_tenant(const storage::store& from,
                                                     const std::string& tenant);
 

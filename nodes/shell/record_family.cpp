@@ -250,7 +250,7 @@ result retry_letter(session& with, const invocation& how) {
   auto what = "dead-letters retry " + how.argument(0);
   with.questions().note(what, "begun");
   auto reply = with.retry(*letter);
-  with.questions().note(what, reply.ok() ? "handled" : reply.text);
+  with.questions().note(what, reply.ok() ? "handled" : std::string{error_name(reply.code)});
   if (!reply.ok())
     return tl::unexpected{with.explain({reply.code, reply.text})};
   return sentence("The message was handled, and the dead letter has been removed.",

@@ -622,7 +622,7 @@ async function nameClubs(client: League) {
   const retention = '/v1/pyramids/{pyramid}/retention';
   await done(client.PUT(retention, { params: ofPyramid, body: { months: 0 } }));
   await done(client.GET(retention, { params: ofPyramid }));
-  await refused(client.POST(`${retention}/extensions`, { params: ofPyramid, body: { person: 'nobody', months: 12 } }));
+  await refused(client.POST('/v1/pyramids/{pyramid}/retention/extensions', { params: ofPyramid, body: { person: 'nobody', months: 12 } }));
   return {
     remembered: saved.statements?.map(x => x.value),
     drafted: draft.list?.fixtures?.length,

@@ -6,6 +6,7 @@
 #include "actors/runtime/tenant_loader.hpp"
 #include "actors/team_manager/team.hpp"
 #include "messages/referees.hpp"
+#include "messages/runtime/operations.hpp"
 #include "messages/teams.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"
@@ -164,6 +165,15 @@ BOOST_FIXTURE_TEST_CASE(a_survey_lists_spellings_details_and_texts, youth_league
   BOOST_TEST(values[finding_kind::text] == "Wren Larkspur's father shouted");
   BOOST_TEST(values[finding_kind::possible_text] == "Wren was late");
   BOOST_TEST(values[finding_kind::record].find("Stays") == std::string::npos);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_league_cannot_search_or_strike_the_operators_audit_log, youth_league) {
+  ask<AuditRecord>("what: 'restart team/pub/oak'");
+  const auto found = survey({.tenant = "u12", .ids = {"oak.1"}, .mentions = {"restart"}});
+  for (const auto& finding : found.findings)
+    BOOST_TEST(finding.address != "audit/cluster");
+  erase(found.erasure);
+  BOOST_TEST(traces_of(store(), "restart team") > 0U);
 }
 
 BOOST_FIXTURE_TEST_CASE(the_person_goes_and_everything_else_stays, youth_league) {
