@@ -86,7 +86,7 @@ private:
   std::map<const dated_erasure*, EntityRedact> renames_;
 
   std::string address_;
-  /// The selected entity's tenant, or its address if it is the operators' audit log.
+  /// The selected entity's tenant.
   std::string owner_;
   const sorted_erasures* selected_ = nullptr;
   std::uint64_t deleted_position_ = any_position;
