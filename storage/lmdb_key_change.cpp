@@ -22,12 +22,12 @@ result<void> check_room_for_key_change(lmdb_environment& env, std::uint64_t jour
                              + " MiB, or go back to the earlier encryption settings"});
 }
 
-result<void> replace_data_file(lmdb_environment& env, const lmdb_options& options,
-                               std::uint64_t plain) {
+result<void> replace_data_file(lmdb_environment& env, const store_keys& keys,
+                               const compaction_options& copying, std::uint64_t plain) {
   const auto& directory = env.directory();
-  const auto announce = [&options] {
-    if (options.compaction.before_step)
-      options.compaction.before_step(true);
+  const auto announce = [&copying] {
+    if (copying.before_step)
+      copying.before_step(true);
   };
   // These go first, because nothing would remove them after a crash that follows the rename.
   announce();
@@ -39,15 +39,15 @@ result<void> replace_data_file(lmdb_environment& env, const lmdb_options& option
     return tl::make_unexpected(system_error(failed.value(), "remove", directory.journal_file()));
   announce();
   std::optional<value_cipher> cipher;
-  if (options.keys.current)
-    cipher.emplace(*options.keys.current);
+  if (keys.current)
+    cipher.emplace(*keys.current);
   lmdb_copy copy{env, {cipher ? &*cipher : nullptr, cipher ? encrypted_format : plain}};
   auto done = directory.sync().and_then([&copy] { return copy.create(); });
   while (done && !copy.is_complete()) {
     announce();
     // Nobody waits for the disk meanwhile, so the steps can be larger than a compaction's.
     constexpr std::uint64_t steps_per_sync = 8;
-    done = copy.advance({}, steps_per_sync * options.compaction.step_bytes);
+    done = copy.advance({}, steps_per_sync * copying.step_bytes);
   }
   return done.and_then([&] { return copy.replace_source({}, announce); }).and_then([&](auto) {
     announce();
@@ -55,12 +55,10 @@ result<void> replace_data_file(lmdb_environment& env, const lmdb_options& option
   });
 }
 
-result<void> change_quarantined_key(const lmdb_options& options, bool is_changing) {
-  lmdb_options quarantined;
-  quarantined.path = aside(options.path);
-  quarantined.keys = options.keys;
-  quarantined.applies_current_key = true;
-  const auto& path = quarantined.path;
+result<void> change_quarantined_key(
+  const std::filesystem::path& directory, const store_keys& keys, bool is_changing,
+  const std::function<result<void>(const std::filesystem::path&)>& reopen) {
+  const auto path = aside(directory);
   std::error_code ignored;
   const auto has_data = std::filesystem::file_size(path / "data.mdb", ignored) > 0 && !ignored;
   if (!has_data && !std::filesystem::exists(path / "journal", ignored))
@@ -68,11 +66,10 @@ result<void> change_quarantined_key(const lmdb_options& options, bool is_changin
   const auto id = key_id_of(path);
   // If the data do not say which key they have, it was the directory's own.
   const auto is_due
-    = has_data && id ? *id != options.keys.current_id() && (id->empty() || options.keys.find(*id))
-                     : is_changing;
+    = has_data && id ? *id != keys.current_id() && (id->empty() || keys.find(*id)) : is_changing;
   if (!is_due)
     return {};
-  const auto changed = lmdb_store::open(quarantined).map([](const auto&) {});
+  const auto changed = reopen(path);
   for (const auto* name : {"lock.mdb", "touchline.lock"})
     std::filesystem::remove(path / name, ignored);
   // A journal without records is left beside a new, empty store.
@@ -80,7 +77,7 @@ result<void> change_quarantined_key(const lmdb_options& options, bool is_changin
     std::filesystem::remove(path / "journal", ignored);
   if (changed || changed.error().code != error_code::damaged)
     return changed;
-  if (!options.keys.current)
+  if (!keys.current)
     return {};
   return tl::make_unexpected(storage_error{
     error_code::incompatible,

@@ -176,6 +176,14 @@ result<std::unique_ptr<const value_cipher>> cipher_for(const page_report& report
       [&](const auto& key) { return std::make_unique<const value_cipher>(key, report.key_row); });
 }
 
+result<void> open_with_current_key(const store_keys& keys, const fs::path& path) {
+  lmdb_options options;
+  options.path = path;
+  options.keys = keys;
+  options.applies_current_key = true;
+  return lmdb_store::open(options).map([](const auto&) {});
+}
+
 } // namespace
 
 result<std::unique_ptr<lmdb_store>> lmdb_store::open(const lmdb_options& options) {
@@ -218,7 +226,9 @@ result<std::unique_ptr<lmdb_store>> lmdb_store::open(const lmdb_options& options
   const auto changes_key
     = options.applies_current_key && store->key_id() != options.keys.current_id();
   if (options.applies_current_key)
-    if (auto changed = change_quarantined_key(options, changes_key); !changed)
+    if (auto changed = change_quarantined_key(options.path, options.keys, changes_key,
+                                              std::bind_front(open_with_current_key, options.keys));
+        !changed)
       return tl::make_unexpected(std::move(changed.error()));
   if (auto summed = store->add_up_content(options); !summed)
     return tl::make_unexpected(std::move(summed.error()));
@@ -243,7 +253,8 @@ result<void> lmdb_store::change_key(const lmdb_options& options) {
     options.before_key_change(key_id());
   if (done && self.journal)
     done = self.commit({}, self.journal->last()).and_then([this] { return forget_journal(); });
-  return done.and_then([&] { return replace_data_file(self.env, options, self.format()); });
+  return done.and_then(
+    [&] { return replace_data_file(self.env, options.keys, options.compaction, self.format()); });
 }
 
 // Only after another program has written to the store, or none with sums has yet.

@@ -43,6 +43,7 @@ bool partition_actor::is_taken_for_redaction(const header& head, waiting_message
     return false;
   } else if (redaction_->held.size() < options_.max_waiting_messages) {
     redaction_->held.push_back(std::move(message));
+    return true;
   } else {
     refused = {OVERLOADED, "Too many messages are queued for " + head.to + ". Retry shortly."};
   }

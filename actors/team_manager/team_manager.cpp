@@ -716,6 +716,17 @@ decided<event> team_manager::decide(const state& now, const InfoPlayerTransferre
 
 // -- applying -------------------------------------------------------------------------------------
 
+decided<TeamManagerEvent> team_manager::decide(const state&, const YouthMark& message,
+                                               const header&) {
+  event marked;
+  *marked.mutable_youth_marked() = message;
+  return decision<event>{}.record(std::move(marked));
+}
+
+decided<TeamManagerEvent> team_manager::decide(const state& now, const YouthGet&, const header&) {
+  return decision<event>{}.answer_with(youth_competitions(now));
+}
+
 void team_manager::apply(state& now, const event& fact) {
   const auto entry_of = [&now](const std::string& team) {
     const auto* known = find_team(now, team);

@@ -1,7 +1,6 @@
 #include "actors/team_manager/youth_teams.hpp"
 
 #include "actors/team_manager/entered_cups.hpp"
-#include "actors/team_manager/team_manager.hpp"
 
 #include <algorithm>
 #include <map>
@@ -81,17 +80,6 @@ void store_youth_mark(const YouthMark& mark, TeamManagerState& state) {
     all.erase(std::ranges::min_element(all, {}, [&mark](const YouthMark& x) {
       return std::pair{x.league() != mark.league(), x.season()};
     }));
-}
-
-decided<TeamManagerEvent> team_manager::decide(const state&, const YouthMark& message,
-                                               const header&) {
-  event marked;
-  *marked.mutable_youth_marked() = message;
-  return decision<event>{}.record(std::move(marked));
-}
-
-decided<TeamManagerEvent> team_manager::decide(const state& now, const YouthGet&, const header&) {
-  return decision<event>{}.answer_with(youth_competitions(now));
 }
 
 } // namespace touchline::actors

@@ -10,12 +10,16 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <utility>
 
 #include <xxhash.h>
 
 namespace touchline::people {
 
 namespace {
+
+/// The longest time between the two commands that hand an account over.
+constexpr int64_t max_handover_ms = 600'000;
 
 /// The names of one holder.
 using holder_names = std::vector<std::string>;
@@ -25,13 +29,15 @@ bool share_a_word(const std::string& a, const std::string& b) {
   return std::ranges::find_first_of(words, folded_words(b)) != words.end();
 }
 
-std::vector<holder_names> group_by_holder(const std::vector<std::string>& names) {
+std::vector<holder_names> group_by_holder(const std::vector<std::string>& names,
+                                          const account_trace& trace) {
   std::vector<holder_names> out;
   for (const auto& name : names) {
-    auto holder = std::ranges::find_if(out, [&name](const holder_names& known) {
+    const auto holder = std::find_if(out.rbegin(), out.rend(), [&name](const holder_names& known) {
       return std::ranges::any_of(known, [&name](const auto& x) { return share_a_word(name, x); });
     });
-    (holder == out.end() ? out.emplace_back() : *holder).push_back(name);
+    const auto is_new = holder == out.rend() || trace.names.at(name).is_after_handover;
+    (is_new ? out.emplace_back() : *holder).push_back(name);
   }
   return out;
 }
@@ -90,8 +96,11 @@ bool is_link_account(const std::string& account) {
 
 storage::result<void> read_account(const storage::store& from, const std::string& address,
                                    account_trace& out) {
+  auto had_password = false;
   return replay_entity<actors::identity>(from, address, [&](const auto& state, int64_t time_ms) {
     const auto& rights = state.rights();
+    const auto has_lost_password
+      = std::exchange(had_password, state.has_password()) && !state.has_password();
     if (const auto before = out.names.find(out.present_name); before != out.names.end())
       before->second.last_ms = std::max(before->second.last_ms, time_ms);
     out.present_name = rights.name();
@@ -104,6 +113,8 @@ storage::result<void> read_account(const storage::store& from, const std::string
     auto& use = out.names[rights.name()];
     use.given_ms = use.given_ms == 0 ? time_ms : use.given_ms;
     use.rights = rights;
+    if (has_lost_password && time_ms - use.given_ms <= max_handover_ms)
+      use.is_after_handover = true;
   });
 }
 
@@ -125,7 +136,7 @@ std::vector<person> holders_of(const std::string& account, const account_trace& 
   }
   const auto given_ms = [&trace](const std::string& name) { return trace.names.at(name).given_ms; };
   std::ranges::stable_sort(names, {}, given_ms);
-  auto holders = group_by_holder(names);
+  auto holders = group_by_holder(names, trace);
   const auto has_held = [&](const holder_names& x) { return given_ms(x.back()) != 0; };
   is_shared = is_shared || is_removed_name(trace.present_name)
               || std::ranges::count_if(holders, has_held) > 1;

@@ -2,7 +2,8 @@
 #pragma once
 
 #include "actors/identity/identity.pb.h"
-#include "server/people/league_traces.hpp"
+#include "server/people/person.hpp"
+#include "storage/store.hpp"
 
 #include <map>
 #include <set>
@@ -21,6 +22,8 @@ struct account_trace {
     /// When the account was first given this name; 0 if only an appointment has it.
     int64_t given_ms = 0;
     bool has_refereed = false;
+    /// The account got this name and a new invitation together, which ended a holder's password.
+    bool is_after_handover = false;
     /// The account's rights when it last had this name.
     actors::AccountRights rights;
   };
@@ -35,8 +38,9 @@ struct account_trace {
 storage::result<void> read_account(const storage::store& from, const std::string& address,
                                    account_trace& out);
 
-/// Names that share a word are taken as spellings of one holder's name. The name of a team, which
-/// `teams_ever_named` has as its `comparable_name`, is nobody's.
+/// Names that share a word are taken as spellings of one holder's name, unless the account was
+/// handed over between them. The name of a team, which `teams_ever_named` has as its
+/// `comparable_name`, is nobody's.
 std::vector<person> holders_of(const std::string& account, const account_trace& trace,
                                const std::vector<std::string>& tenants,
                                const std::set<std::string>& teams_ever_named,

@@ -12,9 +12,6 @@
 
 namespace touchline::people {
 
-/// A tenant's key, and a key within that tenant.
-using tenant_key = std::pair<std::string, std::string>;
-
 struct league_traces {
   /// One entry for each player key, and for each holder of an account.
   std::vector<person> keyed;

@@ -5,9 +5,13 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace touchline::people {
+
+/// A tenant's key, and a key within that tenant.
+using tenant_key = std::pair<std::string, std::string>;
 
 enum class key_kind : uint8_t {
   player,

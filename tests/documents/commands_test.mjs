@@ -58,6 +58,6 @@ test('--help groups every command by task', () => {
 });
 
 test('a nested command has no group, and does not repeat the notes of its parent', () => {
-  assert.match(helpOf(['backup']), /^Subcommands:\n {2}list .*\n {2}verify .*\n {2}expire .*\n\nNotes:\n/m);
+  assert.match(helpOf(['backup']), /^Subcommands:\n {2}list .*\n {2}verify .*\n {2}expire .*\n {2}purge .*\n\nNotes:\n/m);
   assert.doesNotMatch(helpOf(['backup', 'list']), /Notes:/);
 });

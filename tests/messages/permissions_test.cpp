@@ -44,8 +44,9 @@ const std::vector<std::string>& expected_row::of(size_t role) const {
   // Administrators use the route that checks their rights in both leagues.
   if (message == "pyramid.join")
     return any;
-  // The runtime's own messages for deleting and loading are for operators only.
-  if (message == "entity.delete" || message.starts_with("tenant."))
+  // The runtime's own messages for deleting, loading and erasing are for operators only.
+  if (message.starts_with("entity.") || message.starts_with("tenant.")
+      || message.starts_with("erasure."))
     return any;
   const auto& administrator = by_role[0];
   return administrator.empty() || administrator == self ? administrator : any;

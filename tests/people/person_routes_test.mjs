@@ -160,6 +160,16 @@ test('a club keeps an account that was handed on', async () => {
   assert.deepEqual([name, contact], ['Ian Doyle', '0171 000 222']);
 });
 
+test('a relative who takes an account over is not erased with its former holder', async () => {
+  await must('PATCH', accountPath('u14/elm'), { name: 'Nora Doyle', contact: '0171 000 333' });
+  await must('POST', `${accountPath('u14/elm')}/invitations`, {});
+  const [former] = await search('ian doyle');
+  await erase(former.id);
+  assert.deepEqual(tracesIn(front.data, ['Ian Doyle', '0171 000 222']), []);
+  const { name, contact } = await must('GET', accountPath('u14/elm'));
+  assert.deepEqual([name, contact], ['Nora Doyle', '0171 000 333']);
+});
+
 test('bad requests change nothing', async () => {
   const [{ id: own }] = await search('lockwood');
   const [{ id }] = await search('holt');
