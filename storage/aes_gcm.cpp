@@ -23,6 +23,10 @@ unsigned char* as_unsigned(char* bytes) noexcept {
   return reinterpret_cast<unsigned char*>(bytes);
 }
 
+const unsigned char* start_of(std::string_view bytes) noexcept {
+  return reinterpret_cast<const unsigned char*>(bytes.data());
+}
+
 /// Encryption writes `tag`, and decryption checks it.
 bool run_openssl(bool encrypts, const encryption_key& key, const char* nonce,
                  std::string_view context, std::string_view in, char* out, char* tag) {
@@ -31,7 +35,7 @@ bool run_openssl(bool encrypts, const encryption_key& key, const char* nonce,
   int written = 0;
   const auto add = [&](std::string_view bytes, char* to) {
     return bytes.empty()
-           || EVP_CipherUpdate(state.get(), as_unsigned(to), &written, as_unsigned(bytes.data()),
+           || EVP_CipherUpdate(state.get(), as_unsigned(to), &written, start_of(bytes),
                                static_cast<int>(bytes.size()))
                 == 1;
   };
@@ -70,9 +74,9 @@ aes_gcm::~aes_gcm() {
 void aes_gcm::encrypt(const char* nonce, std::string_view context, std::string_view plain,
                       char* out) const {
   if (expanded_)
-    crypto_aead_aes256gcm_encrypt_afternm(as_unsigned(out), nullptr, as_unsigned(plain.data()),
-                                          plain.size(), as_unsigned(context.data()), context.size(),
-                                          nullptr, as_unsigned(nonce), &expanded_->state);
+    crypto_aead_aes256gcm_encrypt_afternm(as_unsigned(out), nullptr, start_of(plain), plain.size(),
+                                          start_of(context), context.size(), nullptr,
+                                          as_unsigned(nonce), &expanded_->state);
   else if (!run_openssl(true, key_, nonce, context, plain, out, out + plain.size()))
     std::abort();
 }
@@ -83,8 +87,8 @@ bool aes_gcm::decrypt(const char* nonce, std::string_view context, std::string_v
     return false;
   if (expanded_)
     return crypto_aead_aes256gcm_decrypt_afternm(
-             as_unsigned(out), nullptr, nullptr, as_unsigned(encrypted.data()), encrypted.size(),
-             as_unsigned(context.data()), context.size(), as_unsigned(nonce), &expanded_->state)
+             as_unsigned(out), nullptr, nullptr, start_of(encrypted), encrypted.size(),
+             start_of(context), context.size(), as_unsigned(nonce), &expanded_->state)
            == 0;
   const auto text = encrypted.substr(0, encrypted.size() - tag_bytes);
   std::array<char, tag_bytes> tag{};

@@ -69,7 +69,7 @@ result<void> change_quarantined_key(
     = has_data && id ? *id != keys.current_id() && (id->empty() || keys.find(*id)) : is_changing;
   if (!is_due)
     return {};
-  const auto changed = reopen(path);
+  auto changed = reopen(path);
   for (const auto* name : {"lock.mdb", "touchline.lock"})
     std::filesystem::remove(path / name, ignored);
   // A journal without records is left beside a new, empty store.

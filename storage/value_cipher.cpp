@@ -70,6 +70,7 @@ std::string_view value_cipher::decrypt(table where, std::string_view key, std::s
     return {};
   buffer.resize(stored.size() - overhead_bytes);
   const auto payload = stored.substr(value_header_bytes);
+  // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): a nonce has a fixed length
   if (!cipher_.decrypt(payload.data(), value_context{where, key}.view(),
                        payload.substr(aes_gcm::nonce_bytes), buffer.data() + value_header_bytes))
     return {};
