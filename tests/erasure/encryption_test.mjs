@@ -196,7 +196,7 @@ test('three nodes switch encryption on, rotate the key and switch it off, one at
   assert.ok((await cluster.run('', 'nodes')).includes(`key ${idA}`));
 
   // An erasure replaces the files, and the new ones are encrypted too.
-  await cluster.run('', 'send', 'player.add', 'league=u12', 'team=team-1', 'player.name=Wren Larkspur');
+  await cluster.run('', 'send', 'player.add', 'league=u12', 'team=team-1', 'player.name=Wren Larkspur', '--id', 'wren');
   assert.match(await cluster.run('', 'person', 'erase', '--league', 'u12', '--name', 'Wren Larkspur', '--yes'), /is complete/);
   assert.doesNotMatch(await cluster.run('', 'export', '-'), /Larkspur/);
   assert.deepEqual(traces(), []);

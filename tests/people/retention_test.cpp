@@ -16,6 +16,7 @@
 #include "tests/actors/test_node.hpp"
 #include "tests/mail/mail_server.hpp"
 
+#include <fmt/format.h>
 #include <google/protobuf/text_format.h>
 
 #include <atomic>
@@ -239,7 +240,7 @@ BOOST_FIXTURE_TEST_CASE(nobody_is_erased_who_returns_or_has_something_outstandin
   release(3);
   for (const std::string name : {"rex", "sam", "tia"})
     send("account.create",
-         "account: 'sunday/" + name + "' name: '" + name + " Whistle' role: VIEWER");
+         fmt::format("account: 'sunday/{0}' name: '{0} Whistle' role: VIEWER", name));
   send("referee.appoint", season + "number: 1 account: 'sunday/rex' name: 'rex Whistle'");
   send("account.update", "account: 'sunday/rex' suspended: true");
   send("account.update", "account: 'sunday/sam' suspended: true");
