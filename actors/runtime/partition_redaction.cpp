@@ -3,6 +3,7 @@
 #include "actors/runtime/partition_actor.hpp"
 #include "actors/runtime/redaction_editor.hpp"
 #include "actors/runtime/storage_refusal.hpp"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/revision.hpp"
 
