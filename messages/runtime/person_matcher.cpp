@@ -90,16 +90,10 @@ bool is_struck_class(Personal kind) {
   return kind == FREE_TEXT || kind == DOCUMENT_TEXT || kind == DERIVED_TEXT;
 }
 
-person_redactor::person_redactor(std::vector<ErasureSubject> subjects, bool keeps_identified,
-                                 account_renamer renamer)
-  : subjects_{std::move(subjects)},
-    keeps_identified_{keeps_identified},
-    renamer_{std::move(renamer)} {}
-
 person_redactor::person_redactor(const EntityRedact& request)
-  : person_redactor{{request.subjects().begin(), request.subjects().end()},
-                    request.keeps_identified(),
-                    account_renamer{request}} {}
+  : subjects_{request.subjects().begin(), request.subjects().end()},
+    keeps_identified_{request.keeps_identified()},
+    renamer_{request} {}
 
 bool person_redactor::redact(const message_part& part) const {
   const auto subject = std::ranges::find_if(

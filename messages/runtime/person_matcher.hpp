@@ -52,9 +52,6 @@ bool is_struck_class(Personal kind);
 /// Removes people from messages. Applying it again changes nothing.
 class person_redactor {
 public:
-  /// See EntityRedact for `keeps_identified`.
-  person_redactor(std::vector<ErasureSubject> subjects, bool keeps_identified,
-                  account_renamer renamer = {});
   explicit person_redactor(const EntityRedact& request);
 
   const account_renamer& renamer() const noexcept { return renamer_; }

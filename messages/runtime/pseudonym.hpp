@@ -24,7 +24,6 @@ bool is_pseudonym(std::string_view account);
 /// Replaces user names by their pseudonyms.
 class account_renamer {
 public:
-  account_renamer() = default;
   explicit account_renamer(const EntityRedact& request);
 
   /// Changes a user name, its entity's address, or the id of a message from that entity. Returns

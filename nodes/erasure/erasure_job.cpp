@@ -2,9 +2,11 @@
 
 #include "actors/runtime/record_parts.hpp"
 #include "actors/runtime/tenant_loader.hpp"
+#include "nodes/access/ask_entity.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/erasure/erasure_steps.hpp"
-#include "nodes/security/password.hpp"
+
+#include <google/protobuf/empty.pb.h>
 
 #include <algorithm>
 #include <map>
@@ -16,18 +18,13 @@ namespace touchline::nodes {
 
 namespace {
 
-constexpr size_t erasure_command_id_bytes = 16;
-
 actors::client erasure_client(league_access& access) {
   return {access.system(), access.routes(), actors::system_clock(), access.sending()};
 }
 
 template <class Message>
-tl::expected<std::string, refusal> ask_for_body(actors::client& client, Message message) {
-  auto reply = client.ask(random_hex(erasure_command_id_bytes), std::move(message));
-  if (!reply.ok())
-    return refuse(reply.code, reply.text);
-  return std::move(reply.body);
+tl::expected<void, refusal> send_erasure_command(actors::client& client, Message message) {
+  return ask_entity<google::protobuf::Empty>(client, std::move(message)).map([](const auto&) {});
 }
 
 tl::expected<void, refusal> advance_erasures(actors::client& client,
@@ -37,7 +34,7 @@ tl::expected<void, refusal> advance_erasures(actors::client& client,
     ErasureAdvance advance;
     advance.set_id(erasure.subject().id());
     advance.set_stage(stage);
-    if (auto done = ask_for_body(client, std::move(advance)); !done)
+    if (auto done = send_erasure_command(client, std::move(advance)); !done)
       return tl::unexpected{std::move(done.error())};
   }
   return {};
@@ -49,7 +46,7 @@ tl::expected<void, refusal> rewrite_records(league_access& access, actors::clien
   const auto redact = [&](EntityRedact request) {
     const auto& routes = access.routes();
     request.set_loader(actors::loader_key(routes.index_of(request.address()), routes.partitions()));
-    return ask_for_body(client, std::move(request)).map([](const std::string&) {});
+    return send_erasure_command(client, std::move(request));
   };
   // Another tenant's flows may be stuck, so a timeout is no reason to give up.
   const erasure_site site{access.store(), [&access] { access.settle(erasure_settle_ms); }, redact,
@@ -86,16 +83,12 @@ tl::expected<void, refusal> order_erasure(league_access& access, const Erasure& 
   ErasureOrder order;
   *order.mutable_erasure() = erasure;
   auto client = erasure_client(access);
-  return ask_for_body(client, std::move(order)).map([](const std::string&) {});
+  return send_erasure_command(client, std::move(order));
 }
 
 tl::expected<Erasures, refusal> pending_erasures(league_access& access) {
   auto client = erasure_client(access);
-  return ask_for_body(client, ErasureList{}).map([](const std::string& bytes) {
-    Erasures out;
-    out.ParseFromString(bytes);
-    return out;
-  });
+  return ask_entity<Erasures>(client, ErasureList{});
 }
 
 /// A tenant that cannot be rewritten does not hold up the others.

@@ -61,7 +61,7 @@ purge_view view_purge(const cluster::AdminReply& reply, uint64_t number, uint32_
   return view;
 }
 
-/// Only an attempt that fails from now on counts, because its cause may have been put right.
+/// Earlier failures are ignored, because their cause may have been fixed since.
 std::optional<refusal> find_new_failure(const cluster::AdminReply& reply, uint64_t number,
                                         std::map<uint32_t, uint64_t>& failures) {
   for (const auto& node : reply.statuses().node()) {

@@ -3,10 +3,10 @@
 #include "actors/league_deletion/league_deletion.hpp"
 #include "actors/pyramid/league_description.hpp"
 #include "messages/runtime/revision.hpp"
+#include "nodes/access/ask_entity.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/erasure/node_purge.hpp"
 #include "nodes/records/stored_state.hpp"
-#include "server/deletion/ask_entity.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/telemetry/metric_registry.hpp>

@@ -19,8 +19,6 @@ namespace touchline::people {
 
 namespace {
 
-constexpr std::string_view account_kind = "identity/";
-
 /// The accounts of the read-only links that the person's own accounts have made.
 tl::expected<std::vector<std::string>, refusal> link_accounts(const storage::store& from,
                                                               const person& who) {
@@ -28,13 +26,13 @@ tl::expected<std::vector<std::string>, refusal> link_accounts(const storage::sto
   for (const auto& key : who.keys) {
     if (key.kind != key_kind::account)
       continue;
-    const auto found = nodes::addresses_with(
-      from, std::string{account_kind}.append(key.id).append(actors::link_account_part));
+    const auto found
+      = nodes::addresses_with(from, account_address(key.id).append(actors::link_account_part));
     if (!found)
       return refuse(UNAVAILABLE, found.error());
     for (const auto& address : *found)
       if (is_link_account(address))
-        out.push_back(address.substr(account_kind.size()));
+        out.push_back(address.substr(account_address({}).size()));
   }
   return out;
 }
@@ -122,10 +120,10 @@ tl::expected<ordered_erasure, refusal> erase_person(nodes::league_access& access
     erasure.set_ordered_by(request.by.account);
     for (const auto& key : who.keys)
       if (key.kind == key_kind::account && key.tenant == tenant)
-        erasure.add_entities(std::string{account_kind}.append(key.id));
+        erasure.add_entities(account_address(key.id));
     for (const auto& account : *links)
       if (account.starts_with(tenant + '/'))
-        erasure.add_entities(std::string{account_kind}.append(account));
+        erasure.add_entities(account_address(account));
     if (auto done = nodes::order_erasure(access, erasure); !done)
       return tl::unexpected{std::move(done.error())};
     out.ids.push_back(erasure.subject().id());

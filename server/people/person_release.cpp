@@ -7,6 +7,7 @@
 #include "messages/match_rules.hpp"
 #include "messages/match_sheets.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "messages/runtime/pseudonym.hpp"
 #include "nodes/security/password.hpp"
 #include "server/people/league_states.hpp"
 
@@ -93,7 +94,8 @@ private:
     for (const auto& key : who_.keys) {
       if (key.kind == key_kind::player || std::ranges::count(tenants_, key.tenant) == 0)
         continue;
-      const auto state = nodes::read_state_of<actors::IdentityState>(store_, "identity/" + key.id);
+      const auto state
+        = nodes::read_state_of<actors::IdentityState>(store_, account_address(key.id));
       if (!state || !is_theirs(key.id, state->rights().name()))
         continue;
       AccountUpdate update;

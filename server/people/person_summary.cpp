@@ -8,6 +8,7 @@
 #include "actors/stats_manager/stats_manager.pb.h"
 #include "actors/transfer_manager/transfer_manager.hpp"
 #include "messages/runtime/person_matcher.hpp"
+#include "messages/runtime/pseudonym.hpp"
 #include "server/people/entity_replay.hpp"
 #include "server/people/league_states.hpp"
 #include "server/people/person_erasure.hpp"
@@ -159,9 +160,10 @@ private:
     for (const auto& key : who_.keys) {
       if (key.kind == key_kind::player || key.tenant != tenant_)
         continue;
-      const auto rights = nodes::read_state_of<actors::IdentityState>(from_, "identity/" + key.id)
-                            .value_or(actors::IdentityState{})
-                            .rights();
+      const auto rights
+        = nodes::read_state_of<actors::IdentityState>(from_, account_address(key.id))
+            .value_or(actors::IdentityState{})
+            .rights();
       json row{{"account", key.id}, {"status", "FORMER"}};
       if (!rights.name().empty() && is_meant(key.id, rights.name(), {})) {
         row.update({{"status", rights.suspended() ? "SUSPENDED" : "ACTIVE"},

@@ -4,10 +4,10 @@
 #include "messages/match_rules.hpp"
 #include "messages/match_sheets.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "nodes/access/ask_entity.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/tenants/tenant_rules.hpp"
-#include "server/deletion/ask_entity.hpp"
 
 #include <set>
 

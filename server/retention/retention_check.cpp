@@ -1,9 +1,9 @@
 #include "server/retention/retention_check.hpp"
 
 #include "actors/retention/retention.hpp"
+#include "nodes/access/ask_entity.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"
-#include "server/deletion/ask_entity.hpp"
 #include "server/people/person_erasure.hpp"
 #include "server/retention/departed_people.hpp"
 

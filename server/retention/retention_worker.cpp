@@ -1,7 +1,7 @@
 #include "server/retention/retention_worker.hpp"
 
 #include "actors/retention/retention.hpp"
-#include "server/deletion/ask_entity.hpp"
+#include "nodes/access/ask_entity.hpp"
 #include "server/retention/deleted_referees.hpp"
 #include "server/retention/retention_check.hpp"
 
