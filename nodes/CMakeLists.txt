@@ -8,6 +8,7 @@ add_subdirectory(records)         # what is stored, read back
 add_subdirectory(cluster)         # one node among others
 add_subdirectory(access)          # how a program reaches its entities
 add_subdirectory(erasure)         # finding and erasing people
+add_subdirectory(subscriptions)   # feeds for durable subscriptions
 add_subdirectory(backup)          # backups and restores
 add_subdirectory(tenants)         # one tenant as a file
 add_subdirectory(simulation)      # whole clusters in one process, and the test kit

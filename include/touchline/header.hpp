@@ -52,6 +52,8 @@ struct header {
   origin by;
   /// The revision that the cluster uses while an upgrade is not finished. Neither sent nor stored.
   uint32_t revision = UINT32_MAX;
+  /// For a read: answer only once a majority has confirmed the leader. Not stored.
+  bool is_linearizable = false;
 
   /// The receiver's key: "ann" of "wallet/ann".
   std::string key() const { return to.substr(to.find('/') + 1); }

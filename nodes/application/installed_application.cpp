@@ -7,6 +7,8 @@
 #include "actors/runtime/erasure_ledger.hpp"
 #include "actors/runtime/tenant_loader.hpp"
 #include "actors/runtime/tenant_marker.hpp"
+#include "actors/subscriptions/feed.hpp"
+#include "actors/subscriptions/subscription_list.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
@@ -34,7 +36,9 @@ void complete(detail::application_parts& app) {
   for (auto& own :
        {actors::kind_of_context<actors::identity>(), actors::kind_of_context<actors::email_index>(),
         actors::kind_of_context<actors::audit_trail>(),
-        actors::kind_of_context<actors::erasure_ledger>(),
+        actors::kind_of_context<actors::erasure_ledger>(), actors::kind_of_context<actors::feed>(),
+        actors::kind_of_context<actors::wanted_feeds>(),
+        actors::kind_of_context<actors::subscription_list>(),
         actors::kind_of_context<actors::tenant_loader>(),
         actors::kind_of_context<actors::tenant_marker>()})
     if (std::ranges::find(app.kinds, own.name, &actors::entity_kind::name) == app.kinds.end())

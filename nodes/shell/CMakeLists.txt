@@ -1,4 +1,4 @@
 # nodes/shell/: the terminal program.
 touchline_library(shell HEADERS actor
-  LINKS touchline_access)
+  LINKS touchline_subscriptions)
 target_link_libraries(touchline_shell PRIVATE PkgConfig::edit)

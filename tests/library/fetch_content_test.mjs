@@ -11,7 +11,7 @@ after(() => rmSync(folder, { recursive: true, force: true }));
 
 const runtime = [
   'CMakeLists.txt', 'cmake', 'setup', 'text', 'include', 'messages/runtime', 'storage', 'actors/runtime',
-  'actors/identity', 'actors/operations', 'nodes', 'web'
+  'actors/identity', 'actors/operations', 'actors/subscriptions', 'nodes', 'web'
 ];
 
 function copyRuntime(name) {

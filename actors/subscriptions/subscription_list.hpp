@@ -1,0 +1,38 @@
+// The durable subscriptions of one feed.
+#pragma once
+
+#include "messages/runtime/subscriptions.hpp"
+#include "touchline/entity.hpp"
+
+#include <string_view>
+
+namespace touchline::actors {
+
+/// The subscriptions of one feed, and of one account among them. A further one is refused.
+inline constexpr int max_feed_subscriptions = 500;
+inline constexpr int max_account_subscriptions = 20;
+
+/// Null if there is none with this name.
+const Subscription* find_subscription(const Subscriptions& all, std::string_view name);
+
+/// Why a subscription cannot be used: it does not exist, or the caller may not know that it does.
+refusal unknown_subscription(std::string_view name);
+
+/// The kind "event-subscriptions" of the context "operations".
+struct subscription_list {
+  static constexpr std::string_view kind = "event-subscriptions";
+  using state = Subscriptions;
+  using event = SubscriptionEvent;
+  using messages = message_list<SubscriptionCreate, SubscriptionDelete, SubscriptionMove,
+                                SubscriptionGet, SubscriptionList>;
+
+  static decided<event> decide(const state&, const SubscriptionCreate&, const header&);
+  static decided<event> decide(const state&, const SubscriptionDelete&, const header&);
+  static decided<event> decide(const state&, const SubscriptionMove&, const header&);
+  static decided<event> decide(const state&, const SubscriptionGet&, const header&);
+  static decided<event> decide(const state&, const SubscriptionList&, const header&);
+
+  static void apply(state&, const event&);
+};
+
+} // namespace touchline::actors

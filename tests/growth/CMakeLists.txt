@@ -1,0 +1,5 @@
+# Clusters that grow and span zones.
+
+# Zones.
+
+# The number of partitions.

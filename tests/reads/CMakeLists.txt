@@ -1,0 +1,5 @@
+# Reads with a stated consistency.
+
+# Linearizable reads, checked from outside.
+
+# Reads from replicas.
