@@ -34,6 +34,8 @@ struct server_request {
   /// 0 for that of the configuration that is there, or else the usual one.
   uint16_t page_port = 0;
   uint16_t node_port = 0;
+  /// Empty for that of the configuration that is there, if any.
+  std::string zone;
 };
 
 /// What was made.

@@ -49,6 +49,8 @@ struct node_configuration {
   bool hosts_partitions = true;
   /// The role "front": it serves HTTP, when the file has a section `front` (docs/developer/api.md).
   bool front = true;
+  /// The nodes of a zone may fail together. Empty for none.
+  std::string zone;
 
   std::string name() const { return node_name(id); }
   /// "127.0.0.1:7401", or "[::1]:7401".
@@ -99,6 +101,8 @@ struct cluster_configuration {
   uint32_t replicas = 1;
   /// 1 to `max_cluster_nodes`, in the order of the file.
   std::vector<node_configuration> nodes;
+  /// The zone whose nodes lead the partitions while they can. Empty for no preference.
+  std::string leader_zone;
   /// A replica that hears nothing of its leader for one to two times so long stands for election.
   int64_t election_timeout_ms = 400;
   /// How often a leader and a connection show that they are there.

@@ -69,17 +69,22 @@ public:
 
   const trouble_book& troubles() const { return book_; }
 
+  /// How many of the partitions that this node leads the loss of one zone would stop.
+  size_t zone_dependent_partitions() const { return zone_dependent_.size(); }
+
 private:
   static std::string why_leaderless(const seen_cluster& x, uint32_t partition);
   static void find_leaderless(const seen_cluster& x, std::vector<Trouble>& out);
   static void find_lags(const seen_cluster& x, std::vector<Trouble>& out);
   void find_stalled(const seen_cluster& x, std::vector<Trouble>& out);
+  void find_zone_troubles(const seen_cluster& x, std::vector<Trouble>& out);
   void find_old_certificates(const seen_cluster& x);
 
   const std::vector<std::filesystem::path> files_;
   disk_watch disk_;
   bool yields_ = false;
   std::set<uint32_t> stalled_;
+  std::set<uint32_t> zone_dependent_;
   std::vector<Trouble> old_certificates_;
   int64_t read_files_ms_ = 0;
   trouble_book book_;

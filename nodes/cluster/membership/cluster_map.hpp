@@ -4,6 +4,7 @@
 
 #include "messages/runtime/error.hpp"
 #include "nodes/cluster/cluster.pb.h"
+#include "nodes/cluster/replicas/zone_layout.hpp"
 #include "nodes/consensus/core.hpp"
 
 #include <tl/expected.hpp>
@@ -43,8 +44,15 @@ tl::expected<ClusterMap, refusal> with_wish(ClusterMap map, const ChangeNode& wi
 
 /// Decides where replicas should be: on as many nodes as wanted and there are, moved as little as
 /// possible, spread evenly; leaders spread evenly over them. Draining nodes keep a replica only
-/// while there are too few others, and lead nothing then.
+/// while there are too few others, and lead nothing then. With zones, see `spread_over_zones`;
+/// leaders are then in the leader zone if it has an active node.
 void place(ClusterMap& map);
+
+/// Zones need a finished upgrade, because a controller of 0.2.0 would place replicas without them.
+bool can_use_zones(const ClusterMap& map);
+
+/// The zones by which replicas are placed.
+zone_layout zones_in_use(const ClusterMap& map);
 
 /// Switches the cluster to the revision of a node's version.
 void use_revision_of(ClusterMap& map, const Node& node);

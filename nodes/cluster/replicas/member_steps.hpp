@@ -1,7 +1,8 @@
 // How the leader of a group brings its members closer to those that the cluster wants: one change
-// at a time, and nobody goes before everybody who is to come is there. Knows no actor.
+// at a time, and a voter is removed only after its replacement has become one. Knows no actor.
 #pragma once
 
+#include "nodes/cluster/replicas/zone_layout.hpp"
 #include "nodes/consensus/types.hpp"
 
 #include <cstdint>
@@ -22,6 +23,7 @@ struct group_view {
   std::function<consensus::catch_up_state(consensus::server_id)> catch_up_of;
   /// How far a member's log is known to reach.
   std::function<uint64_t(consensus::server_id)> match_of;
+  zone_layout layout = {};
 };
 
 enum class member_move : uint8_t {
@@ -44,6 +46,12 @@ struct member_step {
 };
 
 member_step next_member_step(const group_view& group);
+
+/// The nodes of those members that vote.
+std::vector<uint32_t> voter_nodes(const std::vector<consensus::server>& members);
+
+/// The first wanted server or, while that is away, another one in the leader zone.
+consensus::server_id preferred_leader(const group_view& group);
 
 /// Who takes over from the leader: of the connected voters, on `node` or, with 0, on any, the one
 /// that is furthest, rather one that is wanted. 0 for nobody.

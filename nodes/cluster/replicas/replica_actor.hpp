@@ -345,6 +345,7 @@ private:
   std::vector<waiting_reader> readers_;
 
   std::vector<consensus::server_id> wanted_;
+  zone_layout layout_;
   /// Until then the next step towards them is expected at any moment.
   int64_t hurried_until_ms_ = 0;
   int64_t preferred_seen_ms_ = 0;

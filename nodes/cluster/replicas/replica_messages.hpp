@@ -4,6 +4,7 @@
 #include "messages/runtime/error.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/cluster/replicas/proposal_group.hpp"
+#include "nodes/cluster/replicas/zone_layout.hpp"
 #include "nodes/consensus/core.hpp"
 #include "storage/error.hpp"
 
@@ -79,6 +80,7 @@ struct stand_now {
 /// Where the cluster wants the replicas of the group: servers, the leader first.
 struct place_replicas {
   std::vector<consensus::server_id> wanted;
+  zone_layout layout = {};
 };
 
 /// Hand leadership to the replica on `node`, or, with 0, to whichever is furthest. Answered with
@@ -139,6 +141,8 @@ struct replica_news {
   std::vector<uint32_t> behind;
   /// The number of the newest purge for which it has cut its log.
   uint64_t purged = 0;
+  /// The nodes of its committed voters, when it leads.
+  std::vector<uint32_t> voters = {};
 };
 
 } // namespace touchline::cluster
