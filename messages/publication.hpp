@@ -24,6 +24,8 @@ struct publication {
   /// Its season or league has been removed: only the league's own accounts may read it.
   bool is_removed = false;
   youth_scope youth = {};
+  /// Some of the rules could not be read, and the strictest were assumed.
+  bool is_assumed = false;
 
   text_rules texts() const { return {knows_struck ? &people : nullptr, copied.get()}; }
 };

@@ -26,6 +26,16 @@ void move_subscription(Subscription& own, const SubscriptionEvent::Moved& moved)
 
 } // namespace
 
+std::optional<phrase> check_subscription_name(std::string_view name) {
+  static constexpr field_name name_field{"subscription.name", "The name"};
+  if (auto why = check_key(name_field, name))
+    return why;
+  // Clients resolve such a part of a URL before they send it.
+  if (name == "." || name == "..")
+    return check_key(name_field, {});
+  return std::nullopt;
+}
+
 const Subscription* find_subscription(const Subscriptions& all, std::string_view name) {
   const auto found = std::ranges::find(all.subscriptions(), name, &Subscription::name);
   return found == all.subscriptions().end() ? nullptr : &*found;
@@ -40,8 +50,7 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all,
                                                      const SubscriptionCreate& message,
                                                      const header& head) {
   const auto& wanted = message.subscription();
-  static constexpr field_name name_field{"subscription.name", "The name"};
-  if (auto why = check_key(name_field, wanted.name()))
+  if (auto why = check_subscription_name(wanted.name()))
     return refuse(INVALID_ARGUMENT, std::move(*why));
   if (find_subscription(all, wanted.name()))
     return refuse(CONFLICT, phrase("subscription.exists",

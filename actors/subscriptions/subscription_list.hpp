@@ -4,6 +4,7 @@
 #include "messages/runtime/subscriptions.hpp"
 #include "touchline/entity.hpp"
 
+#include <optional>
 #include <string_view>
 
 namespace touchline::actors {
@@ -11,6 +12,9 @@ namespace touchline::actors {
 /// The subscriptions of one feed, and of one account among them. A further one is refused.
 inline constexpr int max_feed_subscriptions = 500;
 inline constexpr int max_account_subscriptions = 20;
+
+/// What is wrong with the name of a subscription, if anything.
+std::optional<phrase> check_subscription_name(std::string_view name);
 
 /// Null if there is none with this name.
 const Subscription* find_subscription(const Subscriptions& all, std::string_view name);

@@ -25,6 +25,9 @@ public:
   tl::expected<identity_key, refusal> key() const;
 
   tl::expected<cluster::TailBatch, refusal> tail(const cluster::TailQuery& query) override;
+  bool wait_until_readable(int64_t timeout_ms) override {
+    return node_->wait_until_readable(timeout_ms);
+  }
   /// Nothing waits here for others.
   void stop_waiting_when(std::function<bool()>) override {}
   std::optional<refusal> failure() const override { return node_->failure(); }

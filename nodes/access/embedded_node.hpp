@@ -25,7 +25,9 @@ public:
   span_exporter* spans() noexcept { return node_->spans(); }
   storage::writer_statistics writer_statistics() const { return node_->writer_statistics(); }
 
-  void wait_until_readable(int64_t timeout_ms) const { node_->wait_until_readable(timeout_ms); }
+  bool wait_until_readable(int64_t timeout_ms) const {
+    return node_->wait_until_readable(timeout_ms);
+  }
 
   /// Why the node cannot go on; nothing while it can.
   std::optional<refusal> failure() const { return node_->failure(); }

@@ -52,6 +52,10 @@ public:
   /// no leader.
   virtual const storage::store& store() const noexcept = 0;
 
+  /// Waits until `store` has everything that is committed, and returns whether it does. Each read
+  /// of a cluster's store waits for that itself.
+  virtual bool wait_until_readable(int64_t /*timeout_ms*/) { return true; }
+
   /// Who signs tokens and invitations. `client` outlives it, and this does.
   virtual tl::expected<std::unique_ptr<credential_signer>, refusal> signer(actors::client& client)
     = 0;

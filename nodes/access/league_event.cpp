@@ -42,18 +42,23 @@ void add_keys(std::string_view address, std::set<std::string, std::less<>>& out)
 } // namespace
 
 std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_facts,
-                                     const fact_filter& filter) {
+                                     const fact_filter& filter, deletions ends) {
   Record record;
-  if (!record.ParseFromString(x.record()) || record.event().empty()
-      || record.node() == actors::loaded_record_node)
+  if (!record.ParseFromString(x.record()) || record.node() == actors::loaded_record_node)
+    return std::nullopt;
+  const bool is_deletion = ends == deletions::reported && record.ends_entity();
+  if (record.event().empty() && !is_deletion)
     return std::nullopt;
   auto all = record_json(x.address(), record, filter);
+  if (is_deletion)
+    all.emplace("facts", json::array());
   auto facts = all.find("facts");
   if (facts == all.end())
     return std::nullopt;
   league_event out;
   out.message = all["message"].get<std::string>();
   out.address = x.address();
+  out.handled_ms = record.handled_ms();
   add_keys(x.address(), out.named);
   for (auto& sent : record.outgoing())
     add_keys(sent.to(), out.named);
@@ -63,6 +68,8 @@ std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_fa
             {"position", x.position()},
             {"message", out.message},
             {"handled_ms", record.handled_ms()}};
+  if (is_deletion)
+    data["deleted"] = true;
   auto text = facts->dump(-1, ' ', false, json::error_handler_t::replace);
   if (text.size() <= max_facts)
     data["facts"] = std::move(*facts);
@@ -72,8 +79,12 @@ std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_fa
   return out;
 }
 
+bool event_filter::wants_entity(std::string_view address) const {
+  return entity.empty() || entity == address || entity == kind_of(address);
+}
+
 bool event_filter::wants(const league_event& x) const {
-  return (entity.empty() || entity == x.address || entity == kind_of(x.address))
+  return wants_entity(x.address)
          && std::ranges::all_of(mentions, [&x](const auto& key) { return x.named.contains(key); })
          && (names.empty() || names.contains(x.message));
 }

@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -26,13 +27,19 @@ struct league_event {
   std::set<std::string, std::less<>> named;
   /// Of the entity.
   std::string address = {};
+  int64_t handled_ms = 0;
 };
+
+/// Whether the record that deletes an entity is an event even without facts. Its data then has
+/// "deleted".
+enum class deletions { ignored, reported };
 
 /// The event of a record; nothing for one that cannot be read, and for one without facts. Facts of
 /// more than `max_facts` bytes are left out, and whatever `filter` empties.
 std::optional<league_event> event_of(const cluster::TailRecord& x,
                                      size_t max_facts = max_fact_bytes,
-                                     const fact_filter& filter = {});
+                                     const fact_filter& filter = {},
+                                     deletions ends = deletions::ignored);
 
 /// Which events a client wants; empty for all.
 struct event_filter {
@@ -43,6 +50,7 @@ struct event_filter {
   /// Of messages.
   std::set<std::string, std::less<>> names;
 
+  bool wants_entity(std::string_view address) const;
   bool wants(const league_event& x) const;
 };
 

@@ -607,7 +607,7 @@ std::optional<identity_key> cluster_node::key() const {
   return identity_key::of_bytes(bytes);
 }
 
-void cluster_node::wait_until_readable(int64_t timeout_ms) const {
+bool cluster_node::wait_until_readable(int64_t timeout_ms) const {
   const caf::scoped_actor self{*system_};
   const std::chrono::milliseconds timeout{timeout_ms};
   const auto ask = [&](const caf::actor& replica) {
@@ -617,8 +617,11 @@ void cluster_node::wait_until_readable(int64_t timeout_ms) const {
   std::vector<decltype(ask({}))> asked;
   for (const auto& [partition, replica] : replicas_->all())
     asked.push_back(ask(replica));
+  size_t ready = 0;
   for (auto& x : asked)
-    x.receive([](const refusal&) {}, [](const caf::error&) {});
+    x.receive([&ready](const refusal& why) { ready += why.code == OK ? 1 : 0; },
+              [](const caf::error&) {});
+  return ready == asked.size();
 }
 
 tl::expected<cluster::Reply, refusal> cluster_node::ask(const cluster::Request& request) const {

@@ -121,8 +121,8 @@ public:
   std::optional<identity_key> key() const;
 
   /// Waits until the store shows everything that this node has acknowledged as a leader, for at
-  /// most `timeout_ms` for each partition. Thread safe.
-  void wait_until_readable(int64_t timeout_ms) const;
+  /// most `timeout_ms` for each partition, and returns whether it does. Thread safe.
+  bool wait_until_readable(int64_t timeout_ms) const;
 
   /// Answers a request as it would another node's: without checking rights, and for itself alone.
   /// Retries for some seconds while the answer is UNAVAILABLE.

@@ -28,30 +28,7 @@ erasure_worker::erasure_worker(task_host host)
     failures_{host_.system.metrics().counter_singleton(
       "touchline", "erasure-failures", "Failed attempts to erase people, which will be retried.",
       "1", true)},
-    thread_{[this] { run(); }} {}
-
-erasure_worker::~erasure_worker() {
-  {
-    const std::lock_guard guard{mutex_};
-    ending_ = true;
-  }
-  ending_came_.notify_one();
-  thread_.join();
-}
-
-bool erasure_worker::is_ending() {
-  const std::lock_guard guard{mutex_};
-  return ending_;
-}
-
-void erasure_worker::run() {
-  std::unique_lock guard{mutex_};
-  while (!ending_came_.wait_for(guard, erasure_look_interval, [this] { return ending_; })) {
-    guard.unlock();
-    look();
-    guard.lock();
-  }
-}
+    thread_{erasure_look_interval, [this] { look(); }} {}
 
 void erasure_worker::look() {
   const std::string address{actors::erasure_ledger_address};
@@ -70,12 +47,12 @@ void erasure_worker::look() {
     idle_position_ = position;
     return;
   }
-  const auto stop = [this] { return is_ending(); };
+  const auto stop = [this] { return thread_.is_ending(); };
   const auto done
     = host_.connect(stop).and_then([&stop](const std::shared_ptr<league_access>& access) {
         return finish_erasures(*access, stop);
       });
-  if (done || is_ending())
+  if (done || thread_.is_ending())
     return;
   retry_ms_ = actors::system_clock().steady_ms() + erasure_retry_ms;
   failures_->inc();

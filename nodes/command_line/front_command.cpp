@@ -5,7 +5,7 @@
 #include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/end_signals.hpp"
-#include "nodes/command_line/erasure_worker.hpp"
+#include "nodes/command_line/runtime_tasks.hpp"
 #include "nodes/configuration/log_settings.hpp"
 #include "nodes/front/front.hpp"
 #include "nodes/telemetry/span_exporter.hpp"
@@ -91,7 +91,7 @@ int serve(const nodes::common_options& options, const front_configuration& confi
       return std::shared_ptr<nodes::league_access>{std::shared_ptr<void>{}, league->get()};
     }};
   auto tasks = nodes::extension<nodes::background_tasks>().start(options.config, host);
-  std::optional<nodes::erasure_worker> erasures{host};
+  std::optional<nodes::runtime_tasks> own_tasks{host};
   served = running->get();
   spdlog::info("serving http{}://{}", config.server.certificate.empty() ? "" : "s",
                to_string(config.server.listen));
@@ -107,7 +107,7 @@ int serve(const nodes::common_options& options, const front_configuration& confi
     if (auto why = (*league)->failure())
       return nodes::fail(why->text);
   spdlog::info("shutting down after the requests in progress");
-  erasures.reset();
+  own_tasks.reset();
   tasks.reset();
   if (!(*running)->drain())
     spdlog::warn("exiting before some clients have received their responses");

@@ -8,7 +8,7 @@
 #include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/end_signals.hpp"
-#include "nodes/command_line/erasure_worker.hpp"
+#include "nodes/command_line/runtime_tasks.hpp"
 #include "nodes/command_line/service_notice.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/configuration/log_settings.hpp"
@@ -113,7 +113,7 @@ std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_
                          return connect_as("tasks", options, **node, std::move(stop));
                        }};
   auto tasks = extension<background_tasks>().start(options.config, host);
-  std::optional<erasure_worker> erasures{host};
+  std::optional<runtime_tasks> own_tasks{host};
   std::optional<backup_schedule> backups;
   if (options.backups)
     backups.emplace(**node, options.config, options.id, *options.backups);
@@ -132,7 +132,7 @@ std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_
   }
   manager.stopping();
   backups.reset();
-  erasures.reset();
+  own_tasks.reset();
   tasks.reset();
   if (beside)
     beside->drain();

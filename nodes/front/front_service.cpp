@@ -64,6 +64,7 @@ front_service::~front_service() {
   services_.models.close();
   // These wait for answers about rights, so they end before the clients do.
   events_.reset();
+  subscriptions_.close();
   services_.close_readers();
   hooks_->close();
   services_.close();

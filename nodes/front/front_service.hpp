@@ -5,6 +5,7 @@
 #include "nodes/front/dispatch/dispatcher.hpp"
 #include "nodes/front/events/event_hub.hpp"
 #include "nodes/front/http/packed_text.hpp"
+#include "nodes/front/subscriptions/subscription_routes.hpp"
 
 #include <functional>
 #include <memory>
@@ -62,6 +63,7 @@ private:
   first_account first_;
   std::unique_ptr<event_hub> events_;
   route_list routes_;
+  subscription_routes subscriptions_{routes_, services_, *hooks_};
   std::optional<packed_text> openapi_;
   dispatcher dispatcher_;
 };

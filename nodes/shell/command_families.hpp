@@ -16,6 +16,9 @@ std::vector<command> record_family();
 /// Runs `history`, for an application that extends the command.
 tl::expected<report, std::string> show_history(session& with, const invocation& how);
 
+/// subscriptions.
+std::vector<command> subscription_family();
+
 /// send.
 std::vector<command> action_family();
 

@@ -25,6 +25,11 @@ struct feed_end {
   uint64_t stream_position = 0;
 };
 
+/// The records of a feed after a position.
+inline uint64_t lag_of(uint64_t length, uint64_t position) {
+  return length > position ? length - position : 0;
+}
+
 storage::result<feed_end> read_feed_end(const storage::store& from, const std::string& feed);
 
 /// A record that a feed refers to.

@@ -2,7 +2,7 @@
 
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/command_line/end_signals.hpp"
-#include "nodes/command_line/erasure_worker.hpp"
+#include "nodes/command_line/runtime_tasks.hpp"
 #include "nodes/front/front.hpp"
 #include "server/demo/demo_league.hpp"
 #include "server/demo/demo_teams.hpp"
@@ -47,7 +47,7 @@ int serve_demo(const std::filesystem::path& directory, front::front_configuratio
   const auto served = front::front::start(**league, *key, page);
   if (!served)
     return fail(served.error().text + " Choose another address with --listen HOST:PORT.");
-  const erasure_worker erasures{task_host{
+  const runtime_tasks own_tasks{task_host{
     (*league)->system(), (*league)->node().runtime(), [key = *key] { return std::optional{key}; },
     [&league](const std::function<bool()>&) {
       // The pointer owns nothing: the node outlives the worker.

@@ -77,59 +77,37 @@ league_deleter::league_deleter(task_host host, const actors::clock& time)
     failures_{host_.system.metrics().counter_singleton(
       "touchline", "league-deletion-failures",
       "Failed attempts to delete a league, which will be retried.", "1", true)},
-    thread_{[this] { run(); }} {}
-
-league_deleter::~league_deleter() {
-  {
-    const std::lock_guard guard{mutex_};
-    ending_ = true;
-  }
-  ending_came_.notify_one();
-  thread_.join();
-}
-
-bool league_deleter::is_ending() {
-  const std::lock_guard guard{mutex_};
-  return ending_;
-}
+    client_{
+      host_.system, host_.runtime.routes(), time_, {.deadline_ms = deletion_command_timeout_ms}},
+    thread_{deletion_look_interval, [this] { look(); }} {}
 
 bool league_deleter::is_here(const std::string& address) const {
   const auto& routes = host_.runtime.routes();
   return static_cast<bool>(routes.here(routes.index_of(address)));
 }
 
-void league_deleter::run() {
-  actors::client client{
-    host_.system, host_.runtime.routes(), time_, {.deadline_ms = deletion_command_timeout_ms}};
-  std::unique_lock guard{mutex_};
-  while (!ending_came_.wait_for(guard, deletion_look_interval, [this] { return ending_; })) {
-    guard.unlock();
-    if (host_.runtime.routes().suspension().empty())
-      look(client);
-    guard.lock();
-  }
-}
-
 /// Visits only the leagues whose deletion was ever requested.
-void league_deleter::look(actors::client& client) {
+void league_deleter::look() {
+  if (!host_.runtime.routes().suspension().empty())
+    return;
   std::erase_if(known_, [this](const auto& x) { return !is_here(x.first); });
   const auto addresses
     = addresses_with(host_.runtime.store(), std::string{actors::league_deletion::kind} + '/');
   if (!addresses)
     return;
   for (const auto& address : *addresses)
-    if (is_here(address) && !is_ending())
-      look_at(address, client);
+    if (is_here(address) && !thread_.is_ending())
+      look_at(address);
 }
 
-void league_deleter::look_at(const std::string& address, actors::client& client) {
+void league_deleter::look_at(const std::string& address) {
   const auto pyramid = address.substr(address.find('/') + 1);
   auto& known = known_[address];
   const auto position = host_.runtime.store().last_position(address).value_or(0);
   if (position != known.position) {
     DeletionGet question;
     question.set_pyramid(pyramid);
-    auto request = ask_entity<LeagueDeletion>(client, std::move(question));
+    auto request = ask_entity<LeagueDeletion>(client_, std::move(question));
     if (!request)
       return;
     known.position = position;
@@ -140,10 +118,10 @@ void league_deleter::look_at(const std::string& address, actors::client& client)
                         : known.request.stage() != NO_DELETION;
   if (!is_due || time_.steady_ms() < known.retry_ms)
     return;
-  const auto done = carry_out(pyramid, known.request, client);
+  const auto done = carry_out(pyramid, known.request);
   // The store can lag behind the entity, so the entity is asked again.
   known = {};
-  if (done || is_ending())
+  if (done || thread_.is_ending())
     return;
   known.retry_ms = time_.steady_ms() + deletion_retry_ms;
   failures_->inc();
@@ -151,12 +129,11 @@ void league_deleter::look_at(const std::string& address, actors::client& client)
 }
 
 tl::expected<void, refusal> league_deleter::carry_out(const std::string& pyramid,
-                                                      LeagueDeletion request,
-                                                      actors::client& client) {
+                                                      LeagueDeletion request) {
   // Checked first, so that the request can still be cancelled.
   if (!host_.runtime.routes().uses_archive())
     return tl::unexpected{needs_finished_upgrade("deletion")};
-  const auto access = host_.connect([this] { return is_ending(); });
+  const auto access = host_.connect([this] { return thread_.is_ending(); });
   if (!access)
     return tl::unexpected{access.error()};
   spdlog::info("deleting the league {}", pyramid);
@@ -165,9 +142,9 @@ tl::expected<void, refusal> league_deleter::carry_out(const std::string& pyramid
     advance.set_pyramid(pyramid);
     advance.set_completed(request.stage());
     auto next = request.stage() == GRACE_PERIOD
-                  ? end_grace_period(client, pyramid)
+                  ? end_grace_period(client_, pyramid)
                   : do_stage(request, **access).and_then([&] {
-                      return ask_entity<LeagueDeletion>(client, advance);
+                      return ask_entity<LeagueDeletion>(client_, advance);
                     });
     if (!next)
       return tl::unexpected{std::move(next.error())};
@@ -183,10 +160,10 @@ tl::expected<void, refusal> league_deleter::carry_out(const std::string& pyramid
 tl::expected<void, refusal> league_deleter::do_stage(const LeagueDeletion& request,
                                                      league_access& access) {
   for (const auto& key : request.keys()) {
-    const auto done
-      = request.stage() == CLOSING_KEYS
-          ? close_tenant(access, key)
-          : erase_closed_tenant(access, key, [this] { return is_ending(); }).map([](size_t) {});
+    const auto done = request.stage() == CLOSING_KEYS ? close_tenant(access, key)
+                                                      : erase_closed_tenant(access, key, [this] {
+                                                          return thread_.is_ending();
+                                                        }).map([](size_t) {});
     if (!done)
       return done;
   }

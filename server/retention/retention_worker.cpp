@@ -34,52 +34,30 @@ retention_worker::retention_worker(task_host host, const actors::clock& time)
       "Failed retention checks and releases of deleted accounts, which will be retried.", "1",
       true)},
     changes_{host_.runtime, std::string{actors::retention::kind}},
-    thread_{[this] { run(); }} {}
+    client_{
+      host_.system, host_.runtime.routes(), time_, {.deadline_ms = retention_command_timeout_ms}},
+    thread_{retention_look_interval, [this] { look(); }} {}
 
-retention_worker::~retention_worker() {
-  {
-    const std::lock_guard guard{mutex_};
-    ending_ = true;
-  }
-  ending_came_.notify_one();
-  thread_.join();
-}
-
-bool retention_worker::is_ending() {
-  const std::lock_guard guard{mutex_};
-  return ending_;
-}
-
-void retention_worker::run() {
-  actors::client client{
-    host_.system, host_.runtime.routes(), time_, {.deadline_ms = retention_command_timeout_ms}};
-  std::unique_lock guard{mutex_};
-  while (!ending_came_.wait_for(guard, retention_look_interval, [this] { return ending_; })) {
-    guard.unlock();
-    if (host_.runtime.routes().suspension().empty())
-      look(client);
-    guard.lock();
-  }
-}
-
-void retention_worker::look(actors::client& client) {
+void retention_worker::look() {
+  if (!host_.runtime.routes().suspension().empty())
+    return;
   const auto& routes = host_.runtime.routes();
   // A failed visit can have changed the entity itself, so a change does not end its backoff.
   for (const auto& address : changes_.take())
     if (auto& next = visits_[address]; next.backoff_ms == 0)
       next.due_ms = 0;
   std::erase_if(visits_, [&](auto& entry) { return !routes.here(routes.index_of(entry.first)); });
-  for (auto at = visits_.begin(); at != visits_.end() && !is_ending();) {
+  for (auto at = visits_.begin(); at != visits_.end() && !thread_.is_ending();) {
     auto& [address, next] = *at;
     if (next.due_ms > time_.now_ms()) {
       ++at;
       continue;
     }
     const auto pyramid = address.substr(address.find('/') + 1);
-    const auto due_ms = visit(pyramid, client);
+    const auto due_ms = visit(pyramid);
     if (due_ms) {
       next = {*due_ms};
-    } else if (!is_ending()) {
+    } else if (!thread_.is_ending()) {
       next.backoff_ms
         = std::clamp(2 * next.backoff_ms, first_retention_retry_ms, longest_retention_retry_ms);
       next.due_ms = time_.now_ms() + next.backoff_ms;
@@ -90,17 +68,16 @@ void retention_worker::look(actors::client& client) {
   }
 }
 
-tl::expected<int64_t, refusal> retention_worker::visit(const std::string& pyramid,
-                                                       actors::client& client) {
+tl::expected<int64_t, refusal> retention_worker::visit(const std::string& pyramid) {
   RetentionGet question;
   question.set_pyramid(pyramid);
-  const auto league = ask_entity<Retention>(client, std::move(question));
+  const auto league = ask_entity<Retention>(client_, std::move(question));
   if (!league)
     return tl::unexpected{league.error()};
   const auto is_due = league->months() > 0 && league->next_check_ms() <= time_.now_ms();
   if (!is_due && league->deleted_accounts().empty())
     return league->next_check_ms();
-  const auto stop = [this] { return is_ending(); };
+  const auto stop = [this] { return thread_.is_ending(); };
   const auto access = host_.connect(stop);
   if (!access)
     return tl::unexpected{access.error()};

@@ -3,17 +3,15 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
+#include "nodes/access/periodic_thread.hpp"
 #include "nodes/cluster/admin/changed_entities.hpp"
 #include "nodes/command_line/background_tasks.hpp"
 
 #include <caf/telemetry/counter.hpp>
 
-#include <condition_variable>
 #include <cstdint>
 #include <map>
-#include <mutex>
 #include <string>
-#include <thread>
 
 namespace touchline::nodes {
 
@@ -21,9 +19,6 @@ namespace touchline::nodes {
 class retention_worker {
 public:
   explicit retention_worker(task_host host, const actors::clock& time = actors::system_clock());
-  retention_worker(const retention_worker&) = delete;
-  retention_worker& operator=(const retention_worker&) = delete;
-  ~retention_worker();
 
 private:
   /// Times of `time_`.
@@ -33,11 +28,9 @@ private:
     int64_t backoff_ms = 0;
   };
 
-  void run();
-  void look(actors::client& client);
+  void look();
   /// Returns when the league is next due, or 0 for never.
-  tl::expected<int64_t, refusal> visit(const std::string& pyramid, actors::client& client);
-  bool is_ending();
+  tl::expected<int64_t, refusal> visit(const std::string& pyramid);
 
   const task_host host_;
   const actors::clock& time_;
@@ -47,10 +40,8 @@ private:
   cluster::changed_entities changes_;
   /// By address.
   std::map<std::string, next_visit> visits_;
-  std::mutex mutex_;
-  std::condition_variable ending_came_;
-  bool ending_ = false;
-  std::thread thread_;
+  actors::client client_;
+  periodic_thread thread_;
 };
 
 } // namespace touchline::nodes

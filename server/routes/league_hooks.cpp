@@ -262,7 +262,8 @@ entity_view league_hooks::view_of(const std::string& address) {
           [rules, pyramid, team = team_of_address(address)](const Grant& who,
                                                             google::protobuf::Message& event) {
             return filter_message(who, pyramid, *rules, event, team);
-          }};
+          },
+          rules->is_assumed};
 }
 
 void league_hooks::show_metrics(caf::actor_system& system) const {

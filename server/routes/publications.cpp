@@ -119,6 +119,7 @@ void publications::add_careers(const std::string& pyramid, publication rules,
     return done(rules);
   careers_.ask(pyramid, [rules = std::move(rules), done = std::move(done)](
                           const std::optional<std::shared_ptr<const player_careers>>& all) mutable {
+    rules.is_assumed = rules.is_assumed || !all;
     follow_transfers(rules.people, all ? all->get() : nullptr);
     done(rules);
   });
@@ -131,6 +132,7 @@ publication publications::wait_for(const std::string& address) {
   standings_.ask(
     address, [this, address, result, rules = shown_.known(pyramid)](const standing& found) mutable {
       rules.is_removed = !found || found->is_removed;
+      rules.is_assumed = rules.is_assumed || !found;
       if (found)
         rules.copied = found->copied;
       add_people(address, std::move(rules),

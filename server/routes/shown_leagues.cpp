@@ -24,6 +24,7 @@ const publication& shown_to_own() {
     x.disclosure.set_audience(OWN_ACCOUNTS);
     x.people.set_shown(NO_NAMES);
     x.knows_struck = false;
+    x.is_assumed = true;
     return x;
   }();
   return out;
@@ -75,6 +76,7 @@ void shown_leagues::fetch_people(const std::string& pyramid, const Disclosure& d
                 if (!is_of_old_node(x) && (!x.ok() || !shown.people.ParseFromString(x.body))) {
                   shown.people = shown_to_own().people;
                   shown.knows_struck = false;
+                  shown.is_assumed = true;
                 }
                 if (shown.people.shown() != NO_NAMES && !shown.people.youth_names())
                   return fetch_youth(pyramid, std::move(shown), done);
@@ -92,10 +94,12 @@ void shown_leagues::fetch_youth(const std::string& pyramid, publication shown,
     [this, pyramid, shown = std::move(shown), done = std::move(done)](const answer& x, int64_t) {
       auto all = shown;
       auto youth = std::make_shared<YouthCompetitions>();
-      if (!is_of_old_node(x) && (!x.ok() || !youth->ParseFromString(x.body)))
+      if (!is_of_old_node(x) && (!x.ok() || !youth->ParseFromString(x.body))) {
         all.people.set_shown(NO_NAMES);
-      else if (!youth->competitions().empty())
+        all.is_assumed = true;
+      } else if (!youth->competitions().empty()) {
         all.youth.league = std::move(youth);
+      }
       remember(pyramid, all);
       done(std::move(all));
     });

@@ -3,7 +3,6 @@
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/inspection.hpp"
 #include "actors/runtime/local_messages.hpp"
-#include "nodes/access/embedded_access.hpp"
 
 #include <caf/scoped_actor.hpp>
 
@@ -81,8 +80,7 @@ void wait_for_records_of_kind(nodes::league_access& league, const std::string& k
 }
 
 void wait_for_all_records(nodes::league_access& league) {
-  if (auto* embedded = dynamic_cast<nodes::embedded_access*>(&league))
-    embedded->node().wait_until_readable(max_wait_for_records_ms);
+  league.wait_until_readable(max_wait_for_records_ms);
 }
 
 } // namespace touchline::front

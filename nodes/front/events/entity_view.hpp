@@ -14,6 +14,8 @@ struct entity_view {
   /// Removes from an event what an account may not see, and returns whether there was anything. No
   /// account may see less than an empty grant does.
   std::function<bool(const Grant& who, google::protobuf::Message& event)> filter;
+  /// The rules could not be read, so these are the strictest possible.
+  bool is_assumed = false;
 };
 
 } // namespace touchline::front

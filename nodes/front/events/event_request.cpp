@@ -44,14 +44,14 @@ tl::expected<void, problem> take_truth(const std::string& name, const std::strin
 
 /// For one of the application's parameters.
 tl::expected<void, problem> take_filter(const std::string& name, const std::string& value,
-                                        nodes::event_filter& out) {
+                                        std::string_view others, nodes::event_filter& out) {
   const auto known = installed_gateway_extension().event_parameters();
   const auto at = std::ranges::find(known, name, &event_parameter::name);
   if (at == known.end()) {
     auto detail = "Unknown parameter " + excerpt(name) + ". The parameters are ";
     for (const auto& x : known)
       detail.append(x.name).append(", ");
-    return wrong_events(detail + "message and eventsource.", excerpt(name));
+    return wrong_events(detail.append(others), excerpt(name));
   }
   if (at->by == event_parameter::selects::mention) {
     if (auto why = check_key("The " + name, value))
@@ -68,6 +68,11 @@ tl::expected<void, problem> take_filter(const std::string& name, const std::stri
 }
 
 } // namespace
+
+tl::expected<void, problem> add_to_filter(const std::string& name, const std::string& value,
+                                          nodes::event_filter& out) {
+  return name == "message" ? take_names(value, out) : take_filter(name, value, "message.", out);
+}
 
 tl::expected<event_request, problem> read_event_request(const http_request& request) {
   event_request out;
@@ -88,7 +93,7 @@ tl::expected<event_request, problem> read_event_request(const http_request& requ
       return tl::unexpected{taken.error()};
   }
   for (auto& [name, value] : filters)
-    if (auto taken = take_filter(name, value, out.filter); !taken)
+    if (auto taken = take_filter(name, value, "message and eventsource.", out.filter); !taken)
       return tl::unexpected{taken.error()};
   if (auto id = request.header("last-event-id"); !id.empty()) {
     out.from = event_cursor::parse(id);

@@ -9,6 +9,7 @@
 #include <tl/expected.hpp>
 
 #include <optional>
+#include <string>
 
 namespace touchline::front {
 
@@ -23,6 +24,10 @@ struct event_request {
   /// not come again after a refusal.
   bool is_event_source = false;
 };
+
+/// Adds `message`, or one of gateway_extension::event_parameters, to a filter.
+tl::expected<void, problem> add_to_filter(const std::string& name, const std::string& value,
+                                          nodes::event_filter& out);
 
 /// Reads the parameters `message` (several with commas between them) and `eventsource`, those of
 /// gateway_extension::event_parameters, and the header Last-Event-ID. The problem names the one

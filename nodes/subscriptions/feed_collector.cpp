@@ -1,0 +1,230 @@
+#include "nodes/subscriptions/feed_collector.hpp"
+
+#include "actors/runtime/entity.hpp"
+#include "actors/subscriptions/feed.hpp"
+#include "actors/subscriptions/subscription_list.hpp"
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/record.pb.h"
+#include "nodes/access/ask_entity.hpp"
+#include "nodes/cluster/admin/operator_questions.hpp"
+#include "nodes/subscriptions/feed_scan.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+constexpr int64_t feed_command_timeout_ms = 5'000;
+
+/// For more feeds, one scan of everything is quicker than a scan of each.
+constexpr size_t max_separate_scans = 8;
+
+constexpr std::string_view owner_kind = "identity";
+
+cluster::TailQuery feed_tail_query(const std::map<uint32_t, uint64_t>& seen) {
+  cluster::TailQuery out;
+  out.set_in_order(true);
+  out.set_limit(cluster::max_tail);
+  for (const auto& kind : actors::installed_kinds().all())
+    if (policy().has_live_events(kind.name) || kind.name == owner_kind
+        || kind.name == actors::subscription_list::kind)
+      out.add_kind(std::string{kind.name});
+  for (const auto& [partition, index] : seen) {
+    auto& cursor = *out.add_cursor();
+    cursor.set_partition(partition);
+    cursor.set_index(index);
+  }
+  return out;
+}
+
+} // namespace
+
+feed_collector::feed_collector(std::shared_ptr<league_access> access)
+  : access_{std::move(access)},
+    client_{access_->system(),
+            access_->routes(),
+            actors::system_clock(),
+            {.deadline_ms = feed_command_timeout_ms}} {}
+
+tl::expected<bool, refusal> feed_collector::collect(const WantedFeeds& wanted) {
+  std::erase_if(feeds_, [&wanted](const auto& x) {
+    return !std::binary_search(wanted.feeds().begin(), wanted.feeds().end(), x.first);
+  });
+  for (const auto& key : wanted.feeds())
+    feeds_.try_emplace(key);
+  if (const auto now_ms = actors::system_clock().steady_ms(); now_ms >= next_scan_ms_) {
+    next_scan_ms_ = now_ms + feed_scan_interval_ms;
+    seen_.clear();
+  }
+  return find_log_ends()
+    .and_then([this] { return scan(); })
+    .and_then([this] { return follow_logs(); })
+    .and_then([this](bool has_more) {
+      return read_lists().and_then([this] { return delete_orphans(); }).map([has_more] {
+        return has_more;
+      });
+    });
+}
+
+/// The logs are read from here on, and a scan finds what came before.
+tl::expected<void, refusal> feed_collector::find_log_ends() {
+  if (!seen_.empty())
+    return {};
+  const auto ends = access_->tail({});
+  if (!ends)
+    return tl::unexpected{ends.error()};
+  if (!ends->missing_partition().empty())
+    return refuse(UNAVAILABLE,
+                  "Partition " + std::to_string(ends->missing_partition(0)) + " has no leader.");
+  for (const auto& x : ends->cursor())
+    seen_[x.partition()] = x.index();
+  for (auto& [key, feed] : feeds_)
+    feed.needs_scan = feed.needs_list = true;
+  may_have_orphans_ = true;
+  return {};
+}
+
+tl::expected<void, refusal> feed_collector::scan() {
+  std::vector<std::string> tenants;
+  for (const auto& [key, feed] : feeds_)
+    if (feed.needs_scan)
+      tenants.push_back(actors::tenant_of_feed(key));
+  if (tenants.size() > max_separate_scans || std::ranges::count(tenants, "") > 0)
+    return scan_tenant({});
+  for (const auto& tenant : tenants)
+    if (auto done = scan_tenant(tenant); !done)
+      return done;
+  return {};
+}
+
+tl::expected<void, refusal> feed_collector::scan_tenant(const std::string& tenant) {
+  const auto ends = scan_streams(*access_, tenant);
+  if (!ends)
+    return tl::unexpected{ends.error()};
+  ++scans_;
+  feed_additions additions;
+  for (const auto& end : *ends)
+    assign(end, additions);
+  for (auto& [key, feed] : feeds_) {
+    if (!feed.needs_scan || (!tenant.empty() && key != actors::feed_key(tenant)))
+      continue;
+    const auto reply = extend(key, additions[key]);
+    if (!reply)
+      return tl::unexpected{reply.error()};
+    if (auto done = correct_feed(*access_, client_, key, *reply); !done)
+      return done;
+    feed.needs_scan = false;
+  }
+  return {};
+}
+
+tl::expected<bool, refusal> feed_collector::follow_logs() {
+  const auto batch = access_->tail(feed_tail_query(seen_));
+  if (!batch)
+    return tl::unexpected{batch.error()};
+  if (batch->lost_entries() > 0) {
+    seen_.clear();
+    return true;
+  }
+  std::vector<std::pair<int64_t, StreamEnd>> by_time;
+  Record record;
+  for (const auto& x : batch->record()) {
+    const auto kind = kind_of(x.address());
+    record.ParseFromString(x.record());
+    if (kind == owner_kind) {
+      may_have_orphans_ = may_have_orphans_ || record.ends_entity();
+    } else if (kind != actors::subscription_list::kind) {
+      auto& end = by_time.emplace_back(record.handled_ms(), StreamEnd{}).second;
+      end.set_address(x.address());
+      end.set_position(x.position());
+    } else if (const auto at = feeds_.find(x.address().substr(kind.size() + 1));
+               at != feeds_.end()) {
+      at->second.needs_list = true;
+    }
+  }
+  // The feed keeps each entity's records in order even if a clock went back.
+  std::ranges::stable_sort(by_time, {}, [](const auto& x) { return x.first; });
+  feed_additions additions;
+  for (const auto& [time_ms, end] : by_time)
+    assign(end, additions);
+  for (const auto& [key, ends] : additions)
+    if (const auto reply = extend(key, ends); !reply)
+      return tl::unexpected{reply.error()};
+  bool has_more = false;
+  for (const auto& x : batch->cursor())
+    if (const auto before = std::exchange(seen_[x.partition()], x.index());
+        x.index() >= before + cluster::max_tail_entries)
+      has_more = true;
+  // Each partition has its share of a batch.
+  return has_more || by_time.size() * seen_.size() >= cluster::max_tail;
+}
+
+/// A record belongs to the feed of its tenant and to that of the cluster.
+void feed_collector::assign(const StreamEnd& end, feed_additions& out) const {
+  const auto add = [&](const std::string& key) {
+    if (feeds_.contains(key))
+      out[key].push_back(end);
+  };
+  add(actors::feed_key({}));
+  if (const auto tenant = policy().tenant_of(end.address()); !tenant.empty())
+    add(actors::feed_key(tenant));
+}
+
+tl::expected<FeedExtended, refusal> feed_collector::extend(const std::string& feed,
+                                                           const std::vector<StreamEnd>& ends) {
+  auto reply = extend_feed(client_, feed, ends);
+  if (!reply)
+    return reply;
+  auto& own = feeds_.at(feed);
+  own.length = reply->length();
+  if (!std::exchange(own.is_full, reply->is_full()) && own.is_full)
+    spdlog::error("the feed {} has reached its limit of {} entities, so its subscriptions miss the "
+                  "events of new ones",
+                  feed, actors::max_feed_entities);
+  return reply;
+}
+
+tl::expected<void, refusal> feed_collector::read_lists() {
+  for (auto& [key, feed] : feeds_) {
+    if (!feed.needs_list)
+      continue;
+    SubscriptionList question;
+    question.set_feed(key);
+    auto list = ask_entity<Subscriptions>(client_, std::move(question));
+    if (!list)
+      return tl::unexpected{std::move(list.error())};
+    feed.subscriptions = std::move(*list);
+    feed.needs_list = false;
+  }
+  return {};
+}
+
+/// A subscription ends with its owner's account.
+tl::expected<void, refusal> feed_collector::delete_orphans() {
+  if (!may_have_orphans_)
+    return {};
+  for (const auto& [key, feed] : feeds_)
+    for (const auto& subscription : feed.subscriptions.subscriptions()) {
+      AccountGet question;
+      question.set_account(subscription.owner());
+      const auto owner = ask_entity<AccountDetails>(client_, std::move(question));
+      if (owner)
+        continue;
+      if (owner.error().code != NOT_FOUND)
+        return tl::unexpected{owner.error()};
+      SubscriptionDelete order;
+      order.set_feed(key);
+      order.set_name(subscription.name());
+      const auto done = ask_entity<Subscription>(client_, std::move(order));
+      if (!done && done.error().code != NOT_FOUND)
+        return tl::unexpected{done.error()};
+    }
+  may_have_orphans_ = false;
+  return {};
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,71 @@
+// Extends the feeds that have subscriptions, by following the partitions' logs. Commands never wait
+// for it. Whatever it misses, it finds by scanning the store, so it needs no state of its own.
+#pragma once
+
+#include "actors/runtime/client.hpp"
+#include "messages/runtime/feeds.hpp"
+#include "messages/runtime/subscriptions.hpp"
+#include "nodes/access/league_access.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// Every feed is compared with the store this often, although the logs showed no gap.
+inline constexpr int64_t feed_scan_interval_ms = int64_t{60} * 60'000;
+
+/// What the collector knows of a feed.
+struct collected_feed {
+  uint64_t length = 0;
+  bool is_full = false;
+  Subscriptions subscriptions = {};
+  bool needs_scan = true;
+  bool needs_list = true;
+};
+
+/// Belongs to one thread. Several collectors can run at once without harm.
+class feed_collector {
+public:
+  explicit feed_collector(std::shared_ptr<league_access> access);
+
+  /// Takes one step for the wanted feeds, and returns whether the logs have more. After a failure,
+  /// the next call continues where this one stopped.
+  tl::expected<bool, refusal> collect(const WantedFeeds& wanted);
+
+  /// By their keys.
+  const std::map<std::string, collected_feed>& feeds() const { return feeds_; }
+
+  /// How often the store has been scanned.
+  uint64_t scans() const { return scans_; }
+
+private:
+  /// By the keys of feeds.
+  using feed_additions = std::map<std::string, std::vector<StreamEnd>>;
+
+  tl::expected<void, refusal> find_log_ends();
+  tl::expected<void, refusal> scan();
+  tl::expected<void, refusal> scan_tenant(const std::string& tenant);
+  tl::expected<bool, refusal> follow_logs();
+  void assign(const StreamEnd& end, feed_additions& out) const;
+  tl::expected<FeedExtended, refusal> extend(const std::string& feed,
+                                             const std::vector<StreamEnd>& ends);
+  tl::expected<void, refusal> read_lists();
+  tl::expected<void, refusal> delete_orphans();
+
+  const std::shared_ptr<league_access> access_;
+  actors::client client_;
+  std::map<std::string, collected_feed> feeds_;
+  /// The last entry that was read of each partition's log.
+  std::map<uint32_t, uint64_t> seen_;
+  /// An account may have been deleted.
+  bool may_have_orphans_ = true;
+  int64_t next_scan_ms_ = 0;
+  uint64_t scans_ = 0;
+};
+
+} // namespace touchline::nodes
