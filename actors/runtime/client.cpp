@@ -42,7 +42,8 @@ void client::make_room() {
 }
 
 void client::post(std::string id, uint32_t number,
-                  std::shared_ptr<const google::protobuf::Message> body, answer_callback done) {
+                  std::shared_ptr<const google::protobuf::Message> body, answer_callback done,
+                  bool is_linearizable) {
   make_room();
   auto to = catalogue_data::first_address_of(*catalogue_data::find(number), *body);
   if (!to)
@@ -60,6 +61,7 @@ void client::post(std::string id, uint32_t number,
   x.head.to = std::move(*to);
   x.head.correlation = id;
   x.head.by = by_;
+  x.head.is_linearizable = is_linearizable;
   stamp(x.head);
   x.done = std::move(done);
   begin(std::move(id), std::move(x));

@@ -45,9 +45,10 @@ public:
   void speak_for(origin who) { by_ = std::move(who); }
 
   /// Sends message `number` under `id` and returns at once, or when there is room in the window.
-  /// `done` is called on the client's own thread, from a later `post`, `ask` or `finish`.
+  /// `done` is called on the client's own thread, from a later `post`, `ask` or `finish`. See
+  /// `header` for `is_linearizable`.
   void post(std::string id, uint32_t number, std::shared_ptr<const google::protobuf::Message> body,
-            answer_callback done);
+            answer_callback done, bool is_linearizable = false);
 
   template <class Message>
   void post(std::string id, Message body, answer_callback done) {

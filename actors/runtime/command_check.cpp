@@ -53,6 +53,11 @@ std::optional<refusal> check_command(const entity_kinds& kinds, const header& he
                                   + info.senders.front() + " can send."};
   if (!kind.can_handle(number))
     return refusal{UNSUPPORTED, info.name + " is not supported by " + kind.name + "."};
+  // A worker computes the answer from other entities, whose leaders are not confirmed.
+  if (head.is_linearizable && info.aside)
+    return refusal{UNSUPPORTED, info.name
+                                  + " is computed in the background, so it cannot be linearizable. "
+                                    "Send it with the default consistency."};
   if (info.mode != message_mode::read && (head.id.empty() || head.id.size() > max_command_id_bytes))
     return refusal{INVALID_ARGUMENT, "A command needs an id of 1 to "
                                        + std::to_string(max_command_id_bytes) + " bytes."};

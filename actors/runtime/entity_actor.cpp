@@ -8,6 +8,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/deletion.hpp"
+#include "messages/runtime/log_context.hpp"
 #include "messages/runtime/redact.hpp"
 #include "messages/runtime/revision.hpp"
 
@@ -254,6 +255,7 @@ void entity_actor::fail(ErrorCode code, std::string text, bool while_activating)
 
 void entity_actor::handle(const header& head, uint32_t number,
                           const google::protobuf::Message& body) {
+  const log_context flow{head};
   if (auto current = ending_ ? reactivate_if_loaded() : tl::expected<void, refusal>{}; !current)
     return fail(current.error().code, current.error().text.text(), true);
   if (is_known(head, number, body))

@@ -29,6 +29,10 @@ constexpr size_t outbox_page = 1'000;
 /// A dead letter may have a mebibyte.
 constexpr size_t letter_page = 64;
 
+bool is_read(uint32_t number) {
+  return catalogue_data::find(number)->mode == message_mode::read;
+}
+
 void pass_on(const caf::actor& to, caf::message content, caf::execution_unit* host) {
   caf::actor_cast<caf::abstract_actor*>(to)->enqueue(
     caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, std::move(content)), host);
@@ -246,8 +250,7 @@ std::optional<refusal> partition_actor::check_room(uint32_t number) const {
   if (commands_ >= options_.max_in_flight_commands
       || slots_.size() >= size_t{2} * options_.max_active_entities)
     return refusal{OVERLOADED, "Too many commands are in progress. Retry in a few seconds."};
-  if (catalogue_data::find(number)->mode != message_mode::read
-      && outbox_.size() >= options_.max_outbox_messages)
+  if (!is_read(number) && outbox_.size() >= options_.max_outbox_messages)
     return refusal{OVERLOADED,
                    "Too many messages are waiting to be delivered. Retry in a few seconds."};
   return std::nullopt;
@@ -256,6 +259,7 @@ std::optional<refusal> partition_actor::check_room(uint32_t number) const {
 void partition_actor::deliver_to_entity(const header& head, waiting_message message) {
   const auto* kind = environment_.entities->kinds->find(kind_of(head.to));
   if (!kind || !kind->can_handle(number_of_message(message.content))) {
+    const log_context flow{head};
     spdlog::error("{} sent a message to {}, which this version does not handle", head.from,
                   head.to);
     return;
@@ -338,7 +342,7 @@ void partition_actor::finish(entity_outcome& outcome) {
     entry.traced = begin_span(head, entry);
   note_letters(head, outcome, entry);
   if (entry.set_aside) {
-    log_context flow{head.correlation};
+    const log_context flow{head};
     spdlog::warn("{} from {} failed: {}", catalogue_data::find(entry.number)->name,
                  entry.from_outside ? "outside" : head.from, entry.reply.text);
   }
@@ -359,6 +363,11 @@ void partition_actor::finish(entity_outcome& outcome) {
     else if (awaited)
       submit({});
     return;
+  }
+  if (head.is_linearizable && entry.from_outside && is_read(entry.number)) {
+    environment_.metrics->linearizable_reads->inc();
+    if (environment_.log->is_shared(index_))
+      return await_confirmation(std::move(entry));
   }
   if (needs_majority(entry)) {
     entry.ticket = last_ticket_ + 1;
@@ -381,8 +390,23 @@ void partition_actor::finish(entity_outcome& outcome) {
 /// that it still leads. Who guesses passwords is not worth one.
 bool partition_actor::needs_majority(const in_flight& entry) const {
   return entry.from_outside && !entry.reply.repeated && entry.reply.code != TOO_MANY_ATTEMPTS
-         && catalogue_data::find(entry.number)->mode != message_mode::read
-         && environment_.log->is_shared(index_);
+         && !is_read(entry.number) && environment_.log->is_shared(index_);
+}
+
+/// Holds a read until the next batch is committed. A majority accepts that batch after the read has
+/// arrived, so no other leader can have committed anything before the read began. A batch that is
+/// already under way would not show that.
+void partition_actor::await_confirmation(in_flight entry) {
+  entry.ticket = last_ticket_ + 1;
+  in_flight_.push_back(std::move(entry));
+  // Otherwise a commit notice is due, and all reads that arrive until then share one batch.
+  if (durable_ticket_ == last_ticket_)
+    request_confirmation();
+}
+
+void partition_actor::request_confirmation() {
+  environment_.metrics->read_confirmations->inc();
+  submit({});
 }
 
 void partition_actor::note_letters(const header& head, const entity_outcome& outcome,
@@ -449,6 +473,9 @@ void partition_actor::committed(const commit_notice& notice) {
     has_new_deadline = has_new_deadline || entry.deadline_ms.has_value();
     release(std::move(entry), entries);
   }
+  // Linearizable reads are waiting, and no command has supplied the next batch.
+  if (!failed_ && !in_flight_.empty() && in_flight_.front().ticket > last_ticket_)
+    request_confirmation();
   // Timers that are due together must not wait for a tick each.
   if (has_new_deadline)
     tell_deadlines();
@@ -876,8 +903,12 @@ void partition_actor::entity_ended(const entity_failed& failure) {
     fail_activation(*x, failure);
     return;
   }
+  caf::message cause;
+  std::optional<log_context> flow;
   if (failure.code == HANDLER_FAILED && !x->waiting.empty()) {
     auto& blamed = x->waiting.front();
+    cause = blamed.content;
+    flow.emplace(cause.get_as<header>(0));
     ++blamed.attempts;
     blamed.error = failure.text;
   }
@@ -885,6 +916,7 @@ void partition_actor::entity_ended(const entity_failed& failure) {
   ++x->restarts;
   environment_.metrics->entity_restarts->inc();
   spdlog::warn("{} failed and will be restarted: {}", x->address, failure.text);
+  flow.reset();
   x->state = slot_state::waiting_for_commits;
   if (x->unapplied == 0)
     restart_when_possible(*x);

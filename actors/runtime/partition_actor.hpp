@@ -212,6 +212,8 @@ private:
   void note_applied();
   void open();
   bool needs_majority(const in_flight& entry) const;
+  void await_confirmation(in_flight entry);
+  void request_confirmation();
   void note_letters(const header& head, const entity_outcome& outcome, in_flight& entry) const;
   std::optional<span> begin_span(const header& head, const in_flight& entry) const;
   void measure(in_flight& entry) const;

@@ -31,6 +31,9 @@ runtime_metrics::runtime_metrics(caf::actor_system& system)
   duplicates = counter("duplicates", "Duplicate messages, which had already been handled.");
   redeliveries = counter("redeliveries", "Messages delivered again.");
   cached_reads = counter("cached-reads", "Reads that an entity answered from its cache.");
+  linearizable_reads = counter("linearizable-reads", "Reads that asked to be linearizable.");
+  read_confirmations
+    = counter("read-confirmations", "Empty log entries written to confirm linearizable reads.");
   early_answers
     = counter("early-answers",
               "HTTP commands that were answered before their result was visible to all readers.");

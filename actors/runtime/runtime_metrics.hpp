@@ -33,6 +33,9 @@ struct runtime_metrics {
   caf::telemetry::int_counter* redeliveries;
   /// Reads that an entity answered from its cache.
   caf::telemetry::int_counter* cached_reads;
+  caf::telemetry::int_counter* linearizable_reads;
+  /// Empty log entries that were written only to confirm linearizable reads.
+  caf::telemetry::int_counter* read_confirmations;
   /// Answers that were held for `max_held_answer_ms` in vain.
   caf::telemetry::int_counter* early_answers;
   /// Commands from outside that were refused because too much was under way.

@@ -7,6 +7,7 @@
 #include <tl/expected.hpp>
 
 #include <chrono>
+#include <cstdint>
 #include <filesystem>
 #include <memory>
 #include <string>
@@ -29,6 +30,15 @@ struct client_options {
   std::filesystem::path key = {};
 };
 
+/// How current the reply to a read must be. Commands are always linearizable.
+enum class read_consistency : uint8_t {
+  /// The leader answers alone. A leader that has just been cut off can return stale data.
+  leader,
+  /// The reply reflects every command that was answered before the read began. This costs a round
+  /// trip to a majority of the replicas.
+  linearizable,
+};
+
 /// A connection to all nodes of a cluster. Only one thread at a time may use it.
 class client {
 public:
@@ -47,10 +57,14 @@ public:
   /// DEADLINE_EXCEEDED the outcome is unknown, so pass your own `id` if you want to try again.
   template <class Message>
   tl::expected<reply_of<Message>, refusal> ask(const Message& message, std::string id = {}) {
-    reply_of<Message> reply;
-    if (auto done = exchange(number_of<Message>, message, std::move(id), reply); !done)
-      return tl::unexpected{std::move(done.error())};
-    return reply;
+    return ask_with(message, std::move(id), read_consistency::leader);
+  }
+
+  /// Sends a read with the given consistency. A linearizable read fails with UNSUPPORTED if it is
+  /// declared `aside`, or if its leader runs a release before Touchline 0.3.
+  template <class Message>
+  tl::expected<reply_of<Message>, refusal> read(const Message& message, read_consistency level) {
+    return ask_with(message, {}, level);
   }
 
 private:
@@ -58,8 +72,18 @@ private:
 
   explicit client(std::unique_ptr<implementation> connected);
 
+  template <class Message>
+  tl::expected<reply_of<Message>, refusal> ask_with(const Message& message, std::string id,
+                                                    read_consistency level) {
+    reply_of<Message> reply;
+    if (auto done = exchange(number_of<Message>, message, std::move(id), level, reply); !done)
+      return tl::unexpected{std::move(done.error())};
+    return reply;
+  }
+
   tl::expected<void, refusal> exchange(uint32_t number, const google::protobuf::Message& message,
-                                       std::string id, google::protobuf::Message& reply);
+                                       std::string id, read_consistency level,
+                                       google::protobuf::Message& reply);
 
   std::unique_ptr<implementation> implementation_;
 };

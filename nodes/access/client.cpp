@@ -92,7 +92,8 @@ client::~client() = default;
 
 tl::expected<void, refusal> client::exchange(uint32_t number,
                                              const google::protobuf::Message& message,
-                                             std::string id, google::protobuf::Message& reply) {
+                                             std::string id, read_consistency level,
+                                             google::protobuf::Message& reply) {
   const auto* info = catalogue_data::find(number);
   if (!info || info->descriptor != message.GetDescriptor())
     return tl::unexpected<refusal>{
@@ -104,7 +105,8 @@ tl::expected<void, refusal> client::exchange(uint32_t number,
     id = nodes::random_hex(id_bytes);
   const std::shared_ptr<google::protobuf::Message> copy{message.New()};
   copy->CopyFrom(message);
-  const auto answered = implementation_->session->ask(id, copy, *info);
+  const auto answered
+    = implementation_->session->ask(id, copy, *info, level == read_consistency::linearizable);
   if (!answered.ok())
     return tl::unexpected<refusal>{{answered.code, answered.text}};
   if (!reply.ParseFromString(answered.body))

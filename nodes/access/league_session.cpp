@@ -44,7 +44,7 @@ tl::expected<std::unique_ptr<league_session>, refusal> league_session::start(
 
 answer league_session::ask(const std::string& id,
                            std::shared_ptr<const google::protobuf::Message> body,
-                           const message_info& info) {
+                           const message_info& info, bool is_linearizable) {
   if (info.is_sent_by("operations"))
     return {id, UNSUPPORTED, info.name + " is an internal message that only nodes can send.",
             {}, 0,           false};
@@ -56,7 +56,8 @@ answer league_session::ask(const std::string& id,
                                               deletion->account()))
       return {id, wrong->code, wrong->text, {}, 0, false};
   answer reply;
-  client_.post(id, info.number, std::move(body), [&reply](const answer& x) { reply = x; });
+  client_.post(
+    id, info.number, std::move(body), [&reply](const answer& x) { reply = x; }, is_linearizable);
   client_.finish();
   return reply;
 }

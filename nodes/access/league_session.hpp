@@ -31,7 +31,7 @@ public:
   /// Sends a message under `id` and waits for its answer. FORBIDDEN when the holder of the token
   /// may not send it.
   answer ask(const std::string& id, std::shared_ptr<const google::protobuf::Message> body,
-             const message_info& info);
+             const message_info& info, bool is_linearizable = false);
 
   template <class Message>
   answer ask(const std::string& id, Message body) {

@@ -25,6 +25,7 @@ struct arguments {
   std::string name;
   std::vector<std::string> fields;
   std::string id;
+  bool is_linearizable = false;
   std::string token_file;
   std::string state;
   size_t limit = 100;

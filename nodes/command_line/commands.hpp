@@ -22,7 +22,7 @@ inline constexpr const char* accept_loss_help
 /// as the local operator. Refuses messages with secrets in them: arguments are seen by others.
 int send_message(const common_options& options, const std::string& name,
                  const std::vector<std::string>& fields, const std::string& id,
-                 const std::string& token);
+                 const std::string& token, bool is_linearizable);
 
 /// Prints what an entity was told: its records as JSON lines.
 int print_history(const common_options& options, const std::string& address);

@@ -19,11 +19,14 @@ void add_message_commands(CLI::App& app, arguments& args, chosen_command& chosen
   send->add_option("--id", args.id,
                    "Command ID, required except for queries. Repeating a command with the same ID "
                    "returns the first reply and has no further effect");
+  send->add_flag("--linearizable", args.is_linearizable,
+                 "Have a majority of replicas confirm a query, so that its reply is never stale");
   add_token(*send, args);
   on_chosen(*send, args, chosen, [&args](const common_options& options) {
     auto token = find_token(args.token_file);
-    return token ? send_message(options, args.name, args.fields, args.id, *token)
-                 : fail(token.error());
+    return token
+             ? send_message(options, args.name, args.fields, args.id, *token, args.is_linearizable)
+             : fail(token.error());
   });
   auto* history = app.add_subcommand("history", "Print an entity's records as JSON lines");
   history->add_option("ADDRESS", args.name, "Entity address, as KIND/KEY")->required();

@@ -23,7 +23,7 @@ using nlohmann::json;
 
 int send_message(const common_options& options, const std::string& name,
                  const std::vector<std::string>& fields, const std::string& id,
-                 const std::string& token) {
+                 const std::string& token, bool is_linearizable) {
   const auto* info = catalogue_data::find(name);
   if (!info)
     return fail(unknown_message(name, program_name() + " catalogue"));
@@ -44,7 +44,8 @@ int send_message(const common_options& options, const std::string& name,
   if (!session)
     return fail(session.error().text);
   const std::shared_ptr<const google::protobuf::Message> sent = std::move(*message);
-  auto reply = (*session)->ask(info->mode == message_mode::read ? "read" : id, sent, *info);
+  auto reply
+    = (*session)->ask(info->mode == message_mode::read ? "read" : id, sent, *info, is_linearizable);
   if (!reply.ok())
     return fail(reply.text);
   // What follows is done before a node of this process ends. A cluster goes on with it by itself:

@@ -28,6 +28,9 @@ void read_tracing(settings_section from, trace_settings& out) {
       "endpoint",
       "must be the address of an OpenTelemetry collector, such as \"http://127.0.0.1:4318\"");
   from.optional_part("ratio", out.ratio);
+  from.optional_flag("logs", out.logs);
+  if (out.logs && out.endpoint.empty())
+    from.refuse("logs", "needs the collector's address in \"endpoint\"");
   from.refuse_others();
 }
 

@@ -1,4 +1,4 @@
-// Where a process sends its traces.
+// Where a process sends its traces and logs.
 #pragma once
 
 #include "nodes/configuration/settings_section.hpp"
@@ -13,6 +13,8 @@ struct trace_settings {
   std::string endpoint;
   /// Which part of the requests that bring no `traceparent` begins a trace that is kept, 0 to 1.
   double ratio = 0.01;
+  /// Whether log lines are also sent to the collector.
+  bool logs = false;
 
   friend bool operator==(const trace_settings&, const trace_settings&) = default;
 };

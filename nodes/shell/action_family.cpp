@@ -50,7 +50,7 @@ result send(session& with, const invocation& how) {
   if (!is_read)
     with.questions().note(what, "begun");
   const std::shared_ptr<const google::protobuf::Message> sent = std::move(*message);
-  auto reply = with.send(id, sent, **info);
+  auto reply = with.send(id, sent, **info, how.has("--linearizable"));
   if (!is_read)
     with.questions().note(what, reply.ok() ? "ok" : std::string{error_name(reply.code)});
   if (!reply.ok())
@@ -117,7 +117,8 @@ std::vector<command> action_family() {
   return {
     {"send",
      {{"MESSAGE", word_kind::message}, {"FIELD=VALUE", word_kind::field, false, true}},
-     {{"--id", "ID", word_kind::text, "command ID (default: generated)"}},
+     {{"--id", "ID", word_kind::text, "command ID (default: generated)"},
+      {"--linearizable", "", word_kind::text, "have a majority of replicas confirm a query"}},
      "Send a command or a query and show the reply",
      "Write nested fields with dots, list elements by index and enum values by name:\n"
      "  address.city=Leeds items.0.count=2 colour=RED\n"

@@ -158,12 +158,13 @@ answer session::wait(const std::string& id, std::optional<answer>& reply) {
 }
 
 answer session::send(const std::string& id, std::shared_ptr<const google::protobuf::Message> body,
-                     const message_info& info) {
+                     const message_info& info, bool is_linearizable) {
   if (grant_)
     if (auto wrong = check_permission(*grant_, info, *body))
       return {id, wrong->code, wrong->text, {}, 0, false};
   std::optional<answer> reply;
-  client_->post(id, info.number, std::move(body), [&reply](const answer& x) { reply = x; });
+  client_->post(
+    id, info.number, std::move(body), [&reply](const answer& x) { reply = x; }, is_linearizable);
   return wait(id, reply);
 }
 

@@ -68,7 +68,7 @@ public:
 
   /// Sends a message and waits for its answer. Refused without being sent when the account may not.
   answer send(const std::string& id, std::shared_ptr<const google::protobuf::Message> body,
-              const message_info& info);
+              const message_info& info, bool is_linearizable = false);
 
   /// Reads, and parses the answer.
   template <class Reply, class Message>

@@ -296,7 +296,12 @@ void peer_actor::forward(const caf::message& content) {
     return;
   }
   const auto revision = revision_of_version(who_.version);
-  if (auto why = unfit_for_revision(revision, *body_of_message(content), head.from_outside());
+  // Commands are always linearizable, also on older nodes.
+  const auto is_linearizable
+    = head.is_linearizable && catalogue_data::find(number)->mode == message_mode::read;
+  if (auto why = is_linearizable && !confirms_reads(revision)
+                   ? "does not support linearizable reads"
+                   : unfit_for_revision(revision, *body_of_message(content), head.from_outside());
       !why.empty()) {
     refuse(from, head,
            {UNSUPPORTED,
@@ -307,6 +312,8 @@ void peer_actor::forward(const caf::message& content) {
   // It would take that for a part of the message, and the same command for another one.
   if (carries_origin(revision))
     add_origin(head.by, x.body);
+  if (is_linearizable)
+    add_linearizable(x.body);
   auto bytes = x.body.size() + x.head.to.size() + x.head.id.size() + overhead_bytes;
   // What nodes say to each other for their groups shares the buffer, and must find room.
   constexpr size_t share = 4;
@@ -486,6 +493,7 @@ void peer_actor::take_message(wire_message& x) {
     refuse_other_end(x.head, *wrong);
     return;
   }
+  x.head.is_linearizable = take_linearizable(body);
   x.head.by = take_origin(body);
   if (is_program)
     x.head.by = origin_of_program(x.head.by, rights_.grant(), rights_.may_do_all());

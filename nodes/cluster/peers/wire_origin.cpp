@@ -14,6 +14,7 @@ namespace {
 
 /// The largest number that a field may have.
 constexpr int origin_field = (1 << 29) - 1;
+constexpr int linearizable_field = origin_field - 1;
 constexpr uint32_t length_delimited = 2;
 
 /// What a program of the first release means by what it leaves out.
@@ -62,6 +63,27 @@ origin take_origin(google::protobuf::Message& body) {
   if (!out.is_known())
     complete(body);
   return out;
+}
+
+bool confirms_reads(uint32_t revision) {
+  return runtime_revision_of(revision) >= touchline_0_3;
+}
+
+void add_linearizable(std::string& body) {
+  google::protobuf::io::StringOutputStream stream{&body};
+  google::protobuf::io::CodedOutputStream out{&stream};
+  out.WriteTag(static_cast<uint32_t>(linearizable_field) << 3);
+  out.WriteVarint32(1);
+}
+
+bool take_linearizable(google::protobuf::Message& body) {
+  const auto& access = *body.GetReflection();
+  const auto before = access.GetUnknownFields(body).field_count();
+  if (before == 0)
+    return false;
+  auto& unknown = *access.MutableUnknownFields(&body);
+  unknown.DeleteByNumber(linearizable_field);
+  return unknown.field_count() < before;
 }
 
 std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,

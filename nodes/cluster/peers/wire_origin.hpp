@@ -1,6 +1,6 @@
-// Who sent a command, on its way between processes. The shape of a header does not change; what it
-// cannot hold travels in the body, as a field that no message has. A process that does not know it
-// leaves it alone.
+// Who sent a command, and whether a read is linearizable, on their way between processes. The shape
+// of a header does not change; what it cannot hold travels in the body, as a field that no message
+// has. A process that does not know it leaves it alone.
 #pragma once
 
 #include "messages/runtime/header.hpp"
@@ -25,6 +25,16 @@ void add_origin(const origin& by, std::string& body);
 /// release then, whose account.update says "not suspended" by leaving it out, and is made to say
 /// so.
 origin take_origin(google::protobuf::Message& body);
+
+/// Whether nodes of an application's revision confirm linearizable reads. Older ones would ignore
+/// the request.
+bool confirms_reads(uint32_t revision);
+
+/// Marks the serialized body of a read as linearizable.
+void add_linearizable(std::string& body);
+
+/// Removes that mark, and returns whether the message had it.
+bool take_linearizable(google::protobuf::Message& body);
 
 /// Why a node of `revision` must not get this message, as the words that follow "The older version
 /// on node 2 "; empty when it may.
