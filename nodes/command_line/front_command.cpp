@@ -8,6 +8,7 @@
 #include "nodes/command_line/runtime_tasks.hpp"
 #include "nodes/configuration/log_settings.hpp"
 #include "nodes/front/front.hpp"
+#include "nodes/telemetry/log_exporter.hpp"
 #include "nodes/telemetry/span_exporter.hpp"
 #include "text/program_name.hpp"
 
@@ -74,6 +75,7 @@ int serve(const nodes::common_options& options, const front_configuration& confi
     return nodes::fail("The front command cannot serve a cluster, because only the nodes have the "
                        "token signing key. Add a front section to the cluster's configuration and "
                        "give some nodes the front role.");
+  const nodes::log_exporter logs{options.config.tracing, options.config.node};
   auto league = nodes::embedded_access::start(options.config, true);
   if (!league)
     return nodes::fail(league.error().text);
@@ -103,9 +105,11 @@ int serve(const nodes::common_options& options, const front_configuration& confi
   if (auto first = (*running)->first_steps())
     std::cerr << *first << std::endl;
   constexpr int step_ms = 200;
-  while (!signals.wait(step_ms))
+  while (!signals.wait(step_ms)) {
+    logs.show_metrics((*league)->system());
     if (auto why = (*league)->failure())
       return nodes::fail(why->text);
+  }
   spdlog::info("shutting down after the requests in progress");
   own_tasks.reset();
   tasks.reset();

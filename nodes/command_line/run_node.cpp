@@ -15,6 +15,7 @@
 #include "nodes/erasure/closed_directory.hpp"
 #include "nodes/erasure/stored_erasures.hpp"
 #include "nodes/security/certificate_check.hpp"
+#include "nodes/telemetry/log_exporter.hpp"
 #include "nodes/telemetry/process_limits.hpp"
 #include "storage/data_directory.hpp"
 
@@ -98,7 +99,7 @@ tl::expected<std::unique_ptr<cluster_node>, refusal> start_when_there_is_room(
 /// to be started again with an empty data directory.
 std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_options& options,
                             const end_signals& signals, std::weak_ptr<companion>& served,
-                            service_notice& manager) {
+                            service_notice& manager, const log_exporter& logs) {
   auto node = start_when_there_is_room(setup, signals, manager);
   if (!node) {
     fail(node.error().text);
@@ -120,6 +121,7 @@ std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_
   constexpr int step_ms = 200;
   const auto patient_until_ms = actors::system_clock().steady_ms() + front_patience_ms;
   while (!signals.wait(step_ms)) {
+    logs.show_metrics((*node)->system());
     if (auto why = (*node)->failure()) {
       fail(why->text);
       return why->code == CONFLICT ? exit_refused : 1;
@@ -151,6 +153,7 @@ int run_node(const cluster_node_options& options) {
   // A peer that has gone is no reason to end, nor is a file that may not grow: writing fails.
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGXFSZ, SIG_IGN);
+  const log_exporter logs{options.config.tracing, node_name(options.id)};
   if (auto wrong = check_limits(); !wrong.empty()) {
     fail(wrong);
     return exit_refused;
@@ -172,7 +175,7 @@ int run_node(const cluster_node_options& options) {
     setup.join = cluster::node_address{0, seed->host, seed->port};
   }
   for (;;) {
-    if (auto status = run_once(setup, options, signals, served, manager))
+    if (auto status = run_once(setup, options, signals, served, manager, logs))
       return *status;
     setup.config.accept_loss = false;
     const auto& directory = options.config.cluster->find(options.id)->data_directory;

@@ -1,5 +1,6 @@
 #include "nodes/front/front_role.hpp"
 
+#include "messages/runtime/log_context.hpp"
 #include "nodes/access/beside_access.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 #include "nodes/front/front.hpp"
@@ -98,8 +99,11 @@ private:
     spdlog::info("serving http{}://{}", served_.server.certificate.empty() ? "" : "s",
                  to_string(served_.server.listen));
     serves_ = true;
-    if (auto first = front_->first_steps(config_.cluster->find(node_)->host))
+    if (auto first = front_->first_steps(config_.cluster->find(node_)->host)) {
+      // The line contains the setup code.
+      const local_logging secret;
       spdlog::warn("{}", *first);
+    }
     return true;
   }
 

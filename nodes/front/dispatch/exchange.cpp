@@ -1,5 +1,6 @@
 #include "nodes/front/dispatch/exchange.hpp"
 
+#include "messages/runtime/log_context.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/dispatch/response_headers.hpp"
 #include "nodes/front/http/common_phrases.hpp"
@@ -44,6 +45,7 @@ void exchange::respond(http_response out) {
 }
 
 void exchange::refuse(const problem& why) {
+  const log_context traced{{}, trace.traceparent()};
   auto shows_token = !request.header("authorization").empty();
   if (why.code == FORBIDDEN || (why.code == UNAUTHENTICATED && shows_token))
     spdlog::info("refused {} for {} from {}: {}", operation,
@@ -68,7 +70,10 @@ origin exchange::sender() const {
 }
 
 void run_on(worker& who, const shared_exchange& x, blocking_handler job) {
-  if (!who.post([x, job = std::move(job)] { x->respond(job(*x)); }))
+  if (!who.post([x, job = std::move(job)] {
+        const log_context traced{{}, x->trace.traceparent()};
+        x->respond(job(*x));
+      }))
     x->refuse(wrong(OVERLOADED, server_busy()));
 }
 
