@@ -89,6 +89,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot purge erased data from its files."
           description: "Run `touchline nodes` to see why. See docs/operator/monitoring.md#purgestuck"
+      - alert: ZoneAtRisk
+        expr: touchline_zone_dependent_partitions > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The loss of one zone would stop partitions that {{ $labels.instance }} leads."
+          description: "Run `touchline nodes` to see which zone, and what to do. See docs/operator/monitoring.md#zoneatrisk"
       - alert: BackupTooOld
         expr: touchline_backup_age_seconds > 2 * (touchline_backup_interval_seconds > 0)
         for: 5m

@@ -1,5 +1,6 @@
 #include "nodes/access/membership_report.hpp"
 
+#include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/configuration/host_port.hpp"
 
 #include <algorithm>
@@ -47,11 +48,49 @@ tl::expected<cluster::ClusterMap, refusal> read_map(cluster_access& access) {
 }
 
 std::vector<uint32_t> read_known_nodes(cluster_access& access) {
+  return known_nodes(read_map(access).value_or(cluster::ClusterMap{}));
+}
+
+std::vector<uint32_t> known_nodes(const cluster::ClusterMap& map) {
   std::vector<uint32_t> out;
-  if (auto map = read_map(access))
-    for (auto& node : map->node())
-      out.push_back(node.id());
+  for (const auto& node : map.node())
+    out.push_back(node.id());
   std::ranges::sort(out);
+  return out;
+}
+
+bool names_zones(const cluster::ClusterMap& map) {
+  return std::ranges::any_of(map.node(), [](const auto& x) { return !x.zone().empty(); });
+}
+
+std::string zone_of(const cluster::ClusterMap& map, uint32_t node) {
+  const auto* known = cluster::find_node(map, node);
+  return known ? known->zone() : std::string{};
+}
+
+std::vector<cluster::zone_risk> zone_risks_of(const std::vector<cluster::NodeStatus>& nodes,
+                                              const cluster::ClusterMap& map) {
+  const auto partitions = replicas_of(nodes);
+  std::map<uint32_t, std::vector<uint32_t>> voters;
+  for (const auto& [partition, replicas] : partitions) {
+    const auto newest = summary_of(replicas).newest;
+    voters[partition].assign(newest.voters().begin(), newest.voters().end());
+  }
+  return cluster::find_zone_risks(map, voters, [&](uint32_t partition, uint32_t node) {
+    const auto& replicas = partitions.at(partition);
+    if (const auto own = replicas.find(node); own != replicas.end())
+      return own->second.failure().empty();
+    // A healthy node is about to receive this replica.
+    return std::ranges::any_of(
+      nodes, [node](const auto& x) { return x.node().id() == node && x.unhealthy().empty(); });
+  });
+}
+
+std::string zone_notes(const std::vector<cluster::NodeStatus>& nodes,
+                       const cluster::ClusterMap& map) {
+  auto out = map.leader_zone().empty() ? "" : "Leaders prefer zone " + map.leader_zone() + ".\n";
+  for (const auto& risk : zone_risks_of(nodes, map))
+    out.append("Warning: ").append(risk.text).append(".\n");
   return out;
 }
 
@@ -143,7 +182,8 @@ std::string health_of(const std::vector<cluster::NodeStatus>& nodes,
                                   : "unhealthy: " + node.unhealthy() + troubles;
 }
 
-json nodes_json(const std::vector<cluster::NodeStatus>& nodes, const std::vector<uint32_t>& known) {
+json nodes_json(const std::vector<cluster::NodeStatus>& nodes, const cluster::ClusterMap& map) {
+  const auto known = known_nodes(map);
   const auto troubles = [&nodes](uint32_t id) {
     auto all = json::array();
     for (auto& x : troubles_of(nodes, id))
@@ -156,6 +196,18 @@ json nodes_json(const std::vector<cluster::NodeStatus>& nodes, const std::vector
   for (auto id : known)
     if (std::ranges::none_of(nodes, [id](auto& x) { return x.node().id() == id; }))
       out["not_reached"].push_back({{"node", id}, {"troubles", troubles(id)}});
+  if (!names_zones(map))
+    return out;
+  for (const auto* list : {"nodes", "not_reached"})
+    if (out.contains(list))
+      for (auto& x : out[list])
+        if (auto zone = zone_of(map, x["node"].get<uint32_t>()); !zone.empty())
+          x["zone"] = std::move(zone);
+  if (!map.leader_zone().empty())
+    out["leader_zone"] = map.leader_zone();
+  auto& warnings = out["zone_warnings"] = json::array();
+  for (const auto& x : zone_risks_of(nodes, map))
+    warnings.push_back({{"zone", x.zone}, {"partitions", x.partitions}, {"text", x.text}});
   return out;
 }
 

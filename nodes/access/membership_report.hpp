@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/access/connect_access.hpp"
+#include "nodes/cluster/health/zone_risks.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -21,6 +22,23 @@ tl::expected<cluster::ClusterMap, refusal> read_map(cluster_access& access);
 
 /// The ids of the nodes of the map, in order; empty when nobody answers.
 std::vector<uint32_t> read_known_nodes(cluster_access& access);
+
+/// The same for a map that has been read.
+std::vector<uint32_t> known_nodes(const cluster::ClusterMap& map);
+
+/// Whether any node names a zone.
+bool names_zones(const cluster::ClusterMap& map);
+
+/// The zone that the map has for a node; empty for none.
+std::string zone_of(const cluster::ClusterMap& map, uint32_t node);
+
+/// The zones whose loss would stop partitions, given the voters and the nodes that have answered.
+std::vector<cluster::zone_risk> zone_risks_of(const std::vector<cluster::NodeStatus>& nodes,
+                                              const cluster::ClusterMap& map);
+
+/// Lines for the end of a list of nodes: the leader zone, and a warning for each of these risks.
+std::string zone_notes(const std::vector<cluster::NodeStatus>& nodes,
+                       const cluster::ClusterMap& map);
 
 /// Where a node is: "127.0.0.1:7401", or "[::1]:7401".
 std::string address_of(const cluster::Node& node);
@@ -67,9 +85,9 @@ std::string troubles_text(const std::vector<cluster::NodeStatus>& nodes, uint32_
 std::string health_of(const std::vector<cluster::NodeStatus>& nodes,
                       const cluster::NodeStatus& node);
 
-/// `{"nodes":[…],"known":[ids]}`.
+/// `{"nodes":[…],"known":[ids]}`, and the zones if there are any.
 nlohmann::json nodes_json(const std::vector<cluster::NodeStatus>& nodes,
-                          const std::vector<uint32_t>& known);
+                          const cluster::ClusterMap& map);
 
 /// `[{"partition":…,"leader":…,"replicas":{"1":{…},…}},…]`; the leader is null when nobody leads.
 nlohmann::json partitions_json(const replicas_by_partition& partitions);

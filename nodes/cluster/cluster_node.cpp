@@ -185,6 +185,8 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   if (known) {
     self_->set_host(known->host);
     self_->set_port(known->port);
+    self_->set_zone(known->zone);
+    self_->set_leader_zone(setup.config.cluster->leader_zone);
     if (known->front)
       roles_.emplace_back("front");
   }
@@ -283,6 +285,7 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   // Alone, it has used all that it knows.
   cluster::use_revision_of(map, *self_);
   *map.mutable_node(0) = *self_;
+  map.set_leader_zone(self_->leader_zone());
   storage::write_batch batch;
   batch.put_snapshot(cluster::map_address, map.version(), map.SerializeAsString());
   return commit(*store_, std::move(batch));

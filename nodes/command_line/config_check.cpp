@@ -71,8 +71,11 @@ void print_cluster(const configuration& config) {
       std::cout << separator << role;
       separator = ", ";
     }
-    std::cout << "  " << node.data_directory.string() << '\n';
+    std::cout << "  " << node.data_directory.string()
+              << (node.zone.empty() ? "" : "  zone " + node.zone) << '\n';
   }
+  if (!cluster.leader_zone.empty())
+    std::cout << "Leaders prefer zone " << cluster.leader_zone << ".\n";
 }
 
 void print_text(const std::filesystem::path& file, const checked_configuration& checked) {
@@ -101,17 +104,23 @@ void print_text(const std::filesystem::path& file, const checked_configuration& 
 ordered_json to_json(const configuration& config) {
   const auto& cluster = *config.cluster;
   ordered_json nodes = ordered_json::array();
-  for (auto& node : cluster.nodes)
+  for (auto& node : cluster.nodes) {
     nodes.push_back({{"id", node.id},
                      {"host", node.host},
                      {"port", node.port},
                      {"dataDirectory", node.data_directory.string()},
                      {"roles", roles_of(node)}});
-  return {{"name", cluster.name},
-          {"partitions", config.runtime.partitions},
-          {"replicas", cluster.replicas},
-          {"tls", cluster.tls.has_value()},
-          {"nodes", std::move(nodes)}};
+    if (!node.zone.empty())
+      nodes.back()["zone"] = node.zone;
+  }
+  ordered_json out{{"name", cluster.name},
+                   {"partitions", config.runtime.partitions},
+                   {"replicas", cluster.replicas},
+                   {"tls", cluster.tls.has_value()},
+                   {"nodes", std::move(nodes)}};
+  if (!cluster.leader_zone.empty())
+    out["leaderZone"] = cluster.leader_zone;
+  return out;
 }
 
 void print_json(const std::filesystem::path& file, const checked_configuration& checked) {

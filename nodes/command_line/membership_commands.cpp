@@ -39,10 +39,17 @@ int print_json(const json& out) {
   return std::cout ? 0 : fail("Cannot write to standard output.");
 }
 
-/// The revision that the cluster uses; nothing when the node does not answer or has no map yet.
-std::optional<uint32_t> ask_revision(cluster_access& access) {
-  auto map = read_map(access);
-  return map && map->version() > 0 ? std::optional{cluster::revision_in_use(*map)} : std::nullopt;
+/// A cell of the column Zone, which a cluster without zones does not have.
+std::string zone_cell(const cluster::ClusterMap& map, std::string text) {
+  if (!names_zones(map))
+    return {};
+  auto width = std::string_view{"Zone"}.size();
+  for (const auto& node : map.node())
+    width = std::max(width, node.zone().size());
+  if (text.empty())
+    text = "-";
+  text.resize(width + 2, ' ');
+  return text;
 }
 
 } // namespace
@@ -52,14 +59,16 @@ int print_nodes(const common_options& options) {
   if (!access)
     return fail(access.error());
   auto found = read_statuses(**access);
-  auto known = read_known_nodes(**access);
+  const auto map = read_map(**access).value_or(cluster::ClusterMap{});
   if (options.format == output_format::json)
-    return print_json(nodes_json(found, known));
-  std::cout << "Node  Address                State     Version    Leads  Replicas   Memory     "
-               "Disk  Uptime\n";
+    return print_json(nodes_json(found, map));
+  std::cout
+    << "Node  " << zone_cell(map, "Zone")
+    << "Address                State     Version    Leads  Replicas   Memory     Disk  Uptime\n";
   for (auto& x : found) {
     auto health = health_of(found, x);
-    std::cout << std::setw(4) << x.node().id() << "  " << std::left << std::setw(21)
+    std::cout << std::setw(4) << x.node().id() << "  "
+              << zone_cell(map, zone_of(map, x.node().id())) << std::left << std::setw(21)
               << address_of(x.node()) << "  " << std::setw(8) << state_of(x) << "  " << std::setw(9)
               << x.node().version() << std::right << std::setw(7) << led_by(x) << std::setw(10)
               << x.replica_size() << std::setw(5) << (x.memory_bytes() >> 20) << " MiB"
@@ -67,11 +76,14 @@ int print_nodes(const common_options& options) {
               << x.uptime_ms() / 1'000 << " s" << (x.key_id().empty() ? "" : "  key " + x.key_id())
               << (health.empty() ? "" : "  " + health) << '\n';
   }
-  for (auto id : known)
+  for (auto id : known_nodes(map))
     if (std::ranges::none_of(found, [&](auto& x) { return x.node().id() == id; }))
-      std::cout << std::setw(4) << id << "  unreachable" << troubles_text(found, id) << '\n';
-  if (auto revision = ask_revision(**access); revision && *revision < current_revision())
-    std::cout << "The features of version " << version_of_revision(*revision + 1)
+      std::cout << std::setw(4) << id << "  " << zone_cell(map, zone_of(map, id)) << "unreachable"
+                << troubles_text(found, id) << '\n';
+  std::cout << zone_notes(found, map);
+  if (const auto revision = cluster::revision_in_use(map);
+      map.version() > 0 && revision < current_revision())
+    std::cout << "The features of version " << version_of_revision(revision + 1)
               << " are not enabled yet. Once all nodes are upgraded, run \"" << program_name()
               << " upgrade finish\".\n";
   std::cout << std::flush;

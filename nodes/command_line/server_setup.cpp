@@ -62,6 +62,8 @@ void write_node(std::ostream& out, const node_configuration& x, bool is_own) {
       << ",\n      port = " << x.port;
   if (x.listen)
     out << ",\n      listen = " << quoted_setting(to_string(*x.listen));
+  if (!x.zone.empty())
+    out << ",\n      zone = " << quoted_setting(x.zone);
   if (!is_own)
     out << ",\n      roles = [" << quoted_setting(x.hosts_partitions ? data_role() : "front")
         << ']';
@@ -188,16 +190,21 @@ fs::path data_directory_of(const server_request& request,
                  : fs::absolute(request.config_file).parent_path() / configuration{}.data_directory;
 }
 
-/// The request, with the ports that it leaves open as they are now.
-server_request with_ports(server_request request, const std::optional<configuration>& present) {
+/// The request, with the ports and the zone that it leaves open as they are now.
+server_request with_defaults(server_request request, const std::optional<configuration>& present) {
   if (request.page_port == 0)
     request.page_port = https_port_of(request.config_file);
   if (request.page_port == 0)
     request.page_port = usual_page_port;
-  if (request.node_port == 0 && present && present->cluster)
-    for (auto& node : present->cluster->nodes)
-      if (node.name() == present->node)
+  if (present && present->cluster)
+    for (const auto& node : present->cluster->nodes) {
+      if (node.name() != present->node)
+        continue;
+      if (request.node_port == 0)
         request.node_port = node.port;
+      if (request.zone.empty())
+        request.zone = node.zone;
+    }
   if (request.node_port == 0)
     request.node_port = usual_node_port;
   return request;
@@ -208,6 +215,7 @@ void place(plan& what, uint32_t id, const std::string& host, const server_reques
   what.own.id = id;
   what.own.host = what.is_open ? host : "127.0.0.1";
   what.own.port = request.node_port;
+  what.own.zone = request.zone;
   if (auto listen = listen_for({what.own.host, what.own.port}); listen.host != what.own.host)
     what.own.listen = listen;
   what.page = {host, request.page_port};
@@ -337,7 +345,7 @@ tl::expected<made_server, std::string> found_server(const server_request& reques
   if (auto wrong = check_address(request.address))
     return tl::unexpected{*wrong};
   what.is_open = request.is_open;
-  place(what, 1, request.address, with_ports(request, *present));
+  place(what, 1, request.address, with_defaults(request, *present));
   std::error_code none;
   if (known && what.cluster != known->name
       && fs::exists(what.data_directory / what.own.name() / "data.mdb", none))
@@ -380,8 +388,8 @@ tl::expected<made_server, std::string> join_server(const server_request& request
   const auto host = request.address.empty() ? address_towards(member) : request.address;
   if (auto wrong = check_address(host))
     return tl::unexpected{*wrong};
-  const auto ports = with_ports(request, *present);
-  place(what, id_for(*map, host, ports.node_port), host, ports);
+  const auto complete = with_defaults(request, *present);
+  place(what, id_for(*map, host, complete.node_port), host, complete);
   for (auto& node : map->node())
     if (node.id() != what.own.id) {
       auto& other = what.others.emplace_back();
@@ -389,6 +397,7 @@ tl::expected<made_server, std::string> join_server(const server_request& request
       other.host = node.host();
       other.port = static_cast<uint16_t>(node.port());
       other.hosts_partitions = node.hosts();
+      other.zone = node.zone();
     }
   return make_server(request.config_file, what);
 }

@@ -1,5 +1,6 @@
 #include "nodes/command_line/setup_command.hpp"
 
+#include "messages/runtime/text.hpp"
 #include "nodes/access/common_options.hpp"
 #include "nodes/access/local_cluster.hpp"
 #include "nodes/command_line/application_commands.hpp"
@@ -211,6 +212,14 @@ void add_setup_command(CLI::App& app, std::function<int()>& chosen) {
                  "Port for traffic between nodes (default: the current port, or 7401)")
     ->check(CLI::Range(1, 65'535));
   setup
+    ->add_option(
+      "--zone", request.zone,
+      "Zone of this server, such as its data centre (default: the current zone, or none)")
+    ->check([](const std::string& zone) {
+      const auto wrong = check_key("The zone", zone);
+      return wrong ? std::string{wrong->text()} : std::string{};
+    });
+  setup
     ->add_option("--config", request.config_file,
                  program.is_packaged ? "Configuration file to write (default: the service's)"
                                      : "Configuration file to write")
@@ -224,8 +233,8 @@ void add_setup_command(CLI::App& app, std::function<int()>& chosen) {
     = setup->add_option("--page-key", args->page.key, "Private key of the HTTPS certificate");
   certificate->needs(key);
   key->needs(certificate);
-  for (const auto* other :
-       {"--address", "--name", "--alone", "--join", "--invite", "--node-port", "--data-dir"})
+  for (const auto* other : {"--address", "--name", "--alone", "--join", "--invite", "--node-port",
+                            "--zone", "--data-dir"})
     certificate->excludes(setup->get_option(other));
   setup->callback([args, &chosen] { chosen = [args] { return set_up(*args); }; });
 }

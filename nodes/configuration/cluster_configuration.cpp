@@ -5,6 +5,7 @@
 #include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/configuration/nearest_name.hpp"
+#include "nodes/configuration/zone_settings.hpp"
 #include "text/counted.hpp"
 #include "text/program_name.hpp"
 
@@ -92,6 +93,7 @@ node_configuration read_node(settings_section& from, const std::filesystem::path
   out.data_directory = data_directory / out.name();
   from.optional_path("data-directory", out.data_directory);
   read_roles(from, out);
+  out.zone = read_zone(from, "zone");
   from.refuse_others();
   return out;
 }
@@ -342,6 +344,8 @@ cluster_configuration read_cluster(settings_file& file, const std::filesystem::p
     from.refuse("name", "must be 1 to 64 lower-case letters, digits, hyphens or dots");
   read_nodes(from, data_directory, out);
   read_replicas(from, out);
+  out.leader_zone = read_zone(from, "leader-zone");
+  check_zones(from, out, caf::get_if(&file.settings(), "touchline.node") != nullptr);
   read_times(from, out);
   read_limits(from.optional_section("limits"), out.limits);
   from.optional_flag("unsafe-plain-text-beyond-loopback", out.unsafe_plain_text_beyond_loopback);

@@ -66,11 +66,20 @@ std::string state_text(const cluster::NodeStatus& x) {
   return std::string{nodes::state_of(x)} + (x.node().hosts() ? "" : ", no partitions");
 }
 
+/// Before the last column. Each row starts with the id of its node.
+void add_zone_column(text_table& table, const cluster::ClusterMap& map) {
+  table.columns.insert(table.columns.end() - 1, text_column{"Zone"});
+  for (auto& row : table.rows) {
+    const auto zone = nodes::zone_of(map, static_cast<uint32_t>(std::stoul(row.front())));
+    row.insert(row.end() - 1, zone.empty() ? "-" : zone);
+  }
+}
+
 result show_nodes(session& with, const invocation&) {
   auto found = statuses(with);
   if (!found)
     return tl::unexpected{found.error()};
-  auto known = nodes::read_known_nodes(with.access());
+  const auto map = nodes::read_map(with.access()).value_or(cluster::ClusterMap{});
   text_table table{{{"Node", true},
                     {"Address", false, 12},
                     {"State"},
@@ -95,14 +104,17 @@ result show_nodes(session& with, const invocation&) {
                           mebibytes(x.disk_bytes()), duration(x.uptime_ms()), joined(x.connected()),
                           health.empty() ? "good" : health});
   }
-  for (auto id : known)
+  for (auto id : nodes::known_nodes(map))
     if (std::ranges::none_of(*found, [&](auto& x) { return x.node().id() == id; })) {
       std::vector<std::string> row(table.columns.size(), "-");
       row.front() = std::to_string(id);
       row.back() = "no answer" + nodes::troubles_text(*found, id);
       table.rows.push_back(std::move(row));
     }
-  return report{nodes::nodes_json(*found, known), std::move(table)};
+  if (nodes::names_zones(map))
+    add_zone_column(table, map);
+  return report{
+    nodes::nodes_json(*found, map), std::move(table), {}, nodes::zone_notes(*found, map)};
 }
 
 result show_partitions(session& with, const invocation&) {
@@ -234,7 +246,8 @@ std::vector<command> cluster_family() {
      "List the nodes with their state, load, memory and disk use",
      "Leads is the number of partitions that the node leads, and Records the number of records\n"
      "it has written since it started. Unreachable nodes are listed too. A partition stays\n"
-     "available as long as a majority of its replicas is up.",
+     "available as long as a majority of its replicas is up. If nodes name zones, a warning\n"
+     "appears when the loss of one zone would stop a partition.",
      "nodes",
      nullptr,
      show_nodes},

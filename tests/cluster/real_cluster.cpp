@@ -236,9 +236,9 @@ real_cluster::sight real_cluster::look() const {
   if (!access)
     return {};
   const auto found = nodes::read_statuses(**access);
-  sight out{nodes::nodes_json(found, nodes::read_known_nodes(**access)),
-            nodes::partitions_json(nodes::replicas_of(found))};
   const auto map = nodes::read_map(**access);
+  sight out{nodes::nodes_json(found, map.value_or(cluster::ClusterMap{})),
+            nodes::partitions_json(nodes::replicas_of(found))};
   out.is_led_as_placed
     = map && std::ranges::equal(out.partitions, map->placement(), [](auto& x, auto& placed) {
         return x["leader"] == placed.node(0);

@@ -221,6 +221,22 @@ tests:
               summary: "one cannot purge erased data from its files."
               description: "Run `touchline nodes` to see why. See docs/operator/monitoring.md#purgestuck"
 
+  - name: a lasting dependence on one zone makes a ticket
+    interval: 15s
+    input_series:
+      - series: 'touchline_zone_dependent_partitions{instance="one"}'
+        values: 3x70
+      - series: 'touchline_zone_dependent_partitions{instance="two"}'
+        values: 3x20 0x50
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: ZoneAtRisk
+        exp_alerts:
+          - exp_labels: {instance: one, severity: ticket}
+            exp_annotations:
+              summary: "The loss of one zone would stop partitions that one leads."
+              description: "Run `touchline nodes` to see which zone, and what to do. See docs/operator/monitoring.md#zoneatrisk"
+
   - name: messages set aside page somebody, and old ones do not
     interval: 15s
     input_series:

@@ -2,7 +2,7 @@
 import { read } from '../components/data.js';
 import { classes, dd, div, dl, dt, h2, p, section } from '../components/elements.js';
 import { number } from '../components/formats.js';
-import { badge, instead, tile } from '../components/pieces.js';
+import { badge, instead, notice, tile } from '../components/pieces.js';
 import { addSample, loadCharts } from './load_charts.js';
 import { lagLimits, lagOf, partitionsCard } from './partitions.js';
 import { bytes, duration } from './units.js';
@@ -52,6 +52,9 @@ function healthTiles({ up, known, gone, partitions, lag }) {
   );
 }
 
+const zoneWarning = ({ zone, text }) =>
+  notice('warn', `The cluster depends on zone ${zone}`, `${text[0].toUpperCase()}${text.slice(1)}.`);
+
 const nodeCard = (id, state, kind, ...content) =>
   section(
     { key: id, class: classes('card node', kind === 'bad' && 'sick'), 'aria-label': `Node ${id}` },
@@ -59,10 +62,19 @@ const nodeCard = (id, state, kind, ...content) =>
     ...content
   );
 
-function reachableNode(node) {
+const factList = facts =>
+  dl({ class: 'facts' }, ...facts.flatMap(([name, value]) => [dt({}, name), dd({}, value)]));
+
+const zoneFact = (zone, leaderZone) => [
+  'Zone',
+  zone === leaderZone ? `${zone} (preferred for leaders)` : zone
+];
+
+function reachableNode(node, leaderZone) {
   const leads = node.replicas.filter(x => x.role === 'leader').length;
   const facts = [
     ['Address', node.address],
+    ...(node.zone ? [zoneFact(node.zone, leaderZone)] : []),
     ['Leader of', `${leads} of ${node.replicas.length} partitions`],
     ['Memory', bytes(node.memory_bytes)],
     ['Disk', bytes(node.disk_bytes)],
@@ -76,20 +88,21 @@ function reachableNode(node) {
     node.unhealthy ? 'unhealthy' : node.state,
     node.unhealthy ? 'bad' : node.state === 'active' ? 'good' : 'under-way',
     node.unhealthy && p({ class: 'bad-words' }, node.unhealthy),
-    dl({ class: 'facts' }, ...facts.flatMap(([name, value]) => [dt({}, name), dd({}, value)]))
+    factList(facts)
   );
 }
 
-const unreachableNode = id =>
+const unreachableNode = ({ node, zone }, leaderZone) =>
   nodeCard(
-    id,
+    node,
     'unreachable',
     'bad',
     p(
       { class: 'quiet' },
       'This node is a member of the cluster but is not responding. ' +
         'Partitions stay available while a majority of their replicas are reachable.'
-    )
+    ),
+    zone && factList([zoneFact(zone, leaderZone)])
   );
 
 /** When the nodes were read for the charts' last sample. */
@@ -100,8 +113,7 @@ export function NodesPage() {
   const source = read('/v1/cluster/partitions');
   const missing = instead(nodes, 'the cluster', 8);
   if (missing) return missing;
-  const { nodes: up, known } = nodes.data;
-  const gone = known.filter(id => !up.some(x => x.node === id));
+  const { nodes: up, known, not_reached: gone = [], leader_zone: leaderZone } = nodes.data;
   const partitions = source.data?.partitions ?? [];
   const lag = Math.max(0, ...partitions.map(lagOf));
   if (partitions.length && nodes.at !== sampledAt) {
@@ -111,7 +123,12 @@ export function NodesPage() {
   return div(
     {},
     healthTiles({ up, known, gone, partitions, lag }),
-    div({ class: 'nodes' }, ...up.map(reachableNode), ...gone.map(unreachableNode)),
+    div({}, ...(nodes.data.zone_warnings ?? []).map(zoneWarning)),
+    div(
+      { class: 'nodes' },
+      ...up.map(x => reachableNode(x, leaderZone)),
+      ...gone.map(x => unreachableNode(x, leaderZone))
+    ),
     loadCharts(lag),
     partitionsCard(source, known)
   );

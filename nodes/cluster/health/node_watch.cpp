@@ -1,5 +1,6 @@
 #include "nodes/cluster/health/node_watch.hpp"
 
+#include "nodes/cluster/health/zone_risks.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/security/certificate_check.hpp"
 #include "text/counted.hpp"
@@ -32,6 +33,7 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
   find_leaderless(x, found);
   find_lags(x, found);
   find_stalled(x, found);
+  find_zone_troubles(x, found);
   if (x.has_twin)
     found.push_back(
       make_trouble(twin_trouble, x.self,
@@ -103,6 +105,27 @@ void node_watch::find_stalled(const seen_cluster& x, std::vector<Trouble>& out) 
                                node_text(node)
                                  + " was stalled when it last reported: its disk is not "
                                    "responding, or its CPUs are overloaded"));
+}
+
+/// Each leader reports on its own partitions. The risk is the cluster's, so it names no node.
+void node_watch::find_zone_troubles(const seen_cluster& x, std::vector<Trouble>& out) {
+  std::map<uint32_t, std::vector<uint32_t>> voters;
+  for (const auto& [partition, state] : x.replicas)
+    if (!state.voters.empty())
+      voters[partition] = state.voters;
+  const auto is_up = [&x](uint32_t, uint32_t node) {
+    return node == x.self || std::ranges::count(x.others, node, &seen_node::id) > 0;
+  };
+  zone_dependent_.clear();
+  std::string text;
+  for (const auto& risk : find_zone_risks(x.map, voters, is_up)) {
+    zone_dependent_.insert(risk.partitions.begin(), risk.partitions.end());
+    text.append(text.empty() ? "" : ". Also, ").append(risk.text);
+  }
+  if (!text.empty())
+    out.push_back(make_trouble(zone_trouble, 0, std::move(text)));
+  if (auto problem = leader_zone_problem(x.map, x.self); !problem.empty())
+    out.push_back(make_trouble(leader_zone_trouble, x.self, std::move(problem)));
 }
 
 /// They may have been replaced.

@@ -1,6 +1,7 @@
 #include "nodes/cluster/membership/cluster_map.hpp"
 
 #include "messages/runtime/revision.hpp"
+#include "nodes/cluster/membership/zone_placement.hpp"
 
 #include <algorithm>
 #include <map>
@@ -115,6 +116,8 @@ std::vector<std::pair<size_t, uint32_t>> way_to_less(const candidates& able, loa
 void choose_leaders(const ClusterMap& map, std::vector<std::vector<uint32_t>>& chosen) {
   load leaders;
   candidates able;
+  const auto layout = zones_in_use(map);
+  const auto is_preferred = [&layout](uint32_t id) { return layout.is_in_leader_zone(id); };
   for (auto& nodes : chosen) {
     std::ranges::sort(nodes);
     auto& may = able.emplace_back();
@@ -122,6 +125,8 @@ void choose_leaders(const ClusterMap& map, std::vector<std::vector<uint32_t>>& c
                          [&](uint32_t id) { return is_candidate(map, id, ACTIVE); });
     if (may.empty())
       continue;
+    if (std::ranges::any_of(may, is_preferred))
+      std::erase_if(may, std::not_fn(is_preferred));
     auto first = least_loaded(may, leaders);
     ++leaders[first];
     std::iter_swap(may.begin(), std::ranges::find(may, first));
@@ -263,11 +268,17 @@ void place(ClusterMap& map) {
   auto active = hosts_in(map, ACTIVE);
   auto draining = hosts_in(map, DRAINING);
   auto wanted = std::min<size_t>(map.replicas(), active.size() + draining.size());
-  load replicas;
+  if (can_use_zones(map))
+    map.set_leader_zone(agreed_leader_zone(map));
   std::vector<std::vector<uint32_t>> chosen;
-  for (auto& now : map.placement())
-    chosen.push_back(choose(map, now, wanted, active, draining, replicas));
-  even_out(chosen, active, replicas);
+  if (zones_in_use(map).zones.empty()) {
+    load replicas;
+    for (const auto& now : map.placement())
+      chosen.push_back(choose(map, now, wanted, active, draining, replicas));
+    even_out(chosen, active, replicas);
+  } else {
+    chosen = spread_over_zones(map, wanted);
+  }
   choose_leaders(map, chosen);
   for (size_t i = 0; i < chosen.size(); ++i) {
     auto& placement = *map.mutable_placement(static_cast<int>(i));
@@ -275,6 +286,15 @@ void place(ClusterMap& map) {
     for (auto id : chosen[i])
       placement.add_node(id);
   }
+}
+
+bool can_use_zones(const ClusterMap& map) {
+  constexpr uint32_t revision_with_zones = 3;
+  return runtime_revision_of(revision_in_use(map)) >= revision_with_zones;
+}
+
+zone_layout zones_in_use(const ClusterMap& map) {
+  return can_use_zones(map) ? declared_zones(map) : zone_layout{};
 }
 
 void use_revision_of(ClusterMap& map, const Node& node) {
@@ -311,6 +331,7 @@ tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const No
   use_revision_of(map, newest);
   map.set_upgraded(true);
   map.set_version(map.version() + 1);
+  place(map);
   return map;
 }
 

@@ -17,7 +17,8 @@ constexpr int64_t waiting_log_interval_ms = 10'000;
 bool same_node(const Node* known, const Node& self) {
   return known && known->incarnation() == self.incarnation() && known->host() == self.host()
          && known->port() == self.port() && known->hosts() == self.hosts()
-         && known->version() == self.version() && known->messages() == self.messages();
+         && known->version() == self.version() && known->messages() == self.messages()
+         && known->zone() == self.zone() && known->leader_zone() == self.leader_zone();
 }
 
 } // namespace
@@ -100,7 +101,7 @@ void node_actor::finish_founding() {
     run_delayed(look_again, [this] { finish_founding(); });
 }
 
-/// Asks to be in the map as it is now: new, emptied, moved, or of another version.
+/// Asks to be in the map as it is now: new, emptied, moved, of another version or in another zone.
 void node_actor::join() {
   constexpr int64_t interval_ms = 1'000;
   // The map takes one change at a time, and nodes that start together ask together.

@@ -51,6 +51,9 @@ void node_actor::watch() {
     spdlog::log(begins ? spdlog::level::warn : spdlog::level::info, "{}", text);
   for (auto kind : trouble_kinds)
     nodes::show_trouble(system(), kind, watch_.troubles().count(kind));
+  nodes::show_gauge(system(), "zone-dependent-partitions",
+                    "Partitions led by this node that the loss of one zone would stop.",
+                    watch_.zone_dependent_partitions());
 }
 
 /// A leader has heard from a majority, so a node that knows one also knows of every purge that was

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 namespace touchline::cluster {
@@ -46,9 +47,40 @@ std::optional<member_step> add_or_promote(const group_view& group) {
   return std::nullopt;
 }
 
+member_step remove_member(const group_view& group, consensus::server_id id) {
+  if (id == group.self)
+    return {member_move::hand_over, {}, 0};
+  auto members = group.members;
+  std::erase_if(members, [id](const auto& x) { return x.id == id; });
+  return change_to(std::move(members));
+}
+
+/// A new voter often shares a zone with the one that it replaces, and the group cannot lose that
+/// zone until the old one has left. So that one leaves before the next replica is copied. Going
+/// from an even to an odd number of voters never lowers the number of failures that are tolerated.
+std::optional<member_step> remove_replaced(const group_view& group) {
+  std::vector<consensus::server_id> voters;
+  for (const auto& x : group.members)
+    if (x.role == server_role::voter)
+      voters.push_back(x.id);
+  if (group.layout.zones.empty() || voters.size() <= group.wanted.size() || voters.size() % 2 != 0)
+    return std::nullopt;
+  const auto leaves = *std::ranges::max_element(voters, {}, [&](consensus::server_id id) {
+    const auto in_zone = std::ranges::count_if(voters, [&](consensus::server_id other) {
+      return group.layout.share_zone(consensus::node_of(id), consensus::node_of(other));
+    });
+    const auto is_other = id != group.self;
+    return std::tuple{!is_wanted(group, id), is_other && !group.is_connected(id), in_zone,
+                      is_other};
+  });
+  return remove_member(group, leaves);
+}
+
 } // namespace
 
 member_step next_member_step(const group_view& group) {
+  if (auto step = remove_replaced(group))
+    return std::move(*step);
   if (auto step = add_or_promote(group))
     return std::move(*step);
   auto there = std::ranges::count_if(
@@ -57,13 +89,27 @@ member_step next_member_step(const group_view& group) {
     return {};
   auto leaves
     = std::ranges::find_if(group.members, [&](auto& x) { return !is_wanted(group, x.id); });
-  if (leaves == group.members.end())
-    return {};
-  if (leaves->id == group.self)
-    return {member_move::hand_over, {}, 0};
-  auto members = group.members;
-  std::erase(members, *leaves);
-  return change_to(std::move(members));
+  return leaves == group.members.end() ? member_step{} : remove_member(group, leaves->id);
+}
+
+std::vector<uint32_t> voter_nodes(const std::vector<consensus::server>& members) {
+  std::vector<uint32_t> out;
+  for (const auto& x : members)
+    if (x.role == server_role::voter)
+      out.push_back(consensus::node_of(x.id));
+  return out;
+}
+
+consensus::server_id preferred_leader(const group_view& group) {
+  const auto found = std::ranges::find_if(group.wanted, [&group](consensus::server_id id) {
+    return group.layout.is_in_leader_zone(consensus::node_of(id))
+           && (id == group.self || group.is_connected(id));
+  });
+  // The map's leader is outside the leader zone only if the nodes there are draining.
+  const auto first = group.wanted.front();
+  return found != group.wanted.end() && group.layout.is_in_leader_zone(consensus::node_of(first))
+           ? *found
+           : first;
 }
 
 consensus::server_id successor_in(const group_view& group, uint32_t node) {

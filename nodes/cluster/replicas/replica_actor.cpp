@@ -96,7 +96,10 @@ caf::behavior replica_actor::make_behavior() {
             settle();
           },
           [this](shrink_log) { return ask_to_shrink(); },
-          [this](place_replicas& x) { wanted_ = std::move(x.wanted); },
+          [this](place_replicas& x) {
+            wanted_ = std::move(x.wanted);
+            layout_ = std::move(x.layout);
+          },
           [this](hand_over x) { return hand_leadership(x.node); },
           [this](abdicate) { abdicate_now(); },
           [this](dissolve) {
@@ -353,12 +356,14 @@ void replica_actor::tell() {
     news.leader = core_->leader();
     const auto& members = core_->committed_members();
     news.expelled = !members.servers.empty() && !members.find(environment_->self);
+    if (leading_)
+      news.voters = voter_nodes(members.servers);
   }
   news.behind = lag_.behind();
   news.purged = purged_;
   if (news.term == told_.term && news.leader == told_.leader && news.expelled == told_.expelled
-      && news.failure == told_.failure && news.behind == told_.behind
-      && news.purged == told_.purged)
+      && news.failure == told_.failure && news.behind == told_.behind && news.purged == told_.purged
+      && news.voters == told_.voters)
     return;
   told_ = news;
   environment_->tell(news);
@@ -1071,7 +1076,8 @@ void replica_actor::watch_members() {
     if (server.id != environment_->self
         && environment_->network->connected(consensus::node_of(server.id)))
       there.emplace_back(server.id, core_->match_index(server.id));
-  if (lag_.look(environment_->time->steady_ms(), core_->commit_index(), there))
+  if (lag_.look(environment_->time->steady_ms(), core_->commit_index(), there)
+      || voter_nodes(core_->committed_members().servers) != told_.voters)
     tell();
 }
 
@@ -1119,12 +1125,13 @@ group_view replica_actor::view() const {
             return environment_->network->connected(consensus::node_of(id));
           },
           [this](consensus::server_id id) { return core_->catch_up_of(id); },
-          [this](consensus::server_id id) { return core_->match_index(id); }};
+          [this](consensus::server_id id) { return core_->match_index(id); },
+          layout_};
 }
 
 /// A preferred leader that has caught up for a while takes over.
 void replica_actor::prefer_leader() {
-  auto preferred = wanted_.front();
+  auto preferred = preferred_leader(view());
   auto time = environment_->time->steady_ms();
   // Who copies the content from this leader would have to begin anew, and whoever has written
   // nothing since it leads may have a disk that hangs.

@@ -110,6 +110,7 @@ constexpr written_text usual_texts[] = {
   {"version", "The version of the program."},
   {"voters", "The IDs of the nodes that hold a voting replica."},
   {"waits_for", "The flow's messages that have not been handled yet."},
+  {"zone_warnings", "The zones whose loss would stop partitions. Absent if no node names a zone."},
 };
 
 std::string_view usual_text_of(std::string_view name) {

@@ -151,7 +151,8 @@ tl::expected<std::vector<cluster::NodeStatus>, problem> cluster_resource::status
 cluster_resource::result cluster_resource::show_nodes(const parameters&, const std::string&,
                                                       int64_t now_ms) {
   return statuses(now_ms).map([this](const std::vector<cluster::NodeStatus>& found) {
-    return text_of(nodes::nodes_json(found, nodes::read_known_nodes(*cluster_)));
+    return text_of(
+      nodes::nodes_json(found, nodes::read_map(*cluster_).value_or(cluster::ClusterMap{})));
   });
 }
 

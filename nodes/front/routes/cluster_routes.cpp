@@ -30,8 +30,13 @@ json replica_schema() {
 json nodes_schema() {
   const auto troubles
     = list_of(object_of({{"kind", text("The kind of problem.")}, {"text", text()}}));
+  const auto zone = text("The node's zone, if it names one.");
+  auto warning = object_of({{"zone", text("The zone whose loss would stop partitions.")},
+                            {"partitions", list_of(number("A partition number."))},
+                            {"text", text("The risk, and what to do about it.")}});
   auto node = object_of({{"node", number()},
                          {"address", text()},
+                         {"zone", zone},
                          {"state", text()},
                          {"roles", list_of(text())},
                          {"version", text()},
@@ -44,12 +49,15 @@ json nodes_schema() {
                          {"troubles", troubles},
                          {"counters", map_of(number())},
                          {"replicas", list_of(replica_schema())}},
-                        {"unhealthy", "counters"});
+                        {"zone", "unhealthy", "counters"});
   return object_of(
     {{"nodes", list_of(std::move(node))},
      {"known", list_of(number())},
-     {"not_reached", list_of(object_of({{"node", number()}, {"troubles", troubles}}))}},
-    {"not_reached"});
+     {"not_reached",
+      list_of(object_of({{"node", number()}, {"zone", zone}, {"troubles", troubles}}, {"zone"}))},
+     {"leader_zone", text("The zone that leaders prefer, if there is one.")},
+     {"zone_warnings", list_of(std::move(warning))}},
+    {"not_reached", "leader_zone", "zone_warnings"});
 }
 
 json partitions_schema() {

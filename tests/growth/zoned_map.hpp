@@ -1,0 +1,48 @@
+// Cluster maps with zones, written as one letter for each node.
+#pragma once
+
+#include "messages/runtime/revision.hpp"
+#include "nodes/cluster/membership/cluster_map.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace touchline::testing {
+
+/// A node of the current version. The zone '-' stands for none.
+inline cluster::Node zoned_node(uint32_t id, char zone, const std::string& leader_zone = {}) {
+  cluster::Node x;
+  x.set_id(id);
+  x.set_incarnation(1);
+  x.set_host("node" + std::to_string(id));
+  x.set_hosts(true);
+  x.set_version(version_of_revision(current_revision()));
+  x.set_zone(zone == '-' ? std::string{} : std::string(1, zone));
+  x.set_leader_zone(leader_zone);
+  return x;
+}
+
+inline cluster::ClusterMap joined(const cluster::ClusterMap& map, const cluster::Node& node) {
+  return cluster::with_node(map, node, false).value();
+}
+
+/// Nodes 1, 2 and so on have joined in turn: "aabb" has two nodes in each of two zones.
+inline cluster::ClusterMap zoned_map(std::string_view zones, uint32_t replicas, uint32_t partitions,
+                                     const std::string& leader_zone = {}) {
+  auto map = cluster::newborn_map("trial", replicas, partitions,
+                                  zoned_node(1, zones.front(), leader_zone), "key");
+  for (uint32_t i = 1; i < zones.size(); ++i)
+    map = joined(map, zoned_node(i + 1, zones[i], leader_zone));
+  return map;
+}
+
+/// The map as it was if the change is refused.
+inline cluster::ClusterMap after_change(const cluster::ClusterMap& map, uint32_t node,
+                                        cluster::ChangeNode::Wish wish) {
+  cluster::ChangeNode change;
+  change.set_node(node);
+  change.set_wish(wish);
+  return cluster::with_wish(map, change, [](const cluster::Node&) { return false; }).value_or(map);
+}
+
+} // namespace touchline::testing
