@@ -3,5 +3,9 @@
 # Zones.
 touchline_tests(zone_tests TESTS zone_placement_test zone_safety_test zone_settings_test LINKS touchline_installed_league)
 touchline_node_test(zones_test growth/zones_test.mjs LABELS cluster)
+touchline_busy_tests(zones_test)
+touchline_node_test(zones_page_test growth/zones_page_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS cluster page)
 
 # The number of partitions.
