@@ -121,6 +121,16 @@ test('one server becomes three without a stop, and keeps its league', async () =
   assert.equal(third.table(), table);
 });
 
+test('a server keeps its zone when it is set up again', () => {
+  const server = new Server('zoned', '8443', '7401');
+  const setUp = (...words) => touchline(['setup', '--address', '127.0.0.1', ...words, ...server.places]);
+  assert.match(setUp('--zone', 'New York').stderr, /--zone: The zone/);
+  for (const words of [['--zone', 'london'], []]) {
+    assert.equal(setUp(...words).status, 0);
+    assert.match(readFileSync(server.config, 'utf8'), /^ +zone = "london"$/m);
+  }
+});
+
 test('what is wrong is said, and nothing is changed', () => {
   const config = path.join(folder, 'wrong.conf');
   const refused = (words, input, what) => {
