@@ -129,13 +129,21 @@ json parameters_of(const route& x, schema_set& schemas) {
                    {"schema", {{"type", "string"}}}});
   };
   const bool is_credential = !credential_fields(x.info->number).empty();
-  if (x.info->mode == message_mode::read)
+  if (x.info->mode == message_mode::read) {
     add_header("If-None-Match",
                "An ETag from an earlier response. The status is 304 if it still matches.");
-  else if (!is_credential)
+    add_header("Touchline-Consistency",
+               "Who answers: the leader (the default), a leader that a majority has just "
+               "confirmed, or any replica.");
+    out.back()["schema"]["enum"] = {"leader", "linearizable", "replica"};
+    add_header("Touchline-Min-Position",
+               "With `replica`: the Touchline-Position of an earlier response about the same "
+               "entity. The answer is never from before it.");
+  } else if (!is_credential) {
     add_header(
       "If-Match",
       "An ETag from an earlier response. The status is 412 if the resource has changed since.");
+  }
   if (x.info->mode != message_mode::read && !is_credential)
     out.push_back(
       {{"name", "Idempotency-Key"},
@@ -208,9 +216,12 @@ json answer_schema(const message_info& info, schema_set& schemas) {
 json read_responses(const message_info& info, schema_set& schemas) {
   json read{
     {"description", "The current state."},
-    {"headers", headers({{"ETag", "Send this as If-None-Match to make a conditional request."},
-                         {"Touchline-Position",
-                          "The position of the last record that the response reflects."}})},
+    {"headers",
+     headers(
+       {{"ETag", "Send this as If-None-Match to make a conditional request."},
+        {"Touchline-Position", "The position of the last record that the response reflects."},
+        {"Touchline-Stale", "Present if a replica without a leader has answered: the seconds since "
+                            "it was last known to be up to date."}})},
     {"content", content(answer_schema(info, schemas))}};
   return {{"200", std::move(read)}, {"304", not_modified()}, {"default", refused()}};
 }
@@ -222,6 +233,7 @@ json command_responses(const route& x, const route_table& routes, schema_set& sc
     return {{"200", std::move(done)}, {"default", refused()}};
   done["headers"] = headers(
     {{"Idempotency-Key", "The key from the request, or the one that the server generated."},
+     {"Touchline-Position", "The position that the command's entity has reached."},
      {"Idempotency-Replayed", "true if the command had already taken effect."},
      {"Touchline-Warning",
       "Warnings about numeric fields that were missing from the request and were treated as 0."}});

@@ -237,7 +237,8 @@ async_client::~async_client() {
 
 void async_client::ask(std::string id, const message_info& info,
                        std::shared_ptr<const google::protobuf::Message> body,
-                       actors::answer_callback done, std::string traceparent, origin by) {
+                       actors::answer_callback done, std::string traceparent, origin by,
+                       bool is_linearizable) {
   auto to = catalogue_data::first_address_of(info, *body);
   if (!to)
     return done(refused(id, to.error().code, to.error().text));
@@ -253,13 +254,14 @@ void async_client::ask(std::string id, const message_info& info,
   x.number = info.number;
   // What is traced is done for its trace.
   if (info.mode == message_mode::read && !is_sampled(traceparent))
-    question.asked = info.name + ' ' + body->SerializeAsString();
+    question.asked = info.name + (is_linearizable ? '!' : ' ') + body->SerializeAsString();
   x.body = std::move(body);
   x.head.to = std::move(*to);
   x.head.correlation = id;
   x.head.id = std::move(id);
   x.head.traceparent = std::move(traceparent);
   x.head.by = std::move(by);
+  x.head.is_linearizable = is_linearizable;
   x.done = std::move(done);
   desk_->stamp(x);
   if (desk_->put(std::move(question)))

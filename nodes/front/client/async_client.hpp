@@ -39,10 +39,10 @@ public:
 
   /// Sends a message of `by` under `id`, for the trace of `traceparent` if that is not empty, and
   /// returns at once. `done` is called once, on a thread of the actor system or on this one; it
-  /// must not block.
+  /// must not block. For `is_linearizable`, see `header`.
   void ask(std::string id, const message_info& info,
            std::shared_ptr<const google::protobuf::Message> body, actors::answer_callback done,
-           std::string traceparent = {}, origin by = {});
+           std::string traceparent = {}, origin by = {}, bool is_linearizable = false);
 
   size_t under_way() const;
 

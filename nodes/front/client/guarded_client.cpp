@@ -16,7 +16,8 @@ guarded_client::guarded_client(async_client& reads, async_client& commands,
 
 void guarded_client::ask(std::string id, const message_info& info,
                          std::shared_ptr<const google::protobuf::Message> body,
-                         guarded_callback done, std::string traceparent, origin by) {
+                         guarded_callback done, std::string traceparent, origin by,
+                         bool is_linearizable) {
   // That such an answer is late says nothing of its context: tables go on while forecasts wait.
   if (info.aside) {
     auto tell = [waiting = side_reads_, done = std::move(done)](const answer& x) {
@@ -26,7 +27,7 @@ void guarded_client::ask(std::string id, const message_info& info,
     };
     if (++*side_reads_ <= actors::max_side_reads)
       return reads_.ask(std::move(id), info, std::move(body), std::move(tell),
-                        std::move(traceparent), std::move(by));
+                        std::move(traceparent), std::move(by), is_linearizable);
     const auto why = actors::too_many_side_reads();
     return tell({id, why.code, why.text, {}, 0, false});
   }
@@ -53,7 +54,7 @@ void guarded_client::ask(std::string id, const message_info& info,
       breaker->report(number, answered, time.steady_ms());
       done(x, 0);
     },
-    std::move(traceparent), std::move(by));
+    std::move(traceparent), std::move(by), is_linearizable);
 }
 
 void guarded_client::each(

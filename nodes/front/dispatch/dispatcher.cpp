@@ -3,6 +3,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/dispatch/authorization.hpp"
 #include "nodes/front/dispatch/conditions.hpp"
+#include "nodes/front/dispatch/consistency_headers.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 
@@ -54,6 +55,10 @@ void dispatcher::handle(http_request request, reply_function reply) {
   if (x->request.method == "GET" || x->request.method == "HEAD") {
     x->request.query = without_marks(x->request.query);
     x->url_credential = hooks_.take_url_credential(x->request);
+    const auto wanted = requirement_of(x->request);
+    if (!wanted)
+      return x->refuse(wanted.error());
+    x->wanted = *wanted;
   }
   if (!handle_custom(x))
     handle_message(x);
@@ -80,7 +85,10 @@ bool dispatcher::handle_custom(const shared_exchange& x) {
       x->path = std::move(*found);
       if (route.prepare)
         route.prepare(*x);
-      authorize(services_, hooks_, x, route);
+      if (const auto why = x->where.found ? std::nullopt : check_combined_read(x->wanted))
+        x->refuse(*why);
+      else
+        authorize(services_, hooks_, x, route);
       return true;
     }
     methods.emplace_back(route.method);

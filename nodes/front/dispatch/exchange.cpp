@@ -2,6 +2,7 @@
 
 #include "messages/runtime/log_context.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/front/dispatch/consistency_headers.hpp"
 #include "nodes/front/dispatch/response_headers.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/packed_text.hpp"
@@ -30,6 +31,7 @@ http_response refusal_as_events(const http_response& refused) {
 
 void exchange::respond(http_response out) {
   compress_json(request, out);
+  add_consistency_headers(out, wanted, stale_ms);
   add_security_headers(out, config.server.certificate.empty() ? 0 : config.hsts_ms);
   if (is_for_everybody || !url_credential.empty())
     open_to_sites(out);

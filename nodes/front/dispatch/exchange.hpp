@@ -4,6 +4,7 @@
 #include "messages/runtime/accounts.hpp"
 #include "nodes/front/api/custom_route.hpp"
 #include "nodes/front/api/operation_response.hpp"
+#include "nodes/front/client/consistency.hpp"
 #include "nodes/front/client/worker.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/front/operations/front_metrics.hpp"
@@ -51,6 +52,10 @@ struct exchange {
   bool has_own_id = false;
   /// About the command's body, for the reply.
   std::vector<std::string> warnings = {};
+  /// Of a GET or HEAD.
+  read_requirement wanted = {};
+  /// For how long no leader has confirmed what the response rests on; 0 if it is up to date.
+  int64_t stale_ms = 0;
 
   /// Sends the response. Call this or `refuse` exactly once.
   void respond(http_response out);

@@ -116,7 +116,7 @@ void message_handler::ask(const shared_exchange& x, std::string id) {
     },
     // A read leaves no record that could carry it.
     services_.around.traces.spans || !x->is_reading ? x->trace.traceparent() : std::string{},
-    x->is_reading ? origin{} : x->sender());
+    x->is_reading ? origin{} : x->sender(), x->wanted.level == consistency::linearizable);
 }
 
 void message_handler::take_answer(const shared_exchange& x, const answer& reply,
@@ -149,6 +149,7 @@ void message_handler::finish_command(const shared_exchange& x, const answer& rep
   const auto& what = *x->where.found;
   const auto number = what.info->number;
   auto out = response_of({what, *x->message, reply}, services_.routes, x->warnings);
+  out.set("Touchline-Position", std::to_string(reply.position));
   // This gateway applies changed rights at once.
   constexpr std::array changes_of_rights{number_of<TokenRevoke>, number_of<AccountInvite>,
                                          number_of<AccountUpdate>, number_of<AccountDelete>};

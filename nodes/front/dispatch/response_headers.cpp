@@ -6,7 +6,8 @@ namespace touchline::front {
 
 void open_to_sites(http_response& out) {
   out.set("Access-Control-Allow-Origin", "*");
-  out.set("Access-Control-Expose-Headers", "ETag, Retry-After, Touchline-Position");
+  out.set("Access-Control-Expose-Headers",
+          "ETag, Retry-After, Touchline-Position, Touchline-Stale");
 }
 
 void answer_preflight(const http_request& request, http_response& out) {
@@ -15,7 +16,9 @@ void answer_preflight(const http_request& request, http_response& out) {
     return;
   open_to_sites(out);
   out.set("Access-Control-Allow-Methods", "GET, HEAD");
-  out.set("Access-Control-Allow-Headers", "Cache-Control, If-None-Match, Last-Event-ID");
+  out.set(
+    "Access-Control-Allow-Headers",
+    "Cache-Control, If-None-Match, Last-Event-ID, Touchline-Consistency, Touchline-Min-Position");
   out.set("Access-Control-Max-Age", "86400");
 }
 
