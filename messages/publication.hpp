@@ -6,6 +6,7 @@
 #include "messages/shown_people.hpp"
 #include "messages/visibility.hpp"
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -26,6 +27,9 @@ struct publication {
   youth_scope youth = {};
   /// Some of the rules could not be read, and the strictest were assumed.
   bool is_assumed = false;
+  /// If `disclosure` is stale: it covers only what was recorded until this time, in milliseconds
+  /// since 1970.
+  int64_t covers_until_ms = INT64_MAX;
 
   text_rules texts() const { return {knows_struck ? &people : nullptr, copied.get()}; }
 };

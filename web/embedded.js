@@ -3,7 +3,7 @@
 // A cup has /embed/CUP/bracket in place of the table, and /embed/CUP/groups.
 import { a, div, el, h1, h2, main, render, ul } from './components/elements.js';
 import { begin, read, startReading } from './components/data.js';
-import { oncePerFrame } from './components/frame.js';
+import { oncePerFrame, staleBanner } from './components/frame.js';
 import { offerLanguages, texts } from './components/language.js';
 import { withStyles } from './components/load_style.js';
 import { roundOfMatch } from './cup/cup_words.js';
@@ -127,7 +127,7 @@ function Embedded() {
 }
 
 const root = document.getElementById('app');
-const draw = oncePerFrame(() => render(main({}, el(Embedded, {})), root));
+const draw = oncePerFrame(() => render(main({}, el(Embedded, {}), el(staleBanner, {})), root));
 
 offerLanguages(translations).then(() => {
   begin(draw, minuteMs);

@@ -20,6 +20,7 @@
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/cluster/peers/wire_version.hpp"
 #include "nodes/cluster/purge/file_purge.hpp"
+#include "nodes/cluster/reads/replica_reader.hpp"
 #include "nodes/cluster/replicas/replica_messages.hpp"
 #include "nodes/cluster/side_read_worker.hpp"
 #include "nodes/configuration/host_port.hpp"
@@ -451,8 +452,13 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   if (!key)
     return tl::unexpected{key.error()};
   env.identity_key = key->bytes();
-  if (setup.id == 0)
+  if (setup.id == 0) {
     start_node();
+    return {};
+  }
+  env.replica_reader
+    = system_->spawn<cluster::replica_reader, caf::detached>(environment_, setup.seams.kinds);
+  actors::watch(env.replica_reader, "replica reader", failure_);
   return {};
 }
 
@@ -563,6 +569,13 @@ bool cluster_node::is_stalled() const {
   return stall_watch_ && stall_watch_->is_stalled();
 }
 
+std::shared_ptr<const cluster::replica_reads> cluster_node::replica_reads() const {
+  if (!environment_->replica_reader)
+    return nullptr;
+  return std::make_shared<const cluster::replica_reads>(
+    cluster::replica_reads{environment_->replica_reader, environment_->leaders, self_->id()});
+}
+
 bool cluster_node::may_serve() const {
   return replica_environment_->purge->may_serve;
 }
@@ -580,6 +593,9 @@ cluster_node::~cluster_node() {
     self->wait_for(node_);
     node_ = nullptr;
   }
+  if (environment_ && environment_->replica_reader)
+    caf::anon_send_exit(std::exchange(environment_->replica_reader, nullptr),
+                        caf::exit_reason::user_shutdown);
   stall_watch_.reset();
   connector_.reset();
   if (peer_environment_)

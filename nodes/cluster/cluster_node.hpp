@@ -37,6 +37,7 @@ struct node_environment;
 struct peer_environment;
 struct proposal_queues;
 struct replica_environment;
+struct replica_reads;
 } // namespace touchline::cluster
 
 namespace touchline::nodes {
@@ -115,6 +116,9 @@ public:
 
   /// Whether it knows that it has missed no purge. Thread safe.
   bool may_serve() const;
+
+  /// The way to the replicas of its cluster. Null for a node that is alone.
+  std::shared_ptr<const cluster::replica_reads> replica_reads() const;
 
   /// What the nodes of its cluster sign with; nothing before it knows its cluster, or when it does
   /// not answer.

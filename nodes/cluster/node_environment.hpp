@@ -66,6 +66,8 @@ struct node_environment {
   std::shared_ptr<replica_table> replicas;
   std::shared_ptr<peer_table> peers;
   std::shared_ptr<peer_environment> connections;
+  /// Null on a node that is alone.
+  caf::actor replica_reader;
   actors::runtime* runtime = nullptr;
   storage::store* store = nullptr;
   /// Null for a store without a data file.

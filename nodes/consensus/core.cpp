@@ -384,6 +384,10 @@ server_id core::id() const {
   return impl_->options.id;
 }
 
+uint64_t core::up_to_date_ms() const {
+  return impl_->up_to_date_at;
+}
+
 uint64_t core::readable_index() const {
   return impl_->log.readable();
 }

@@ -101,6 +101,9 @@ public:
   server_id id() const;
   /// The highest index known to be committed. Never goes back.
   uint64_t commit_index() const;
+  /// The last time as of which this replica knew all that was committed; 0 if it has not since it
+  /// started.
+  uint64_t up_to_date_ms() const;
   /// The last entry that the `entry_reader` can give.
   uint64_t readable_index() const;
   /// The first and the last entry in the log; first = last + 1 when it is empty.

@@ -426,6 +426,7 @@ void implementation::receive(message& incoming, effects& out) {
   answers_stale_term = false;
   note_leader(incoming);
   settle(out);
+  note_up_to_date(incoming);
   out.state_changed = before != outlook{library} || leader_before != leader();
 }
 
@@ -536,6 +537,25 @@ void implementation::step_append_result(message& incoming, effects& out) {
   result.rejected = index;
   result.last_index = std::min(result.last_index, index - 1);
   step_receive(incoming, out);
+}
+
+void implementation::note_up_to_date(const message& incoming) {
+  if (incoming.term != library.current_term || !own_term_committed())
+    return;
+  if (library.state == RAFT_LEADER && std::holds_alternative<append_result>(incoming.body))
+    up_to_date_at = now;
+  const auto* append = std::get_if<append_entries>(&incoming.body);
+  if (!append)
+    return;
+  if (commit_index >= append->leader_commit) {
+    up_to_date_at = now;
+    announced_commit.reset();
+  } else if (!announced_commit || commit_index >= announced_commit->first) {
+    // Under load a follower is always a little behind the newest announcement.
+    if (announced_commit)
+      up_to_date_at = std::max(up_to_date_at, announced_commit->second);
+    announced_commit = {append->leader_commit, now};
+  }
 }
 
 void implementation::note_leader(const message& incoming) {

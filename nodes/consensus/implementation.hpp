@@ -88,6 +88,7 @@ public:
   /// F13, and the end of an offer whose member has caught up.
   void step_append_result(message& incoming, effects& out);
   void note_leader(const message& incoming);
+  void note_up_to_date(const message& incoming);
 
   // -- what the library answers -------------------------------------------------------------------
 
@@ -147,6 +148,9 @@ public:
   /// The term in which the library's idea of the leader is right.
   uint64_t leader_term = 0;
   uint64_t leader_heard_at = 0;
+  uint64_t up_to_date_at = 0;
+  /// A leader's commit index that this replica has yet to reach, and when it was announced.
+  std::optional<std::pair<uint64_t, uint64_t>> announced_commit;
   /// The term that a sole voter began in order to lead.
   uint64_t sole_voter_term = 0;
   /// The leader, and its term, that this replica wants to succeed once its log is durable.

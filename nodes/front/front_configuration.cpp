@@ -86,6 +86,8 @@ std::optional<front_configuration> read_front(nodes::settings_file& file, uint32
       "listen",
       "must be HOST:PORT, such as 127.0.0.1:808{id}, where {id} is replaced by the node ID");
   from.optional_time("token-memory", 0, 60'000, out.token_memory_ms);
+  constexpr int64_t a_week_ms = an_hour_ms * 24 * 7;
+  from.optional_time("max-staleness", 0, a_week_ms, out.max_staleness_ms);
   from.optional_time("unready", 0, an_hour_ms, out.unready_ms);
   from.optional_time("drain", 0, an_hour_ms, out.drain_ms);
   from.optional_flag("public-reads", out.public_reads);

@@ -28,6 +28,9 @@ struct front_configuration {
   /// How long a token that was looked at is good without being looked at again, in milliseconds: so
   /// long a revoked one may still be used.
   int64_t token_memory_ms = 1'000;
+  /// For how long a replica without a leader still answers reads, in milliseconds; 0 for not at
+  /// all.
+  int64_t max_staleness_ms = 3'600'000;
   /// How long a front that is to end is unready before it takes no more connections, and how long
   /// it then waits for its responses to be taken, in milliseconds.
   int64_t unready_ms = 0;

@@ -88,7 +88,8 @@ private:
                                &beside_.runtime().routes(),
                                {beside_.spans(), config_.tracing.ratio},
                                [&node = beside_] { return node.is_stalled(); },
-                               [&node = beside_] { return node.may_serve(); }});
+                               [&node = beside_] { return node.may_serve(); },
+                               beside_.replica_reads()});
     if (!front) {
       if (std::exchange(last_failure_, front.error().text) != front.error().text)
         spdlog::error("the HTTP gateway failed to start: {}", front.error().text);

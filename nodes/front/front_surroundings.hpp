@@ -7,6 +7,11 @@
 #include <caf/fwd.hpp>
 
 #include <functional>
+#include <memory>
+
+namespace touchline::cluster {
+struct replica_reads;
+} // namespace touchline::cluster
 
 namespace touchline::front {
 
@@ -23,6 +28,8 @@ struct front_surroundings {
   std::function<bool()> is_stalled = {};
   /// False while the node may hold erased data that it has yet to purge; empty without a node.
   std::function<bool()> may_serve = {};
+  /// Null without a node of a cluster.
+  std::shared_ptr<const cluster::replica_reads> replicas = {};
 
   bool is_held_back() const { return may_serve && !may_serve(); }
 };

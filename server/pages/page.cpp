@@ -79,14 +79,20 @@ html footer_of(const page_league& league, const language& words) {
                   classed("p", "footer-links", {links})});
 }
 
+html stale_notice(const language& words) {
+  return classed("div", "banner",
+                 {words.text_of(phrase("page.stale", "This page may be out of date."))});
+}
+
 html body_of(const page& what, const language& words) {
   const auto& league = what.league;
   const auto home = league.pyramid.empty() ? "/" : path_of({"league", league.pyramid});
   const auto name = league.name.empty() ? "Touchline" : league.name;
   const auto top = classed("div", "top-row", {link(home, name, "logo"), menu_of(what, words)});
-  const auto frame = classed("div", "frame",
-                             {classed("header", "top", {top}), element("main", {}, {what.content}),
-                              footer_of(league, words)});
+  const auto frame
+    = classed("div", "frame",
+              {classed("header", "top", {top}), what.is_stale ? stale_notice(words) : html{},
+               element("main", {}, {what.content}), footer_of(league, words)});
   return element("div", {{"id", "app"}, {"class", "served"}}, {frame});
 }
 

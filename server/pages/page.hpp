@@ -44,6 +44,8 @@ struct page {
   std::string structured_data = {};
   page_league league = {};
   bool is_found = true;
+  /// It was read from replicas that have no leader.
+  bool is_stale = false;
 };
 
 /// `asked` is the parameter `language`, and `accepted` the header Accept-Language.

@@ -147,7 +147,9 @@ void add_cup_progress(nodes::optional_reads& reads, HomeCompetition& competition
 /// Reads the home page of one league.
 class home_reading {
 public:
-  explicit home_reading(nodes::league_access& access) : access_{access}, reads_{access} {}
+  home_reading(nodes::league_access& access, nodes::optional_reads::source from)
+    : access_{access},
+      reads_{access, std::move(from)} {}
 
   tl::expected<home_material, refusal> read(const std::string& pyramid) {
     describe(pyramid);
@@ -291,8 +293,18 @@ void keep_nearest_matches(LeagueHome& home) {
 }
 
 tl::expected<home_material, refusal> read_home_material(nodes::league_access& access,
+                                                        read_client& reader, consistency level,
                                                         const std::string& pyramid) {
-  return home_reading{access}.read(pyramid);
+  int64_t changed_ms = 0;
+  const auto ask = [&](uint32_t number, read_client::shared_message question) {
+    auto result = reader.wait_for(*catalogue_data::find(number), std::move(question), level);
+    changed_ms = std::max(changed_ms, result.changed_ms);
+    return std::move(result.reply);
+  };
+  auto out = home_reading{access, ask}.read(pyramid);
+  if (out)
+    out->changed_ms = changed_ms;
+  return out;
 }
 
 } // namespace touchline::front

@@ -4,6 +4,7 @@
 #include "messages/home.pb.h"
 #include "messages/runtime/error.hpp"
 #include "nodes/access/league_access.hpp"
+#include "nodes/front/client/read_client.hpp"
 
 #include <tl/expected.hpp>
 
@@ -26,11 +27,14 @@ struct home_material {
   /// For each division and cup, one entry of `competitions` with its whole table, and its own
   /// `results` and `fixtures`. They may belong to joined leagues, which have their own rules.
   std::vector<LeagueHome> parts;
+  /// Nothing in it is newer than this time, in milliseconds since 1970.
+  int64_t changed_ms = 0;
 };
 
 /// Reads the league that `pyramid` is or has joined. It reads one season of each competition, and
 /// nothing of other leagues. Blocks.
 tl::expected<home_material, refusal> read_home_material(nodes::league_access& access,
+                                                        read_client& reader, consistency level,
                                                         const std::string& pyramid);
 
 /// Keeps the latest `results` and the earliest `fixtures`, in that order.

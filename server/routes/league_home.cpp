@@ -97,16 +97,18 @@ LeagueHome compose_home(const home_material& material, const std::string& asked,
 
 } // namespace
 
-league_homes::league_homes(gateway& runtime, publications& published)
+league_homes::league_homes(gateway& runtime, nodes::league_access& access, consistency level,
+                           publications& published)
   : runtime_{runtime},
     published_{published},
-    materials_{thread_, runtime.time, 0,
-               [&runtime](const std::string& pyramid) -> std::optional<shared_material> {
-                 auto material = read_home_material(runtime.access, pyramid);
-                 if (!material)
-                   return std::nullopt;
-                 return std::make_shared<const home_material>(std::move(*material));
-               }} {}
+    materials_{
+      thread_, runtime.time, 0,
+      [&runtime, &access, level](const std::string& pyramid) -> std::optional<shared_material> {
+        auto material = read_home_material(access, runtime.reader, level, pyramid);
+        if (!material)
+          return std::nullopt;
+        return std::make_shared<const home_material>(std::move(*material));
+      }} {}
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void league_homes::find(const std::string& pyramid, const Grant& who, callback done) {
@@ -142,6 +144,10 @@ void league_homes::filter(const std::string& pyramid, const Grant& who, shared_m
                             return done(tl::unexpected{readable.error()});
                           if (!readable->contains(pyramid))
                             return done(tl::unexpected{removed_league()});
+                          for (const auto& [key, rules] : *readable)
+                            if (material->changed_ms > rules.covers_until_ms)
+                              return done(
+                                tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
                           done(compose_home(*material, pyramid, who, *readable));
                         });
 }

@@ -27,8 +27,9 @@ class league_homes {
 public:
   using callback = std::function<void(tl::expected<LeagueHome, problem>)>;
 
-  /// The arguments must outlive it.
-  league_homes(gateway& runtime, publications& published);
+  /// The arguments must outlive it. Entities are read at `level`, and the store through `access`.
+  league_homes(gateway& runtime, nodes::league_access& access, consistency level,
+               publications& published);
   league_homes(const league_homes&) = delete;
   league_homes& operator=(const league_homes&) = delete;
   ~league_homes() { close(); }

@@ -79,7 +79,7 @@ std::optional<refusal> forward_hide(league_services& services, const exchange& x
     const auto reply = services.base.client_for(x.sender())->ask(nodes::random_hex(id_bytes), copy);
     if (!reply.ok())
       return refusal{reply.code, reply.text};
-    services.published.note_command(*x.where.found->info, copy);
+    services.note_command(*x.where.found->info, copy);
   }
   return std::nullopt;
 }
@@ -133,7 +133,7 @@ bool league_hooks::serve_unknown_path(const shared_exchange& x) {
 }
 
 void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bool)> done) {
-  services_.open_to_all.admit(*x, std::move(done));
+  services_.open_to_all.admit(*x, services_.sources_for(*x), std::move(done));
 }
 
 void league_hooks::complete_grant(Grant stored, grant_callback done) {
@@ -185,7 +185,7 @@ void league_hooks::when_readable(const shared_exchange& x, std::function<void()>
 
 void league_hooks::note_command(const exchange& x) {
   const auto& info = *x.where.found->info;
-  services_.published.note_command(info, *x.message);
+  services_.note_command(info, *x.message);
   if (info.receivers.front().kind == "pyramid")
     services_.joined.forget();
 }
@@ -208,7 +208,7 @@ void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
     return warn_of_duplicates(services_, x, reply,
                               [this, x, reply, then] { conceal_answer(x, reply, then); });
   if (info.number == number_of<SiteGet>)
-    return services_.published.find_earlier_choice(
+    return services_.sources_for(*x).published.find_earlier_choice(
       subject_of(info, *x->message).pyramid,
       [this, x, seen = reply, then](bool has_chosen) mutable {
         if (Site site; has_chosen && site.ParseFromString(seen.body)) {
@@ -239,9 +239,10 @@ void league_hooks::conceal_answer(const shared_exchange& x, const answer& reply,
   auto about = subject_of(info, *x->message);
   if (sees_all(*x->holder, about.pyramid))
     return then(reply);
-  services_.published.find_filter(
+  services_.sources_for(*x).published.find_filter(
     published_address(info, *x->message), *info.reply_descriptor,
-    [x, about, seen = reply, then = std::move(then)](const publication& rules) mutable {
+    [this, x, about, seen = reply, then = std::move(then)](const publication& rules) mutable {
+      services_.note_staleness(*x, services_.sources_for(*x));
       touchline::filter_answer(*x->holder, *x->where.found->info, about, rules, seen.body);
       then(seen);
     });
@@ -287,6 +288,8 @@ void league_hooks::close() {
   services_.people_reader.close();
   services_.account_match_reader.close();
   services_.histories.close();
+  if (services_.from_replicas)
+    services_.from_replicas->close();
   services_.homes.close();
   services_.published.close();
 }

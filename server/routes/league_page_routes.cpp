@@ -56,12 +56,14 @@ http_response write_page(league_services& services, exchange& x) {
   const auto asked = query.find("language");
   const auto& words = pages::choose_language(asked == query.end() ? "" : asked->second,
                                              x.request.header("accept-language"));
-  auto page
-    = read_page({services, x.began}, pages::read_page_address(x.request.path), query, words);
+  const visitor_reads reads{services, x.began};
+  auto page = read_page(reads, pages::read_page_address(x.request.path), query, words);
   if (!page && page.error().code != NOT_FOUND && page.error().code != UNAUTHENTICATED)
     return page_without_content(services, x);
   if (!page)
     page = page_for_problem(page.error(), x, words);
+  services.note_staleness(x, reads.sources());
+  page->is_stale = x.stale_ms > 0;
   if (!page->is_found)
     x.request.headers.erase("if-none-match");
   auto out = page_response(
@@ -91,9 +93,10 @@ void serve_crest(league_services& services, const shared_exchange& x) {
   if (x->path.malformed || check_key(field_names::league_key, get->league()))
     return x->refuse(wrong(INVALID_ARGUMENT, "The path does not contain a valid league key."));
   services.when_shown(x, nodes::league_address(get->league()), [&services, x, get] {
-    services.base.client.ask(
-      "front/crest.get", *catalogue_data::find(number_of<CrestGet>), get,
-      [x](const answer& reply, int64_t) {
+    services.base.reader.ask(
+      *catalogue_data::find(number_of<CrestGet>), get, x->wanted, [x](const read_result& result) {
+        const auto& reply = result.reply;
+        x->stale_ms = std::max(x->stale_ms, result.stale_ms);
         Crest crest;
         if (!reply.ok() || !crest.ParseFromString(reply.body))
           return x->refuse(problem_of({reply.ok() ? DAMAGED : reply.code, reply.text}));
@@ -120,7 +123,7 @@ std::string origin_of(const exchange& x) {
 void serve_league_page(league_services& services, const shared_exchange& x) {
   auto& base = services.base;
   // The page is sent without content rather than wait for a leader or refuse the visitor.
-  if (base.access.partition_without_leader()
+  if ((!base.replicas && base.access.partition_without_leader())
       || base.limiter.take(base.caller_of(*x, std::nullopt), base.time.steady_ms()) != 0
       || !services.page_writer.post([&services, x] { x->respond(write_page(services, *x)); }))
     x->respond(page_without_content(services, *x));
@@ -144,8 +147,12 @@ void add_league_page_routes(route_list& routes, league_services& services) {
     {"GET", "/embed/{league}/{what}", "embedded-page", permission::anyone,
      on_worker(services.page_writer, std::bind_front(write_embedded_page, std::ref(services))),
      outside_api});
-  routes.add({"GET", "/v1/leagues/{league}/crest/image", "crest.image", permission::reader,
-              std::bind_front(serve_crest, std::ref(services)), outside_api});
+  auto& crest
+    = routes.add({"GET", "/v1/leagues/{league}/crest/image", "crest.image", permission::reader,
+                  std::bind_front(serve_crest, std::ref(services)), outside_api});
+  crest.reads_replicas = true;
+  // An image element cannot send the header.
+  crest.prepare = [](exchange& x) { x.wanted.level = consistency::replica; };
 }
 
 } // namespace touchline::front

@@ -169,7 +169,7 @@ private:
 } // namespace
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void search_leagues(gateway& runtime, league_directory& directory, const SearchRequest& request,
+void search_leagues(const league_sources& from, bool has_public_reads, const SearchRequest& request,
                     const Grant& who,
                     const std::function<void(tl::expected<SearchResults, problem>)>& done) {
   if (count_code_points(request.q()).value_or(SIZE_MAX) > max_search_code_points)
@@ -179,8 +179,8 @@ void search_leagues(gateway& runtime, league_directory& directory, const SearchR
                    "A search can have at most {limit} characters. Enter fewer words.",
                    {{"limit", max_search_code_points}}),
             "q")});
-  runtime.models.ask(
-    [&directory, request, rights = league_rights{who, runtime.config.public_reads}, done] {
+  from.models.ask(
+    [&directory = from.directory, request, rights = league_rights{who, has_public_reads}, done] {
       if (!directory.refresh_leagues())
         return false;
       done(directory_search{directory, request, rights}.run());

@@ -3,7 +3,7 @@
 
 #include "messages/home.pb.h"
 #include "nodes/front/dispatch/gateway.hpp"
-#include "server/routes/league_directory.hpp"
+#include "server/routes/league_sources.hpp"
 
 #include <cstddef>
 #include <functional>
@@ -17,7 +17,7 @@ inline constexpr std::size_t max_search_code_points = 100;
 
 /// Finds one page of what `who` may read; `Grant{}` is a visitor. Thread safe. Calls `done` at once
 /// or later, on any thread.
-void search_leagues(gateway& runtime, league_directory& directory, const SearchRequest& request,
+void search_leagues(const league_sources& from, bool has_public_reads, const SearchRequest& request,
                     const Grant& who,
                     const std::function<void(tl::expected<SearchResults, problem>)>& done);
 

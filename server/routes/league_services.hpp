@@ -9,6 +9,7 @@
 #include "server/routes/league_home.hpp"
 #include "server/routes/league_list.hpp"
 #include "server/routes/league_problems.hpp"
+#include "server/routes/league_sources.hpp"
 #include "server/routes/public_leagues.hpp"
 #include "server/routes/publications.hpp"
 #include "server/routes/shown_leagues.hpp"
@@ -45,6 +46,21 @@ public:
   /// Whether an account may read about the entity at an address. Blocks.
   bool is_shown(const Grant& who, const std::string& address);
 
+  /// For what every visitor may see, whoever asks.
+  league_sources public_sources();
+
+  /// The public sources for a visitor who accepts a replica; otherwise the leaders.
+  league_sources sources_for(const exchange& x);
+
+  /// Marks a response as stale if anything that was read for it may be.
+  void note_staleness(exchange& x, const league_sources& used) const;
+
+  /// The next request gets the league's rules as they are now.
+  void forget_rules(const std::string& pyramid);
+
+  /// See publications::note_command.
+  void note_command(const message_info& info, const google::protobuf::Message& body);
+
   gateway& base;
   league_index index;
   league_list leagues;
@@ -55,6 +71,8 @@ public:
   joined_leagues joined;
   public_leagues open_to_all;
   league_homes homes;
+  /// Null on a single server.
+  const std::unique_ptr<replica_services> from_replicas;
   worker importer;
   /// Ends a load that is under way.
   std::atomic<bool> is_closing = false;
@@ -73,6 +91,9 @@ public:
   std::atomic<uint64_t> pages_without_content = 0;
   /// Writes the HTML of pages.
   worker page_writer{max_waiting_pages};
+
+private:
+  league_sources leader_sources();
 };
 
 } // namespace touchline::front

@@ -12,7 +12,8 @@ namespace touchline::front {
 /// People must be able to read a privacy notice before they sign in, so a private league's texts
 /// are public too. A league without them, a removed one and an unused key all look the same.
 /// `pyramid` must be a valid key. `done` is called at once or later, on any thread.
-void find_legal_texts(league_services& services, const std::string& pyramid,
+void find_legal_texts(league_services& services, const league_sources& from,
+                      const std::string& pyramid,
                       const std::function<void(tl::expected<LegalTexts, problem>)>& done);
 
 } // namespace touchline::front

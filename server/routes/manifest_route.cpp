@@ -29,7 +29,7 @@ std::string manifest_of(const LeagueHome& league) {
 /// A private league gets the same manifest as one that does not exist. Other failures are reported,
 /// so that an installed app keeps its name.
 void serve_manifest(league_services& services, const shared_exchange& x) {
-  services.homes.find(
+  services.public_sources().homes.find(
     x->path.field("pyramid"), {}, [x](const tl::expected<LeagueHome, problem>& league) {
       if (league)
         return x->respond(

@@ -67,15 +67,15 @@ private:
   tl::expected<SearchResults, problem> search_for(const SearchRequest& request) const {
     return reads_
       .start<SearchResults>([&](const auto& done) {
-        auto& services = reads_.services();
-        search_leagues(services.base, services.directory, request, {}, done);
+        search_leagues(reads_.sources(), reads_.services().base.config.public_reads, request, {},
+                       done);
       })
       .get();
   }
 
   tl::expected<LeagueHome, problem> home_of(const std::string& pyramid) const {
     return reads_
-      .start<LeagueHome>([&](const auto& done) { reads_.services().homes.find(pyramid, {}, done); })
+      .start<LeagueHome>([&](const auto& done) { reads_.sources().homes.find(pyramid, {}, done); })
       .get();
   }
 
@@ -138,7 +138,7 @@ found_page page_reader::notices(const std::string& pyramid) const {
 found_page page_reader::legal(const pages::page_address& where) const {
   const auto texts = reads_
                        .start<LegalTexts>([&](const auto& done) {
-                         find_legal_texts(reads_.services(), where.key, done);
+                         find_legal_texts(reads_.services(), reads_.sources(), where.key, done);
                        })
                        .get();
   if (!texts)

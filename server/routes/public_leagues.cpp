@@ -18,9 +18,10 @@ std::string pyramid_in_path(const exchange& x) {
 
 } // namespace
 
-void public_leagues::admit(const exchange& x, std::function<void(bool)> done) {
+void public_leagues::admit(const exchange& x, const league_sources& from,
+                           std::function<void(bool)> done) {
   if (const auto pyramid = pyramid_in_path(x); !pyramid.empty())
-    return shown_.ask(pyramid, [done = std::move(done)](const auto& shown) {
+    return from.shown.ask(pyramid, [done = std::move(done)](const auto& shown) {
       done(shown && shown->disclosure.audience() == EVERYBODY);
     });
   if (x.operation != "league.list" && x.operation != "league.search"
@@ -28,9 +29,9 @@ void public_leagues::admit(const exchange& x, std::function<void(bool)> done) {
     return done(false);
   // The league that the list is asked about is read first, in case the index is still being built.
   auto query = x.request.query;
-  runtime_.models.ask(
-    [this, done, asked = take_parameter(query, "pyramid")] {
-      const auto found = index_.refresh(asked) ? index_.has_public_league() : std::nullopt;
+  from.models.ask(
+    [this, &index = from.index, done, asked = take_parameter(query, "pyramid")] {
+      const auto found = index.refresh(asked) ? index.has_public_league() : std::nullopt;
       if (!found)
         return false;
       has_any_ = *found;

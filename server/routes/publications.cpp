@@ -42,8 +42,9 @@ bool sets_audience(const message_info& info) {
 }
 
 publications::publications(nodes::league_access& league, shown_leagues& shown,
-                           const actors::clock& time)
+                           const actors::clock& time, const replica_client* replicas)
   : shown_{shown},
+    replicas_{replicas},
     facts_{league.store(),
            [&league](const std::string& address) { wait_for_records(league, address); }},
     standings_{thread_, time, shown_memory_ms,
@@ -62,11 +63,11 @@ void publications::find_access(
                                             const tl::expected<publication, problem>& shown) {
     if (!shown)
       return done(shown);
-    standings_.ask(address, [rules = *shown, done](const standing& found) mutable {
+    standings_.ask(address, [this, rules = *shown, done](const standing& found) mutable {
       if (!found)
         return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
       rules.is_removed = found->is_removed;
-      done(rules);
+      done(without_stale_parts(std::move(rules)));
     });
   });
 }
@@ -74,11 +75,14 @@ void publications::find_access(
 void publications::find_filter(const std::string& address, const google::protobuf::Descriptor& type,
                                std::function<void(const publication&)> done) {
   const auto pyramid = pyramid_of_address(address);
+  auto finish = [this, done = std::move(done)](const publication& rules) {
+    replicas_ ? done(without_stale_parts(rules)) : done(rules);
+  };
   auto with_people = [this, address, names_people = may_name_people(type),
-                      done = std::move(done)](publication rules) {
+                      finish = std::move(finish)](publication rules) {
     if (names_people)
-      return add_people(address, std::move(rules), done);
-    done(rules);
+      return add_people(address, std::move(rules), finish);
+    finish(rules);
   };
   shown_.ask(pyramid, [this, address, has_matches = may_hold_matches(type),
                        with_people](const tl::expected<publication, problem>& shown) {
@@ -91,6 +95,13 @@ void publications::find_filter(const std::string& address, const google::protobu
       with_people(std::move(rules));
     });
   });
+}
+
+publication publications::without_stale_parts(publication rules) const {
+  if (replicas_
+      && replicas_->staleness_since(std::chrono::steady_clock::now() - rules_lifetime) > 0)
+    withhold_people(rules);
+  return rules;
 }
 
 void publications::find_earlier_choice(const std::string& pyramid, std::function<void(bool)> done) {

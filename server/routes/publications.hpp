@@ -8,6 +8,7 @@
 #include "server/routes/shown_leagues.hpp"
 #include "server/routes/store_lookup.hpp"
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -21,11 +22,16 @@ std::string published_address(const message_info& info, const google::protobuf::
 /// Whether a command can change who may read a league.
 bool sets_audience(const message_info& info);
 
+/// The longest that anything read for a league's rules is cached.
+inline constexpr std::chrono::milliseconds rules_lifetime{2 * shown_memory_ms};
+
 /// Thread safe. Callbacks are called at once or later, on any thread.
 class publications {
 public:
-  /// `league` and `shown` must outlive it.
-  publications(nodes::league_access& league, shown_leagues& shown, const actors::clock& time);
+  /// The arguments must outlive it. If `league` and `shown` read from `replicas`, people are
+  /// withheld while any of the rules may be stale.
+  publications(nodes::league_access& league, shown_leagues& shown, const actors::clock& time,
+               const replica_client* replicas = nullptr);
   publications(const publications&) = delete;
   publications& operator=(const publications&) = delete;
   ~publications() { close(); }
@@ -58,12 +64,14 @@ public:
   uint64_t failed_lookups() const { return thread_.failures; }
 
 private:
+  publication without_stale_parts(publication rules) const;
   void add_people(const std::string& address, publication rules,
                   std::function<void(const publication&)> done);
   void add_careers(const std::string& pyramid, publication rules,
                    std::function<void(const publication&)> done);
 
   shown_leagues& shown_;
+  const replica_client* replicas_;
   /// Used on `thread_` only.
   nodes::privacy_facts facts_;
   lookup_thread thread_;

@@ -42,29 +42,35 @@ void serve_league_list(league_services& services, const shared_exchange& x) {
   if (!query)
     return x->refuse(query.error());
   const league_rights rights{*x->holder, x->config.public_reads};
-  services.base.ask_models(x, [&services, x, query = *query, rights] {
-    const auto page = services.leagues.page(query, rights);
+  const auto from = services.sources_for(*x);
+  const auto respond = [&services, from, x, query = *query, rights] {
+    const auto page = from.leagues.page(query, rights);
+    services.note_staleness(*x, from);
     if (page)
       x->respond(read_response(*page, x->request, x->is_for_everybody));
     return page != nullptr;
-  });
+  };
+  from.models.ask(respond, [x](const problem& why) { x->refuse(why); });
 }
 
 } // namespace
 
 void add_season_routes(route_list& routes, league_services& services) {
-  routes.add(
-    {"GET", "/v1/leagues", "league.list", permission::reader,
-     std::bind_front(serve_league_list, std::ref(services)),
-     route_description{
-       .summary
-       = "List the divisions and cups that have a season, grouped by league, one page at a time",
-       .parameters
-       = {{"pyramid", "query", "Only this league, and the league that it has joined"},
-          {"after", "query", "The value of `next` from the previous page"},
-          {"limit", "query", "The maximum number of divisions and cups, from 1 to 512", "integer"},
-          if_none_match},
-       .response = {"Leagues", json_schema::leagues_schema()}}});
+  routes
+    .add(
+      {"GET", "/v1/leagues", "league.list", permission::reader,
+       std::bind_front(serve_league_list, std::ref(services)),
+       route_description{
+         .summary
+         = "List the divisions and cups that have a season, grouped by league, one page at a time",
+         .parameters = {{"pyramid", "query", "Only this league, and the league that it has joined"},
+                        {"after", "query", "The value of `next` from the previous page"},
+                        {"limit", "query",
+                         "The maximum number of divisions and cups, from 1 to 512", "integer"},
+                        if_none_match},
+         .response = {"Leagues", json_schema::leagues_schema()}}})
+    .reads_replicas
+    = true;
 }
 
 } // namespace touchline::front

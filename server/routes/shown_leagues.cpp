@@ -18,13 +18,18 @@ bool is_of_old_node(const answer& x) {
 
 } // namespace
 
+void withhold_people(publication& rules) {
+  rules.people.Clear();
+  rules.people.set_shown(NO_NAMES);
+  rules.knows_struck = false;
+  rules.is_assumed = true;
+}
+
 const publication& shown_to_own() {
   static const publication out = [] {
     publication x;
     x.disclosure.set_audience(OWN_ACCOUNTS);
-    x.people.set_shown(NO_NAMES);
-    x.knows_struck = false;
-    x.is_assumed = true;
+    withhold_people(x);
     return x;
   }();
   return out;
@@ -51,17 +56,23 @@ void shown_leagues::forget(const std::string& pyramid) {
 void shown_leagues::fetch(const std::string& pyramid, disclosure_callback done) {
   auto get = std::make_shared<LeagueGet>();
   get->set_league(pyramid);
-  client_.ask("league-rules", *catalogue_data::find(number_of<LeagueGet>), std::move(get),
-              [this, pyramid, done = std::move(done)](const answer& x, int64_t retry_after_ms) {
+  client_.ask(*catalogue_data::find(number_of<LeagueGet>), std::move(get), {level_},
+              [this, pyramid, done = std::move(done)](const read_result& result) {
+                const auto& x = result.reply;
                 LeagueRules rules;
                 if (!is_of_old_node(x) && (!x.ok() || !rules.ParseFromString(x.body))) {
                   auto why = problem_of(
                     {x.ok() ? DAMAGED : x.code,
                      x.ok() ? "The server could not decode the league's rules." : x.text});
-                  why.retry_after_ms = retry_after_ms;
+                  why.retry_after_ms = result.retry_after_ms;
                   return done(tl::unexpected{std::move(why)});
                 }
-                fetch_people(pyramid, rules.disclosure(), done);
+                if (result.stale_ms == 0)
+                  return fetch_people(pyramid, rules.disclosure(), done);
+                publication last{rules.disclosure(), {}};
+                withhold_people(last);
+                last.covers_until_ms = time_.now_ms() - result.stale_ms + shown_memory_ms;
+                done(std::move(last));
               });
 }
 
@@ -70,14 +81,13 @@ void shown_leagues::fetch_people(const std::string& pyramid, const Disclosure& d
                                  disclosure_callback done) {
   auto get = std::make_shared<PeopleRulesGet>();
   get->set_league(pyramid);
-  client_.ask("league-people", *catalogue_data::find(number_of<PeopleRulesGet>), std::move(get),
-              [this, pyramid, disclosure, done = std::move(done)](const answer& x, int64_t) {
+  client_.ask(*catalogue_data::find(number_of<PeopleRulesGet>), std::move(get), {level_},
+              [this, pyramid, disclosure, done = std::move(done)](const read_result& result) {
+                const auto& x = result.reply;
                 publication shown{disclosure, {}};
-                if (!is_of_old_node(x) && (!x.ok() || !shown.people.ParseFromString(x.body))) {
-                  shown.people = shown_to_own().people;
-                  shown.knows_struck = false;
-                  shown.is_assumed = true;
-                }
+                if (result.stale_ms > 0
+                    || (!is_of_old_node(x) && (!x.ok() || !shown.people.ParseFromString(x.body))))
+                  withhold_people(shown);
                 if (shown.people.shown() != NO_NAMES && !shown.people.youth_names())
                   return fetch_youth(pyramid, std::move(shown), done);
                 remember(pyramid, shown);
@@ -90,11 +100,13 @@ void shown_leagues::fetch_youth(const std::string& pyramid, publication shown,
   auto get = std::make_shared<YouthGet>();
   get->set_league(pyramid);
   client_.ask(
-    "league-youth", *catalogue_data::find(number_of<YouthGet>), std::move(get),
-    [this, pyramid, shown = std::move(shown), done = std::move(done)](const answer& x, int64_t) {
+    *catalogue_data::find(number_of<YouthGet>), std::move(get), {level_},
+    [this, pyramid, shown = std::move(shown), done = std::move(done)](const read_result& result) {
+      const auto& x = result.reply;
       auto all = shown;
       auto youth = std::make_shared<YouthCompetitions>();
-      if (!is_of_old_node(x) && (!x.ok() || !youth->ParseFromString(x.body))) {
+      if (result.stale_ms > 0
+          || (!is_of_old_node(x) && (!x.ok() || !youth->ParseFromString(x.body)))) {
         all.people.set_shown(NO_NAMES);
         all.is_assumed = true;
       } else if (!youth->competitions().empty()) {

@@ -3,7 +3,7 @@
 
 #include "actors/runtime/recent_table.hpp"
 #include "messages/publication.hpp"
-#include "nodes/front/client/guarded_client.hpp"
+#include "nodes/front/client/read_client.hpp"
 #include "nodes/front/http/problem.hpp"
 
 #include <tl/expected.hpp>
@@ -26,13 +26,20 @@ inline constexpr int64_t shown_patience_ms = 2'000;
 /// What a pyramid shows as long as nobody knows what: nothing to others.
 const publication& shown_to_own();
 
+/// Hides people's names and free text, as when the rules about them are unknown.
+void withhold_people(publication& rules);
+
 /// Told what a pyramid shows, or why nobody knows.
 using disclosure_callback = std::function<void(tl::expected<publication, problem>)>;
 
 /// Thread safe.
 class shown_leagues {
 public:
-  shown_leagues(guarded_client& client, const actors::clock& time) : client_{client}, time_{time} {}
+  /// At the level `replica` the rules can be stale. See `publication::covers_until_ms`.
+  shown_leagues(read_client& client, consistency level, const actors::clock& time)
+    : client_{client},
+      level_{level},
+      time_{time} {}
 
   /// `done` is called at once or later, on any thread.
   void ask(const std::string& pyramid, disclosure_callback done);
@@ -58,7 +65,8 @@ private:
   void fetch_youth(const std::string& pyramid, publication shown, disclosure_callback done);
   void remember(const std::string& pyramid, const publication& shown);
 
-  guarded_client& client_;
+  read_client& client_;
+  const consistency level_;
   const actors::clock& time_;
   std::mutex mutex_;
   actors::recent_table<remembered> known_{max_shown_leagues};

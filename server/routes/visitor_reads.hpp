@@ -45,6 +45,7 @@ public:
   /// `began` is when the request arrived.
   visitor_reads(league_services& services, std::chrono::steady_clock::time_point began)
     : services_{services},
+      sources_{services.public_sources()},
       deadline_{began + page_deadline} {}
 
   /// A private league gives UNAUTHENTICATED, and a removed one NOT_FOUND.
@@ -67,6 +68,7 @@ public:
   }
 
   league_services& services() const noexcept { return services_; }
+  const league_sources& sources() const noexcept { return sources_; }
 
 private:
   using shared_message = std::shared_ptr<google::protobuf::Message>;
@@ -77,6 +79,7 @@ private:
                    const std::function<void(const shared_reply&)>& done) const;
 
   league_services& services_;
+  league_sources sources_;
   std::chrono::steady_clock::time_point deadline_;
 };
 

@@ -12,13 +12,21 @@ class optional_reads {
 public:
   explicit optional_reads(league_access& access) : client_{access} {}
 
+  /// Answers the read with a number of the catalogue. Blocks.
+  using source = std::function<answer(uint32_t, std::shared_ptr<const google::protobuf::Message>)>;
+
+  /// Reads from `from` instead of the leaders.
+  optional_reads(league_access& access, source from) : client_{access}, source_{std::move(from)} {}
+
   /// An empty answer if the subject does not exist, if the caller may not see it, or if the cluster
   /// does not take the message until its upgrade is finished.
   template <class Reply, class Message>
   Reply read(Message question) {
     if (failure_)
       return {};
-    auto reply = client_.read<Reply>(std::move(question));
+    auto reply = source_ ? parse_reply<Reply>(source_(
+                   number_of<Message>, std::make_shared<const Message>(std::move(question))))
+                         : client_.read<Reply>(std::move(question));
     if (reply)
       return std::move(*reply);
     if (const auto code = reply.error().code;
@@ -48,6 +56,7 @@ public:
 
 private:
   season_client client_;
+  source source_;
   std::optional<refusal> failure_;
 };
 

@@ -23,6 +23,18 @@ namespace touchline::nodes {
 std::string command_id(const std::string& scope, uint32_t number,
                        const google::protobuf::Message& message);
 
+/// The body of an answer, or its refusal.
+template <class Reply>
+tl::expected<Reply, refusal> parse_reply(const answer& reply) {
+  Reply body;
+  if (!reply.ok())
+    return tl::unexpected{refusal{reply.code, reply.text}};
+  if (!body.ParseFromString(reply.body))
+    return tl::unexpected{
+      refusal{DAMAGED, "The reply to " + body.GetTypeName() + " could not be parsed."}};
+  return body;
+}
+
 /// Sends commands and reads to a league system. Belongs to one thread. The first refusal ends what
 /// is being sent: later calls of `send` do nothing until `finish` has told it.
 class season_client {
@@ -63,13 +75,7 @@ public:
                  [&reply](const answer& x) { reply = x; });
     if (auto done = finish(); !done)
       return tl::unexpected{done.error()};
-    Reply body;
-    if (!reply.ok())
-      return tl::unexpected{refusal{reply.code, reply.text}};
-    if (!body.ParseFromString(reply.body))
-      return tl::unexpected{
-        refusal{DAMAGED, "The reply to " + body.GetTypeName() + " could not be parsed."}};
-    return body;
+    return parse_reply<Reply>(reply);
   }
 
   /// Keeps a refusal for `finish`, unless there is one already.

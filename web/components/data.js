@@ -79,7 +79,7 @@ export function setPathRules(own) {
 /** @param {Promise<SavedReads | undefined>} store Gets the answers so far, and all later ones. */
 export function setSavedReads(store) {
   saved = store;
-  for (const x of known.values()) if (x.data) saved.then(y => y?.save(x));
+  for (const x of known.values()) if (x.data && !x.isStale) saved.then(y => y?.save(x));
 }
 
 /** The page is drawn from here on: what it reads now is in sight. */
@@ -164,7 +164,12 @@ export const load = x => (x.loading ? x.request : (x.request = request(x)));
 
 const fetchReply = ({ url, etag }) =>
   fetch(url, {
-    headers: { Accept: 'application/json', ...headers(), ...(etag && { 'If-None-Match': etag }) },
+    headers: {
+      Accept: 'application/json',
+      // A signed-in user asks the leader, whose view of their rights is never stale.
+      ...(holder() ? headers() : { 'Touchline-Consistency': 'replica' }),
+      ...(etag && { 'If-None-Match': etag })
+    },
     signal: abortAfter(patienceMs),
     cache: 'no-store'
   });
@@ -173,14 +178,16 @@ const isPassing = problem => problem?.status >= 500 || problem?.status === 429;
 
 /** Whether the reply has changed the source. Throws if the server could not answer. */
 async function take(x, reply, token) {
-  const changed = reply.status !== 304 || x.problem !== null;
+  const isStale = reply.headers.has('Touchline-Stale');
+  const changed = reply.status !== 304 || x.problem !== null || isStale !== x.isStale;
+  x.isStale = isStale;
   if (reply.ok) {
     x.data = await reply.json();
     x.etag = reply.headers.get('ETag');
   }
   if (reply.ok || reply.status === 304) {
     Object.assign(x, { problem: null, seen: Date.now(), isSaved: false, token });
-    saved?.then(y => y?.save(x));
+    if (!isStale) saved?.then(y => y?.save(x));
     return changed;
   }
   // Some proxies answer 404 while the server is down.
@@ -245,6 +252,9 @@ const inSight = () => [...before, ...wanted].map(x => known.get(x)).filter(x => 
 /** Whether the page shows data that may be out of date, because the server does not answer. */
 export const isOffline = () => connection.state === 'lost' || inSight().some(x => x.isSaved);
 
+/** Whether the page shows data from a server that has lost contact with its cluster. */
+export const isShownStale = () => inSight().some(x => x.isStale);
+
 /** When the oldest data in sight came from the server; Infinity if there is none. */
 export const shownAsOf = () => Math.min(...inSight().filter(x => !isLasting(x)).map(x => x.seen));
 
@@ -285,6 +295,7 @@ const isSlow = x =>
 const isLasting = x =>
   x.data &&
   !x.isSaved &&
+  !x.isStale &&
   (x.isOver || x.url === '/openapi.json' || (x.url === '/v1/first-account' && x.data.open === false));
 
 const isDue = x =>

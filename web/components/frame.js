@@ -1,6 +1,6 @@
 // What every page has around its content.
 import { button, Component, div, el, span, strong } from './elements.js';
-import { connection, isOffline, refresh, shownAsOf } from './data.js';
+import { connection, isOffline, isShownStale, refresh, shownAsOf } from './data.js';
 import { dayAndTime } from './formats.js';
 import { texts } from './language.js';
 import { heading, notice } from './pieces.js';
@@ -22,9 +22,12 @@ class Countdown extends Component {
   }
 }
 
+/** Says that the server could not confirm the data. */
+export const staleBanner = () => isShownStale() && div({ class: 'banner', role: 'alert' }, texts.frame.stale);
+
 /** Says that the connection is lost, and how old the data is. */
 export function Banner() {
-  if (!isOffline()) return null;
+  if (!isOffline()) return staleBanner();
   const asOf = shownAsOf();
   return div(
     { class: 'banner', role: 'alert' },

@@ -8,6 +8,7 @@ export const common = {
 
   frame: {
     isFrom: time => ` Offline copy, as of ${time}.`,
+    stale: 'This page may be out of date.',
     next: 'Trying again in ',
     now: 'Try now',
     account: name => `Account ${name}`,

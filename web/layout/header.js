@@ -1,6 +1,6 @@
 // The top of every page, on screen and on paper.
 import { holder } from '../components/account.js';
-import { connection, isStreaming, read, redraw } from '../components/data.js';
+import { connection, isShownStale, isStreaming, read, redraw } from '../components/data.js';
 import { a, circle, div, el, header, path, span, strong, svg, unseen } from '../components/elements.js';
 import { accountIcon } from '../components/frame.js';
 import { texts } from '../components/language.js';
@@ -49,7 +49,7 @@ const Logo = ({ scope }) =>
 function Live() {
   const { frame } = texts;
   const [kind, words, whole] =
-    connection.state === 'lost'
+    connection.state === 'lost' || isShownStale()
       ? ['lost', frame.offline, frame.lost]
       : isStreaming()
         ? ['live', frame.live, frame.streaming]

@@ -26,6 +26,7 @@ export const german = {
 
   frame: {
     isFrom: time => ` Offline, Stand: ${time} Uhr.`,
+    stale: 'Diese Seite ist möglicherweise nicht aktuell.',
     next: 'Nächster Versuch in ',
     now: 'Jetzt versuchen',
     account: name => `Konto ${name}`,

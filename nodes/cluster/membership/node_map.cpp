@@ -63,6 +63,8 @@ void node_actor::take_map(ClusterMap map) {
 }
 
 void node_actor::act_by_map() {
+  if (environment_->replica_reader)
+    send(environment_->replica_reader, map_);
   // The higher id calls the lower. But nobody finds a node that has moved until the map says where.
   const auto& self = environment_->self;
   const auto* known = find_node(map_, self.id());

@@ -5,6 +5,7 @@
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/admin/store_reader.hpp"
+#include "nodes/cluster/reads/replica_reads.hpp"
 
 #include <utility>
 
@@ -88,6 +89,11 @@ caf::result<Reply> node_actor::serve_partition(const PartitionQuery& x) {
   if (x.about_case() == PartitionQuery::kStore) {
     auto promise = make_response_promise();
     promise.delegate(reader_, store_question{x.partition(), x.store()});
+    return promise;
+  }
+  if (x.has_read() && environment_->replica_reader) {
+    auto promise = make_response_promise();
+    promise.delegate(environment_->replica_reader, replica_question{x.partition(), x.read()});
     return promise;
   }
   if (x.about_case() == PartitionQuery::kDropDeadLetter && !here)

@@ -8,6 +8,7 @@
 #include "nodes/cluster/admin/store_reader.hpp"
 #include "nodes/cluster/peers/socket_loop.hpp"
 #include "nodes/cluster/peers/tls_sessions.hpp"
+#include "nodes/cluster/reads/replica_reads.hpp"
 
 #include <caf/init_global_meta_objects.hpp>
 #include <caf/io/middleman.hpp>
@@ -49,10 +50,10 @@ void register_cluster_types() {
     caf::io::middleman::init_global_meta_objects();
     caf::openssl::manager::init_global_meta_objects();
     namespace block = caf::id_block;
-    register_type_id_blocks<block::touchline_cluster, block::touchline_replica,
-                            block::touchline_peer, block::touchline_peer_owner,
-                            block::touchline_node, block::touchline_store_reader,
-                            block::touchline_client>();
+    register_type_id_blocks<
+      block::touchline_cluster, block::touchline_replica, block::touchline_peer,
+      block::touchline_peer_owner, block::touchline_node, block::touchline_store_reader,
+      block::touchline_replica_progress, block::touchline_replica_reads, block::touchline_client>();
   });
 }
 

@@ -180,6 +180,8 @@ std::optional<refusal> program_rights::check_question(const Request& x) const {
     return std::nullopt;
   if (x.partition().about_case() == PartitionQuery::kContent)
     return refusal{FORBIDDEN, "Only nodes can fetch partition snapshots; clients cannot."};
+  if (x.partition().has_read())
+    return refusal{FORBIDDEN, "Only nodes can read from a replica; clients cannot."};
   if (x.partition().about_case() != PartitionQuery::kStore)
     return std::nullopt;
   nodes::StoreQuery query;

@@ -1,6 +1,7 @@
 // Since when partitions have had no leader, for those who must not wait to hear it.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 #include <optional>
@@ -39,6 +40,11 @@ public:
       if (is_lost(i, now_ms))
         return i;
     return std::nullopt;
+  }
+
+  /// Whether no partition is without a leader, even for a moment.
+  bool are_all_led() const {
+    return std::ranges::all_of(lost_ms_, [](const auto& x) { return x == never; });
   }
 
 private:

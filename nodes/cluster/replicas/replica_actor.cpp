@@ -110,6 +110,7 @@ caf::behavior replica_actor::make_behavior() {
           [this](content_arrived& x) { take_piece(x); },
           [this](const content_request& x) { return give_content(x.query); },
           [this](replica_status_query) { return status(); },
+          [this](const progress_query& x) { return progress(x); },
           [this](read_point_query) {
             auto promise = make_response_promise();
             wait_for_content(promise);
@@ -191,6 +192,7 @@ void replica_actor::start_core(consensus::stored_state stored) {
 }
 
 void replica_actor::leave_core(const refusal& why) {
+  ++signals().content_version;
   if (std::exchange(leading_, false))
     environment_->runtime->follow(partition_, why);
   runs_entities_ = false;
@@ -366,6 +368,7 @@ void replica_actor::tell() {
       && news.voters == told_.voters)
     return;
   told_ = news;
+  signals().leader = consensus::node_of(news.leader);
   environment_->tell(news);
 }
 
@@ -936,6 +939,7 @@ void replica_actor::take_piece(content_arrived& x) {
 }
 
 void replica_actor::unpack() {
+  ++signals().content_version;
   auto step = transfer_.unpack();
   if (!step) {
     stop(step.error());
@@ -1023,11 +1027,7 @@ void replica_actor::wait_for_content(caf::response_promise promise) {
     return;
   }
   readers_.push_back({core_->commit_index(), std::move(promise)});
-  // What is on its way lazily goes now.
-  storage::write_batch hurry;
-  hurry.put_replica(group_, probe_field, {});
-  write(std::move(hurry), urgency::now, {});
-  settle();
+  write_content_now();
 }
 
 // -- members --------------------------------------------------------------------------------------

@@ -20,6 +20,7 @@
 #include "nodes/cluster/replicas/purge_marker.hpp"
 #include "nodes/cluster/replicas/replica_messages.hpp"
 #include "nodes/cluster/replicas/replica_options.hpp"
+#include "nodes/cluster/replicas/replica_progress.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "nodes/cluster/replicas/replicated_log.hpp"
 #include "storage/writer.hpp"
@@ -27,6 +28,7 @@
 #include <caf/event_based_actor.hpp>
 #include <caf/response_promise.hpp>
 
+#include <array>
 #include <atomic>
 #include <deque>
 #include <functional>
@@ -76,6 +78,9 @@ struct replica_environment {
   std::shared_ptr<log_reaches> reaches = std::make_shared<log_reaches>();
   std::shared_ptr<log_histories> histories = std::make_shared<log_histories>();
   std::shared_ptr<purge_state> purge = std::make_shared<purge_state>();
+  /// By partition.
+  std::shared_ptr<std::array<replica_signals, max_partitions>> signals
+    = std::make_shared<std::array<replica_signals, max_partitions>>();
   /// Told whenever something changes. Thread safe.
   std::function<void(const replica_news&)> tell;
   std::shared_ptr<std::atomic<int64_t>> running = std::make_shared<std::atomic<int64_t>>(0);
@@ -226,6 +231,9 @@ private:
   void dissolved();
   Reply give_content(const ContentQuery& query);
   void wait_for_content(caf::response_promise promise);
+  void write_content_now();
+  replica_progress progress(const progress_query& query);
+  replica_signals& signals() const { return environment_->signals->at(partition_); }
 
   // -- old entries --------------------------------------------------------------------------------
 

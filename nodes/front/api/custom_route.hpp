@@ -88,6 +88,8 @@ struct custom_route {
   std::optional<route_description> description;
   /// Only a route for anyone can be exempt from the rate limit.
   bool is_rate_limited = true;
+  /// Whether it can be answered from replicas. If not, leaders answer a request that allows them.
+  bool reads_replicas = false;
   /// A body limit above the usual one, for accounts that belong to no tenant; 0 for none.
   size_t upload_bytes = 0;
   /// Runs before the permission is checked; may be empty.

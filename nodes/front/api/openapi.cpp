@@ -291,6 +291,14 @@ json operation_of(const custom_route& x) {
                           {"required", std::string_view{parameter.in} == "path"},
                           {"description", parameter.description},
                           {"schema", {{"type", parameter.type}}}});
+  if (x.reads_replicas)
+    parameters.push_back(
+      {{"name", "Touchline-Consistency"},
+       {"in", "header"},
+       {"required", false},
+       {"description", "With `replica`, a visitor is also answered while partitions have no "
+                       "leader. Such a response has the header Touchline-Stale."},
+       {"schema", {{"type", "string"}, {"enum", json::array({"leader", "replica"})}}}});
   auto schema = about.response.name.empty() ? json_schema::text() : reference(about.response.name);
   json answer{{"description", about.summary},
               {"content", content(std::move(schema), about.content_type.c_str())}};

@@ -85,10 +85,13 @@ bool dispatcher::handle_custom(const shared_exchange& x) {
       x->path = std::move(*found);
       if (route.prepare)
         route.prepare(*x);
-      if (const auto why = x->where.found ? std::nullopt : check_combined_read(x->wanted))
+      if (const auto why = check_combined_read(x->wanted)) {
         x->refuse(*why);
-      else
-        authorize(services_, hooks_, x, route);
+        return true;
+      }
+      if (!route.reads_replicas)
+        x->wanted = {};
+      authorize(services_, hooks_, x, route);
       return true;
     }
     methods.emplace_back(route.method);

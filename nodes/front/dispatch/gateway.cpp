@@ -21,6 +21,10 @@ gateway::gateway(nodes::league_access& cluster, const nodes::identity_key& clust
                ? std::make_unique<async_client>(*around.node, *around.routes, time, config.client)
                : nullptr},
     client{*reads, commands ? *commands : *reads, time, config.breaker},
+    replicas{around.replicas
+               ? std::make_unique<replica_client>(around.replicas, config.max_staleness_ms)
+               : nullptr},
+    reader{cluster, client, replicas.get()},
     tokens{client, key, time, config.token_memory_ms} {}
 
 shared_exchange gateway::begin(http_request request, reply_function reply) {
@@ -67,6 +71,8 @@ void gateway::close_readers() {
 
 void gateway::close() {
   close_readers();
+  if (replicas)
+    replicas->close();
   // Answers to reads can still lead to commands.
   reads.reset();
   commands.reset();

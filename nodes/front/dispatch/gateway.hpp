@@ -5,6 +5,7 @@
 #include "nodes/front/accounts/account_index.hpp"
 #include "nodes/front/accounts/gatekeeper.hpp"
 #include "nodes/front/client/guarded_client.hpp"
+#include "nodes/front/client/read_client.hpp"
 #include "nodes/front/dispatch/exchange.hpp"
 #include "nodes/front/front_surroundings.hpp"
 #include "nodes/front/models/model_keeper.hpp"
@@ -62,6 +63,10 @@ struct gateway {
   std::unique_ptr<async_client> commands;
   /// Sends messages without blocking.
   guarded_client client;
+  /// Null on a single server.
+  const std::unique_ptr<replica_client> replicas;
+  /// Sends reads at a consistency level.
+  read_client reader;
   gatekeeper tokens;
   model_keeper models{access};
   /// For queries of `models` only.

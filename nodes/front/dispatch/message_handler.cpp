@@ -48,7 +48,7 @@ void message_handler::serve(const shared_exchange& x) {
     return x->refuse(problem_of(*forbidden));
   }
   if (info.mode == message_mode::read)
-    return hooks_.when_readable(x, [this, x] { ask(x, "front/" + x->where.found->info->name); });
+    return hooks_.when_readable(x, [this, x] { send_read(x); });
   if (auto why = hooks_.check_command(*x))
     return x->refuse(*why);
   auto id = command_id(x->request);
@@ -114,9 +114,18 @@ void message_handler::ask(const shared_exchange& x, std::string id) {
     [this, x](const answer& reply, int64_t retry_after_ms) {
       take_answer(x, reply, retry_after_ms);
     },
+    x->trace.traceparent(), x->sender());
+}
+
+void message_handler::send_read(const shared_exchange& x) {
+  services_.reader.ask(
+    *x->where.found->info, x->message, x->wanted,
+    [this, x](const read_result& result) {
+      x->stale_ms = std::max(x->stale_ms, result.stale_ms);
+      take_answer(x, result.reply, result.retry_after_ms);
+    },
     // A read leaves no record that could carry it.
-    services_.around.traces.spans || !x->is_reading ? x->trace.traceparent() : std::string{},
-    x->is_reading ? origin{} : x->sender(), x->wanted.level == consistency::linearizable);
+    services_.around.traces.spans ? x->trace.traceparent() : std::string{});
 }
 
 void message_handler::take_answer(const shared_exchange& x, const answer& reply,

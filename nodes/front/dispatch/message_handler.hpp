@@ -25,6 +25,7 @@ private:
   void check_account_deletion(const shared_exchange& x, std::string id);
   void check_condition(const shared_exchange& x, std::string id);
   void ask(const shared_exchange& x, std::string id);
+  void send_read(const shared_exchange& x);
   void take_answer(const shared_exchange& x, const answer& reply, int64_t retry_after_ms);
   void finish_command(const shared_exchange& x, const answer& reply);
   void finish_read(const shared_exchange& x, const answer& reply);

@@ -63,7 +63,7 @@ void model_keeper::close() {
 }
 
 void model_keeper::ask(query run, failure_callback fail) {
-  const bool has_leaders = !access_.partition_without_leader();
+  const bool has_leaders = !follows_logs_ || !access_.partition_without_leader();
   std::unique_lock guard{mutex_};
   const bool is_full = waiting_ >= max_model_queries;
   if (is_full || is_closed_ || !has_leaders) {
@@ -102,7 +102,7 @@ void model_keeper::run() {
   int64_t next_poll_ms = 0;
   for (bool is_busy = true; take_queries(fresh, is_busy);) {
     if (!fresh.empty() || !is_busy || keeper_time_ms() >= next_poll_ms) {
-      if (!catch_up()) {
+      if (!(follows_logs_ ? catch_up() : expire_models(!fresh.empty()))) {
         refuse_all(fresh);
         is_busy = false;
         continue;
@@ -167,6 +167,8 @@ void model_keeper::refuse_all(std::deque<waiting_query>& queries) {
 /// One turn for the unfinished queries, or else for the background. True if there is more to do.
 bool model_keeper::work() {
   begin_turn(true);
+  if (unfinished_.empty() && !follows_logs_)
+    return false;
   if (unfinished_.empty()) {
     has_failed_ = false;
     const auto now_ms = keeper_time_ms();
@@ -199,6 +201,23 @@ bool model_keeper::has_time() {
 bool model_keeper::note_failure() {
   has_failed_ = true;
   return false;
+}
+
+/// Models outlive their time while a query is still reading them, up to its timeout.
+bool model_keeper::expire_models(bool has_queries) {
+  if (keeper_time_ms() < expires_ms_ + (unfinished_.empty() ? 0 : model_query_timeout_ms))
+    return true;
+  if (std::exchange(expires_ms_, 0) != 0)
+    for (auto* model : models_) {
+      model->clear();
+      model->stale_.clear();
+    }
+  if (!has_queries && unfinished_.empty())
+    return true;
+  if (!std::ranges::all_of(models_, &read_model::restart))
+    return false;
+  expires_ms_ = keeper_time_ms() + model_lifetime_ms;
+  return true;
 }
 
 // -- the logs -------------------------------------------------------------------------------------

@@ -26,6 +26,16 @@ inline constexpr int64_t model_query_timeout_ms = 8'000;
 /// How often the logs are read while there are no queries.
 inline constexpr int64_t model_poll_ms = 250;
 
+/// How long models that do not follow the logs are used before they are built again.
+inline constexpr int64_t model_lifetime_ms = 2'000;
+
+/// How a keeper's models stay up to date.
+enum class model_upkeep : uint8_t {
+  follow_logs,
+  /// They are read when a query needs them, and then expire. This needs no leaders.
+  expire
+};
+
 /// One thread does all the work, so models need no locks. Thread safe.
 class model_keeper final : public model_host {
 public:
@@ -35,7 +45,10 @@ public:
   using failure_callback = std::function<void(const problem&)>;
 
   /// `access` must outlive it.
-  explicit model_keeper(nodes::league_access& access) : access_{access} {}
+  explicit model_keeper(nodes::league_access& access,
+                        model_upkeep upkeep = model_upkeep::follow_logs)
+    : access_{access},
+      follows_logs_{upkeep == model_upkeep::follow_logs} {}
   model_keeper(const model_keeper&) = delete;
   model_keeper& operator=(const model_keeper&) = delete;
   ~model_keeper() override { close(); }
@@ -64,6 +77,7 @@ private:
   void run();
   bool take_queries(std::deque<waiting_query>& out, bool is_busy);
   bool catch_up();
+  bool expire_models(bool has_queries);
   bool read_logs(const log_indexes& target);
   void deliver(const cluster::TailBatch& batch);
   bool restart_models();
@@ -80,6 +94,7 @@ private:
   bool note_failure() override;
 
   nodes::league_access& access_;
+  const bool follows_logs_;
   std::vector<read_model*> models_;
 
   std::mutex mutex_;
@@ -101,6 +116,8 @@ private:
   log_indexes seen_;
   /// Since when a log has been shorter than `seen_` says.
   std::optional<int64_t> ahead_since_ms_;
+  /// Of models that do not follow the logs; 0 while they are empty.
+  int64_t expires_ms_ = 0;
   /// Queries that need more than one turn.
   std::deque<waiting_query> unfinished_;
   /// Set by the turn's first read.

@@ -1,0 +1,61 @@
+// Read-only copies of entities, built from a node's own store and kept up to date with it.
+#pragma once
+
+#include "actors/runtime/entity.hpp"
+#include "actors/runtime/read_cache.hpp"
+#include "actors/runtime/recent_table.hpp"
+#include "nodes/cluster/cluster.pb.h"
+#include "nodes/records/stream_follower.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string>
+
+namespace touchline::cluster {
+
+/// Copies on one node. The least recently used one is dropped, and loaded again when it is needed.
+inline constexpr std::size_t max_entity_copies = 1'024;
+
+/// Not thread safe.
+class entity_copies {
+public:
+  /// `store` must outlive it.
+  entity_copies(const storage::store& store, actors::entity_kinds kinds)
+    : store_{store},
+      kinds_{std::move(kinds)} {}
+
+  /// Answers a read from what the store holds now, as the entity would. Fails if the leader has to
+  /// answer instead. A copy that was made at another `content_version` is loaded again.
+  tl::expected<ReplicaAnswer, refusal> read(const ReplicaRead& question, header head,
+                                            uint64_t content_version);
+
+  void clear() { copies_ = actors::recent_table<entity_copy>{max_entity_copies}; }
+
+  std::size_t size() const noexcept { return copies_.size(); }
+
+private:
+  struct entity_copy {
+    /// Null until it is loaded, and after a failure.
+    std::unique_ptr<actors::entity> state;
+    nodes::stream_place place;
+    int64_t changed_ms = 0;
+    uint64_t content_version = 0;
+    actors::read_cache answers;
+  };
+
+  bool load(const std::string& address, const actors::entity_kind& kind, entity_copy& out) const;
+  bool advance(const std::string& address, const actors::entity_kind& kind,
+               entity_copy& copy) const;
+  static answer decide(const actors::entity_kind& kind, entity_copy& copy, const header& head,
+                       uint32_t number, const google::protobuf::Message& body);
+
+  const storage::store& store_;
+  const actors::entity_kinds kinds_;
+  actors::recent_table<entity_copy> copies_{max_entity_copies};
+};
+
+/// An entity's answer in the form in which it travels between nodes.
+ReplicaAnswer to_replica_answer(const answer& reply);
+
+} // namespace touchline::cluster
