@@ -53,8 +53,10 @@ public:
     };
     move(8080, port_);
     move(8404, operators_port_);
+    // Each node is in two backends.
     for (uint32_t id = 1; id <= node_count; ++id)
-      move(8080 + static_cast<int>(id), cluster.port(id));
+      for (int backend = 0; backend < 2; ++backend)
+        move(8080 + static_cast<int>(id), cluster.port(id));
     write_file(folder_ / "haproxy.cfg", text);
     process_.emplace(folder_, std::vector<std::string>{*installed_program("haproxy"), "-db", "-f",
                                                        folder_ / "haproxy.cfg"});

@@ -111,6 +111,11 @@ describe('the bank', { skip }, () => {
     token = bank(['account', 'login', 'ann'], password).trim();
     assert.equal((await (await http(2, 'GET', '/v1/bank/ann')).json()).cents, '1000');
     assert.equal((await http(2, 'GET', '/v1/bank/bob')).status, 403);
+    const fromReplica = { headers: { authorization: `Bearer ${token}`, 'touchline-consistency': 'replica' } };
+    for (const port of httpPorts) {
+      assert.equal((await (await fetch(`http://127.0.0.1:${port}/v1/bank/ann`, fromReplica)).json()).cents, '1000');
+      assert.equal((await fetch(`http://127.0.0.1:${port}/v1/bank/bob`, fromReplica)).status, 403);
+    }
     assert.equal((await http(2, 'PUT', '/v1/bank/bob/transfers/x', { to: 'ann', cents: 1 })).status, 403);
     assert.equal((await http(2, 'POST', '/v1/bank/ann/deposits', { cents: 1 })).status, 403);
     const document = await (await http(3, 'GET', '/openapi.json')).json();
