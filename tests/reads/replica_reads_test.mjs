@@ -135,11 +135,14 @@ describe('with a majority', () => {
   });
 
   test('an erased name leaves the copies in memory', async () => {
-    await enterResult(1, 8, [{ team: 'cove', player: 'Zara Quill' }]);
+    const { player } = await server.must('op', 'POST', '/v1/leagues/town.1/teams/cove/players', { player: { name: 'Zara Quill' } });
+    await enterResult(1, 10, [{ team: 'cove', player: 'Zara Quill' }]);
     const shows = async node => (await cluster.get(node, `${season}/fixtures`)).text.includes('Zara Quill');
     for (const node of nodes) assert.ok(await shows(node));
-    const { people } = await server.must('op', 'GET', '/v1/pyramids/town/people?q=Zara');
-    console.log(people);
+    const erasure = `/v1/pyramids/town/people/${player}/erasure`;
+    await server.must('op', 'POST', erasure, { confirm: player });
+    await eventually(async () => (await server.must('op', 'GET', erasure)).stage === 'ERASURE_COMPLETE', 'the erasure');
+    for (const node of nodes) assert.ok(!(await shows(node)));
   });
 });
 
