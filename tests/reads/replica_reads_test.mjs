@@ -32,6 +32,7 @@ before(async () => {
   for (const key of ['town', 'secret']) await new TownLeague(server, key).create();
   await server.must('op', 'PATCH', '/v1/leagues/town/site', { people: 'FULL_NAMES', shown_elsewhere: true });
   await enterResult(1, 1, [{ team: 'ash', player: 'Anna Berg' }]);
+  await eventually(async () => (await cluster.get(1, `${season}/goals`, {})).text.includes('Anna Berg'), 'the goal');
 });
 
 after(async () => {
@@ -41,11 +42,10 @@ after(async () => {
 
 describe('with a majority', () => {
   test('each node answers from its own replica, with the same answer as the leader', async () => {
-    const leaders = await cluster.get(1, `${season}/fixtures`, {});
-    assert.match(leaders.text, /Anna Berg/u);
+    const leaders = await cluster.get(1, `${season}/goals`, {});
     let byFollowers = 0;
     for (const node of nodes) {
-      const { text, headers } = await cluster.get(node, `${season}/fixtures`);
+      const { text, headers } = await cluster.get(node, `${season}/goals`);
       assert.equal(text, leaders.text);
       for (const name of ['ETag', 'Touchline-Position', 'Touchline-Stale', 'Cache-Control'])
         assert.equal(headers.get(name), leaders.headers.get(name), name);
@@ -135,10 +135,10 @@ describe('with a majority', () => {
   });
 
   test('an erased name leaves the copies in memory', async () => {
-    const { player } = await server.must('op', 'POST', '/v1/leagues/town.1/teams/cove/players', { player: { name: 'Zara Quill' } });
-    await enterResult(1, 10, [{ team: 'cove', player: 'Zara Quill' }]);
-    const shows = async node => (await cluster.get(node, `${season}/fixtures`)).text.includes('Zara Quill');
-    for (const node of nodes) assert.ok(await shows(node));
+    const { player } = await server.must('op', 'POST', '/v1/leagues/town.1/teams/dale/players', { player: { name: 'Zara Quill' } });
+    await enterResult(1, 8, [{ team: 'dale', player: 'Zara Quill' }]);
+    const shows = async node => (await cluster.get(node, `${season}/goals`)).text.includes('Zara Quill');
+    for (const node of nodes) await eventually(() => shows(node), 'the goal');
     const erasure = `/v1/pyramids/town/people/${player}/erasure`;
     await server.must('op', 'POST', erasure, { confirm: player });
     await eventually(async () => (await server.must('op', 'GET', erasure)).stage === 'ERASURE_COMPLETE', 'the erasure');
@@ -165,7 +165,7 @@ describe('without a majority', () => {
   });
 
   test('they name nobody, and private leagues stay private', async () => {
-    for (const path of [`${season}/fixtures`, `${season}/stats`, `${pages}/match/1`]) {
+    for (const path of [`${season}/goals`, `${season}/stats`, `${pages}/match/1`]) {
       const { status, text } = await cluster.get(1, path);
       assert.equal(status, 200);
       assert.doesNotMatch(text, /Anna|Berg/u, path);

@@ -333,7 +333,7 @@ function schedule(pause) {
   timer = setTimeout(() => {
     if (document.hidden) return schedule(usualMs);
     const due =
-      !streaming || performance.now() - lastFullCheck > checkMs || connection.state === 'lost';
+      !streaming || performance.now() - lastFullCheck > checkMs || connection.state === 'lost' || isShownStale();
     if (due) return refresh();
     // Paths that the stream does not cover, such as those of the cluster, are still polled.
     for (const url of wanted) {

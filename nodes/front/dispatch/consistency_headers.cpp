@@ -14,6 +14,13 @@ namespace {
 constexpr const char* level_header = "Touchline-Consistency";
 constexpr const char* min_position_header = "Touchline-Min-Position";
 
+problem bad_consistency_header(phrase detail, const char* name) {
+  constexpr unsigned bad_request = 400;
+  auto out = wrong(INVALID_ARGUMENT, std::move(detail), name);
+  out.status = bad_request;
+  return out;
+}
+
 } // namespace
 
 tl::expected<read_requirement, problem> requirement_of(const http_request& request) {
@@ -24,11 +31,10 @@ tl::expected<read_requirement, problem> requirement_of(const http_request& reque
     const auto* found
       = std::ranges::find_if(levels, [name](consistency x) { return name_of(x) == name; });
     if (found == levels.end())
-      return tl::unexpected{
-        wrong(INVALID_ARGUMENT,
-              "Touchline-Consistency must be leader, linearizable or replica, not \""
-                + excerpt(name) + "\".",
-              level_header)};
+      return tl::unexpected{bad_consistency_header(
+        "Touchline-Consistency must be leader, linearizable or replica, not \"" + excerpt(name)
+          + "\".",
+        level_header)};
     out.level = *found;
   }
   const auto position = request.header("touchline-min-position");
@@ -37,29 +43,29 @@ tl::expected<read_requirement, problem> requirement_of(const http_request& reque
   const auto* end = std::to_address(position.end());
   if (const auto [stop, failure] = std::from_chars(position.data(), end, out.min_position);
       failure != std::errc{} || stop != end)
-    return tl::unexpected{wrong(INVALID_ARGUMENT,
-                                "Touchline-Min-Position must be a whole number. Use the "
-                                "Touchline-Position of an earlier response.",
-                                min_position_header)};
+    return tl::unexpected{
+      bad_consistency_header("Touchline-Min-Position must be a whole number. Use the "
+                             "Touchline-Position of an earlier response.",
+                             min_position_header)};
   if (out.level != consistency::replica)
-    return tl::unexpected{wrong(INVALID_ARGUMENT,
-                                "Touchline-Min-Position applies only to reads from a replica. Add "
-                                "the header Touchline-Consistency: replica.",
-                                min_position_header)};
+    return tl::unexpected{
+      bad_consistency_header("Touchline-Min-Position applies only to reads from a replica. Add "
+                             "the header Touchline-Consistency: replica.",
+                             min_position_header)};
   return out;
 }
 
 std::optional<problem> check_combined_read(const read_requirement& wanted) {
   if (wanted.level == consistency::linearizable)
-    return wrong(INVALID_ARGUMENT,
-                 "This route does not read a single entity, so it cannot be linearizable. Remove "
-                 "the header Touchline-Consistency.",
-                 level_header);
+    return bad_consistency_header(
+      "This route does not read a single entity, so it cannot be linearizable. Remove "
+      "the header Touchline-Consistency.",
+      level_header);
   if (wanted.min_position > 0)
-    return wrong(INVALID_ARGUMENT,
-                 "This route does not read a single entity, so it has no position. Remove the "
-                 "header Touchline-Min-Position.",
-                 min_position_header);
+    return bad_consistency_header(
+      "This route does not read a single entity, so it has no position. Remove the "
+      "header Touchline-Min-Position.",
+      min_position_header);
   return std::nullopt;
 }
 
