@@ -34,9 +34,13 @@ std::string marker_suffix(const std::string& tenant, uint32_t partition, uint32_
   }
 }
 
+std::string marker_address(const std::string& tenant, uint32_t partition, uint32_t partitions) {
+  return marker_prefix(tenant) + marker_suffix(tenant, partition, partitions);
+}
+
 storage::result<bool> is_tenant_deleted(const storage::store& from, const std::string& tenant,
                                         uint32_t partition, uint32_t partitions) {
-  const auto address = marker_prefix(tenant) + marker_suffix(tenant, partition, partitions);
+  const auto address = marker_address(tenant, partition, partitions);
   const auto last = from.last_position(address);
   if (!last)
     return tl::unexpected{last.error()};

@@ -26,6 +26,8 @@ struct tenant_marker {
 /// The N with which a tenant's marker belongs to `partition`.
 std::string marker_suffix(const std::string& tenant, uint32_t partition, uint32_t partitions);
 
+std::string marker_address(const std::string& tenant, uint32_t partition, uint32_t partitions);
+
 /// Whether the marker in `partition` says that the tenant is deleted.
 storage::result<bool> is_tenant_deleted(const storage::store& from, const std::string& tenant,
                                         uint32_t partition, uint32_t partitions);

@@ -4,6 +4,7 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/archived_copy.hpp"
 #include "nodes/backup/restored_erasures.hpp"
+#include "nodes/backup/restored_markers.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/founded_directory.hpp"
 #include "nodes/records/store_check.hpp"
@@ -92,6 +93,7 @@ tl::expected<rebuilt_league, std::string> build_content(league_records& from,
   return rebuild_league(from, what, **records, **notes).and_then([&](const rebuilt_league& built) {
     return delete_erased_entities(**records, where.applied)
       .and_then([&] { return record_as_complete(**records, where.erasures); })
+      .and_then([&] { return place_tenant_markers(**records, where.partitions); })
       .map_error([](const auto& x) { return x.text + '.'; })
       .and_then([&] { return copy_archived(**records, to, where.partitions, what.stop); })
       .map([&built] { return built; });

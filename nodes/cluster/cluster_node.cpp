@@ -2,7 +2,6 @@
 
 #include "actors/runtime/end_of_turn.hpp"
 #include "actors/runtime/local_messages.hpp"
-#include "actors/runtime/placement.hpp"
 #include "actors/runtime/storage_refusal.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
@@ -40,6 +39,7 @@
 #include <caf/openssl/publish.hpp>
 #include <caf/scoped_actor.hpp>
 
+#include <fmt/format.h>
 #include <spdlog/spdlog.h>
 
 #include <array>
@@ -107,6 +107,13 @@ storage::result<std::unique_ptr<storage::lmdb_store>> open_damaged(
   return cluster::open_own_directory(options);
 }
 
+bool has_never_joined(const storage::store& store) {
+  const auto groups = store.groups();
+  const auto addresses = store.addresses({}, {}, 1);
+  const auto map = store.meta(cluster::map_row);
+  return groups && groups->empty() && addresses && addresses->empty() && map && !*map;
+}
+
 void log_key_change(const std::filesystem::path& directory, const std::string& from,
                     const std::string& to) {
   const auto state = [](const std::string& id) { return id.empty() ? "unencrypted" : "key " + id; };
@@ -144,12 +151,8 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   if (known)
     options.journal_bytes = config.cluster->limits.journal_bytes;
   options.accept_loss = config.accept_loss;
-  if (known) {
-    options.groups = config.runtime.partitions;
-    options.group_of = [partitions = config.runtime.partitions](std::string_view address) {
-      return size_t{actors::partition_of(address, partitions)};
-    };
-  }
+  if (known)
+    cluster::sum_by_partition(options, config.runtime.partitions);
   auto keys = load_storage_keys(config.encryption);
   if (!keys)
     return tl::unexpected<refusal>{{STORAGE_FAILED, keys.error().text}};
@@ -197,21 +200,22 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
 /// A data directory keeps the number of partitions, the node and the application that it was
 /// created for.
 tl::expected<void, refusal> cluster_node::identify(const cluster_node_setup& setup) {
-  auto partitions = row(*store_, partitions_row);
+  const auto partitions = cluster::stored_partitions(*store_);
   auto node = row(*store_, node_row);
   if (!partitions || !node)
-    return tl::unexpected{!partitions ? partitions.error() : node.error()};
-  auto wanted = std::to_string(setup.config.runtime.partitions);
-  if (*partitions && **partitions != wanted)
-    return tl::unexpected<refusal>{{CONFLICT, "The data directory was created with " + **partitions
-                                                + " partitions, but the configuration specifies "
-                                                + wanted + ". Set touchline.partitions to "
-                                                + **partitions + "."}};
+    return tl::unexpected{!partitions ? actors::to_refusal(partitions.error()) : node.error()};
+  const auto configured = setup.config.runtime.partitions;
+  partitions_ = partitions->value_or(configured);
+  if (setup.config.sets_partitions && partitions_ != configured)
+    return tl::unexpected<refusal>{
+      {CONFLICT, fmt::format("The data directory was created with {0} partitions, but the "
+                             "configuration specifies {1}. Set touchline.partitions to {0}.",
+                             partitions_, configured)}};
   storage::write_batch batch;
   if (!store_->meta(cluster::application_row).value_or(std::nullopt))
     cluster::put_directory_owner(batch);
   if (!*partitions)
-    batch.put_meta(partitions_row, wanted);
+    batch.put_meta(partitions_row, std::to_string(partitions_));
   if (!*node) {
     self_->set_incarnation(draw_incarnation());
     batch.put_meta(node_row,
@@ -334,6 +338,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   log_ = std::make_unique<cluster::replicated_log>(replicas_, queues_, x.options);
   actors::runtime_setup inside;
   inside.options = config.runtime;
+  inside.options.partitions = partitions_;
   inside.node = setup.id == 0 ? config.node : config.cluster->find(setup.id)->name();
   inside.kinds = setup.seams.kinds;
   inside.time = setup.seams.time;
@@ -367,7 +372,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   x.network = std::make_shared<cluster::peer_network>(peers_, replicas_);
   x.queues = queues_;
   x.replicas = replicas_;
-  x.partitions = config.runtime.partitions;
+  x.partitions = partitions_;
   x.self = consensus::server_id_of(self_->id(), self_->incarnation());
   x.seed = self_->id() * 7'919U + self_->incarnation();
   peer_environment_ = std::make_shared<cluster::peer_environment>();
@@ -386,7 +391,9 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   env.compaction = &store_->compaction();
   prepare_purges(setup);
   env.time = x.time;
-  env.partitions = config.runtime.partitions;
+  env.partitions = partitions_;
+  if (setup.id != 0 && !config.sets_partitions && has_never_joined(*store_))
+    env.adopt_partitions = std::bind_front(&cluster_node::adopt_partitions, this);
   env.self = *self_;
   // Whoever set data aside does not begin a cluster without them.
   env.joins = setup.join.has_value() || std::filesystem::exists(storage::aside(data_directory_));
@@ -474,6 +481,19 @@ void cluster_node::prepare_purges(const cluster_node_setup& setup) {
   replica_environment_->purge->files = store_.get();
   environment_->files
     = std::make_shared<cluster::file_purge>(*store_, store_options_, std::move(erase_aside));
+}
+
+void cluster_node::adopt_partitions(uint32_t partitions) {
+  if (wants_restart_)
+    return;
+  storage::write_batch batch;
+  batch.put_meta(partitions_row, std::to_string(partitions));
+  if (const auto done = commit(*store_, std::move(batch)); !done) {
+    failure_->set(done.error());
+    return;
+  }
+  spdlog::info("the cluster has {} partitions; restarting with that number", partitions);
+  wants_restart_ = true;
 }
 
 void cluster_node::start_node() {

@@ -16,6 +16,7 @@
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
 
+#include <atomic>
 #include <memory>
 #include <optional>
 #include <string>
@@ -111,6 +112,9 @@ public:
   /// (`storage::set_aside`) and the node started again.
   bool wants_renewal() const;
 
+  /// It has learnt its cluster's number of partitions, and must be started again to use it.
+  bool wants_restart() const { return wants_restart_; }
+
   /// Whether nothing moves in it: its disk hangs, as a rule. Of one of a cluster. Thread safe.
   bool is_stalled() const;
 
@@ -145,6 +149,7 @@ private:
   tl::expected<void, refusal> run(const cluster_node_setup& setup);
   whole_store_opener whole_store(const cluster_node_setup& setup);
   void prepare_purges(const cluster_node_setup& setup);
+  void adopt_partitions(uint32_t partitions);
   void start_node();
   tl::expected<void, refusal> listen(const cluster_node_setup& setup);
   tl::expected<void, refusal> wait_until_leading();
@@ -176,6 +181,8 @@ private:
   std::vector<std::string> roles_;
   /// The node's actor alone uses it.
   processor_load load_;
+  uint32_t partitions_ = 0;
+  std::atomic<bool> wants_restart_ = false;
   uint16_t port_ = 0;
   bool tls_ = false;
   bool has_door_ = false;

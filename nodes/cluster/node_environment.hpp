@@ -99,6 +99,9 @@ struct node_environment {
   bool accepts_loss = false;
   /// Set when the data directory is to be set aside, and the node started with an empty one.
   std::shared_ptr<std::atomic<bool>> wants_renewal = std::make_shared<std::atomic<bool>>(false);
+  /// Set if the node has neither data nor a configured number of partitions. Called with its
+  /// cluster's number if that differs; the node then restarts with it.
+  std::function<void(uint32_t)> adopt_partitions;
   /// Called with the addresses that the node should hold connections to. Thread safe.
   std::function<void(std::vector<node_address>)> connect_to;
   /// Why the node has to end.

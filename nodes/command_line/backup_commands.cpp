@@ -379,8 +379,8 @@ void print_next_steps(const directory_request& where, const restored_league& res
                       bool has_new_key) {
   if (!restored.warning.empty())
     std::cout << restored.warning << '\n';
-  std::cout << "This directory is now node " << where.node
-            << " of a new cluster. Start it with touchline.partitions = " << where.partitions
+  std::cout << "This directory is now node " << where.node << " of a new cluster with "
+            << counted(where.partitions, "partition")
             << ". Other nodes must join with empty data directories. Use a new folder for this "
                "cluster's backups.\n";
   if (has_new_key)
@@ -544,8 +544,8 @@ int restore(const common_options& options, const arguments& common, const backup
   if (const auto* own = options.config.cluster ? options.config.cluster->find(where.node) : nullptr;
       own && common.data_directory.empty())
     where.directory = own->data_directory;
-  where.partitions = common.config_file.empty() ? used.back().head.partitions()
-                                                : options.config.runtime.partitions;
+  where.partitions = options.config.sets_partitions ? options.config.runtime.partitions
+                                                    : used.back().head.partitions();
   where.accept_problems = args.accept_problems;
   if (auto vacant = check_vacant(where.directory); !vacant)
     return fail(vacant.error());

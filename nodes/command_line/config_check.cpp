@@ -95,6 +95,9 @@ void print_text(const std::filesystem::path& file, const checked_configuration& 
   else
     std::cout << "Single node with " << with_noun(checked.config->runtime.partitions, "partition")
               << " and the data directory " << checked.config->data_directory.string() << ".\n";
+  if (!checked.config->sets_partitions)
+    std::cout
+      << "touchline.partitions is not set, so existing data keeps its number of partitions.\n";
   for (auto& summary : checked.summaries)
     std::cout << summary.text << '\n';
 }

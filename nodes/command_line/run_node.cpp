@@ -24,6 +24,7 @@
 #include <csignal>
 #include <memory>
 #include <optional>
+#include <variant>
 
 namespace touchline::nodes {
 
@@ -95,11 +96,14 @@ tl::expected<std::unique_ptr<cluster_node>, refusal> start_when_there_is_room(
   }
 }
 
-/// Runs a node until a signal or a failure ends it, and returns the exit status; nothing when it is
-/// to be started again with an empty data directory.
-std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_options& options,
-                            const end_signals& signals, std::weak_ptr<companion>& served,
-                            service_notice& manager, const log_exporter& logs) {
+enum class restart : uint8_t { with_same_data, with_empty_directory };
+
+/// Runs a node until a signal or a failure ends it, and returns the exit status, or how it is to be
+/// started again.
+std::variant<int, restart> run_once(const cluster_node_setup& setup,
+                                    const cluster_node_options& options, const end_signals& signals,
+                                    std::weak_ptr<companion>& served, service_notice& manager,
+                                    const log_exporter& logs) {
   auto node = start_when_there_is_room(setup, signals, manager);
   if (!node) {
     fail(node.error().text);
@@ -127,7 +131,9 @@ std::optional<int> run_once(const cluster_node_setup& setup, const cluster_node_
       return why->code == CONFLICT ? exit_refused : 1;
     }
     if ((*node)->wants_renewal())
-      return std::nullopt;
+      return restart::with_empty_directory;
+    if ((*node)->wants_restart())
+      return restart::with_same_data;
     manager.look(!beside || beside->serves()
                    || actors::system_clock().steady_ms() > patient_until_ms,
                  !(*node)->is_stalled());
@@ -175,9 +181,12 @@ int run_node(const cluster_node_options& options) {
     setup.join = cluster::node_address{0, seed->host, seed->port};
   }
   for (;;) {
-    if (auto status = run_once(setup, options, signals, served, manager, logs))
+    const auto end = run_once(setup, options, signals, served, manager, logs);
+    if (const auto* status = std::get_if<int>(&end))
       return *status;
     setup.config.accept_loss = false;
+    if (std::get<restart>(end) == restart::with_same_data)
+      continue;
     const auto& directory = options.config.cluster->find(options.id)->data_directory;
     if (auto done = storage::set_aside(directory); !done) {
       fail(done.error().text);

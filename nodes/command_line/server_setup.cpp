@@ -37,7 +37,8 @@ constexpr int certificate_days = 825;
 /// What a configuration is made of.
 struct plan {
   std::string cluster;
-  uint32_t partitions = usual_partitions;
+  /// Not set if the present file does not set it, because its data may have any number.
+  std::optional<uint32_t> partitions = default_cluster_partitions;
   /// The server itself; its data are in "node-ID" below the data directory.
   node_configuration own;
   std::vector<node_configuration> others;
@@ -101,10 +102,11 @@ std::string text_of(const plan& x, const caf::settings& before) {
     out << "\n  tls {\n" << files;
   out << "}\n\ntouchline {\n  # The node that runs on this server.\n  node = "
       << quoted_setting(x.own.name())
-      << "\n  data-directory = " << quoted_setting(x.data_directory.string())
-      << "\n  # Cannot be changed after the cluster's first start.\n  partitions = " << x.partitions
-      << '\n'
-      << other_settings(before, "touchline", {"node", "data-directory", "partitions"}, 1) << "}\n"
+      << "\n  data-directory = " << quoted_setting(x.data_directory.string()) << '\n';
+  if (x.partitions)
+    out << "  # To change it later, back up and restore the cluster.\n  partitions = "
+        << *x.partitions << '\n';
+  out << other_settings(before, "touchline", {"node", "data-directory", "partitions"}, 1) << "}\n"
       << other_settings(before, "", {"cluster", "front", "touchline"}, 0);
   return out.str();
 }
@@ -335,8 +337,10 @@ tl::expected<made_server, std::string> found_server(const server_request& reques
                           + " describes a cluster with several nodes. Edit it by hand, or move it "
                             "away to start a new cluster."};
   what.data_directory = data_directory_of(request, *present);
-  if (*present)
-    what.partitions = (*present)->runtime.partitions;
+  if (const auto& before = *present; before && before->sets_partitions)
+    what.partitions = before->runtime.partitions;
+  else if (before)
+    what.partitions.reset();
   what.cluster = !request.cluster.empty() ? request.cluster
                  : known                  ? known->name
                                           : this_program().cluster_name;

@@ -15,8 +15,6 @@ namespace touchline::nodes {
 /// Of a server that says nothing else.
 inline constexpr uint16_t usual_page_port = 8'443;
 inline constexpr uint16_t usual_node_port = 7'401;
-/// Partitions of a cluster that may grow from one node.
-inline constexpr uint32_t usual_partitions = 12;
 
 /// What to make.
 struct server_request {

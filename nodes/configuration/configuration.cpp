@@ -59,6 +59,9 @@ void read_node(settings_file& file, configuration& out) {
   if (check_key("", out.node))
     from.refuse("node",
                 "must be a quoted name of 1 to 64 lower-case letters, digits, hyphens or dots");
+  if (file.settings().contains("cluster"))
+    runtime.partitions = default_cluster_partitions;
+  out.sets_partitions = from.has("partitions");
   from.optional_number("partitions", 1, 256, runtime.partitions);
   from.optional_number("snapshot-every", 1, 1'000'000, runtime.snapshot_every);
   from.optional_time("idle-timeout", 1, a_day_ms, runtime.idle_ms);

@@ -21,6 +21,9 @@
 
 namespace touchline::nodes {
 
+/// Partitions of a new cluster, unless its file sets a number: one for each of a dozen nodes.
+inline constexpr uint32_t default_cluster_partitions = 12;
+
 /// A node's configuration. The defaults are those of config/default.conf.
 struct configuration {
   std::filesystem::path data_directory = program_name() + "-data";
@@ -31,6 +34,9 @@ struct configuration {
   /// What the node is called in the records of what it handled.
   std::string node = "node-1";
   actors::runtime_options runtime;
+  /// Whether the file sets `touchline.partitions`. If not, `runtime.partitions` applies only to new
+  /// data: an existing data directory, cluster or backup keeps its number.
+  bool sets_partitions = false;
   /// The cluster that the file describes, if any. Other settings hold for each of its nodes.
   std::optional<cluster_configuration> cluster;
   /// Where the process logs.

@@ -429,6 +429,7 @@ BOOST_AUTO_TEST_CASE(a_data_directory_keeps_its_number_of_partitions) {
   node.stop();
   auto setup = node.setup();
   setup.config.runtime.partitions = 3;
+  setup.config.sets_partitions = true;
   auto refused = nodes::cluster_node::start(setup);
   BOOST_TEST_REQUIRE(!refused.has_value());
   BOOST_TEST(refused.error().text

@@ -1,5 +1,6 @@
 #include "nodes/cluster/membership/directory_owner.hpp"
 
+#include "actors/runtime/placement.hpp"
 #include "nodes/application/application_name.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
@@ -47,9 +48,43 @@ storage::result<void> check_owner(const storage::store& store, const std::filesy
 
 storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
   storage::lmdb_options options, const std::filesystem::path& original) {
-  options.precondition = [path = original.empty() ? options.path : original](
-                           const storage::store& store) { return check_owner(store, path); };
-  return storage::lmdb_store::open(options);
+  // The store keeps a copy of its options, which must not refer to this function's variables.
+  const auto partitions = std::make_shared<std::optional<std::uint32_t>>();
+  options.precondition
+    = [path = original.empty() ? options.path : original, groups = options.groups,
+       partitions](const storage::store& store) -> storage::result<void> {
+    if (auto owner = check_owner(store, path); !owner || groups == 0)
+      return owner;
+    const auto stored = stored_partitions(store);
+    if (!stored)
+      return tl::unexpected{stored.error()};
+    if (stored->value_or(groups) == groups)
+      return {};
+    // Stop before the store adds up all of its content for the wrong partitions.
+    *partitions = *stored;
+    return tl::unexpected<storage::storage_error>{{storage::error_code::incompatible, {}}};
+  };
+  auto store = storage::lmdb_store::open(options);
+  const auto other = *partitions;
+  if (!other)
+    return store;
+  sum_by_partition(options, *other);
+  return open_own_directory(std::move(options), original);
+}
+
+void sum_by_partition(storage::lmdb_options& options, std::uint32_t partitions) {
+  options.groups = partitions;
+  options.group_of = [partitions](std::string_view address) {
+    return std::size_t{actors::partition_of(address, partitions)};
+  };
+}
+
+storage::result<std::optional<std::uint32_t>> stored_partitions(const storage::store& store) {
+  return store.meta(partitions_row).map([](const auto& row) -> std::optional<std::uint32_t> {
+    if (!row)
+      return std::nullopt;
+    return static_cast<std::uint32_t>(std::stoul(*row));
+  });
 }
 
 storage::result<void> check_directory_owner(const std::filesystem::path& directory,

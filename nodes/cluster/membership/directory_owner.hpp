@@ -4,16 +4,24 @@
 
 #include "storage/lmdb_store.hpp"
 
+#include <cstdint>
 #include <filesystem>
 #include <memory>
+#include <optional>
 
 namespace touchline::cluster {
 
 /// Opens a store as `lmdb_store::open` does, but fails with `incompatible`, before anything is
 /// written, if it belongs to another application. For a copy, `original` is the directory that the
-/// error names.
+/// error names. If `options` asks for content sums, they follow the directory's own partitions.
 storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
   storage::lmdb_options options, const std::filesystem::path& original = {});
+
+/// Asks for a content sum for each of so many partitions.
+void sum_by_partition(storage::lmdb_options& options, std::uint32_t partitions);
+
+/// The number of partitions that a directory has; nothing for a new one.
+storage::result<std::optional<std::uint32_t>> stored_partitions(const storage::store& store);
 
 /// Fails only if the directory needs another key, or can be read and belongs to another
 /// application. Changes nothing.

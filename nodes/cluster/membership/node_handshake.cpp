@@ -43,6 +43,9 @@ std::string node_actor::why_not(uint32_t protocol, const peer_identity& x) const
   if (x.node != 0 && revision_of_version(x.version) < required_revision(map_))
     return "it runs version " + x.version + ", but the cluster has finished upgrading; install "
            + environment_->self.version() + " on it";
+  // Until it has the map, the node only guesses the number of partitions, which a program needs.
+  if (map_.version() == 0 && environment_->adopt_partitions)
+    return x.node == 0 ? "this node has not joined its cluster yet; try again later" : "";
   if (x.partitions != 0 && x.partitions != environment_->partitions)
     return "it has " + std::to_string(x.partitions) + " partitions, but this node has "
            + std::to_string(environment_->partitions)

@@ -33,6 +33,11 @@ void node_actor::take_map(ClusterMap map) {
   if (map.version() <= map_.version() || map.cluster() != environment_->cluster)
     return;
   if (static_cast<uint32_t>(map.placement_size()) != environment_->partitions) {
+    if (map_.version() == 0 && environment_->adopt_partitions) {
+      environment_->joins = true;
+      environment_->adopt_partitions(static_cast<uint32_t>(map.placement_size()));
+      return;
+    }
     spdlog::error("the cluster has {} partitions, but this node is configured for {}; set "
                   "touchline.partitions to {}",
                   map.placement_size(), environment_->partitions, map.placement_size());
