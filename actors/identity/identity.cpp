@@ -1,6 +1,7 @@
 #include "actors/identity/identity.hpp"
 
 #include "actors/identity/email_index.hpp"
+#include "actors/subscriptions/webhook_rules.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/account_refusals.hpp"
@@ -606,6 +607,14 @@ decided<event> identity::decide(const state& now, const AccountDelete& message, 
   if (!exists(now))
     return tl::unexpected{no_such_account(message.account())};
   return end_account(now, message.account());
+}
+
+decided<event> identity::decide(const state& now, const WebhookPaused& message, const header&) {
+  decision<event> result;
+  if (exists(now))
+    result.events.emplace_back().set_notice(
+      webhook_pause_text(message.name(), message.pause()).text());
+  return result;
 }
 
 void identity::apply(state& now, const event& fact) {

@@ -11,6 +11,7 @@
 #include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/deletion.hpp"
+#include "messages/runtime/webhooks.hpp"
 #include "touchline/entity.hpp"
 
 #include <set>
@@ -69,9 +70,10 @@ struct identity {
   static constexpr std::string_view kind = "identity";
   using state = IdentityState;
   using event = IdentityEvent;
-  using messages = message_list<AccountCreate, AccountUpdate, AccountInvite, AccountUnlock,
-                                AccountActivate, AccountSetPassword, AccountChallenge, AccountGet,
-                                TokenIssue, TokenRevoke, TokenCheck, AccountDelete, EntityDelete>;
+  using messages
+    = message_list<AccountCreate, AccountUpdate, AccountInvite, AccountUnlock, AccountActivate,
+                   AccountSetPassword, AccountChallenge, AccountGet, TokenIssue, TokenRevoke,
+                   TokenCheck, AccountDelete, EntityDelete, WebhookPaused>;
 
   /// Refuses bad names, roles that do not fit their teams and sponsors, and an account that is
   /// there already.
@@ -117,6 +119,9 @@ struct identity {
 
   /// The same for an account that exists. The sender calls `check_last_administrator` first.
   static decided<event> decide(const state&, const AccountDelete&, const header&);
+
+  /// Adds a notice to an account that exists.
+  static decided<event> decide(const state&, const WebhookPaused&, const header&);
 
   static void apply(state&, const event&);
 

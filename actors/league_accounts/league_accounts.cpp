@@ -1,6 +1,7 @@
 #include "actors/league_accounts/league_accounts.hpp"
 
 #include "actors/league_accounts/account_mail.hpp"
+#include "actors/subscriptions/feed.hpp"
 #include "messages/account_rights.hpp"
 #include "messages/league_policy.hpp"
 #include "messages/pyramid.hpp"
@@ -231,6 +232,26 @@ decided<event> league_accounts::decide(const state& now, const AccountDelete& me
                                    "{account} is a read-only link. Revoke the link instead.",
                                    {{"account", message.account()}}));
   return tell_of_deletion(now, message.account(), identity::decide(now, message, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const WebhookPaused& message,
+                                       const header& head) {
+  MailAlert alert;
+  auto& item = *alert.add_items();
+  item.set_topic(MailItem::WEBHOOK_PAUSED);
+  item.set_league(tenant_of_feed(message.feed()));
+  item.set_webhook(message.name());
+  if (message.pause() == WebhookStatus::RIGHTS) {
+    item.set_to_administrators(true);
+    alert.set_pyramid(item.league().empty() ? mail_of_no_pyramid : item.league());
+  } else {
+    item.set_to_account(message.owner());
+    alert.set_pyramid(mail_queue_of(message.owner()));
+  }
+  auto result = identity::decide(now, message, head);
+  if (result)
+    result->send(std::move(alert));
+  return result;
 }
 
 decided<event> league_accounts::decide(const state& now, const AccountSetMail& message,

@@ -21,7 +21,7 @@ struct league_accounts : identity {
                    AccountInvite, AccountUnlock, AccountActivate, AccountSetPassword,
                    AccountSetMail, AccountLosePassword, AccountChallenge, AccountGet, TokenIssue,
                    TokenRevoke, TokenCheck, InfoTeamCarried, InfoClubTeams, AccountDelete,
-                   EntityDelete>;
+                   EntityDelete, WebhookPaused>;
 
   using identity::decide;
 
@@ -59,6 +59,10 @@ struct league_accounts : identity {
   /// The same, but it refuses a link and the account of a team that is in the league. Their names
   /// are fixed, so neither could be replaced.
   static decided<event> decide(const state&, const AccountDelete&, const header&);
+
+  /// As in `identity`, with an email. If the owner has lost their rights, the league's
+  /// administrators get it.
+  static decided<event> decide(const state&, const WebhookPaused&, const header&);
 
   /// Refuses what is no address.
   static decided<event> decide(const state&, const AccountSetMail&, const header&);

@@ -84,7 +84,7 @@ std::vector<std::string> further_queues(const MailManagerState& state, const std
   return {};
 }
 
-/// What a person has just asked to send does not wait for further changes.
+/// What a person has just asked to send does not wait for further changes, nor does a fault.
 void queue_item(const MailManagerState& state, const std::string& pyramid, MailItem item,
                 letter_maker& letters) {
   item.clear_title();
@@ -95,7 +95,8 @@ void queue_item(const MailManagerState& state, const std::string& pyramid, MailI
       continue;
     auto letter = letter_about(kind, who.account());
     *letter.add_items() = item;
-    if (item.topic() == MailItem::NOTICE || item.topic() == MailItem::RESULT_REMINDER)
+    if (item.topic() == MailItem::NOTICE || item.topic() == MailItem::RESULT_REMINDER
+        || item.topic() == MailItem::WEBHOOK_PAUSED)
       letters.add(std::move(letter));
     else
       letters.gather(std::move(letter));

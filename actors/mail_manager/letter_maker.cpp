@@ -56,7 +56,8 @@ bool has_same_subject(const MailItem& a, const MailItem& b) {
   return a.topic() == b.topic() && a.recipient_case() == b.recipient_case()
          && a.to_team() == b.to_team() && a.league() == b.league() && a.season() == b.season()
          && a.number() == b.number() && a.request() == b.request() && a.proposal() == b.proposal()
-         && a.team() == b.team() && a.player() == b.player() && a.date() == b.date();
+         && a.team() == b.team() && a.player() == b.player() && a.date() == b.date()
+         && a.webhook() == b.webhook();
 }
 
 tl::unexpected<refusal> refuse_full_queue() {

@@ -1,5 +1,6 @@
 #include "actors/subscriptions/subscription_list.hpp"
 
+#include "actors/subscriptions/webhook_rules.hpp"
 #include "messages/runtime/feeds.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -69,6 +70,9 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all,
   auto& created = *change.mutable_created();
   created = wanted;
   created.set_created_ms(head.time_ms);
+  // A deleted webhook of the same name has had none of its versions.
+  if (created.has_webhook())
+    created.mutable_webhook()->mutable_status()->set_version(head.time_ms);
   decision<event> out;
   if (all.subscriptions().empty())
     out.send(demand_for(message.feed(), true));
@@ -130,6 +134,8 @@ void subscription_list::apply(state& all, const event& change) {
     std::rotate(list.pointer_begin() + index, list.pointer_end() - 1, list.pointer_end());
   } else if (change.has_moved()) {
     move_subscription(*at, change.moved());
+  } else if (change.has_webhook()) {
+    apply_webhook_event(*at, change.webhook());
   } else if (change.deleted()) {
     list.erase(at);
   }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "messages/runtime/subscriptions.hpp"
+#include "messages/runtime/webhooks.hpp"
 #include "touchline/entity.hpp"
 
 #include <optional>
@@ -27,14 +28,23 @@ struct subscription_list {
   static constexpr std::string_view kind = "event-subscriptions";
   using state = Subscriptions;
   using event = SubscriptionEvent;
-  using messages = message_list<SubscriptionCreate, SubscriptionDelete, SubscriptionMove,
-                                SubscriptionGet, SubscriptionList>;
+  using messages
+    = message_list<SubscriptionCreate, SubscriptionDelete, SubscriptionMove, SubscriptionGet,
+                   SubscriptionList, WebhookChange, WebhookClaim, WebhookReport>;
 
   static decided<event> decide(const state&, const SubscriptionCreate&, const header&);
   static decided<event> decide(const state&, const SubscriptionDelete&, const header&);
   static decided<event> decide(const state&, const SubscriptionMove&, const header&);
   static decided<event> decide(const state&, const SubscriptionGet&, const header&);
   static decided<event> decide(const state&, const SubscriptionList&, const header&);
+
+  /// In webhook_rules.cpp. Whoever resumes a webhook whose owner lost their rights becomes its
+  /// owner. The reply has no secrets.
+  static decided<event> decide(const state&, const WebhookChange&, const header&);
+
+  /// These refuse a gateway that another has overtaken, so that its attempt leaves no record.
+  static decided<event> decide(const state&, const WebhookClaim&, const header&);
+  static decided<event> decide(const state&, const WebhookReport&, const header&);
 
   static void apply(state&, const event&);
 };

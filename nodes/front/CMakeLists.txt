@@ -12,4 +12,4 @@ touchline_library(front HEADERS actor
     http/http_server.cpp
     api/message_body.cpp
     ${page_content}
-  LINKS touchline_erasure touchline_subscriptions)
+  LINKS touchline_erasure touchline_subscriptions PkgConfig::curl PkgConfig::sodium)

@@ -42,6 +42,19 @@ void read_events(settings_section from, event_options& out) {
   from.refuse_others();
 }
 
+void read_webhooks(settings_section from, webhook_options& out) {
+  for (const auto& text : from.texts_or("hosts", {}))
+    if (!out.hosts.add(text))
+      from.refuse("hosts", "must list hosts, such as hooks.example.org, hooks.example.org:8443 or "
+                           "http://intranet:8080, not \""
+                             + excerpt(text) + '"');
+  from.optional_time("timeout", 100, 30'000, out.timeout_ms);
+  from.optional_time("first-retry", 10, an_hour_ms, out.first_retry_ms);
+  from.optional_number("attempts", 1, 1'000, out.attempts);
+  from.optional_path("authorities", out.authorities);
+  from.refuse_others();
+}
+
 void read_proxies(settings_section& from, network_list& out) {
   for (auto& text : from.texts_or("trusted-proxies", {}))
     if (!out.add(text))
@@ -96,6 +109,7 @@ std::optional<front_configuration> read_front(nodes::settings_file& file, uint32
   read_limits(from.optional_section("limits"), out);
   read_breaker(from.optional_section("breaker"), out.breaker);
   read_events(from.optional_section("events"), out.events);
+  read_webhooks(from.optional_section("webhooks"), out.webhooks);
   read_proxies(from, out.trusted_proxies);
   auto tls = from.optional_section("tls");
   if (from.has("tls"))

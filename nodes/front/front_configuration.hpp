@@ -9,6 +9,7 @@
 #include "nodes/front/http/http_server.hpp"
 #include "nodes/front/http/network_list.hpp"
 #include "nodes/front/http/rate_limiter.hpp"
+#include "nodes/front/webhooks/webhook_options.hpp"
 
 #include <optional>
 #include <string>
@@ -23,6 +24,7 @@ struct front_configuration {
   breaker_options breaker;
   rate_options rate;
   event_options events;
+  webhook_options webhooks;
   /// Whose X-Forwarded-For says who the client is.
   network_list trusted_proxies;
   /// How long a token that was looked at is good without being looked at again, in milliseconds: so

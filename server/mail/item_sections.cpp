@@ -49,6 +49,8 @@ optional_section section_about(league_news& news, const MailItem& item) {
       return notice_section(news, item);
     case MailItem::ERASURES_DUE:
       return retention_section(news, item);
+    case MailItem::WEBHOOK_PAUSED:
+      return webhook_section(news, item);
     default:
       return std::nullopt;
   }

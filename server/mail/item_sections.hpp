@@ -29,6 +29,9 @@ optional_section suspension_section(league_news& news, const MailItem& item);
 /// In retention_section.cpp.
 optional_section retention_section(league_news& news, const MailItem& item);
 
+/// In webhook_section.cpp.
+optional_section webhook_section(league_news& news, const MailItem& item);
+
 /// The section for any item.
 optional_section section_about(league_news& news, const MailItem& item);
 

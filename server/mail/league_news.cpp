@@ -1,6 +1,7 @@
 #include "server/mail/league_news.hpp"
 
 #include "actors/league_accounts/account_mail.hpp"
+#include "actors/subscriptions/feed.hpp"
 #include "messages/cup_links.hpp"
 #include "messages/match_rules.hpp"
 #include "messages/notices.hpp"
@@ -65,6 +66,13 @@ const Retention& league_news::retention(const std::string& pyramid) {
   RetentionGet get;
   get.set_pyramid(pyramid);
   return or_empty(ask<Retention>(get));
+}
+
+const Subscription* league_news::subscription(const std::string& pyramid, const std::string& name) {
+  SubscriptionGet get;
+  get.set_feed(actors::feed_key(pyramid));
+  get.set_name(name);
+  return ask<Subscription>(get);
 }
 
 const FixtureList* league_news::fixtures(const season_key& season) {

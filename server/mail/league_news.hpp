@@ -9,6 +9,7 @@
 #include "messages/match_desk.hpp"
 #include "messages/retention.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "messages/runtime/subscriptions.hpp"
 #include "messages/tables.hpp"
 #include "messages/teams.hpp"
 #include "messages/transfers.hpp"
@@ -43,6 +44,7 @@ public:
   const AccountDetails* account(const std::string& name);
 
   const Retention& retention(const std::string& pyramid);
+  const Subscription* subscription(const std::string& pyramid, const std::string& name);
   const FixtureList* fixtures(const season_key& season);
   const LeagueTable* table(const season_key& season);
   const TeamDetails* team(const std::string& division, const std::string& key);

@@ -196,6 +196,9 @@ std::string_view example_of(std::string_view message) {
     example{"transfer.list", "league=sunday"},
     example{"transfer.out", "league=sunday team=ash shirt_number=9 date=2026-07-01"},
     example{"transfer.propose", "league=sunday team=ash with=elm player=ash.9 date=2026-07-01"},
+    example{"webhook.change", "feed=tenant/sunday name=website paused=true"},
+    example{"webhook.claim", "feed=tenant/sunday name=website version=1 lease=4f9c lease_ms=30000"},
+    example{"webhook.report", "feed=tenant/sunday name=website lease=4f9c position=7"},
     example{"youth.get", "league=sunday"}};
   const auto* at = std::ranges::find(all, message, &example::first);
   return at == all.end() ? std::string_view{} : at->second;

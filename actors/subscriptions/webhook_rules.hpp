@@ -1,0 +1,33 @@
+// The rules of a webhook: leases, retries and pauses.
+#pragma once
+
+#include "messages/runtime/subscriptions.hpp"
+#include "touchline/phrase.hpp"
+
+#include <cstdint>
+#include <string>
+
+namespace touchline::actors {
+
+/// The calls that a webhook remembers. Older ones are dropped.
+inline constexpr int max_webhook_deliveries = 20;
+
+/// The delay between attempts doubles up to this.
+inline constexpr int64_t max_webhook_retry_ms = 3'600'000;
+
+/// How long a replaced secret still signs, beside the new one.
+inline constexpr int64_t webhook_secret_overlap_ms = 86'400'000;
+
+/// Whether a gateway may claim the webhook at this time.
+bool is_webhook_ready(const WebhookStatus& status, int64_t time_ms);
+
+/// Adds a call to a list, and drops the oldest beyond the limit.
+void add_webhook_delivery(google::protobuf::RepeatedPtrField<WebhookDelivery>& list,
+                          WebhookDelivery added);
+
+void apply_webhook_event(Subscription& own, const WebhookEvent& change);
+
+/// Tells the owner why a webhook was paused automatically.
+phrase webhook_pause_text(const std::string& name, WebhookStatus::Pause pause);
+
+} // namespace touchline::actors
