@@ -27,7 +27,7 @@ front_service::front_service(nodes::league_access& league, const nodes::identity
       league, config.events,
       [this](const std::string& address) { return hooks_->view_of(address); })},
     dispatcher_{services_, *hooks_, messages_, routes_} {
-  add_health_routes(routes_, services_, *hooks_, *events_);
+  add_health_routes(routes_, services_, *hooks_, *events_, webhook_sender_);
   add_cluster_routes(routes_, services_);
   add_flow_routes(routes_, services_, *hooks_);
   add_account_routes(routes_, services_, first_);
@@ -65,6 +65,8 @@ front_service::~front_service() {
   // These wait for answers about rights, so they end before the clients do.
   events_.reset();
   subscriptions_.close();
+  webhooks_.close();
+  webhook_sender_.close();
   services_.close_readers();
   hooks_->close();
   services_.close();

@@ -6,6 +6,7 @@
 #include "nodes/front/events/event_hub.hpp"
 #include "nodes/front/http/packed_text.hpp"
 #include "nodes/front/subscriptions/subscription_routes.hpp"
+#include "nodes/front/webhooks/webhook_routes.hpp"
 
 #include <functional>
 #include <memory>
@@ -64,6 +65,8 @@ private:
   std::unique_ptr<event_hub> events_;
   route_list routes_;
   subscription_routes subscriptions_{routes_, services_, *hooks_};
+  webhook_sender webhook_sender_{services_, *hooks_};
+  webhook_routes webhooks_{routes_, services_, webhook_sender_};
   std::optional<packed_text> openapi_;
   dispatcher dispatcher_;
 };

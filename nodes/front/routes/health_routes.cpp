@@ -1,6 +1,7 @@
 // Routes for load balancers and Prometheus.
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/routes/built_in_routes.hpp"
+#include "nodes/front/webhooks/webhook_sender.hpp"
 
 namespace touchline::front {
 
@@ -34,7 +35,7 @@ std::optional<std::string> why_unready(const gateway& services) {
 } // namespace
 
 void add_health_routes(route_list& routes, gateway& services, const gateway_hooks& hooks,
-                       const event_hub& events) {
+                       const event_hub& events, const webhook_sender& webhooks) {
   auto add = [&routes](const std::string& name, route_handler handler) {
     routes.add({"GET", '/' + name, name, permission::anyone, std::move(handler), outside_api})
       .is_rate_limited
@@ -46,7 +47,7 @@ void add_health_routes(route_list& routes, gateway& services, const gateway_hook
       return x->refuse(wrong(UNAVAILABLE, std::move(*why)));
     x->respond(uncached_text("ok\n"));
   });
-  add("metrics", [&services, &hooks, &events](const shared_exchange& x) {
+  add("metrics", [&services, &hooks, &events, &webhooks](const shared_exchange& x) {
     auto text = services.metrics.text(services.client,
                                       services.server ? services.server() : server_statistics{},
                                       events.statistics(), [&](caf::actor_system& system) {
@@ -55,6 +56,7 @@ void add_health_routes(route_list& routes, gateway& services, const gateway_hook
                                         show_queue(system, "operators", services.operator_worker);
                                         show_queue(system, "accounts", services.account_worker);
                                         services.models.show_metrics(system);
+                                        webhooks.show_metrics(system);
                                         hooks.show_metrics(system);
                                       });
     x->respond(uncached_text(std::move(text), "text/plain; version=0.0.4; charset=utf-8"));

@@ -31,9 +31,11 @@ std::string event_id_of(const nodes::feed_entry& entry, int64_t handled_ms) {
 /// Turns a feed's entries into the events that one owner gets.
 class event_selector {
 public:
-  event_selector(gateway_hooks& hooks, const Grant& owner, nodes::event_filter filter)
+  event_selector(gateway_hooks& hooks, const Grant& owner, const Grant& reader,
+                 nodes::event_filter filter)
     : hooks_{hooks},
       owner_{owner},
+      reader_{reader},
       filter_{std::move(filter)} {}
 
   /// Nothing if the entry has no event for this subscription.
@@ -43,7 +45,7 @@ public:
     if (!filter_.wants_entity(entry.address))
       return std::nullopt;
     const auto& view = view_of(entry.address);
-    if (view.is_assumed && !policy().sees_all(owner_, policy().tenant_of(entry.address)))
+    if (view.is_assumed && !policy().sees_all(reader_, policy().tenant_of(entry.address)))
       return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
     if (!view.may_follow(owner_))
       return std::nullopt;
@@ -55,7 +57,7 @@ public:
     stored.set_position(entry.position);
     stored.set_record(std::move(*bytes));
     const auto event = nodes::event_of(
-      stored, nodes::max_fact_bytes, [&](auto& fact) { view.filter(owner_, fact); },
+      stored, nodes::max_fact_bytes, [&](auto& fact) { view.filter(reader_, fact); },
       nodes::deletions::reported);
     if (!event || !filter_.wants(*event))
       return std::nullopt;
@@ -73,6 +75,8 @@ private:
 
   gateway_hooks& hooks_;
   const Grant& owner_;
+  /// Decides how much of each event is shown.
+  const Grant& reader_;
   const nodes::event_filter filter_;
   std::map<std::string, entity_view> views_;
 };
@@ -133,7 +137,9 @@ tl::expected<event_page, problem> read_events(gateway& services, gateway_hooks& 
   const auto end = feed_end_of(services, feed);
   if (!end)
     return tl::unexpected{end.error()};
-  event_selector selector{hooks, owner, std::move(*filter)};
+  const bool is_public = subscription.has_webhook() && !subscription.webhook().private_data();
+  event_selector selector{hooks, owner, is_public ? Grant::default_instance() : owner,
+                          std::move(*filter)};
   event_page page{.events = {}, .position = after, .is_complete = !end->is_full};
   const auto last = std::min<uint64_t>(end->length, after + max_page_records);
   // The first read assumes that every record has an event.

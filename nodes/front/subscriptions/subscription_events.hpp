@@ -45,7 +45,8 @@ struct event_page {
 
 /// Up to `limit` events after a position that pass the subscription's filter and that `owner` may
 /// see now. A page can be empty although `lag` is not 0. It never passes a record that it could not
-/// read or judge: it ends before it, or fails if that is the first. Blocks.
+/// read or judge: it ends before it, or fails if that is the first. The events of a webhook without
+/// `private_data` have only what a visitor may see. Blocks.
 tl::expected<event_page, problem> read_events(gateway& services, gateway_hooks& hooks,
                                               const Grant& owner, const std::string& feed,
                                               const Subscription& subscription, uint64_t after,

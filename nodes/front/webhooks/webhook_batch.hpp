@@ -1,0 +1,43 @@
+// Sends one page of a webhook's events under a lease, and records the outcome.
+#pragma once
+
+#include "nodes/front/dispatch/gateway.hpp"
+#include "nodes/front/dispatch/gateway_hooks.hpp"
+#include "nodes/front/webhooks/webhook_watch.hpp"
+
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+
+namespace touchline::front {
+
+/// A batch starts no further call after this many events or this time. Its events are acknowledged
+/// together, and the next batch checks the owner's rights again.
+inline constexpr size_t max_webhook_batch_events = 200;
+inline constexpr int64_t max_webhook_batch_ms = 2'000;
+
+/// A lease lasts for a batch, the timeout of its last call, and this margin.
+inline constexpr int64_t webhook_lease_margin_ms = 3'000;
+
+/// What all calls of a gateway share. Thread safe.
+struct webhook_services {
+  gateway& base;
+  gateway_hooks& hooks;
+  std::atomic<bool> is_closing = false;
+  /// Calls that succeeded and that failed, for the metrics.
+  std::atomic<uint64_t> deliveries = 0;
+  std::atomic<uint64_t> failures = 0;
+};
+
+/// Does nothing if the webhook has no work, or if another gateway has claimed it. Returns how long
+/// to leave it alone afterwards, in milliseconds. Blocks.
+int64_t send_webhook_batch(webhook_services& services, const webhook_watch& watch,
+                           const webhook_id& id);
+
+/// Sends a test event, even to a paused webhook. Nothing if the gateway is closing. Blocks.
+std::optional<WebhookDelivery> send_webhook_test(webhook_services& services,
+                                                 const std::string& feed,
+                                                 const Subscription& subscription);
+
+} // namespace touchline::front

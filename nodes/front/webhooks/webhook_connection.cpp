@@ -1,0 +1,112 @@
+#include "nodes/front/webhooks/webhook_connection.hpp"
+
+#include "nodes/front/webhooks/webhook_signature.hpp"
+
+#include <curl/curl.h>
+
+namespace touchline::front {
+
+namespace {
+
+size_t discard_response(char*, size_t size, size_t count, void* total) {
+  auto& bytes = *static_cast<size_t*>(total);
+  bytes += size * count;
+  return bytes > max_webhook_response_bytes ? 0 : size * count;
+}
+
+int abandon_if_closing(void* is_closing, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
+  return static_cast<const std::atomic<bool>*>(is_closing)->load() ? 1 : 0;
+}
+
+/// A final status decides, whatever happens to the body after it.
+WebhookDelivery::Error delivery_error(CURLcode result, long status) {
+  constexpr long statuses_per_class = 100;
+  const auto status_class = status / statuses_per_class;
+  if (status_class == 2)
+    return WebhookDelivery::NONE;
+  if (status_class > 2)
+    return status_class == 3 ? WebhookDelivery::REDIRECT : WebhookDelivery::STATUS;
+  switch (result) {
+    case CURLE_OPERATION_TIMEDOUT:
+      return WebhookDelivery::TIMEOUT;
+    case CURLE_SSL_CONNECT_ERROR:
+    case CURLE_PEER_FAILED_VERIFICATION:
+    case CURLE_SSL_CACERT_BADFILE:
+      return WebhookDelivery::TLS;
+    default:
+      return WebhookDelivery::CONNECTION;
+  }
+}
+
+/// The options that decide which servers a call can reach, and for how long.
+void restrict_call(CURL* curl, const webhook_options& options) {
+  curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "https,http");
+  curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, 0L);
+  // An empty text turns off the proxies of the environment.
+  curl_easy_setopt(curl, CURLOPT_PROXY, "");
+  if (!options.authorities.empty()) {
+    curl_easy_setopt(curl, CURLOPT_CAINFO, options.authorities.c_str());
+    curl_easy_setopt(curl, CURLOPT_CAPATH, static_cast<const char*>(nullptr));
+  }
+  curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, static_cast<long>(options.timeout_ms));
+  curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+  // A call that has ended does not wait for a name lookup that hangs.
+  curl_easy_setopt(curl, CURLOPT_QUICK_EXIT, 1L);
+}
+
+} // namespace
+
+webhook_connection::webhook_connection(const webhook_options& options, const actors::clock& time,
+                                       const std::atomic<bool>& is_closing)
+  : options_{options},
+    time_{time},
+    is_closing_{is_closing},
+    curl_{curl_easy_init(), curl_easy_cleanup} {}
+
+std::optional<WebhookDelivery> webhook_connection::post(const Webhook& hook,
+                                                        const cloud_event& event) {
+  WebhookDelivery out;
+  out.set_time_ms(time_.now_ms());
+  out.set_position(event.position);
+  out.set_event_id(event.id);
+  out.set_type(event.type);
+  const auto url = parse_webhook_url(hook.url());
+  if (!url || !options_.hosts.allows(*url)) {
+    out.set_error(WebhookDelivery::HOST_NOT_ALLOWED);
+    return out;
+  }
+  auto lines = signature_headers(hook.secrets(), event.id, out.time_ms(), event.json);
+  lines.emplace_back("Content-Type: application/cloudevents+json");
+  // Many receivers never answer "Expect: 100-continue".
+  lines.emplace_back("Expect:");
+  std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers{nullptr, curl_slist_free_all};
+  for (const auto& line : lines)
+    headers.reset(curl_slist_append(headers.release(), line.c_str()));
+  auto* curl = curl_.get();
+  size_t response_bytes = 0;
+  restrict_call(curl, options_);
+  curl_easy_setopt(curl, CURLOPT_URL, url->text().c_str());
+  curl_easy_setopt(curl, CURLOPT_USERAGENT, "Touchline-Webhooks");
+  curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers.get());
+  curl_easy_setopt(curl, CURLOPT_POSTFIELDS, event.json.data());
+  curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(event.json.size()));
+  curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, discard_response);
+  curl_easy_setopt(curl, CURLOPT_WRITEDATA, &response_bytes);
+  curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
+  curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, abandon_if_closing);
+  curl_easy_setopt(curl, CURLOPT_XFERINFODATA, &is_closing_);
+  const auto began_ms = time_.steady_ms();
+  const auto result = curl_easy_perform(curl);
+  long status = 0;
+  curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
+  // The handle keeps its connection, but no pointers to this function's variables.
+  curl_easy_reset(curl);
+  if (result == CURLE_ABORTED_BY_CALLBACK && status == 0)
+    return std::nullopt;
+  out.set_duration_ms(static_cast<uint32_t>(time_.steady_ms() - began_ms));
+  out.set_status(static_cast<uint32_t>(status));
+  out.set_error(delivery_error(result, status));
+  return out;
+}
+
+} // namespace touchline::front

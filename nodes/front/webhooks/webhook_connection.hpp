@@ -1,0 +1,35 @@
+// Posts signed events to a webhook's receiver.
+#pragma once
+
+#include "actors/runtime/clock.hpp"
+#include "nodes/front/subscriptions/subscription_events.hpp"
+#include "nodes/front/webhooks/webhook_options.hpp"
+
+#include <atomic>
+#include <cstddef>
+#include <memory>
+#include <optional>
+
+namespace touchline::front {
+
+/// The connection is closed after this much of a response's body. The status still counts.
+inline constexpr size_t max_webhook_response_bytes = 65'536;
+
+/// Keeps its connection open between calls. Belongs to one thread.
+class webhook_connection {
+public:
+  /// A call is abandoned once `is_closing` is true. The arguments must outlive the connection.
+  webhook_connection(const webhook_options& options, const actors::clock& time,
+                     const std::atomic<bool>& is_closing);
+
+  /// Calls the webhook if its host is allowed. Nothing if the call was abandoned.
+  std::optional<WebhookDelivery> post(const Webhook& hook, const cloud_event& event);
+
+private:
+  const webhook_options& options_;
+  const actors::clock& time_;
+  const std::atomic<bool>& is_closing_;
+  std::unique_ptr<void, void (*)(void*)> curl_;
+};
+
+} // namespace touchline::front
