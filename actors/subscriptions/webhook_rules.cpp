@@ -141,9 +141,9 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all, const Web
     status.set_pause(WebhookStatus::BY_OWNER);
   if (message.has_url())
     change.set_url(message.url());
-  if (message.has_secret()) {
+  if (message.has_new_secret()) {
     auto& secrets = *change.mutable_secrets();
-    secrets.set_current(message.secret());
+    secrets.set_current(message.new_secret());
     secrets.set_previous(own->webhook().secrets().current());
     secrets.set_previous_until_ms(head.time_ms + webhook_secret_overlap_ms);
   }

@@ -190,10 +190,10 @@ webhook_routes::outcome webhook_routes::replay(const exchange& x, const subscrip
 
 webhook_routes::outcome webhook_routes::rotate(const exchange& x, const subscription_query& query) {
   WebhookChange order;
-  order.set_secret(new_webhook_secret());
+  order.set_new_secret(new_webhook_secret());
   auto out = change(x, query, order);
   if (out)
-    (*out)["secret"] = order.secret();
+    (*out)["secret"] = order.new_secret();
   return out;
 }
 
