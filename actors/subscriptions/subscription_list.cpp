@@ -72,7 +72,7 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all,
   created.set_created_ms(head.time_ms);
   // A deleted webhook of the same name has had none of its versions.
   if (created.has_webhook())
-    created.mutable_webhook()->mutable_status()->set_version(head.time_ms);
+    created.mutable_webhook()->mutable_status()->set_version(static_cast<uint64_t>(head.time_ms));
   decision<event> out;
   if (all.subscriptions().empty())
     out.send(demand_for(message.feed(), true));

@@ -17,8 +17,9 @@ static_assert(webhook_pause_names.size() == WebhookStatus::Pause_ARRAYSIZE);
 static_assert(delivery_error_names.size() == WebhookDelivery::Error_ARRAYSIZE);
 
 /// A value that this version does not know has the empty name.
-const char* enum_name_in(const auto& names, size_t value) {
-  return value < names.size() ? names[value] : "";
+const char* enum_name_in(const auto& names, int value) {
+  const auto index = static_cast<size_t>(value);
+  return index < names.size() ? names[index] : "";
 }
 
 const char* webhook_state(const WebhookStatus& status) {
