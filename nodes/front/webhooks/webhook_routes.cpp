@@ -86,10 +86,10 @@ http_response webhook_routes::serve(const exchange& x, handler handle) {
   const auto body = (this->*handle)(x, *query);
   if (!body)
     return response_of(body.error());
-  constexpr unsigned created = 201;
+  constexpr unsigned status_of_new_webhook = 201;
   auto out = json_response(*body);
   if (handle == &webhook_routes::create)
-    out.status = created;
+    out.status = status_of_new_webhook;
   return out;
 }
 
