@@ -122,7 +122,7 @@ webhookTest('the receiver in the manual accepts signed events, and no others', a
   child.stdout.on('data', x => (printed += x));
   assert.equal((await eventually(() => fetch(url, { method: 'POST', body: '{}' }).catch(() => null), 'the receiver')).status, 401);
   await renameStadium(server, 'manual');
-  await eventually(() => /^evt_\w+ team\.update team\/en\/ash$/m.test(printed), 'the event');
+  await eventually(() => /^evt_\w+ team\.update team-manager\/en$/m.test(printed), 'the event');
 });
 
 webhookTest('a hidden name is sent only to a webhook that asks for private data', async () => {
