@@ -152,6 +152,8 @@ BOOST_AUTO_TEST_CASE(what_is_wrong_with_tracing_is_named) {
                  != std::string::npos,
                read.error());
   }
+  BOOST_TEST(with_tracing("    logs = true").error().find("touchline.tracing.logs needs")
+             != std::string::npos);
   auto unknown = with_tracing("    sampler = 1");
   BOOST_TEST(!unknown.has_value());
 }

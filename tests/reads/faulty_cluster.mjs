@@ -1,0 +1,176 @@
+// Real nodes on loopback that reach each other through relays, so that links can be cut without
+// special rights.
+import { once } from 'node:events';
+import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { connect, createServer } from 'node:net';
+import path from 'node:path';
+import { freePorts } from '../free_ports.mjs';
+import { eventually, RealCluster } from '../page/real_cluster.mjs';
+
+const loopback = '127.0.0.1';
+export const partitions = 2;
+
+/** The inode of the socket that has connected to `socket`. */
+function callerInode(socket) {
+  const hex = port => ':' + port?.toString(16).toUpperCase().padStart(4, '0');
+  return readFileSync('/proc/net/tcp', 'utf8')
+    .split('\n')
+    .map(line => line.trim().split(/\s+/))
+    .find(x => x[1]?.endsWith(hex(socket.remotePort)) && x[2].endsWith(hex(socket.localPort)))?.[9];
+}
+
+/** Processes and their descriptors can disappear at any moment. */
+function unlessGone(look) {
+  try {
+    return look();
+  } catch {
+    return undefined;
+  }
+}
+
+function hasSocket(pid, inode) {
+  const folder = `/proc/${pid}/fd`;
+  const isIt = fd => unlessGone(() => readlinkSync(`${folder}/${fd}`)) === `socket:[${inode}]`;
+  return unlessGone(() => readdirSync(folder))?.some(isIt);
+}
+
+export class FaultyCluster extends RealCluster {
+  #relays = [];
+  /** Each has two ends: a socket, and the node behind it (undefined for another program). */
+  #links = new Set();
+  #isolation;
+
+  /**
+   * @param {number} count
+   * @param {string} settings More lines for the section `touchline`.
+   */
+  async start(count, settings = '') {
+    this.ids = Array.from({ length: count }, (_, i) => i + 1);
+    this.ports = await freePorts(count, 0);
+    this.fronts = await freePorts(count, 1);
+    const inner = await freePorts(count, 5);
+    this.#relays = this.ids.map(id =>
+      createServer({ noDelay: true }, x => this.#relay(x, id, inner[id - 1])).listen(this.ports[id - 1], loopback)
+    );
+    const nodes = this.ids.map(
+      id => `{
+      id = ${id},
+      host = "${loopback}",
+      port = ${this.ports[id - 1]},
+      listen = "${loopback}:${inner[id - 1]}"
+    }`
+    );
+    this.configuration = path.join(this.folder, 'cluster.conf');
+    // The gateway's own protections are relaxed, so that requests reach an isolated leader.
+    writeFileSync(
+      this.configuration,
+      `cluster {
+  name = "${this.name}"
+  nodes = [
+    ${nodes.join(',\n    ')}
+  ]
+  election-timeout = 1500ms
+  connection-timeout = 3s
+  reconnect-max = 200ms
+}
+touchline {
+  partitions = ${partitions}
+  data-directory = "${this.folder}"
+  ${settings}
+}
+front {
+  listen = "${loopback}:${(this.fronts[0] - 1) / 10}{id}"
+  token-memory = 60s
+  limits {
+    requests-per-second = 100000
+    burst = 100000
+  }
+  breaker {
+    failures = 1000
+    open = 10ms
+  }
+}
+`
+    );
+    for (const id of this.ids) this.startNode(id);
+    for (const id of this.ids) await eventually(() => this.isReady(id), `node ${id} is ready`, 60000);
+  }
+
+  #relay(socket, node, port) {
+    const inode = callerInode(socket);
+    const caller = this.ids.find(id => hasSocket(this.nodes.get(id)?.pid, inode));
+    const link = [
+      { socket, node: caller },
+      { socket: connect({ port, host: loopback, noDelay: true }), node }
+    ];
+    this.#links.add(link);
+    link.forEach((end, i) => {
+      end.socket.on('data', bytes => link[1 - i].socket.destroyed || link[1 - i].socket.write(bytes));
+      end.socket.on('error', () => {});
+      end.socket.on('close', () => this.#update(link));
+    });
+    this.#update(link);
+  }
+
+  /** A cut link holds back its bytes and its closing until it is healed. */
+  #update(link) {
+    const { node, resets } = this.#isolation ?? {};
+    const isCut = link.every(x => x.node) && link.filter(x => x.node === node).length === 1;
+    if (isCut) {
+      for (const end of link) {
+        if (resets && end.node !== node) end.socket.destroy();
+        else end.socket.pause();
+      }
+      return;
+    }
+    for (const end of link) end.socket.resume();
+    if (!link.some(x => x.socket.destroyed)) return;
+    for (const end of link) end.socket.destroySoon();
+    this.#links.delete(link);
+  }
+
+  /**
+   * Cuts a node and its gateway off from the others. HTTP clients still reach it.
+   * @param {number} node
+   * @param {boolean} resets Whether the others see their connections close, as behind a firewall
+   *   that rejects packets. They then elect a leader at once, while `node` still believes it leads.
+   */
+  isolate(node, resets) {
+    this.#isolation = { node, resets };
+    for (const link of this.#links) this.#update(link);
+  }
+
+  heal() {
+    this.#isolation = undefined;
+    for (const link of this.#links) this.#update(link);
+  }
+
+  /** Sends a signal that ends a node, and waits until it has ended. */
+  async end(id, signal) {
+    const child = this.nodes.get(id);
+    if (child.exitCode !== null || child.signalCode) throw new Error(`node ${id} has ended by itself`);
+    child.kill(signal);
+    await once(child, 'exit');
+  }
+
+  /** The value of a series, with its labels, at a node; NaN if there is none. */
+  async metric(id, series) {
+    const lines = (await (await fetch(this.base(id) + '/metrics')).text()).split('\n');
+    return Number(lines.find(x => x.startsWith(series + ' '))?.split(' ')[1]);
+  }
+
+  /** Waits until all nodes agree on the leader of a partition. */
+  leaderOf(partition) {
+    const series = `touchline_replica_leader{partition="${partition}"}`;
+    return eventually(async () => {
+      const named = await Promise.all(this.ids.map(id => this.metric(id, series)));
+      return named.every(x => x === named[0]) && named[0];
+    }, `partition ${partition} has a leader`);
+  }
+
+  async stop() {
+    for (const relay of this.#relays) relay.close();
+    for (const link of this.#links) for (const end of link) end.socket.destroy();
+    await super.stop();
+  }
+}
