@@ -112,17 +112,20 @@ export class RegisterWorkload {
    * @param {(result: {fault: string, node: number, reads: number, writes: number}) => void} report
    */
   async run(names, level, report) {
-    let isRunning = true;
+    const load = { isRunning: true };
     const clients = this.cluster.ids.flatMap(node =>
       ['write', 'read', 'read'].map(async (kind, i) => {
         const draw = seededRandom(`${this.seed}/${node}/${i}`);
-        for (; isRunning; await pause(clientPauseMs)) await this[kind](node, registers[draw(registers.length)], level);
+        while (load.isRunning) {
+          await this[kind](node, registers[draw(registers.length)], level);
+          await pause(clientPauseMs);
+        }
       })
     );
     try {
       for (const name of names) report(await this.#round(name, level));
     } finally {
-      isRunning = false;
+      load.isRunning = false;
       await Promise.all(clients);
     }
     // These reads reveal a write that was lost in the last round.
