@@ -53,6 +53,13 @@ std::string_view example_of(std::string_view message) {
     example{"erasure.order",
             "erasure.tenant=sunday erasure.subject.id=6f1ed002 erasure.subject.person_ids=oak-3 "
             "erasure.subject.replacement=Removed"},
+    example{"feed.extend", "feed=tenant/sunday"},
+    example{"feed.seek", "feed=tenant/sunday name=website position=0 is_replay=true"},
+    example{"feed.subscribe",
+            "feed=tenant/sunday subscription.name=website subscription.owner=sunday/ann"},
+    example{"feed.subscription", "feed=tenant/sunday name=website"},
+    example{"feed.subscriptions", "feed=tenant/sunday"},
+    example{"feed.unsubscribe", "feed=tenant/sunday name=website"},
     example{"fixture.add", "league=sunday season=2026-27 home=ash away=elm date=2027-05-31"},
     example{"fixture.answer", "league=sunday season=2026-27 request=1 granted=true"},
     example{"fixture.consent", "league=sunday season=2026-27 request=1 team=elm agrees=true"},

@@ -781,6 +781,20 @@ async function seeCluster(client: League) {
 }
 
 /** Finds a player, gives them a copy of their data, and erases them. */
+async function consumeEvents(client: League) {
+  const query = { tenant: 'leavers' };
+  const params = { path: { name: 'website' }, query };
+  const body = { name: 'website', start: 'beginning' as const };
+  await done(client.POST('/v1/subscriptions', { params: { query }, body }));
+  await done(client.GET('/v1/subscriptions', { params: { query } }));
+  const { events, position } = await done(client.GET('/v1/subscriptions/{name}/events', { params }));
+  if (events.length === 0) throw new Error('the subscription has no events');
+  await done(client.POST('/v1/subscriptions/{name}/acknowledgements', { params, body: { position } }));
+  await done(client.POST('/v1/subscriptions/{name}/replay', { params, body: { position: 0 } }));
+  await done(client.GET('/v1/subscriptions/{name}', { params }));
+  await done(client.DELETE('/v1/subscriptions/{name}', { params }));
+}
+
 async function erasePlayer(client: League) {
   const league = { pyramid: 'leavers' };
   const ash = { path: { league: 'leavers', team: 'ash' } };
@@ -855,5 +869,6 @@ export async function useLeague(
   const rethought = await rethinkSeason(client);
   const clubs = await nameClubs(client);
   await erasePlayer(client);
+  await consumeEvents(client);
   return { ...told, rethought, clubs, town: await runDivisions(client), cup: await runCup(client) };
 }

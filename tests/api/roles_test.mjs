@@ -216,6 +216,13 @@ const ownRights = rowsOf(`
   league.download      pyramid  -        -         -        all
   league.load          none     -        -         -        all
   season.import        pyramid  -        -         -        all
+  subscriptions.acknowledge league league league  league   league
+  subscriptions.create league league league  league   league
+  subscriptions.delete league league league  league   league
+  subscriptions.events league league league  league   league
+  subscriptions.get league league league  league   league
+  subscriptions.list league league league  league   league
+  subscriptions.replay league league league  league   league
   table.csv            all      all      all       all      all
   table.xlsx           all      all      all       all      all
   team.ics             all      all      all       all      all
@@ -495,7 +502,8 @@ async function send(operation, scope, token) {
     club: 'oak',
     ground_id: 'park',
     change: 999999,
-    joined: 'nowhere'
+    joined: 'nowhere',
+    name: 'nothing'
   };
   const target = operation.path.replace(/{(\w+)}/g, (_, name) => encodeURIComponent(values[name]));
   const queries = {
@@ -503,7 +511,8 @@ async function send(operation, scope, token) {
     'link.list': `?league=${scope.league}`,
     'season.import': '?file=2010-11/en.1.json'
   };
-  const query = queries[operation.name] ?? '';
+  const ofTenant = /^\/v1\/(subscriptions|webhooks)/.test(operation.path) ? `?tenant=${scope.pyramid}` : '';
+  const query = queries[operation.name] ?? ofTenant;
   const body = bodyOf(operation.name, scope, n);
   return ask(operation.method, target + query, { token, body });
 }
@@ -691,9 +700,9 @@ test('every role is refused the rest, and nothing changes', { timeout: 120000 },
 
 // -- what is not ----------------------------------------------------------------------------------
 
-/** These need a second division or league, or a change to undo. Their own tests provide them. */
+/** These need a second division or league, a subscription or a change to undo. Their own tests provide them. */
 const needsMore = operation =>
-  /\/(joined-leagues|rollover|team-moves|restorations|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
+  /\/(joined-leagues|rollover|team-moves|restorations|subscriptions|webhooks|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
 
 /** The routes about people read a whole league and share one check, so most are sent once. */
 const isRepeatedScan = ({ operation, caller, what }) =>

@@ -116,6 +116,7 @@ describe('the bank', { skip }, () => {
       assert.equal((await (await fetch(`http://127.0.0.1:${port}/v1/bank/ann`, fromReplica)).json()).cents, '1000');
       assert.equal((await fetch(`http://127.0.0.1:${port}/v1/bank/bob`, fromReplica)).status, 403);
     }
+    assert.equal((await http(2, 'POST', '/v1/subscriptions', { name: 'statement' })).status, 201);
     assert.equal((await http(2, 'PUT', '/v1/bank/bob/transfers/x', { to: 'ann', cents: 1 })).status, 403);
     assert.equal((await http(2, 'POST', '/v1/bank/ann/deposits', { cents: 1 })).status, 403);
     const document = await (await http(3, 'GET', '/openapi.json')).json();
@@ -135,6 +136,15 @@ describe('the bank', { skip }, () => {
     assert.equal(cents('ann'), 700);
     // The id of a timer's flow names its time and its entity.
     assert.match(bank(['history', 'transfer/ann/t1']), /"deadline\/\d+\/\d+"/);
+  });
+
+  test("has kept a member's events for their subscription, and nobody else's", async () => {
+    const { events } = await eventually('the payments are in the subscription', async () => {
+      const page = await (await http(1, 'GET', '/v1/subscriptions/statement/events')).json();
+      return page.events?.length >= 3 && page;
+    });
+    const shown = events.map(x => [x.source, x.subject, x.data.facts[0].booked_cents]);
+    assert.deepEqual(shown, Array(3).fill(['/bank', 'account/ann', '-100']));
   });
 
   test('is restored from a backup, with its timers', async () => {

@@ -44,9 +44,9 @@ const std::vector<std::string>& expected_row::of(size_t role) const {
   // Administrators use the route that checks their rights in both leagues.
   if (message == "pyramid.join")
     return any;
-  // The runtime's own messages for deleting, loading and erasing are for operators only.
+  // The runtime's own messages for deleting, loading, erasing and feeds are for operators only.
   if (message.starts_with("entity.") || message.starts_with("tenant.")
-      || message.starts_with("erasure."))
+      || message.starts_with("erasure.") || message.starts_with("feed."))
     return any;
   const auto& administrator = by_role[0];
   return administrator.empty() || administrator == self ? administrator : any;
@@ -146,6 +146,12 @@ const std::vector<expected_row> table{
   {"erasure.advance", {}},
   {"erasure.list", {}},
   {"entity.redact", {}},
+  {"feed.extend", {}},
+  {"feed.subscribe", {}},
+  {"feed.unsubscribe", {}},
+  {"feed.seek", {}},
+  {"feed.subscription", {}},
+  {"feed.subscriptions", {}},
   {"pyramid.delete", {league, nobody, nobody, nobody}},
   {"deletion.schedule", {}},
   {"deletion.cancel", {league, nobody, nobody, nobody}},

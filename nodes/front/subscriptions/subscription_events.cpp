@@ -140,7 +140,8 @@ tl::expected<event_page, problem> read_events(gateway& services, gateway_hooks& 
   const bool is_public = subscription.has_webhook() && !subscription.webhook().private_data();
   event_selector selector{hooks, owner, is_public ? Grant::default_instance() : owner,
                           std::move(*filter)};
-  event_page page{.events = {}, .position = after, .is_complete = !end->is_full};
+  event_page page{
+    .events = {}, .position = after, .length = end->length, .is_complete = !end->is_full};
   const auto last = std::min<uint64_t>(end->length, after + max_page_records);
   // The first read assumes that every record has an event.
   for (auto count = limit; page.position < last; count = max_page_events) {

@@ -39,6 +39,8 @@ struct event_page {
   uint64_t position = 0;
   /// The records after `position`.
   uint64_t lag = 0;
+  /// Of the feed.
+  uint64_t length = 0;
   /// False if the feed is full.
   bool is_complete = true;
 };

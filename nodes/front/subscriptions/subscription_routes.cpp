@@ -248,6 +248,8 @@ tl::expected<void, problem> subscription_routes::pull(const shared_exchange& x, 
   const auto page = read_events(services_, hooks_, *x->holder, query->feed, *found, after, limit);
   if (!page)
     return tl::unexpected{page.error()};
+  if (after > page->length && query->numbers.contains("after"))
+    return beyond_range("after", 0, page->length);
   if (!may_wait || wait_ms == 0 || page->position > after) {
     x->respond(page_response(*page));
     return {};
