@@ -42,6 +42,8 @@ async function run(input, ...words) {
   return output;
 }
 
+const shell = (line, ...options) => run('', 'shell', ...options, '-c', line);
+
 before(async () => {
   const invitation = (await run('', 'account', 'create', 'op', '--role', 'operator')).trim();
   await run(`${password}\n${password}\n`, 'account', 'activate', /[^\s"]+:\d+:[^\s"]+/.exec(invitation)[0]);
@@ -188,7 +190,7 @@ test('it continues after a restore with another number of partitions', async () 
   await run('', 'restore', backups, '--config', config);
   await front.start('--config', config);
   for (const who of ['op', admin]) await server.signIn(who);
-  assert.equal((await server.must('op', 'GET', '/v1/cluster/partitions')).partitions.length, 5);
+  assert.equal(JSON.parse(await shell('partitions', '--format', 'json')).length, 5);
   await fine('fir', 'afterwards');
   const events = await arrived('restored', 3);
   assert.deepEqual(reasonsIn(events), ['waiting', 'offline', 'afterwards']);
@@ -196,8 +198,6 @@ test('it continues after a restore with another number of partitions', async () 
 });
 
 test('the shell lists and deletes subscriptions', async () => {
-  process.env.TOUCHLINE_TOKEN = server.tokens.op;
-  const shell = line => run('', 'shell', '-c', line);
   assert.match(await shell('subscriptions'), /^pub +all +pull +pub\/admin[^]*^u12 +restored +pull +u12\/admin/m);
   await shell('subscriptions delete all --tenant pub --yes');
   assert.doesNotMatch(await shell('subscriptions'), /^pub/m);

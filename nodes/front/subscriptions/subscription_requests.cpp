@@ -32,7 +32,7 @@ tl::expected<void, problem> check_subscriber(const Grant& who, const std::string
       wrong(FORBIDDEN, "This account has no role, so it cannot receive events.")};
   if (tenant == own)
     return {};
-  if (policy().check_tenant(tenant))
+  if (!tenant.empty() && policy().check_tenant(tenant))
     return wrong_subscription(fmt::format("\"{}\" is not a valid tenant.", excerpt(tenant)),
                               "tenant");
   if (own.empty() || policy().sees_all(who, tenant))
