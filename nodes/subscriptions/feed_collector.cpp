@@ -41,6 +41,16 @@ cluster::TailQuery feed_tail_query(const std::map<uint32_t, uint64_t>& seen) {
   return out;
 }
 
+/// Whether a partition has used up its share of a batch, or the entries that one query reads.
+bool is_cut_short(const cluster::TailBatch& batch, const std::map<uint32_t, uint64_t>& seen) {
+  return std::ranges::any_of(batch.cursor(), [&](const auto& x) {
+    const auto records
+      = std::ranges::count(batch.record(), x.partition(), &cluster::TailRecord::partition);
+    return static_cast<size_t>(records) >= cluster::max_tail / seen.size()
+           || x.index() >= seen.at(x.partition()) + cluster::max_tail_entries;
+  });
+}
+
 } // namespace
 
 feed_collector::feed_collector(std::shared_ptr<league_access> access)
@@ -154,13 +164,10 @@ tl::expected<bool, refusal> feed_collector::follow_logs() {
   for (const auto& [key, ends] : additions)
     if (const auto reply = extend(key, ends); !reply)
       return tl::unexpected{reply.error()};
-  bool has_more = false;
+  const bool has_more = is_cut_short(*batch, seen_);
   for (const auto& x : batch->cursor())
-    if (const auto before = std::exchange(seen_[x.partition()], x.index());
-        x.index() >= before + cluster::max_tail_entries)
-      has_more = true;
-  // Each partition has its share of a batch.
-  return has_more || by_time.size() * seen_.size() >= cluster::max_tail;
+    seen_[x.partition()] = x.index();
+  return has_more;
 }
 
 /// A record belongs to the feed of its tenant and to that of the cluster.

@@ -1,7 +1,7 @@
 # Durable subscriptions and webhooks.
 
 # Feeds and consumers that pull.
-touchline_tests(feed_tests TESTS feed_test LINKS touchline_installed_league touchline_subscriptions)
+touchline_tests(feed_tests TESTS feed_test LINKS touchline_installed_league touchline_front)
 touchline_node_test(subscription_test subscriptions/subscription_test.mjs LABELS cluster)
 touchline_node_test(absent_consumer_test subscriptions/absent_consumer_test.mjs LABELS cluster)
 touchline_busy_tests(absent_consumer_test)

@@ -7,7 +7,7 @@
 #include "messages/teams.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/access/embedded_access.hpp"
-#include "nodes/cluster/cluster.pb.h"
+#include "nodes/front/subscriptions/subscription_events.hpp"
 #include "nodes/subscriptions/feed_collector.hpp"
 #include "nodes/subscriptions/feed_records.hpp"
 #include "nodes/subscriptions/feed_scan.hpp"
@@ -82,6 +82,18 @@ public:
   const std::string feed = actors::feed_key("en");
   std::shared_ptr<embedded_access> access;
   std::unique_ptr<actors::client> client;
+};
+
+/// A gateway that cannot read the privacy rules of one entity.
+class unsure_hooks : public front::gateway_hooks {
+public:
+  front::entity_view view_of(const std::string& address) override {
+    const bool is_assumed = address == unreadable;
+    return {[is_assumed](const Grant&) { return !is_assumed; },
+            [](const Grant&, google::protobuf::Message&) { return false; }, is_assumed};
+  }
+
+  std::string unreadable;
 };
 
 } // namespace
@@ -181,4 +193,22 @@ BOOST_FIXTURE_TEST_CASE(records_that_a_restore_lost_are_passed_over_and_added_ag
   collect(collector);
   const auto length = collector.feeds().at(feed).length;
   BOOST_TEST(extend({end_at("team/en/oak", last + 1)}).length() == length + 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_page_ends_before_an_event_whose_rules_cannot_be_read, feed_node) {
+  for (const auto* team : {"ash", "elm", "oak"}) {
+    create_team("en", team);
+    extend({end_at(std::string{"team/en/"} + team, 1)});
+  }
+  front::gateway services{*access, access->key().value(), {}, {}};
+  unsure_hooks hooks;
+  const auto page_after = [&](uint64_t position) {
+    return front::read_events(services, hooks, {}, feed, {}, position, 10);
+  };
+  hooks.unreadable = "team/en/elm";
+  BOOST_TEST(page_after(0).value().position == 1U);
+  BOOST_TEST(page_after(1).error().code == UNAVAILABLE);
+  hooks.unreadable.clear();
+  BOOST_TEST(page_after(1).value().events.size() == 2U);
+  services.close();
 }

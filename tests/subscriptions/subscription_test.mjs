@@ -197,6 +197,18 @@ test('it continues after a restore with another number of partitions', async () 
   assert.deepEqual(events[0], waiting);
 });
 
+test('a subscription to all leagues reports a deleted one, and goes on', async () => {
+  const account = { account: 'press', name: 'Press', role: 'VIEWER' };
+  await server.activate('press', await server.must('op', 'POST', '/v1/accounts', account));
+  await subscribe('press', { name: 'all' });
+  await server.must('op', 'POST', '/v1/leagues/gone/teams', { team: 'yew', name: 'Yew' });
+  await shell('send pyramid.delete pyramid=gone confirm=gone grace_days=0');
+  const sees = isIt => eventually(async () => (await everything('press', 'all')).some(isIt), `${isIt}`);
+  await sees(x => x.subject === 'team/gone/yew' && x.data.deleted);
+  await fine('fir', 'later');
+  await sees(x => x.type === 'team.fine');
+});
+
 test('the shell lists and deletes subscriptions', async () => {
   assert.match(await shell('subscriptions'), /^pub +all +pull +pub\/admin[^]*^u12 +restored +pull +u12\/admin/m);
   await shell('subscriptions delete all --tenant pub --yes');
