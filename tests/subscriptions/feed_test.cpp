@@ -71,8 +71,11 @@ public:
   void collect(feed_collector& collector) const {
     WantedFeeds wanted;
     wanted.add_feeds(feed);
-    for (bool has_more = true; has_more;)
-      has_more = collector.collect(wanted).value();
+    BOOST_TEST_REQUIRE(testing::eventually([&] {
+      const auto has_more = collector.collect(wanted);
+      BOOST_TEST_MESSAGE((has_more ? "" : has_more.error().text.text()));
+      return has_more == false;
+    }));
   }
 
 private:
