@@ -127,11 +127,11 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all, const Sub
 
 void subscription_list::apply(state& all, const event& change) {
   auto& list = *all.mutable_subscriptions();
-  const auto at = std::ranges::lower_bound(list, change.name(), {}, &Subscription::name);
+  const auto at = std::ranges::find(list, change.name(), &Subscription::name);
   if (change.has_created()) {
-    const auto index = at - list.begin();
     *list.Add() = change.created();
-    std::rotate(list.pointer_begin() + index, list.pointer_end() - 1, list.pointer_end());
+    std::sort(list.pointer_begin(), list.pointer_end(),
+              [](const auto* a, const auto* b) { return a->name() < b->name(); });
   } else if (change.has_moved()) {
     move_subscription(*at, change.moved());
   } else if (change.has_webhook()) {

@@ -1,6 +1,8 @@
 #include "nodes/subscriptions/feed_collector.hpp"
 
 #include "actors/runtime/entity.hpp"
+#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/tenant_marker.hpp"
 #include "actors/subscriptions/feed.hpp"
 #include "actors/subscriptions/subscription_list.hpp"
 #include "messages/runtime/access_policy.hpp"
@@ -31,7 +33,7 @@ cluster::TailQuery feed_tail_query(const std::map<uint32_t, uint64_t>& seen) {
   out.set_limit(cluster::max_tail);
   for (const auto& kind : actors::installed_kinds().all())
     if (policy().has_live_events(kind.name) || kind.name == owner_kind
-        || kind.name == actors::subscription_list::kind)
+        || kind.name == actors::subscription_list::kind || kind.name == actors::tenant_marker::kind)
       out.add_kind(std::string{kind.name});
   for (const auto& [partition, index] : seen) {
     auto& cursor = *out.add_cursor();
@@ -145,8 +147,8 @@ tl::expected<bool, refusal> feed_collector::follow_logs() {
   for (const auto& x : batch->record()) {
     const auto kind = kind_of(x.address());
     record.ParseFromString(x.record());
-    if (kind == owner_kind) {
-      may_have_orphans_ = may_have_orphans_ || record.ends_entity();
+    if (kind == owner_kind || kind == actors::tenant_marker::kind) {
+      may_have_orphans_ = may_have_orphans_ || record.ends_entity() || kind != owner_kind;
     } else if (kind != actors::subscription_list::kind) {
       auto& end = by_time.emplace_back(record.handled_ms(), StreamEnd{}).second;
       end.set_address(x.address());
@@ -210,19 +212,32 @@ tl::expected<void, refusal> feed_collector::read_lists() {
   return {};
 }
 
-/// A subscription ends with its owner's account.
+/// A subscription ends with its owner's account. Another administrator can take over a webhook, so
+/// that stays for as long as its tenant does.
+tl::expected<bool, refusal> feed_collector::is_orphan(const std::string& feed,
+                                                      const Subscription& subscription) {
+  if (subscription.has_webhook())
+    return actors::is_tenant_deleted(access_->store(), actors::tenant_of_feed(feed), 0,
+                                     access_->routes().partitions())
+      .map_error([](const auto& why) { return actors::to_refusal(why); });
+  AccountGet question;
+  question.set_account(subscription.owner());
+  const auto owner = ask_entity<AccountDetails>(client_, std::move(question));
+  if (!owner && owner.error().code != NOT_FOUND)
+    return tl::unexpected{owner.error()};
+  return !owner;
+}
+
 tl::expected<void, refusal> feed_collector::delete_orphans() {
   if (!may_have_orphans_)
     return {};
   for (const auto& [key, feed] : feeds_)
     for (const auto& subscription : feed.subscriptions.subscriptions()) {
-      AccountGet question;
-      question.set_account(subscription.owner());
-      const auto owner = ask_entity<AccountDetails>(client_, std::move(question));
-      if (owner)
+      const auto is_over = is_orphan(key, subscription);
+      if (!is_over)
+        return tl::unexpected{is_over.error()};
+      if (!*is_over)
         continue;
-      if (owner.error().code != NOT_FOUND)
-        return tl::unexpected{owner.error()};
       SubscriptionDelete order;
       order.set_feed(key);
       order.set_name(subscription.name());

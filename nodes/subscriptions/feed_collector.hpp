@@ -55,6 +55,7 @@ private:
   tl::expected<FeedExtended, refusal> extend(const std::string& feed,
                                              const std::vector<StreamEnd>& ends);
   tl::expected<void, refusal> read_lists();
+  tl::expected<bool, refusal> is_orphan(const std::string& feed, const Subscription& subscription);
   tl::expected<void, refusal> delete_orphans();
 
   const std::shared_ptr<league_access> access_;
@@ -62,7 +63,7 @@ private:
   std::map<std::string, collected_feed> feeds_;
   /// The last entry that was read of each partition's log.
   std::map<uint32_t, uint64_t> seen_;
-  /// An account may have been deleted.
+  /// An account or a tenant may have been deleted.
   bool may_have_orphans_ = true;
   int64_t next_scan_ms_ = 0;
   uint64_t scans_ = 0;

@@ -205,6 +205,22 @@ webhookTest('a webhook pauses when its owner loses their rights, and whoever res
   assert.equal((await server.ask('en/demoted', 'GET', '/v1/webhooks/demoted')).status, 403);
 });
 
+webhookTest("a webhook outlasts its owner's account, but not its league", async () => {
+  await addAccount('en/leaver', 'LEAGUE_ADMINISTRATOR');
+  await server.must('en/leaver', 'POST', '/v1/webhooks', { name: 'left', url: `${listed.base}/left`, filter });
+  await server.must('en/leaver', 'POST', '/v1/subscriptions', { name: 'own' });
+  await server.must('op', 'DELETE', accountPath('en/leaver'));
+  const isGone = async target => (await server.ask('op', 'GET', target)).status === 404;
+  await eventually(() => isGone('/v1/subscriptions/own?tenant=en'), 'the subscription is deleted');
+  await renameStadium(server, 'left');
+  assert.equal((await waitUntil('left', x => x.state === 'paused')).pause_reason, 'rights');
+
+  await server.must('op', 'POST', '/v1/leagues/gone/teams', { team: 'yew', name: 'Yew' });
+  await server.must('op', 'POST', '/v1/webhooks?tenant=gone', { name: 'gone', url: `${listed.base}/gone`, filter });
+  await front.run('', 'shell', '-c', 'send pyramid.delete pyramid=gone confirm=gone grace_days=0');
+  await eventually(() => isGone('/v1/webhooks/gone?tenant=gone'), 'the webhook is deleted');
+});
+
 webhookTest('only listed hosts are called: no other URL, redirect or proxy reaches the rest', async () => {
   const urls = [
     unlisted.base,
