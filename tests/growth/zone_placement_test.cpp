@@ -62,19 +62,17 @@ using placement_score = std::tuple<int, int, int, int, int>;
 
 placement_score score_of(const ClusterMap& map, const node_sets& before, const node_sets& sets) {
   placement_score out{0, 0, 0, 0, count_moves(before, sets)};
-  auto& [draining, shared_zones, without_leader_zone, load, moves] = out;
+  auto& [draining, shared_zones, outside_leader_zone, load, moves] = out;
   std::map<uint32_t, int> replicas;
   for (const auto& nodes : sets) {
     std::map<std::string, int> in_zone;
-    auto can_lead = false;
     for (const auto id : nodes) {
       const auto is_active = find_node(map, id)->state() == ACTIVE;
       draining += is_active ? 0 : 1;
       shared_zones += in_zone[zone_key(map, id)]++;
       load += is_active ? replicas[id]++ : 0;
-      can_lead = can_lead || (is_active && zone_key(map, id) == map.leader_zone());
+      outside_leader_zone += zone_key(map, id) == map.leader_zone() ? 0 : 1;
     }
-    without_leader_zone += can_lead ? 0 : 1;
   }
   return out;
 }

@@ -79,6 +79,8 @@ BOOST_AUTO_TEST_CASE(the_warning_says_what_the_cluster_lacks) {
   BOOST_TEST(warnings(zoned_map("aab", 3, 4))
              == "the loss of zone a would stop all partitions; add nodes so that at least three "
                 "zones have an active node");
+  BOOST_TEST(warnings(zoned_map("aabb", 3, 4)).find("\nthe loss of zone b would stop partitions ")
+             != std::string::npos);
   BOOST_TEST(warnings(zoned_map("aaabc", 5, 4))
              == "the loss of zone a would stop all partitions; add a node in a new zone");
   BOOST_TEST(warnings(zoned_map("a", 1, 4)).find("has only 1 replica,") != std::string::npos);

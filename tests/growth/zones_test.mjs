@@ -126,23 +126,16 @@ test('leadership returns with the zone', async () => {
   await everyPartitionServes();
 });
 
-test('with two zones, the warning names the zone that has the majority of each partition', async () => {
+test('with two zones, the warning names the zone that has the majority', async () => {
   for (const id of ['5', '6']) await run('nodes', 'drain', id);
-  const isInTwoZones = (_, { voters }) => voters.length === 3 && voters.every(x => x < 5);
+  const isInTwoZones = (_, { voters }) => voters.map(zoneOf).sort().join('') === 'aab';
   await untilEachPartition('zone c is drained', isInTwoZones);
-  const states = (await call('/v1/cluster/partitions')).partitions;
-  const hasMajority = (zone, { voters }) => voters.filter(x => zoneOf(x) === zone).length === 2;
-  const expected = ['a', 'b'].map(zone => [
-    zone,
-    states.filter(x => hasMajority(zone, x.replicas[x.leader])).map(x => x.partition)
-  ]);
   const warnings = (await call('/v1/cluster/nodes')).zone_warnings;
   assert.deepEqual(
     warnings.map(x => [x.zone, x.partitions]),
-    expected
+    [['a', partitions]]
   );
-  const warning =
-    /^Warning: the loss of zone a would stop partitions \d, \d and \d; add nodes so that at least three zones/mu;
+  const warning = /^Warning: the loss of zone a would stop all partitions; add nodes so that/mu;
   assert.match(await run('nodes'), warning);
   const shell = await run('shell', '-c', 'nodes');
   assert.match(shell, warning);

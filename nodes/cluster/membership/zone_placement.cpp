@@ -14,7 +14,7 @@ namespace {
 // and 64 nodes.
 constexpr int64_t move_cost = 1;
 constexpr int64_t load_cost = int64_t{1} << 10;
-constexpr int64_t missing_leader_zone_cost = int64_t{1} << 20;
+constexpr int64_t outside_leader_zone_cost = int64_t{1} << 20;
 constexpr int64_t shared_zone_cost = int64_t{1} << 30;
 constexpr int64_t draining_cost = int64_t{1} << 40;
 
@@ -86,10 +86,8 @@ std::vector<std::vector<uint32_t>> spread_over_zones(const ClusterMap& map, size
     const auto partition = flow.add_vertex();
     for (const auto& zone : zones) {
       const auto vertex = flow.add_vertex();
-      // Only the first replica in the leader zone is cheaper than one elsewhere.
-      flow.add_edge({partition, vertex, 1, zone.can_lead ? 0 : missing_leader_zone_cost});
-      flow.add_edge({partition, vertex, zone.hosts.size() - 1,
-                     missing_leader_zone_cost + shared_zone_cost, shared_zone_cost});
+      flow.add_edge({partition, vertex, zone.hosts.size(),
+                     zone.can_lead ? 0 : outside_leader_zone_cost, shared_zone_cost});
       for (const auto& host : zone.hosts) {
         const auto stays = std::ranges::count(current.node(), host.node) > 0;
         replicas.push_back({chosen.size(), host.node,
