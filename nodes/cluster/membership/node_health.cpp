@@ -37,23 +37,25 @@ void node_actor::watch() {
                 || (purge_.is_late() && !awaits_membership());
   if (std::exchange(yields_, yields) || yields)
     yield_leadership(yields || ends_);
+  const auto show_findings = [this] {
+    for (auto kind : trouble_kinds)
+      nodes::show_trouble(system(), kind, watch_.troubles().count(kind));
+    nodes::show_gauge(system(), "zone-dependent-partitions",
+                      "Partitions led by this node that the loss of one zone would stop.",
+                      watch_.zone_dependent_partitions());
+  };
   // Nothing is wrong with a cluster that is about to elect its first leaders.
   constexpr int64_t start_ms = 3'000;
   if (watched_ms_ == 0) {
     watched_ms_ = now + start_ms;
-    for (auto kind : trouble_kinds)
-      nodes::show_trouble(system(), kind, 0);
+    show_findings();
   }
   if (map_.version() == 0 || now - watched_ms_ < interval_ms)
     return;
   watched_ms_ = now;
   for (auto& [begins, text] : watch_.look(seen))
     spdlog::log(begins ? spdlog::level::warn : spdlog::level::info, "{}", text);
-  for (auto kind : trouble_kinds)
-    nodes::show_trouble(system(), kind, watch_.troubles().count(kind));
-  nodes::show_gauge(system(), "zone-dependent-partitions",
-                    "Partitions led by this node that the loss of one zone would stop.",
-                    watch_.zone_dependent_partitions());
+  show_findings();
 }
 
 /// A leader has heard from a majority, so a node that knows one also knows of every purge that was
