@@ -32,5 +32,8 @@ test('the overview shows the zones, and warns about the one that cannot be lost'
   cluster.kill(3);
   await card(3).getByText('unreachable').waitFor();
   assert.match(await card(3).innerText(), /Zone\s+b$/u);
+  cluster.leaderZone = 'b';
+  cluster.startNode(3);
+  await card(3).getByText('Node 3 has leader-zone "b", but the cluster keeps').waitFor();
   await checkInBothColours(page, 'operator-zones', { whole: true });
 });

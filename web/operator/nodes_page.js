@@ -52,8 +52,10 @@ function healthTiles({ up, known, gone, partitions, lag }) {
   );
 }
 
+const sentence = text => `${text[0].toUpperCase()}${text.slice(1)}.`;
+
 const zoneWarning = ({ zone, text }) =>
-  notice('warn', `The cluster depends on zone ${zone}`, `${text[0].toUpperCase()}${text.slice(1)}.`);
+  notice('warn', `The cluster depends on zone ${zone}`, sentence(text));
 
 const nodeCard = (id, state, kind, ...content) =>
   section(
@@ -88,6 +90,7 @@ function reachableNode(node, leaderZone) {
     node.unhealthy ? 'unhealthy' : node.state,
     node.unhealthy ? 'bad' : node.state === 'active' ? 'good' : 'under-way',
     node.unhealthy && p({ class: 'bad-words' }, node.unhealthy),
+    ...node.troubles.map(x => p({ class: 'hint' }, sentence(x.text))),
     factList(facts)
   );
 }
