@@ -127,7 +127,7 @@ function Embedded() {
 }
 
 const root = document.getElementById('app');
-const draw = oncePerFrame(() => render(main({}, el(Embedded, {}), el(staleBanner, {})), root));
+const draw = oncePerFrame(() => render(main({}, staleBanner(), el(Embedded, {})), root));
 
 offerLanguages(translations).then(() => {
   begin(draw, minuteMs);

@@ -110,8 +110,3 @@ export function competitionEntries(where) {
 
 /** The same without the cups. */
 export const divisionEntries = where => competitionEntries(where).filter(x => !x.cup);
-
-/** Whether the league has started a season after this one. */
-export const hasLaterSeason = where =>
-  divisionEntries(where).some(x => x.seasons.slice(0, -1).includes(where.season)) ||
-  divisionEntries(where).some(x => x.former_keys?.includes(where.league) && x.seasons.length > 0);

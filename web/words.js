@@ -29,16 +29,6 @@ export const month = text =>
 /** "15 Jun" of "06-15". */
 export const dayOfYear = text => dayIn('dayOfYear', dateParts, '2000-' + text);
 
-/**
- * "Monday" to "Sunday".
- * @param {string} [locale] By default that of the page.
- */
-export function weekdayNames(locale = localeOf()) {
-  const format = new Intl.DateTimeFormat(locale, { weekday: 'long', timeZone: 'UTC' });
-  // 2024 began on a Monday.
-  return [1, 2, 3, 4, 5, 6, 7].map(x => format.format(Date.UTC(2024, 0, x)));
-}
-
 /** "Sun 15:00", in the reader's time zone. */
 export const weekdayAndTime = ms =>
   dates('weekdayAndTime', { weekday: 'short', hour: '2-digit', minute: '2-digit' }).format(ms);

@@ -24,7 +24,8 @@ Object.defineProperty(globalThis, 'navigator', { value: { languages: [] } });
 const { loadParts, offerLanguages } = await load('components/language.js');
 await load('texts/english_pages.js');
 const { translations } = await load('texts/translations.js');
-const { scoreText, versus, weekdayNames } = await load('words.js');
+const { scoreText, versus } = await load('words.js');
+const { weekdayNames } = await load('admin/weekday_names.js');
 
 function useLanguage(tag) {
   location.search = `?language=${tag}`;

@@ -1,7 +1,7 @@
 // Fields for lists of dates and of match days.
 import { action, buttonRow, pair, selectField, textField } from '../components/controls.js';
 import { div } from '../components/elements.js';
-import { weekdayNames } from '../words.js';
+import { weekdayNames } from './weekday_names.js';
 import { publishedText, removable, replaced, without } from './setup_pieces.js';
 import { texts } from './texts/calendar.js';
 

@@ -1,6 +1,6 @@
 // Proposes the calendar of a new league.
 import { later, today } from '../office/weeks.js';
-import { weekdayNames } from '../words.js';
+import { weekdayNames } from './weekday_names.js';
 import { texts } from './texts/calendar.js';
 
 const week = 7;

@@ -3,7 +3,7 @@ import { action, buttonRow } from '../components/controls.js';
 import { a, button, Component, div, el, h2, h3, p, section, strong, ul } from '../components/elements.js';
 import { empty, heading, icon, instead } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
-import { hasLaterSeason } from '../league_data.js';
+import { hasLaterSeason } from '../later_season.js';
 import { progress } from '../league_pieces.js';
 import { isScheduled, needsDate, takesResult } from '../match_rules.js';
 import { deskOf } from '../office/desk.js';

@@ -4,7 +4,7 @@ import { hint } from '../../components/controls.js';
 import { read } from '../../components/data.js';
 import { texts as common } from '../../components/language.js';
 import { roundOfMatch } from '../../cup/cup_words.js';
-import { hasLaterSeason } from '../../league_data.js';
+import { hasLaterSeason } from '../../later_season.js';
 import { isOpen, isScheduled, isStruck } from '../../match_rules.js';
 import { leaguePath, toLeague } from '../../route.js';
 import { day, dayOfSeason, versus, withoutSeason } from '../../words.js';
