@@ -11,6 +11,7 @@ import './retention_tasks.mjs';
 import './season_tasks.mjs';
 import './cup_tasks.mjs';
 import './new_site_tasks.mjs';
+import './webhook_tasks.mjs';
 import './demo_command.mjs';
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';

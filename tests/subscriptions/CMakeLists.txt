@@ -12,3 +12,6 @@ foreach(suite webhooks webhook_cluster)
 endforeach()
 
 # The page for webhooks.
+touchline_node_test(webhooks_page_test subscriptions/webhooks_page_test.mjs
+  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
+  LABELS page)

@@ -21,6 +21,7 @@ import { SettingsPage } from './settings_page.js';
 import { SetupPage } from './setup_page.js';
 import { SitePage } from './site_page.js';
 import { TeamsPage } from './teams_page.js';
+import { StoppedWebhooks } from './webhooks_page.js';
 import { WeekPage } from './week_page.js';
 
 export { MatchAdmin } from './match_menu.js';
@@ -53,7 +54,11 @@ const pages = {
 /** Addresses of earlier releases. */
 const formerNames = { accounts: 'people', mend: 'schedule' };
 
-const Banners = properties => [el(DeletionBanner, properties), el(RetentionBanner, properties)];
+const Banners = properties => [
+  el(DeletionBanner, properties),
+  el(RetentionBanner, properties),
+  properties.where.page === 'weekend' && el(StoppedWebhooks, properties)
+];
 
 /** The page at an address, or why it cannot be shown. */
 export const AdminPage = ({ where }) =>

@@ -16,6 +16,7 @@ import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
 import { page } from './setup_pieces.js';
 import { texts as rolloverTexts } from './texts/rollover.js';
 import { texts } from './texts/settings.js';
+import { WebhooksPage } from './webhooks_page.js';
 
 const EndSeason = ({ where, season }) =>
   unfinishedDivisions(season).length > 0
@@ -33,6 +34,7 @@ const subPages = {
   divisions: DivisionsForm,
   ages: AgeLimitsForm,
   end: EndSeason,
+  webhooks: WebhooksPage,
   retention: RetentionPage,
   data: DownloadData,
   delete: DeletionForm
@@ -72,7 +74,10 @@ export function SettingsPage({ where }) {
   return page(
     texts.title,
     el(PublicSwitch, { where }),
-    card(texts.league, links(where, 'details', 'divisions', 'site', 'join', 'new', 'retention', 'data', 'delete')),
+    card(
+      texts.league,
+      links(where, 'details', 'divisions', 'site', 'webhooks', 'join', 'new', 'retention', 'data', 'delete')
+    ),
     card(texts.season, links(where, 'calendar', 'rules', 'ages', 'cups', 'import', 'history', 'end', 'rollover')),
     el(OtherActions, { where })
   );

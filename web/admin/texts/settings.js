@@ -21,6 +21,7 @@ export const texts = translated('settings', {
     import: ['Import', 'Fixtures and results from a file or a message'],
     join: ['Join another league', 'Bring separate leagues together as divisions'],
     new: ['New league', 'Set up a separate league'],
+    webhooks: ['Webhooks', 'Send results and other changes to a website'],
     retention: ['Data retention', 'Erase people automatically after they leave'],
     data: ['Download data', 'Keep a copy, or move the league to another server'],
     delete: ['Delete league', 'Permanently delete the league after 30 days']

@@ -22,6 +22,7 @@ import { setup } from './setup.js';
 import { shared } from './shared.js';
 import { squads } from './squads.js';
 import { teams } from './teams.js';
+import { webhooks } from './webhooks.js';
 
 export const parts = {
   calendar,
@@ -46,5 +47,6 @@ export const parts = {
   setup,
   shared,
   squads,
-  teams
+  teams,
+  webhooks
 };

@@ -23,6 +23,7 @@ export const settings = {
     import: ['Import', 'Spielplan und Ergebnisse aus einer Datei oder Nachricht'],
     join: ['Mit anderer Liga verbinden', 'Getrennte Ligen als Staffeln zusammenführen'],
     new: ['Neue Liga', 'Eine weitere, eigenständige Liga anlegen'],
+    webhooks: ['Webhooks', 'Ergebnisse und andere Änderungen an eine Website senden'],
     retention: ['Aufbewahrungsfrist', 'Personen nach ihrem Austritt automatisch löschen'],
     data: ['Daten herunterladen', 'Eine Kopie aufbewahren oder mit der Liga auf einen anderen Server umziehen'],
     delete: ['Liga löschen', 'Die Liga nach 30 Tagen endgültig löschen']
