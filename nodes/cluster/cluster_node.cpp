@@ -114,6 +114,18 @@ bool has_never_joined(const storage::store& store) {
   return groups && groups->empty() && addresses && addresses->empty() && map && !*map;
 }
 
+/// Commands on the node's machine and restores read the signing key from the data directory, where
+/// a node that has joined a cluster still has the one that it created at its first start.
+void replace_key_file(const std::filesystem::path& directory, std::string_view bytes) {
+  const auto key = identity_key::of_bytes(bytes);
+  if (!key)
+    return;
+  std::error_code ignored;
+  std::filesystem::remove(directory / identity_key_file, ignored);
+  if (const auto kept = key->keep_in(directory); !kept)
+    spdlog::warn("cannot save the cluster's signing key: {}", kept.error().text);
+}
+
 void log_key_change(const std::filesystem::path& directory, const std::string& from,
                     const std::string& to) {
   const auto state = [](const std::string& id) { return id.empty() ? "unencrypted" : "key " + id; };
@@ -423,6 +435,10 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
     if (stall_watch_)
       stall_watch_->beat();
     load_.sample(now_ms);
+    if (saved_key_ != environment_->identity_key) {
+      saved_key_ = environment_->identity_key;
+      replace_key_file(data_directory_, saved_key_);
+    }
     show_writer(*system_, writer_->statistics());
     show_total(*system_, "overdue-rounds",
                "Rounds of proposals that began before the previous one was committed.",
@@ -458,7 +474,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   auto key = identity_key::open(data_directory_);
   if (!key)
     return tl::unexpected{key.error()};
-  env.identity_key = key->bytes();
+  env.identity_key = saved_key_ = key->bytes();
   if (setup.id == 0) {
     start_node();
     return {};

@@ -178,6 +178,8 @@ private:
   std::unique_ptr<cluster::Node> self_;
   std::unique_ptr<cluster::Life> life_;
   std::string loss_;
+  /// The bytes of `identity.key`.
+  std::string saved_key_;
   std::vector<std::string> roles_;
   /// The node's actor alone uses it.
   processor_load load_;
