@@ -28,6 +28,9 @@ class event_cursor {
 public:
   event_cursor() = default;
 
+  /// Without a place in any of so many partitions.
+  explicit event_cursor(size_t partitions) : places_(partitions) {}
+
   /// What `text` wrote; nothing for any other text.
   static std::optional<event_cursor> parse(std::string_view text);
 

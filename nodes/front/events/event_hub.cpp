@@ -203,19 +203,23 @@ tl::expected<http_response, problem> event_hub::open(const std::string& caller, 
     return tl::unexpected{why};
   }
   auto place = std::make_shared<seat>(seats_, caller);
+  // An id from before a restore with another number of partitions refers to logs that are gone.
+  const auto has_gap = from && from->partitions() != league_.routes().partitions();
+  if (has_gap)
+    from.reset();
   http_response out;
   out.set("Content-Type", "text/event-stream");
   out.set("Cache-Control", "no-store");
   // Proxies that collect responses would keep the events to themselves.
   out.set("X-Accel-Buffering", "no");
   out.stream = [this, place = std::move(place), may = std::make_shared<rights>(std::move(reader)),
-                filter = std::move(filter),
+                filter = std::move(filter), has_gap,
                 from = std::move(from)](std::shared_ptr<response_stream> stream) {
     {
       std::lock_guard guard{mutex_};
       if (ending_)
         return stream->finish(end_of_front);
-      arrived_.push_back({place, may, filter, from, std::move(stream), 0, 0, 0});
+      arrived_.push_back({place, may, filter, from, std::move(stream), 0, 0, 0, has_gap});
     }
     came_.notify_one();
   };
@@ -288,7 +292,7 @@ std::optional<tail_batch> event_hub::look_from(const event_cursor& from) {
 
 /// Those that are not behind get what is new, and those that are new begin with it.
 void event_hub::look_for_all() {
-  auto found = look_from(live_.value_or(event_cursor{}));
+  auto found = look_from(live_.value_or(event_cursor{league_.routes().partitions()}));
   if (!found)
     return;
   auto& batch = *found;
@@ -301,6 +305,8 @@ void event_hub::look_for_all() {
       send(x, ": begins\nretry: 2000\nid: " + batch.to.text() + "\n\n");
     else if (joins(*x.seen, batch.from, batch.to) && !is_full(x))
       deliver(x, batch);
+    if (std::exchange(x.has_gap, false))
+      send(x, gap_text(0));
     if (x.seen && *x.seen != batch.to)
       return false;
     x.seen.reset();

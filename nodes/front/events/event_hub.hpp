@@ -107,6 +107,8 @@ private:
     int64_t slow_since_ms = 0;
     /// Then.
     uint64_t taken = 0;
+    /// It cannot resume where it asked to, and is told so when it begins.
+    bool has_gap = false;
     /// See key_of_filter.
     std::string key = key_of_filter(filter);
   };
