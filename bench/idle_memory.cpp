@@ -1,6 +1,6 @@
 // Resident memory with many teams created and idle: 20 teams a league, every entity out of memory.
 //
-//   bench_idle_memory [TEAMS]
+//   bench_idle_memory [TEAMS [PARTITIONS]]
 #include "actors/runtime/client.hpp"
 #include "bench/bench_node.hpp"
 #include "messages/teams.hpp"
@@ -15,7 +15,10 @@ int main(int argc, char** argv) {
   auto teams = argc > 1 ? std::atoi(argv[1]) : 100'000;
   constexpr int teams_per_league = 20;
   scratch_folder folder;
-  auto node = start_node(folder.path());
+  nodes::configuration config;
+  if (argc > 2)
+    config.runtime.partitions = static_cast<uint32_t>(std::stoul(argv[2]));
+  auto node = start_node(folder.path(), config);
   auto begin = std::chrono::steady_clock::now();
   int failed = 0;
   actors::client client{node->system(), node->runtime().routes(), actors::system_clock()};

@@ -29,7 +29,7 @@ if(grpc_FOUND AND TOUCHLINE_GRPC_PLUGIN)
   target_compile_definitions(touchline_bench_etcd INTERFACE TOUCHLINE_BENCH_ETCD)
 endif()
 
-foreach(name throughput partitions failover catch_up operator encryption)
+foreach(name throughput partitions growth failover catch_up operator encryption)
   touchline_benchmark(bench_cluster_${name} cluster_${name}.cpp
     $<TARGET_NAME_IF_EXISTS:touchline_bench_etcd> touchline_bench_cluster touchline_allocator)
   # It starts nodes of the real program.

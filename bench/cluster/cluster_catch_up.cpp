@@ -71,8 +71,7 @@ private:
         now.memory = std::max(now.memory, cluster_.node(status.node().id()).anonymous_bytes());
     }
     // One look behind is there: the load goes on while one node answers after the other.
-    if (returned_.load() == steady::time_point{}
-        && trial_cluster::caught_up(statuses, committed_before_))
+    if (returned_.load() == steady::time_point{} && cluster_.caught_up(statuses, committed_before_))
       returned_ = steady::now();
     committed_before_ = cluster_.committed(statuses);
     std::lock_guard guard{mutex_};
@@ -163,7 +162,7 @@ int main(int argc, char** argv) {
            {"caught_up", caught_up},
            {"seconds", took},
            {"equal_at_rest", equal}};
-  for (uint32_t id = 1; id <= trial_cluster::size; ++id)
+  for (uint32_t id = 1; id <= cluster.size(); ++id)
     out["disk_bytes"].push_back(cluster.disk_bytes(id));
   auto total = all_there.commands + absent.commands + returning.commands;
   print_row("bytes on disk of the node that was away, a command",

@@ -166,7 +166,7 @@ followed measure_tail(trial_cluster& cluster, steady::duration duration) {
   std::this_thread::sleep_for(std::chrono::seconds{2});
   tail.request_stop();
   tail.join();
-  for (uint32_t id = 1; id <= trial_cluster::size; ++id)
+  for (uint32_t id = 1; id <= cluster.size(); ++id)
     out.memory = std::max(out.memory, cluster.node(id).anonymous_bytes());
   return out;
 }

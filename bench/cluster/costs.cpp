@@ -36,30 +36,44 @@ double counter_in(const cluster::NodeStatus& status, const std::string& name) {
 
 } // namespace
 
-costs read_costs(trial_cluster& cluster) {
-  costs out;
+std::vector<costs> read_node_costs(trial_cluster& cluster) {
+  std::vector<costs> out(cluster.size());
   for (const auto& status : cluster.statuses()) {
-    out.messages += counter_in(status, "messages-received");
+    auto& node = out.at(status.node().id() - 1);
+    node.messages = counter_in(status, "messages-received");
     // An LMDB transaction syncs twice.
-    out.syncs += counter_in(status, "journal-syncs") + 2 * counter_in(status, "syncs");
+    node.syncs = counter_in(status, "journal-syncs") + 2 * counter_in(status, "syncs");
   }
-  out.client_us = processor_us(getpid());
-  for (uint32_t id = 1; id <= trial_cluster::size; ++id) {
+  for (uint32_t id = 1; id <= cluster.size(); ++id) {
+    auto& node = out[id - 1];
     const auto process = cluster.node(id).id();
     const auto folder = std::filesystem::path{"/proc"} / std::to_string(process);
-    out.nodes_us += processor_us(process);
-    out.bytes_written
-      += sum_in(folder / "io", "write_bytes:") - sum_in(folder / "io", "cancelled_write_bytes:");
+    node.nodes_us = processor_us(process);
+    node.bytes_written
+      = sum_in(folder / "io", "write_bytes:") - sum_in(folder / "io", "cancelled_write_bytes:");
     for (const auto& thread : std::filesystem::directory_iterator{folder / "task"})
-      out.context_switches += sum_in(thread.path() / "status", "ctxt_switches:");
+      node.context_switches += sum_in(thread.path() / "status", "ctxt_switches:");
   }
+  return out;
+}
+
+costs sum_of(const std::vector<costs>& nodes) {
+  costs out;
+  for (const auto& node : nodes)
+    for (const auto field : cost_fields)
+      out.*field += node.*field;
+  return out;
+}
+
+costs read_costs(trial_cluster& cluster) {
+  auto out = sum_of(read_node_costs(cluster));
+  out.client_us = processor_us(getpid());
   return out;
 }
 
 costs costs_per(double count, const costs& before, const costs& after) {
   costs out;
-  for (const auto field : {&costs::nodes_us, &costs::client_us, &costs::context_switches,
-                           &costs::messages, &costs::syncs, &costs::bytes_written})
+  for (const auto field : cost_fields)
     out.*field = (after.*field - before.*field) / std::max(count, 1.0);
   return out;
 }

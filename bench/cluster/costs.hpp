@@ -3,6 +3,9 @@
 
 #include "bench/cluster/trial_cluster.hpp"
 
+#include <array>
+#include <vector>
+
 namespace touchline::bench {
 
 /// Totals since the processes started. All but `client_us` are sums over the nodes.
@@ -19,7 +22,16 @@ struct costs {
   double bytes_written = 0;
 };
 
+inline constexpr std::array cost_fields{
+  &costs::nodes_us, &costs::client_us, &costs::context_switches,
+  &costs::messages, &costs::syncs,     &costs::bytes_written};
+
 costs read_costs(trial_cluster& cluster);
+
+/// The same for each node alone, in the order of their ids, and without `client_us`.
+std::vector<costs> read_node_costs(trial_cluster& cluster);
+
+costs sum_of(const std::vector<costs>& nodes);
 
 /// The difference between two readings, divided by `count`.
 costs costs_per(double count, const costs& before, const costs& after);

@@ -5,6 +5,7 @@
 
 #include <cstdlib>
 #include <fstream>
+#include <functional>
 #include <thread>
 
 namespace touchline::bench {
@@ -28,10 +29,6 @@ std::string node_folder(uint32_t id) {
   return "node-" + std::to_string(id);
 }
 
-bool leads(const cluster::ReplicaStatus& x) {
-  return x.role() == "leader";
-}
-
 /// The lines that differ from the defaults, which are those of config/cluster-3.conf.
 void write_configuration(const std::filesystem::path& file, const std::vector<uint16_t>& ports,
                          uint32_t partitions) {
@@ -46,7 +43,34 @@ void write_configuration(const std::filesystem::path& file, const std::vector<ui
       << "  middleman {\n    workers = 0\n  }\n}\n";
 }
 
+/// Sends commands while `goes_on` is true of the number sent so far.
+load_figures send_commands(trial_cluster& on, size_t clients, int to_leagues,
+                           const std::function<bool(uint64_t)>& goes_on) {
+  auto& access = on.access();
+  actors::client client{
+    access.system(), access.routes(), actors::system_clock(), {.window = clients}};
+  load_watch watch;
+  for (uint64_t number = 0; goes_on(number); ++number) {
+    // A place in the window first: what waits for one is not under way yet.
+    while (client.in_flight() >= clients)
+      client.wait();
+    auto sent = steady::now();
+    client.post(
+      next_id(),
+      update_command(static_cast<int>(number % static_cast<uint64_t>(to_leagues)), number),
+      [&watch, sent](const answer& x) {
+        x.ok() ? watch.acknowledged(sent) : watch.failed(x.text);
+      });
+  }
+  client.finish();
+  return watch.figures();
+}
+
 } // namespace
+
+bool leads(const cluster::ReplicaStatus& x) {
+  return x.role() == "leader";
+}
 
 SponsorUpdate update_command(int league, uint64_t number) {
   SponsorUpdate x;
@@ -65,8 +89,10 @@ SponsorUpdate update_command(int league, uint64_t number) {
   return x;
 }
 
-trial_cluster::trial_cluster(const std::filesystem::path& folder, uint32_t partitions)
-  : folder_{folder} {
+trial_cluster::trial_cluster(const std::filesystem::path& folder, uint32_t partitions,
+                             uint32_t size)
+  : folder_{folder},
+    nodes_(size) {
   std::filesystem::create_directories(folder_);
   auto ports = free_ports(size);
   auto file = folder_ / "cluster.conf";
@@ -154,29 +180,31 @@ std::vector<uint64_t> trial_cluster::committed(
 }
 
 bool trial_cluster::caught_up(const std::vector<cluster::NodeStatus>& statuses,
-                              const std::vector<uint64_t>& committed_then) {
+                              const std::vector<uint64_t>& committed_then) const {
   auto there = [&](const cluster::ReplicaStatus& x) {
     auto target = committed_then.at(x.partition());
     return target > 0 && !x.installing() && x.failure().empty() && x.commit_index() >= target;
   };
-  return statuses.size() == size && std::ranges::all_of(statuses, [&](auto& status) {
-           return status.replica_size() == static_cast<int>(committed_then.size())
-                  && std::ranges::all_of(status.replica(), there);
-         });
+  size_t found = 0;
+  for (const auto& status : statuses) {
+    if (!std::ranges::all_of(status.replica(), there))
+      return false;
+    found += static_cast<size_t>(status.replica_size());
+  }
+  return statuses.size() == size() && found == replicas * committed_then.size();
 }
 
-bool trial_cluster::led_as_wanted(const std::vector<cluster::NodeStatus>& statuses) {
+bool trial_cluster::placed_as_wanted(const std::vector<cluster::NodeStatus>& statuses) {
   cluster::Request question;
   question.set_map(true);
   auto reply = access_->ask(question);
-  if (!reply)
+  if (!reply || reply->map().node_size() != static_cast<int>(size()))
     return false;
   auto& placement = reply->map().placement();
   auto as_wanted = [&](uint32_t node, const cluster::ReplicaStatus& x) {
-    auto partition = static_cast<int>(x.partition());
-    return !leads(x)
-           || (partition < placement.size() && placement[partition].node_size() > 0
-               && placement[partition].node(0) == node);
+    const auto& wanted = placement.at(static_cast<int>(x.partition())).node();
+    const auto at = std::ranges::find(wanted, node);
+    return at != wanted.end() && (at == wanted.begin()) == leads(x);
   };
   return std::ranges::all_of(statuses, [&](auto& status) {
     return std::ranges::all_of(
@@ -187,7 +215,7 @@ bool trial_cluster::led_as_wanted(const std::vector<cluster::NodeStatus>& status
 bool trial_cluster::wait_until_well(steady::duration timeout) {
   for (auto deadline = steady::now() + timeout; steady::now() < deadline;) {
     auto found = statuses();
-    if (caught_up(found, committed(found)) && led_as_wanted(found))
+    if (caught_up(found, committed(found)) && placed_as_wanted(found))
       return true;
     std::this_thread::sleep_for(pause);
   }
@@ -202,27 +230,14 @@ uint64_t trial_cluster::disk_bytes(uint32_t id) const {
   return out;
 }
 
+load_figures measure_count(trial_cluster& on, size_t clients, uint64_t count) {
+  return send_commands(on, clients, leagues, [count](uint64_t sent) { return sent < count; });
+}
+
 load_figures measure_commands(trial_cluster& on, size_t clients, steady::duration duration,
                               int to_leagues) {
-  auto& access = on.access();
-  actors::client client{
-    access.system(), access.routes(), actors::system_clock(), {.window = clients}};
-  load_watch watch;
-  uint64_t number = 0;
-  for (auto end = steady::now() + duration; steady::now() < end; ++number) {
-    // A place in the window first: what waits for one is not under way yet.
-    while (client.in_flight() >= clients)
-      client.wait();
-    auto sent = steady::now();
-    client.post(
-      next_id(),
-      update_command(static_cast<int>(number % static_cast<uint64_t>(to_leagues)), number),
-      [&watch, sent](const answer& x) {
-        x.ok() ? watch.acknowledged(sent) : watch.failed(x.text);
-      });
-  }
-  client.finish();
-  return watch.figures();
+  return send_commands(on, clients, to_leagues,
+                       [end = steady::now() + duration](uint64_t) { return steady::now() < end; });
 }
 
 } // namespace touchline::bench

@@ -1,5 +1,5 @@
-// Three nodes of the real program on this machine, with the settings that config/cluster-3.conf
-// has, and a connection to them.
+// Nodes of the real program on this machine, with the settings that config/cluster-3.conf has, and
+// a connection to them.
 #pragma once
 
 #include "bench/cluster/child_process.hpp"
@@ -9,22 +9,25 @@
 #include "nodes/access/connect_access.hpp"
 #include "nodes/configuration/configuration.hpp"
 
-#include <array>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace touchline::bench {
 
 /// The command that is measured: one event, one record, no further messages, `payload_bytes` long.
 SponsorUpdate update_command(int league, uint64_t number);
 
-/// A cluster of three, in a folder of its own below the working directory. What goes wrong while it
-/// starts ends the program with a sentence.
+/// A cluster in a folder of its own below the working directory. What goes wrong while it starts
+/// ends the program with a sentence.
 class trial_cluster {
 public:
-  static constexpr uint32_t size = 3;
+  static constexpr uint32_t replicas = nodes::default_replicas;
 
-  explicit trial_cluster(const std::filesystem::path& folder, uint32_t partitions = 6);
+  explicit trial_cluster(const std::filesystem::path& folder, uint32_t partitions = 6,
+                         uint32_t size = replicas);
+
+  uint32_t size() const { return static_cast<uint32_t>(nodes_.size()); }
 
   nodes::cluster_access& access() { return *access_; }
 
@@ -52,8 +55,8 @@ public:
 
   /// Whether these are the statuses of all nodes, and every replica has applied what its partition
   /// had committed then.
-  static bool caught_up(const std::vector<cluster::NodeStatus>& statuses,
-                        const std::vector<uint64_t>& committed_then);
+  bool caught_up(const std::vector<cluster::NodeStatus>& statuses,
+                 const std::vector<uint64_t>& committed_then) const;
 
   /// Waits, without load, until all nodes answer, all replicas are equal, and each partition is led
   /// by the node that the map wants, so that no leadership moves by itself soon. False after
@@ -64,14 +67,20 @@ public:
   uint64_t disk_bytes(uint32_t id) const;
 
 private:
-  bool led_as_wanted(const std::vector<cluster::NodeStatus>& statuses);
+  bool placed_as_wanted(const std::vector<cluster::NodeStatus>& statuses);
 
   std::filesystem::path folder_;
   nodes::configuration config_;
   nodes::connection where_;
-  std::array<child_process, size> nodes_;
+  std::vector<child_process> nodes_;
   std::unique_ptr<nodes::cluster_access> access_;
 };
+
+/// Whether this replica is its partition's leader.
+bool leads(const cluster::ReplicaStatus& x);
+
+/// Sends `count` commands with so many under way at any time, to all leagues in turn.
+load_figures measure_count(trial_cluster& on, size_t clients, uint64_t count);
 
 /// Sends commands for `duration` with so many under way at any time, from one thread, to the first
 /// so many leagues in turn.

@@ -38,6 +38,7 @@ const std::map<std::string, std::vector<std::string>>& short_runs() {
     {"bench_cluster_throughput", {"1", "touchline"}},
     {"bench_cluster_encryption", {"1", "1"}},
     {"bench_cluster_partitions", {"1"}},
+    {"bench_cluster_growth", {"1", "quick"}},
     {"bench_cluster_failover", {"1", "0", "touchline"}},
     {"bench_cluster_catch_up", {"2000"}}};
   return out;
