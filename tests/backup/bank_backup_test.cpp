@@ -105,7 +105,10 @@ BOOST_AUTO_TEST_CASE(a_restored_bank_has_its_balances_and_timers) {
     BOOST_TEST(first.shell("history transfer/ann/rent")[0]["timers"] == waiting);
   }
   output_of({bank, "backup", "verify", folder / "backups"});
-  output_of({bank, "restore", folder / "backups", "--data-dir", folder / "copy"});
+  // The timers move to other partitions.
+  write_file(folder / "more.conf", "touchline {\n  partitions = 24\n}\n");
+  output_of({bank, "restore", folder / "backups", "--data-dir", folder / "copy", "--config",
+             folder / "more.conf"});
   const served_bank copy{folder / "copy"};
   BOOST_TEST(copy.shell("inspect transfer/ann/rent")["timers"] == waiting);
   BOOST_TEST(eventually(

@@ -9,3 +9,5 @@ touchline_node_test(zones_page_test growth/zones_page_test.mjs
   LABELS cluster page)
 
 # The number of partitions.
+touchline_node_test(partition_count_test growth/partition_count_test.mjs LABELS cluster)
+touchline_node_test(partition_change_test growth/partition_change_test.mjs LABELS cluster)

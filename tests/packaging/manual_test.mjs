@@ -195,13 +195,14 @@ step('backups in a bucket, with the keys in the environment file', async t => {
 const others = [2, 3];
 const otherServices = others.map(id => `server-${id}`).join(' ');
 
+let partitions = 12;
 const hasThreeCopies = () =>
   eventually(
     () => {
       const { status, stdout } = server.try('sudo touchline partitions --format json');
       const all = status === 0 ? JSON.parse(stdout).map(x => Object.values(x.replicas)) : [];
       const isComplete = x => x.length === 3 && x.every(y => y.applied_index >= y.last_index);
-      return all.length === 12 && all.every(isComplete);
+      return all.length === partitions && all.every(isComplete);
     },
     'three copies of each partition',
     90_000
@@ -337,6 +338,34 @@ step('an operator deletes a league', async () => {
   await eventually(() => !hasClub(), 'the deletion');
 });
 
+step('the number of partitions is changed', async () => {
+  const section = 'Change the number of partitions';
+  const onEveryServer = (pattern, block) => {
+    const lines = manual.take('cluster.md', section, pattern, block).map(x => x.text);
+    for (const line of lines) server.run(line);
+    for (const id of others)
+      for (const line of lines)
+        server.run(
+          line
+            .replaceAll('/etc/touchline', `/srv/${id}/etc`)
+            .replaceAll('/var/lib/touchline/node-1', `/srv/${id}/data/node-${id}`)
+            .replace(/(?<=^sudo systemctl \w+ )touchline$/, `server-${id}`)
+        );
+  };
+  addTeam('latest');
+  server.run('sudo rm -r /var/backups/touchline.old');
+  onEveryServer(/./, 1);
+  await hasThreeCopies();
+  type('cluster', section, /./, { block: 2 });
+  onEveryServer(/./, 3);
+  assert.match(type('cluster', section, /./, { block: 4 }), /a new cluster with 24 partitions/);
+  onEveryServer(/start/);
+  partitions = 24;
+  await hasThreeCopies();
+  assert.ok(hasTeam('latest'));
+  forgetOld();
+});
+
 step('the last of three servers recovers the cluster', async () => {
   addTeam('fourth');
   await hasThreeCopies();
@@ -355,7 +384,7 @@ step('a node is drained and removed', async () => {
   type('cluster', 'Change the nodes', /nodes drain/);
   type('cluster', 'Change the nodes', /undrain/);
   server.run('sudo touchline nodes drain 2');
-  await works(`sudo touchline nodes | grep -E '^ +2 .* 0 +12 +[0-9]+ MiB'`);
+  await works(`sudo touchline nodes | grep -E '^ +2 .* 0 +${partitions} +[0-9]+ MiB'`);
   type('cluster', 'Change the nodes', /nodes remove/);
   await works('! systemctl is-active server-2');
 });
