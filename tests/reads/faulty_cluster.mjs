@@ -10,15 +10,6 @@ import { eventually, RealCluster } from '../page/real_cluster.mjs';
 const loopback = '127.0.0.1';
 export const partitions = 2;
 
-/** The inode of the socket that has connected to `socket`. */
-function callerInode(socket) {
-  const hex = port => ':' + port?.toString(16).toUpperCase().padStart(4, '0');
-  return readFileSync('/proc/net/tcp', 'utf8')
-    .split('\n')
-    .map(line => line.trim().split(/\s+/))
-    .find(x => x[1]?.endsWith(hex(socket.remotePort)) && x[2].endsWith(hex(socket.localPort)))?.[9];
-}
-
 /** Processes and their descriptors can disappear at any moment. */
 function unlessGone(look) {
   try {
@@ -28,17 +19,25 @@ function unlessGone(look) {
   }
 }
 
-function hasSocket(pid, inode) {
+/** Returns a test for whether a process is at the other end of an accepted socket. This is slow. */
+function connectionsOf(pid) {
   const folder = `/proc/${pid}/fd`;
-  const isIt = fd => unlessGone(() => readlinkSync(`${folder}/${fd}`)) === `socket:[${inode}]`;
-  return unlessGone(() => readdirSync(folder))?.some(isIt);
+  const descriptors = unlessGone(() => readdirSync(folder)) ?? [];
+  const open = new Set(descriptors.map(fd => unlessGone(() => readlinkSync(`${folder}/${fd}`))));
+  const portOf = address => parseInt(address.split(':')[1], 16);
+  const pairs = readFileSync('/proc/net/tcp', 'utf8')
+    .split('\n')
+    .map(line => line.trim().split(/\s+/))
+    .filter(columns => open.has(`socket:[${columns[9]}]`))
+    .map(([, local, remote]) => `${portOf(local)} ${portOf(remote)}`);
+  return socket => pairs.includes(`${socket.remotePort} ${socket.localPort}`);
 }
 
 export class FaultyCluster extends RealCluster {
   #relays = [];
-  /** Each has two ends: a socket, and the node behind it (undefined for another program). */
+  /** Each has the `node` that was called, and the `sockets` to the caller and to that node. */
   #links = new Set();
-  #isolation;
+  #isolated;
 
   /**
    * @param {number} count
@@ -97,35 +96,24 @@ front {
   }
 
   #relay(socket, node, port) {
-    const inode = callerInode(socket);
-    const caller = this.ids.find(id => hasSocket(this.nodes.get(id)?.pid, inode));
-    const link = [
-      { socket, node: caller },
-      { socket: connect({ port, host: loopback, noDelay: true }), node }
-    ];
+    const link = { node, sockets: [socket, connect({ port, host: loopback, noDelay: true })], isCut: false };
     this.#links.add(link);
-    link.forEach((end, i) => {
-      end.socket.on('data', bytes => link[1 - i].socket.destroyed || link[1 - i].socket.write(bytes));
-      end.socket.on('error', () => {});
-      end.socket.on('close', () => this.#update(link));
+    link.sockets.forEach((from, i) => {
+      const to = link.sockets[1 - i];
+      from.on('data', bytes => to.destroyed || to.write(bytes));
+      from.on('error', () => {});
+      from.on('close', () => this.#update(link));
     });
+    if (!this.#isolated) return;
+    link.isCut = node === this.#isolated || connectionsOf(this.nodes.get(this.#isolated).pid)(socket);
     this.#update(link);
   }
 
   /** A cut link holds back its bytes and its closing until it is healed. */
   #update(link) {
-    const { node, resets } = this.#isolation ?? {};
-    const isCut = link.every(x => x.node) && link.filter(x => x.node === node).length === 1;
-    if (isCut) {
-      for (const end of link) {
-        if (resets && end.node !== node) end.socket.destroy();
-        else end.socket.pause();
-      }
-      return;
-    }
-    for (const end of link) end.socket.resume();
-    if (!link.some(x => x.socket.destroyed)) return;
-    for (const end of link) end.socket.destroySoon();
+    for (const x of link.sockets) x[link.isCut ? 'pause' : 'resume']();
+    if (link.isCut || !link.sockets.some(x => x.destroyed)) return;
+    for (const x of link.sockets) x.destroySoon();
     this.#links.delete(link);
   }
 
@@ -136,13 +124,22 @@ front {
    *   that rejects packets. They then elect a leader at once, while `node` still believes it leads.
    */
   isolate(node, resets) {
-    this.#isolation = { node, resets };
-    for (const link of this.#links) this.#update(link);
+    this.#isolated = node;
+    const isCaller = connectionsOf(this.nodes.get(node).pid);
+    for (const link of this.#links) {
+      const isCalled = link.node === node;
+      link.isCut = isCalled !== isCaller(link.sockets[0]);
+      this.#update(link);
+      if (link.isCut && resets) link.sockets[isCalled ? 0 : 1].destroy();
+    }
   }
 
   heal() {
-    this.#isolation = undefined;
-    for (const link of this.#links) this.#update(link);
+    this.#isolated = undefined;
+    for (const link of this.#links) {
+      link.isCut = false;
+      this.#update(link);
+    }
   }
 
   /** Sends a signal that ends a node, and waits until it has ended. */
@@ -170,7 +167,7 @@ front {
 
   async stop() {
     for (const relay of this.#relays) relay.close();
-    for (const link of this.#links) for (const end of link) end.socket.destroy();
+    for (const link of this.#links) for (const x of link.sockets) x.destroy();
     await super.stop();
   }
 }

@@ -74,9 +74,9 @@ test('histories are linearizable under kills, pauses and partitions', async t =>
 
 test('the same check fails without the confirmation', async t => {
   assert.deepEqual(workload.violations(), []);
-  // One round is enough, unless the machine is so busy that the old leader steps down first.
-  for (let round = 0; round < 3 && workload.violations().length === 0; ++round)
-    await workload.run(['one-sided partition'], 'leader', x => t.diagnostic(JSON.stringify(x)));
+  // One round is enough, unless leadership has just moved or the machine is overloaded.
+  for (let round = 0; round < 5 && workload.violations().length === 0; ++round)
+    await workload.run(['pause in a partition'], 'leader', x => t.diagnostic(JSON.stringify(x)));
   const [violation] = workload.violations();
   assert.match(violation?.reason ?? 'no violation', /must come before the other/);
   t.diagnostic(JSON.stringify(violation));

@@ -9,28 +9,33 @@ import { seededRandom } from './seeded_random.mjs';
 export const registers = ['ash', 'birch', 'cedar', 'elm', 'fir', 'oak'];
 const clientTimeoutMs = 1000;
 const clientPauseMs = 10;
-const probeWaitMs = 300;
 /** A fault lasts until the clients have completed this many reads, and as many writes. */
 export const successesPerFault = 10;
 
-/** Each starts a fault at a node, and returns the function that ends it. */
+function suspend(cluster, node) {
+  cluster.nodes.get(node).kill('SIGSTOP');
+  return { wake: () => cluster.nodes.get(node).kill('SIGCONT') };
+}
+
+function isolate(cluster, node, resets) {
+  cluster.isolate(node, resets);
+  return { end: () => cluster.heal() };
+}
+
+/**
+ * Each starts a fault at a node. `wake` is called when the others have taken over, and `end` when
+ * the node has been asked for the values that they replaced.
+ */
 export const faults = {
   async kill(cluster, node) {
     await cluster.end(node, 'SIGKILL');
-    return () => cluster.startNode(node);
+    return { end: () => cluster.startNode(node) };
   },
-  pause(cluster, node) {
-    cluster.nodes.get(node).kill('SIGSTOP');
-    return () => cluster.nodes.get(node).kill('SIGCONT');
-  },
-  partition(cluster, node) {
-    cluster.isolate(node, false);
-    return () => cluster.heal();
-  },
-  'one-sided partition'(cluster, node) {
-    cluster.isolate(node, true);
-    return () => cluster.heal();
-  }
+  pause: suspend,
+  partition: (cluster, node) => isolate(cluster, node, false),
+  'one-sided partition': (cluster, node) => isolate(cluster, node, true),
+  // However long the others take, the node wakes up believing that it leads.
+  'pause in a partition': (cluster, node) => ({ ...suspend(cluster, node), ...isolate(cluster, node, true) })
 };
 
 /** Three nodes with an operator and the registers. The caller stops `cluster`. */
@@ -116,8 +121,12 @@ export class RegisterWorkload {
     const clients = this.cluster.ids.flatMap(node =>
       ['write', 'read', 'read'].map(async (kind, i) => {
         const draw = seededRandom(`${this.seed}/${node}/${i}`);
+        let register = registers[0];
         while (load.isRunning) {
-          await this[kind](node, registers[draw(registers.length)], level);
+          const succeeded = await this[kind](node, register, level);
+          // A pending write holds up reads of its register, which would hide stale values. So a
+          // writer stays with one register until it succeeds.
+          if (succeeded || kind === 'read') register = registers[draw(registers.length)];
           await pause(clientPauseMs);
         }
       })
@@ -141,7 +150,7 @@ export class RegisterWorkload {
     await this.#readEverywhere(level);
     const node = await this.cluster.leaderOf(this.draw(partitions));
     const other = this.cluster.ids.filter(id => id !== node)[this.draw(2)];
-    const endFault = await faults[fault](this.cluster, node);
+    const { wake, end } = await faults[fault](this.cluster, node);
     const began = this.#time;
     // As soon as the majority has replaced a value, the old leader is asked for it.
     const probes = [];
@@ -154,11 +163,10 @@ export class RegisterWorkload {
       const { reads, writes } = this.countSince(began);
       return Math.min(reads, writes) >= successesPerFault;
     }, `reads and writes succeed during the fault "${fault}"`);
-    // A paused node gets its probes when it continues.
-    await Promise.race([Promise.all(probes), pause(probeWaitMs)]);
     const { reads, writes } = this.countSince(began);
-    endFault();
-    await Promise.all(probes);
+    wake?.();
+    await Promise.all([...probes, ...registers.map(x => this.read(node, x, level))]);
+    end?.();
     return { fault, node, reads, writes };
   }
 
