@@ -37,7 +37,6 @@ test('a webhook is added, repaired and deleted', async t => {
   const site = new WebhookSite();
   t.after(() => site.stop());
   await site.start();
-  await site.allowReceiver();
   const page = await site.adminPhone('/weekend');
   await addAndRepair(site, page);
 

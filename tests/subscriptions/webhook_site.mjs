@@ -15,7 +15,12 @@ export const pages = '/league/en.1/2026-27';
 export class WebhookSite extends Secretary {
   receiver = new Receiver();
 
-  /** It allows no host until `allowReceiver` is called. */
+  /** @param {string} settings More lines for the section `front.webhooks`. */
+  constructor(settings = '') {
+    super();
+    this.settings = settings;
+  }
+
   async start() {
     await Promise.all([super.start(), this.receiver.start()]);
     for (const [league, [title, ...names]] of Object.entries(divisions)) {
@@ -25,12 +30,13 @@ export class WebhookSite extends Secretary {
       await this.api('POST', `/v1/leagues/${league}/seasons/2026-27/fixtures`, season);
     }
     this.admin = await this.leagueAdministrator('en/sam');
+    await this.restartWith([this.receiver.host]);
   }
 
-  /** @param {string} settings More lines for the section `front.webhooks`. */
-  async allowReceiver(settings = '') {
+  /** @param {string[]} hosts Those that the server may call. */
+  async restartWith(hosts) {
     const file = path.join(this.front.folder, 'server.conf');
-    writeFileSync(file, `front {\nwebhooks {\nhosts = ["${this.receiver.host}"]\n${settings}\n}\n}\n`);
+    writeFileSync(file, `front {\nwebhooks {\nhosts = ${JSON.stringify(hosts)}\n${this.settings}\n}\n}\n`);
     await this.front.kill();
     await this.front.start('--config', file);
   }

@@ -7,7 +7,7 @@ import { checkPage } from '../page/real_browser.mjs';
 import { eventually } from '../page/real_cluster.mjs';
 import { WebhookSite } from './webhook_site.mjs';
 
-const site = new WebhookSite();
+const site = new WebhookSite('first-retry = 20ms\nattempts = 2');
 const { receiver } = site;
 const list = '/settings/webhooks';
 
@@ -49,13 +49,13 @@ async function checkInBothLanguages(page, name, germanText) {
   return german;
 }
 
-test('the page says what to ask for while no host is allowed', async () => {
+test('the page says what to ask for while no host is allowed', async t => {
+  await site.restartWith([]);
+  t.after(() => site.restartWith([receiver.host]));
   const page = await site.adminPhone(list);
   await sees(page, 'ask them to allow its host name');
   assert.equal(await page.getByRole('button', { name: 'Add webhook' }).count(), 0);
   await checkInBothLanguages(page, 'webhooks-not-enabled', 'nicht freigeschaltet');
-  await site.closePages();
-  await site.allowReceiver('first-retry = 20ms\nattempts = 2');
 });
 
 test('a refused address can be corrected, and the secret that is shown signs the test', async () => {
@@ -127,6 +127,7 @@ test('each choice sends its own kinds of change', async () => {
     else for (const type of ['league.configure', 'result.create', ...transfer]) assert.ok(typesOf(i).includes(type), type);
     await page.getByText(Object.values(fields).join(' · '), { exact: true }).waitFor();
   }
+  assert.match(receiver.callsTo('/choice-2')[0].body, /"score":\{"away":1,"home":2/u);
   const german = await checkInBothLanguages(page, 'webhooks', 'Ergebnisse · <b>Two</b>');
   await tap(german, 'Webhook hinzufügen');
   await checkPage(german, 'webhook-form-german', { whole: true });

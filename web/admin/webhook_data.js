@@ -17,7 +17,7 @@ const longestStem = 32;
 const messagesOf = {
   result: ['result.create', 'result.settle', 'result.correct', 'result.withdraw'],
   scorers: ['scorers.update'],
-  decision: ['table.adjust', 'team.withdraw', 'team.merge', 'season.close', 'season.reopen'],
+  decision: ['table.adjust', 'team.withdraw', 'team.merge', 'season.update', 'season.close', 'season.reopen'],
   undo: ['decision.undo', 'season.restore'],
   fixture: [
     'fixturelist.generate',

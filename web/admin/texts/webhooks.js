@@ -27,7 +27,7 @@ export const texts = translated('webhooks', {
   joined: names =>
     `This does not include ${listed(names)}, which joined from another league. Add a separate webhook for each.`,
   privacy:
-    'The website receives only details that visitors may see. Hidden names and private notes are left out.',
+    'The website receives these changes even if the league is private. Hidden names and private details are left out.',
   withPrivateData: 'Includes private details',
   secret: 'Signing secret',
   secretHelp:

@@ -29,7 +29,7 @@ export const webhooks = {
   joined: names =>
     `Wettbewerbe aus einer verbundenen Liga sind nicht enthalten: ${listed(names)}. Fügen Sie dafür jeweils einen eigenen Webhook hinzu.`,
   privacy:
-    'Die Website erhält nur Angaben, die Besucher sehen dürfen. Ausgeblendete Namen und private Notizen werden nicht gesendet.',
+    'Die Website erhält diese Änderungen auch, wenn die Liga privat ist. Ausgeblendete Namen und nicht öffentliche Angaben werden nicht gesendet.',
   withPrivateData: 'Mit nicht öffentlichen Angaben',
   secret: 'Signaturschlüssel',
   secretHelp:
