@@ -51,7 +51,9 @@ void read_webhooks(settings_section from, webhook_options& out) {
   from.optional_time("timeout", 100, 30'000, out.timeout_ms);
   from.optional_time("first-retry", 10, an_hour_ms, out.first_retry_ms);
   from.optional_number("attempts", 1, 1'000, out.attempts);
-  from.optional_path("authorities", out.authorities);
+  from.optional_path("ca", out.ca);
+  if (std::error_code ignored; !out.ca.empty() && !std::filesystem::exists(out.ca, ignored))
+    from.refuse("ca", "is " + out.ca.string() + ", which does not exist or cannot be read");
   from.refuse_others();
 }
 

@@ -817,11 +817,26 @@ async function erasePlayer(client: League) {
   await done(client.GET(`${people}/{person}/erasure`, { params }));
 }
 
+async function pushEvents(client: League, url: string) {
+  const query = { tenant: 'leavers' };
+  const params = { path: { name: 'website' }, query };
+  await done(client.POST('/v1/webhooks', { params: { query }, body: { name: 'website', url } }));
+  await done(client.PATCH('/v1/webhooks/{name}', { params, body: { paused: true } }));
+  await done(client.POST('/v1/webhooks/{name}/secret', { params }));
+  const { error } = await done(client.POST('/v1/webhooks/{name}/test', { params }));
+  if (error) throw new Error(`the test call failed: ${error}`);
+  await done(client.POST('/v1/webhooks/{name}/replay', { params, body: { position: 0 } }));
+  await done(client.GET('/v1/webhooks', { params: { query } }));
+  await done(client.GET('/v1/webhooks/{name}', { params }));
+  await done(client.DELETE('/v1/webhooks/{name}', { params }));
+}
+
 /** All of it; `answers` gets every response. */
 export async function useLeague(
   baseUrl: string,
   operator: { account: string; password: string; code: string },
-  answers: Answer[]
+  answers: Answer[],
+  webhookUrl: string
 ) {
   const clientOf = (token: { now: string }) => {
     const client = createClient<paths>({ baseUrl });
@@ -870,5 +885,6 @@ export async function useLeague(
   const clubs = await nameClubs(client);
   await erasePlayer(client);
   await consumeEvents(client);
+  await pushEvents(client, webhookUrl);
   return { ...told, rethought, clubs, town: await runDivisions(client), cup: await runCup(client) };
 }

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { RealCluster } from '../page/real_cluster.mjs';
+import { Receiver } from '../subscriptions/webhook_receiver.mjs';
 import { Described, operationsOf } from './document.mjs';
 import { fetched, folder } from './packages.mjs';
 
@@ -16,7 +17,8 @@ const here = path.dirname(fileURLToPath(import.meta.url));
 // Below the packages, where the program finds them.
 const work = mkdtempSync(path.join(folder, 'client-'));
 const password = 'correct horse';
-const cluster = new RealCluster({ name: 'client', front: '' });
+const receiver = await new Receiver().start();
+const cluster = new RealCluster({ name: 'client', front: `webhooks {\nhosts = ["${receiver.host}"]\n}` });
 const answers = [];
 let document;
 let complaints;
@@ -60,12 +62,13 @@ before(
     complaints = compiled('client.ts', 'wrong.ts');
     const { useLeague } = await import(pathToFileURL(path.join(work, 'client.js')).href);
     const boss = { account: 'boss', password, code: await cluster.firstCode() };
-    told = await useLeague(cluster.base(1), boss, answers);
+    told = await useLeague(cluster.base(1), boss, answers, receiver.base);
   },
   { timeout: 400000 }
 );
 
 after(async () => {
+  receiver.stop();
   await cluster.stop();
   rmSync(work, { recursive: true, force: true });
 });

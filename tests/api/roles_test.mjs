@@ -225,6 +225,14 @@ const ownRights = rowsOf(`
   subscriptions.replay league league league  league   league
   table.csv            all      all      all       all      all
   table.xlsx           all      all      all       all      all
+  webhooks.create      pyramid  -        -         -        all
+  webhooks.delete      pyramid  -        -         -        all
+  webhooks.get         pyramid  -        -         -        all
+  webhooks.list        pyramid  -        -         -        all
+  webhooks.replay      pyramid  -        -         -        all
+  webhooks.secret      pyramid  -        -         -        all
+  webhooks.test        pyramid  -        -         -        all
+  webhooks.update      pyramid  -        -         -        all
   team.ics             all      all      all       all      all
 `);
 

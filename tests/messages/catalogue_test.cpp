@@ -71,12 +71,13 @@ BOOST_AUTO_TEST_CASE(every_flow_of_the_mission_is_in_the_catalogue_step_by_step)
 BOOST_AUTO_TEST_CASE(every_command_has_its_flow_its_rights_and_its_route) {
   // What a program asks for in the name of its user.
   const std::set<std::string> without_route{
-    "account.challenge", "account.losepassword", "pyramid.join",      "token.check",
-    "emailindex.link",   "emailindex.complete",  "emailindex.get",    "legal.get",
-    "entity.delete",     "tenant.mark",          "tenant.lock",       "tenant.locks",
-    "tenant.load",       "erasure.order",        "erasure.advance",   "erasure.list",
-    "entity.redact",     "feed.extend",          "feed.subscribe",    "feed.unsubscribe",
-    "feed.seek",         "feed.subscription",    "feed.subscriptions"};
+    "account.challenge", "account.losepassword", "pyramid.join",       "token.check",
+    "emailindex.link",   "emailindex.complete",  "emailindex.get",     "legal.get",
+    "entity.delete",     "tenant.mark",          "tenant.lock",        "tenant.locks",
+    "tenant.load",       "erasure.order",        "erasure.advance",    "erasure.list",
+    "entity.redact",     "feed.extend",          "feed.subscribe",     "feed.unsubscribe",
+    "feed.seek",         "feed.subscription",    "feed.subscriptions", "webhook.change",
+    "webhook.claim",     "webhook.report"};
   // Who knows the secret may do it, or has none any more.
   const std::set<std::string> for_all{
     "account.activate", "account.challenge", "account.losepassword", "token.issue",

@@ -46,7 +46,8 @@ const std::vector<std::string>& expected_row::of(size_t role) const {
     return any;
   // The runtime's own messages for deleting, loading, erasing and feeds are for operators only.
   if (message.starts_with("entity.") || message.starts_with("tenant.")
-      || message.starts_with("erasure.") || message.starts_with("feed."))
+      || message.starts_with("erasure.") || message.starts_with("feed.")
+      || message.starts_with("webhook."))
     return any;
   const auto& administrator = by_role[0];
   return administrator.empty() || administrator == self ? administrator : any;

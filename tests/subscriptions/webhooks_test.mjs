@@ -1,6 +1,7 @@
 // Webhooks of a single server, with real receivers and a real mail server on loopback.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
@@ -33,7 +34,7 @@ async function start(hosts, settings = 'first-retry = 50ms') {
   const mail = `server = "127.0.0.1"\nport = ${readFileSync(file('mail.port'), 'utf8')}\ntls = "none"`;
   writeFileSync(
     file('server.conf'),
-    `front {\nwebhooks {\nhosts = ${JSON.stringify(hosts)}\nattempts = 4\nauthorities = "trusted.pem"\n${settings}\n}\n}
+    `front {\nwebhooks {\nhosts = ${JSON.stringify(hosts)}\nattempts = 4\nca = "trusted.pem"\n${settings}\n}\n}
 mail {\n${mail}\nfrom = "office@league.test"\naddress = "https://league.test"\n}\n`
   );
   await front.start('--config', file('server.conf'));
@@ -260,6 +261,19 @@ webhookTest('certificates are verified, and a response is not read to its end', 
   assert.equal(await outcomeAt(`${listed.base}/broken`), 'connection');
   listed.handlers['/endless'] = response => response.writeHead(200).write(Buffer.alloc(1 << 20));
   assert.equal(await outcomeAt(`${listed.base}/endless`), '');
+});
+
+webhookTest('a server that shuts down abandons its call, which does not count as a failure', async () => {
+  listed.handlers['/interrupted'] = () => {};
+  await create('interrupted');
+  await renameStadium(server, 'interrupted');
+  await listed.waitFor('/interrupted', 1);
+  delete listed.handlers['/interrupted'];
+  front.child.kill('SIGTERM');
+  assert.deepEqual(await once(front.child, 'close'), [0, null]);
+  await front.start('--config', file('server.conf'));
+  const { deliveries } = await waitUntil('interrupted', x => x.lag === 0);
+  assert.deepEqual(deliveries.map(x => x.error), ['']);
 });
 
 webhookTest('the back-off survives a restart, and a host that is no longer listed is not called', async () => {

@@ -44,8 +44,8 @@ void restrict_call(CURL* curl, const webhook_options& options) {
   curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, 0L);
   // An empty text turns off the proxies of the environment.
   curl_easy_setopt(curl, CURLOPT_PROXY, "");
-  if (!options.authorities.empty()) {
-    curl_easy_setopt(curl, CURLOPT_CAINFO, options.authorities.c_str());
+  if (!options.ca.empty()) {
+    curl_easy_setopt(curl, CURLOPT_CAINFO, options.ca.c_str());
     curl_easy_setopt(curl, CURLOPT_CAPATH, static_cast<const char*>(nullptr));
   }
   curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, static_cast<long>(options.timeout_ms));

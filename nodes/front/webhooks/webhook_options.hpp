@@ -18,7 +18,7 @@ struct webhook_options {
   /// The failures in a row that pause a webhook. With the default delays, that is after a day.
   uint32_t attempts = 34;
   /// The certificate authorities to trust; empty for the system's.
-  std::filesystem::path authorities;
+  std::filesystem::path ca;
 };
 
 } // namespace touchline::front
