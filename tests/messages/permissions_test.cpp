@@ -44,6 +44,8 @@ const std::vector<std::string>& expected_row::of(size_t role) const {
   // Administrators use the route that checks their rights in both leagues.
   if (message == "pyramid.join")
     return any;
+  if (message == "feed.demand" || message == "webhook.paused")
+    return nobody;
   // The runtime's own messages for deleting, loading, erasing and feeds are for operators only.
   if (message.starts_with("entity.") || message.starts_with("tenant.")
       || message.starts_with("erasure.") || message.starts_with("feed.")
@@ -219,6 +221,7 @@ const std::vector<expected_row> table{
   {"token.issue", {}},
   {"token.revoke", {league_or_self, self, self, self}},
   {"token.check", {}},
+  {"feed.demand", {}},
   {"webhook.change", {}},
   {"webhook.claim", {}},
   {"webhook.report", {}},
