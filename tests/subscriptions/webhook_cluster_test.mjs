@@ -45,6 +45,26 @@ test('three gateways send each event once, and acknowledge them in batches', asy
   assert.ok(actors.find(x => x.address === 'event-subscriptions/tenant/en').position < 30);
 });
 
+test('an idle webhook writes nothing, and an operator who inspects it sees no secret', async () => {
+  await ask('POST', '', { name: 'idle', url: `${receiver.base}/idle`, filter });
+  await ask('POST', '/idle/secret');
+  cluster.token = server.tokens.op;
+  const history = () => cluster.run('', 'history', 'event-subscriptions/tenant/en');
+  const records = await history();
+  const state = await cluster.run('', 'send', 'feed.subscriptions', 'feed=tenant/en');
+  for (const text of [records, state]) {
+    assert.match(text, /\/idle/);
+    assert.doesNotMatch(text, /whsec_/);
+  }
+  // Another feed's delivery shows that the senders have run since.
+  await server.must('op', 'POST', '/v1/webhooks', { name: 'all', url: `${receiver.base}/all` });
+  await server.must('op', 'POST', '/v1/leagues/fr.1/teams', { team: 'orme', name: 'Orme' });
+  await receiver.waitFor('/all', 1);
+  assert.equal(await history(), records);
+  await server.must('op', 'DELETE', '/v1/webhooks/all');
+  await ask('DELETE', '/idle');
+});
+
 test('when a gateway is killed during a call, another sends the rest in order', { timeout: 180000 }, async () => {
   receiver.handlers['/killed'] = (response, call) => stadiumOf(call) === 'b5' || response.writeHead(204).end();
   await ask('POST', '', { name: 'killed', url: `${receiver.base}/killed`, filter });
