@@ -22,8 +22,12 @@ process.env.TOUCHLINE_BINARY_DIR ??= fileURLToPath(new URL('../build', import.me
 const workload = new RegisterWorkload(seed);
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => workload.cluster.stop().then(() => process.exit(2)));
-const names = Object.keys(faults);
-const schedule = Array.from({ length: Number(rounds) }, () => names[workload.draw(names.length)]);
+// Every fault is used once before any is repeated.
+const unused = [];
+const schedule = Array.from({ length: Number(rounds) }, () => {
+  if (unused.length === 0) unused.push(...Object.keys(faults));
+  return unused.splice(workload.draw(unused.length), 1)[0];
+});
 try {
   await workload.start();
   await workload.run(schedule, consistency, x =>
