@@ -38,7 +38,7 @@ struct subscription_list {
   static decided<event> decide(const state&, const SubscriptionGet&, const header&);
   static decided<event> decide(const state&, const SubscriptionList&, const header&);
 
-  /// In webhook_rules.cpp. Whoever resumes a webhook whose owner lost their rights becomes its
+  /// In webhook_commands.cpp. Whoever resumes a webhook whose owner lost their rights becomes its
   /// owner. The reply has no secrets.
   static decided<event> decide(const state&, const WebhookChange&, const header&);
 

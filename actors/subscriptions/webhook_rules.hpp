@@ -1,4 +1,4 @@
-// The rules of a webhook: leases, retries and pauses.
+// What the entities and the gateways share about webhooks.
 #pragma once
 
 #include "messages/runtime/subscriptions.hpp"

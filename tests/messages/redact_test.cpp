@@ -51,6 +51,7 @@ BOOST_AUTO_TEST_CASE(only_what_proves_who_somebody_is_may_hold_secrets) {
   for (auto& message : catalogue_data::messages())
     if (may_hold_secrets(*message.descriptor))
       names.push_back(message.name);
-  std::vector<std::string> expected{"account.activate", "account.setpassword", "token.issue"};
+  std::vector<std::string> expected{"account.activate", "account.setpassword", "token.issue",
+                                    "feed.subscribe", "webhook.change"};
   BOOST_TEST(names == expected, boost::test_tools::per_element());
 }
