@@ -345,7 +345,10 @@ cluster_configuration read_cluster(settings_file& file, const std::filesystem::p
   read_nodes(from, data_directory, out);
   read_replicas(from, out);
   out.leader_zone = read_zone(from, "leader-zone");
-  check_zones(from, out, caf::get_if(&file.settings(), "touchline.node") != nullptr);
+  zone_layout zones{out.replicas, out.leader_zone};
+  for (const auto& node : out.nodes)
+    zones.nodes.push_back({node.zone, node.hosts_partitions});
+  check_zones(from, zones, caf::get_if(&file.settings(), "touchline.node") != nullptr);
   read_times(from, out);
   read_limits(from.optional_section("limits"), out.limits);
   from.optional_flag("unsafe-plain-text-beyond-loopback", out.unsafe_plain_text_beyond_loopback);

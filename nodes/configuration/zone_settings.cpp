@@ -1,6 +1,8 @@
 #include "nodes/configuration/zone_settings.hpp"
 
 #include "messages/runtime/text.hpp"
+#include "nodes/application/installed_application.hpp"
+#include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 #include "text/counted.hpp"
 
@@ -24,8 +26,8 @@ void check_leader_zone(settings_section& from, const std::string& zone, const zo
     if (!name.empty())
       names.insert(name);
   const auto nearest = nearest_name(zone, names);
-  const auto text = "is \"" + zone + "\", but this file has no node with the role \"" + data_role()
-                    + "\" in that zone; "
+  const auto text = "is \"" + zone + "\", but this file has no node with the role \""
+                    + extension<application_settings>().data_role() + "\" in that zone; "
                     + (nearest ? "the closest match is \"" + *nearest + '"'
                                : "set a node's zone to it, or remove leader-zone");
   if (may_be_partial)
@@ -63,8 +65,7 @@ std::string read_zone(settings_section& from, const std::string& key) {
   return {};
 }
 
-void check_zones(settings_section& from, const cluster_configuration& cluster,
-                 bool may_be_partial) {
+void check_zones(settings_section& from, const zone_layout& cluster, bool may_be_partial) {
   auto sections = from.sections("nodes");
   if (cluster.nodes.empty()
       || std::ranges::any_of(sections, [](const auto& x) { return x.refused("zone"); }))
