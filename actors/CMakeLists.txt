@@ -1,5 +1,5 @@
 # actors/: the league's contexts, one in each folder, with the Protobuf types of its state and events.
-set(of_runtime "(^|/)(runtime|identity|operations)/")
+set(of_runtime "(^|/)(runtime|identity|operations|subscriptions)/")
 
 file(GLOB protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS */*.proto)
 list(FILTER protos EXCLUDE REGEX ${of_runtime})
