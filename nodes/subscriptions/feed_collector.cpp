@@ -216,9 +216,11 @@ tl::expected<void, refusal> feed_collector::read_lists() {
 /// that stays for as long as its tenant does.
 tl::expected<bool, refusal> feed_collector::is_orphan(const std::string& feed,
                                                       const Subscription& subscription) {
+  const auto tenant = actors::tenant_of_feed(feed);
+  if (subscription.has_webhook() && tenant.empty())
+    return false;
   if (subscription.has_webhook())
-    return actors::is_tenant_deleted(access_->store(), actors::tenant_of_feed(feed), 0,
-                                     access_->routes().partitions())
+    return actors::is_tenant_deleted(access_->store(), tenant, 0, access_->routes().partitions())
       .map_error([](const auto& why) { return actors::to_refusal(why); });
   AccountGet question;
   question.set_account(subscription.owner());
