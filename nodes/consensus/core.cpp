@@ -121,6 +121,9 @@ effects core::start(stored_state stored, uint64_t now_ms) {
   if (stored.entries.empty())
     stored.first_index = stored.snapshot ? stored.snapshot->index + 1 : 1;
   self.hard = stored.hard;
+  if (self.hard.term < stored.removed.hard.term)
+    out.hard = self.hard = stored.removed.hard;
+  self.removed_end = stored.removed.last;
   if (stored.snapshot) {
     self.snapshot = *stored.snapshot;
     self.members.reset(stored.snapshot->members);
@@ -382,6 +385,11 @@ server_id core::leader() const {
 
 server_id core::id() const {
   return impl_->options.id;
+}
+
+removed_replica core::as_removed() const {
+  const log_end replaced{impl_->replaced_term, impl_->replaced_index};
+  return {impl_->hard, std::max({impl_->own_end(), replaced, impl_->removed_end})};
 }
 
 uint64_t core::up_to_date_ms() const {

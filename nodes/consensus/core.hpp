@@ -99,6 +99,8 @@ public:
   /// The leader of the current term, as far as it is known; 0 for nobody.
   server_id leader() const;
   server_id id() const;
+  /// What the next replica of this server needs if this one is removed now.
+  removed_replica as_removed() const;
   /// The highest index known to be committed. Never goes back.
   uint64_t commit_index() const;
   /// The last time as of which this replica knew all that was committed; 0 if it has not since it

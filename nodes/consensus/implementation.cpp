@@ -283,6 +283,10 @@ void implementation::step_receive(message& incoming, effects& out) {
 }
 
 void implementation::step_timeout(effects& out) {
+  if (library.state == RAFT_FOLLOWER && is_behind_removed_log()) {
+    library.election_timer_start = now;
+    return;
+  }
   raft_event event{};
   // F10: the library would go on with new terms, and disrupt leaders, until it wins.
   if (library.state == RAFT_CANDIDATE) {
@@ -389,7 +393,7 @@ void implementation::stand_if_waiting(effects& out) {
 }
 
 bool implementation::renew_term_of_sole_voter(effects& out) {
-  if (library.state != RAFT_FOLLOWER || !is_sole_voter() || offer
+  if (library.state != RAFT_FOLLOWER || !is_sole_voter() || offer || is_behind_removed_log()
       || library.last_stored < log.last()
       || (sole_voter_term == library.current_term && library.voted_for == options.id))
     return false;
@@ -477,6 +481,8 @@ void implementation::commit_change_before(const message& incoming, effects& out)
 
 void implementation::step_vote_request(message& incoming, effects& out) {
   auto& request = std::get<vote_request>(incoming.body);
+  if (log_end{request.last_term, request.last_index} < removed_end)
+    return;
   // F11: the library believes in a leader until its own time is up, and who may not stand for
   // election has none.
   if (library_leader() != 0 && !request.disrupt_leader) {

@@ -122,6 +122,9 @@ public:
   uint64_t offered_index(server_id id) const;
   bool is_voter() const;
   bool is_sole_voter() const;
+  log_end own_end() const { return {log.term_of(log.last()), log.last()}; }
+  /// It is still catching up after a removal, so the members in its log may be long out of date.
+  bool is_behind_removed_log() const { return own_end() < removed_end; }
   bool leads_in(uint64_t term) const;
   bool may_submit() const;
   bool own_term_committed() const;
@@ -163,6 +166,8 @@ public:
   /// The last entry of the log that an offered state takes the place of.
   uint64_t replaced_index = 0;
   uint64_t replaced_term = 0;
+  /// The end of the log that an earlier replica of this server had. It still counts for votes.
+  log_end removed_end;
   /// Of the leader of a term: the last snapshot offered to each member that has not caught up yet.
   std::map<server_id, uint64_t> offered;
   uint64_t offered_term = 0;

@@ -3,6 +3,7 @@
 
 #include "nodes/consensus/log_history.hpp"
 
+#include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -84,6 +85,21 @@ struct hard_state {
   server_id vote = 0;
 };
 
+/// The last entry of a log. A log with a greater one is more up to date.
+struct log_end {
+  uint64_t term = 0;
+  uint64_t index = 0;
+
+  friend auto operator<=>(const log_end&, const log_end&) = default;
+};
+
+/// What a server must remember of a replica that it has removed. A member that never heard of its
+/// own removal still counts on the server's vote.
+struct removed_replica {
+  hard_state hard;
+  log_end last;
+};
+
 /// What is on disk when a replica starts. All empty for a server that is to join.
 struct stored_state {
   hard_state hard;
@@ -98,6 +114,8 @@ struct stored_state {
   log_history history = {};
   /// Those of `entries` up to this index are known to be committed.
   uint64_t committed = 0;
+  /// Of an earlier replica of this server.
+  removed_replica removed = {};
 };
 
 /// The history of the log that a replica starts with.

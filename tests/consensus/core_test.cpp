@@ -439,3 +439,43 @@ BOOST_AUTO_TEST_CASE(effects_that_are_merged_are_those_of_one_call) {
   BOOST_TEST(first.first_index == 4U);
   BOOST_TEST(first.append.size() == 1U);
 }
+
+BOOST_AUTO_TEST_CASE(a_server_that_removed_its_replica_votes_as_if_it_had_the_log) {
+  const auto is_granted = [](const removed_replica& removed, uint64_t term, log_end candidate) {
+    core_options options;
+    options.id = 2;
+    core replica{options, [](auto...) { return false; }};
+    stored_state empty;
+    empty.removed = removed;
+    (void)replica.start(empty, 100);
+    const message request{2, 1, term, 2,
+                          vote_request{candidate.index, candidate.term, true, false}};
+    const auto answers = replica.receive(encode(request), 100).messages;
+    return !answers.empty() && std::get<vote_result>(decode(answers[0].bytes)->body).granted;
+  };
+  const removed_replica removed{{3, 7}, {3, 20}};
+  BOOST_TEST(is_granted({}, 4, {3, 9}));
+  BOOST_TEST(!is_granted(removed, 4, {3, 9}));
+  BOOST_TEST(!is_granted(removed, 3, {3, 20}));
+  BOOST_TEST(is_granted(removed, 4, {3, 20}));
+}
+
+BOOST_AUTO_TEST_CASE(a_founder_that_is_added_again_does_not_lead_by_its_first_entry) {
+  const auto role_after = [](const removed_replica& removed) {
+    core_options options;
+    options.id = 2;
+    core replica{options, [](auto...) { return false; }};
+    stored_state empty;
+    empty.removed = removed;
+    (void)replica.start(empty, 100);
+    append_entries first;
+    first.entries = newborn_group(voters({2})).entries;
+    (void)replica.receive(encode(message{2, 1, 3, 2, first}), 100);
+    (void)replica.entries_persisted(1, 1, 100);
+    for (uint64_t now = 1'000; now < 20'000; now += 1'000)
+      (void)replica.tick(now);
+    return replica.role();
+  };
+  BOOST_TEST((role_after({}) == member_role::leader));
+  BOOST_TEST((role_after({{3, 0}, {3, 20}}) == member_role::follower));
+}

@@ -85,6 +85,7 @@ void node_actor::stand_apart() {
 
 /// A replica that the map wants elsewhere goes when the others know that it has gone.
 void node_actor::dissolve_superfluous() {
+  const bool may_ask = now_ms() - asked_members_ms_ >= news_interval_ms;
   for (auto& [partition, replica] : environment_->replicas->all()) {
     auto& state = replica_states_[partition];
     auto wanted = servers_of(map_, partition);
@@ -98,7 +99,7 @@ void node_actor::dissolve_superfluous() {
     }
     // It may not have heard of its removal: its group does not speak to it any more.
     auto leader = environment_->peers->at(leaders_[partition].node);
-    if (!leader || now_ms() - asked_members_ms_ < news_interval_ms)
+    if (!leader || !may_ask)
       continue;
     asked_members_ms_ = now_ms();
     Request question;

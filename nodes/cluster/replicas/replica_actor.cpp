@@ -5,6 +5,7 @@
 #include "actors/runtime/storage_refusal.hpp"
 #include "actors/runtime/timer_queue.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
+#include "nodes/cluster/replicas/removed_replica.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 
 #include <spdlog/spdlog.h>
@@ -126,10 +127,12 @@ void replica_actor::on_exit() {
 
 void replica_actor::load() {
   auto state = read_replica_state(*environment_->store, group_);
-  if (!state) {
-    stop(state.error());
+  const auto removed = read_removal_row(*environment_->store, group_);
+  if (!state || !removed) {
+    stop(state ? removed.error() : state.error());
     return;
   }
+  state->stored.removed = *removed;
   disk_failed_ = false;
   failure_.clear();
   applied_ = applying_ = state->applied;
@@ -974,7 +977,10 @@ void replica_actor::dissolve_all() {
   spdlog::info("partition {}: removing the replica from this node", partition_);
   environment_->reaches->forget(partition_);
   stopped_by_conflict_ = false;
+  const auto removed = core_ ? std::optional{core_->as_removed()} : std::nullopt;
   leave_core({UNAVAILABLE, "Partition " + group_ + " is no longer on this node."});
+  if (removed)
+    write(removal_row(group_, *removed), urgency::now, {});
   environment_->histories->forget(partition_);
   transfer_.dissolve();
   unpack();
