@@ -427,8 +427,14 @@ test('a forgotten password is changed on the page by who knows it', async () => 
   await page.fill('input[name=old]', password);
   await page.fill('input[name=password]', 'another whole sentence');
   await checkPage(page, 'office-account-desktop');
+  // A poll between the change and the new sign-in would carry a revoked token, and end the session.
+  const held = [];
+  page.expectsRefusals = true;
+  await page.route('**/v1/**', route => (route.request().method() === 'GET' ? held.push(route) : route.continue()));
   await page.click('button:text("Change password")');
   await page.waitForSelector('text=Password changed.');
+  await Promise.all(held.map(route => route.continue()));
+  await page.unroute('**/v1/**');
   await page.click('text=Sign out');
   await signIn(page, 'erika-muster', 'another whole sentence');
   await page.context().close();

@@ -25,6 +25,9 @@ constexpr int64_t short_model_turn_ms = 2;
 /// A new leader's log seems shorter for a moment. One that stays so was recovered from a copy.
 constexpr int64_t shorter_log_timeout_ms = 5'000;
 
+constexpr int64_t leader_change_ms = 2'000;
+constexpr std::chrono::milliseconds leader_poll_pause{20};
+
 int64_t keeper_time_ms() {
   return actors::system_clock().steady_ms();
 }
@@ -225,7 +228,13 @@ bool model_keeper::expire_models(bool has_queries) {
 /// Tells the models of everything that is committed now.
 bool model_keeper::catch_up() {
   // A query without cursors finds the ends of the logs.
-  const auto ends = access_.tail({});
+  auto ends = access_.tail({});
+  // A change of leader is no reason to refuse a list.
+  for (const auto until_ms = keeper_time_ms() + leader_change_ms;
+       ends && !ends->missing_partition().empty() && keeper_time_ms() < until_ms && !is_closed_
+       && !access_.partition_without_leader();
+       ends = access_.tail({}))
+    std::this_thread::sleep_for(leader_poll_pause);
   if (!ends || !ends->missing_partition().empty())
     return false;
   const auto target = indexes_in(*ends);
