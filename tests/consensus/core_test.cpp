@@ -472,8 +472,8 @@ BOOST_AUTO_TEST_CASE(a_founder_that_is_added_again_does_not_lead_by_its_first_en
     first.entries = newborn_group(voters({2})).entries;
     (void)replica.receive(encode(message{2, 1, 3, 2, first}), 100);
     (void)replica.entries_persisted(1, 1, 100);
-    for (uint64_t now = 1'000; now < 20'000; now += 1'000)
-      (void)replica.tick(now);
+    for (uint64_t time_ms = 1'000; time_ms < 20'000; time_ms += 1'000)
+      (void)replica.tick(time_ms);
     return replica.role();
   };
   BOOST_TEST((role_after({}) == member_role::leader));
