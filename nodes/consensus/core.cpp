@@ -388,7 +388,8 @@ server_id core::id() const {
 }
 
 removed_replica core::as_removed() const {
-  const log_end replaced{impl_->replaced_term, impl_->replaced_index};
+  const auto replaced
+    = installing() ? log_end{impl_->replaced_term, impl_->replaced_index} : log_end{};
   return {impl_->hard, std::max({impl_->own_end(), replaced, impl_->removed_end})};
 }
 

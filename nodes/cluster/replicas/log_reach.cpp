@@ -1,5 +1,6 @@
 #include "nodes/cluster/replicas/log_reach.hpp"
 
+#include "nodes/cluster/replicas/removed_replica.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "storage/layout.hpp"
 
@@ -32,6 +33,13 @@ std::optional<log_reach> read_log_reach(const storage::store& from, const std::s
   return out;
 }
 
+/// Other nodes may remember how far a removed replica had come.
+log_reach with_removed_log(const storage::store& from, const std::string& group, log_reach own) {
+  const auto removed = read_removal_row(from, group).value_or(consensus::removed_replica{});
+  const auto last = std::max(removed.last, consensus::log_end{own.last_term, own.last_index});
+  return {own.term, last.term, last.index};
+}
+
 } // namespace
 
 void log_reaches::read(const storage::store& from) {
@@ -41,7 +49,7 @@ void log_reaches::read(const storage::store& from) {
   for (auto& group : *groups)
     if (auto partition = partition_of_group(group))
       if (auto reach = read_log_reach(from, group))
-        note(*partition, *reach);
+        note(*partition, with_removed_log(from, group, *reach));
 }
 
 void log_reaches::note(uint32_t partition, const log_reach& reach) {

@@ -283,8 +283,11 @@ void replica_actor::perform(effects fx) {
   if (!batch.empty()) {
     add_commit_index(batch);
     // Until content has been put in place, the log on disk is the one before.
-    if (!core_->installing())
-      what.reach = {core_->term(), core_->term_of(core_->last_index()), core_->last_index()};
+    if (!core_->installing()) {
+      // Other nodes may remember how far a removed replica had come.
+      const auto last = core_->as_removed().last;
+      what.reach = {core_->term(), last.term, last.index};
+    }
     write_log(std::move(batch), what);
     // Refused: nothing of this may be said.
     if (!core_)
