@@ -47,6 +47,6 @@ test('the former members do not elect it', { timeout: 300000 }, async () => {
   for (const id of current) cluster.nodes.get(id).kill('SIGCONT');
 
   await eventually(() => logOf(absent).split('is listening')[2].match(/removing the replica|disagree/), 'it finds out');
-  for (const id of ids) assert.doesNotMatch(logOf(id), /disagree/);
+  for (const id of ids) assert.doesNotMatch(logOf(id), /disagree|quarantined/);
   await settledOn(current);
 });
