@@ -137,19 +137,19 @@ void league_homes::filter(const std::string& pyramid, const Grant& who, shared_m
   std::set<std::string> tenants{pyramid, material->league.pyramid()};
   for (const auto& part : material->parts)
     tenants.emplace(pyramid_of(part.competitions(0).league()));
-  find_readable_leagues(published_, tenants, who, runtime_.config.public_reads,
-                        [pyramid, who, material = std::move(material), done = std::move(done)](
-                          const tl::expected<readable_leagues, problem>& readable) {
-                          if (!readable)
-                            return done(tl::unexpected{readable.error()});
-                          if (!readable->contains(pyramid))
-                            return done(tl::unexpected{removed_league()});
-                          for (const auto& [key, rules] : *readable)
-                            if (material->changed_ms > rules.covers_until_ms)
-                              return done(
-                                tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
-                          done(compose_home(*material, pyramid, who, *readable));
-                        });
+  find_readable_leagues(
+    published_, tenants, who, runtime_.config.public_reads,
+    [pyramid, who, material = std::move(material),
+     done = std::move(done)](const tl::expected<readable_leagues, problem>& readable) {
+      if (!readable)
+        return done(tl::unexpected{readable.error()});
+      if (!readable->contains(pyramid))
+        return done(tl::unexpected{removed_league()});
+      for (const auto& [key, rules] : *readable)
+        if (material->changed_ms > rules.covers_until_ms)
+          return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
+      done(compose_home(*material, pyramid, who, *readable));
+    });
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 

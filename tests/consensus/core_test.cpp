@@ -444,7 +444,7 @@ BOOST_AUTO_TEST_CASE(a_server_that_removed_its_replica_votes_as_if_it_had_the_lo
   const auto is_granted = [](const removed_replica& removed, uint64_t term, log_end candidate) {
     core_options options;
     options.id = 2;
-    core replica{options, [](auto...) { return false; }};
+    core replica{options, [](auto&&...) { return false; }};
     stored_state empty;
     empty.removed = removed;
     (void)replica.start(empty, 100);
@@ -464,7 +464,7 @@ BOOST_AUTO_TEST_CASE(a_founder_that_is_added_again_does_not_lead_by_its_first_en
   const auto role_after = [](const removed_replica& removed) {
     core_options options;
     options.id = 2;
-    core replica{options, [](auto...) { return false; }};
+    core replica{options, [](auto&&...) { return false; }};
     stored_state empty;
     empty.removed = removed;
     (void)replica.start(empty, 100);

@@ -130,7 +130,8 @@ public:
 
 private:
   static constexpr std::string_view letters = "abc-d";
-  std::mt19937 random_{std::mt19937::default_seed}; // NOLINT(cert-msc51-cpp): repeatable
+  // NOLINTNEXTLINE(bugprone-random-generator-seed): the same cases in each run
+  std::mt19937 random_{std::mt19937::default_seed};
 };
 
 /// No replica shares its zone with more than necessary.

@@ -74,7 +74,7 @@ void replica_reader::take(replica_question question, bool may_forward) {
   const auto partition = question.partition;
   if (partition >= partitions_.size() || !environment_->replicas->at(partition)) {
     if (may_forward)
-      return forward(std::move(question), 0);
+      return forward(question, 0);
     return question.done(failed(UNAVAILABLE, "This node has no replica of the partition."));
   }
   if (waiting_ >= max_waiting_replica_reads) {
@@ -88,7 +88,7 @@ void replica_reader::take(replica_question question, bool may_forward) {
 }
 
 /// Each gateway reads an entity at one replica, so that the others need no copy of it.
-void replica_reader::forward(replica_question question, std::size_t attempt) {
+void replica_reader::forward(const replica_question& question, std::size_t attempt) {
   const auto hosts = servers_of(map_, question.partition);
   const auto first = std::hash<std::string>{}(question.read.address()) + environment_->self.id();
   for (; attempt < hosts.size(); ++attempt) {

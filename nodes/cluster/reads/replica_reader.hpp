@@ -67,7 +67,7 @@ private:
   };
 
   void take(replica_question question, bool may_forward);
-  void forward(replica_question question, std::size_t attempt);
+  void forward(const replica_question& question, std::size_t attempt);
   void begin_round(uint32_t partition);
   bool knows_leader(uint32_t partition) const;
   void ask_leader(uint32_t partition);

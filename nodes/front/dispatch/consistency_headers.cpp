@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <memory>
+#include <string>
 
 namespace touchline::front {
 
@@ -37,10 +37,10 @@ tl::expected<read_requirement, problem> requirement_of(const http_request& reque
         level_header)};
     out.level = *found;
   }
-  const auto position = request.header("touchline-min-position");
+  const std::string position{request.header("touchline-min-position")};
   if (position.empty())
     return out;
-  const auto* end = std::to_address(position.end());
+  const auto* end = position.data() + position.size();
   if (const auto [stop, failure] = std::from_chars(position.data(), end, out.min_position);
       failure != std::errc{} || stop != end)
     return tl::unexpected{
