@@ -156,9 +156,12 @@ BOOST_AUTO_TEST_CASE(no_file_of_the_page_names_another_host) {
       continue;
     BOOST_TEST(file.bytes.find("//cdn") == std::string_view::npos, file.path);
     auto at = next_address(file.bytes, 0);
-    // The namespace of SVG is a name and is not fetched.
+    // The namespace of SVG and the hints for a webhook's address are not fetched.
     while (at != std::string_view::npos) {
-      BOOST_TEST(file.bytes.substr(at).starts_with("http://www.w3.org/2000/svg"), file.path);
+      const auto rest = file.bytes.substr(at);
+      BOOST_TEST((rest.starts_with("http://www.w3.org/2000/svg") || rest.starts_with("https://'")
+                  || rest.starts_with("https://example.org/")),
+                 file.path);
       at = next_address(file.bytes, at + 1);
     }
   }

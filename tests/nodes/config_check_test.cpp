@@ -375,7 +375,7 @@ BOOST_AUTO_TEST_CASE(every_setting_of_a_front_has_its_bounds) {
        "hsts, key."),
       ("60: front.port is not a known setting; the settings of front are breaker, drain, events, "
        "limits, listen, max-staleness, public-reads, tls, token-memory, trusted-proxies, unready, "
-       "unsafe-plain-http-beyond-loopback."),
+       "unsafe-plain-http-beyond-loopback, webhooks."),
     });
 }
 
