@@ -1,7 +1,6 @@
 #include "nodes/subscriptions/stored_feed.hpp"
 
 #include "actors/subscriptions/feed.hpp"
-#include "actors/subscriptions/subscription_list.hpp"
 #include "messages/runtime/record.pb.h"
 
 #include <algorithm>
@@ -84,10 +83,6 @@ void add_feed_entries(const feed_step& step, uint64_t after, size_t limit,
 
 std::string feed_address(const std::string& feed) {
   return std::string{actors::feed::kind} + '/' + feed;
-}
-
-std::string subscriptions_address(const std::string& feed) {
-  return std::string{actors::subscription_list::kind} + '/' + feed;
 }
 
 storage::result<feed_end> read_feed_end(const storage::store& from, const std::string& feed) {

@@ -11,9 +11,8 @@
 
 namespace touchline::nodes {
 
-/// The addresses of a feed's entity, and of the entity that has its subscriptions.
+/// The address of a feed's entity.
 std::string feed_address(const std::string& feed);
-std::string subscriptions_address(const std::string& feed);
 
 /// How far a feed has come.
 struct feed_end {

@@ -145,7 +145,7 @@ front {
   /** Sends a signal that ends a node, and waits until it has ended. */
   async end(id, signal) {
     const child = this.nodes.get(id);
-    if (child.exitCode !== null || child.signalCode) throw new Error(`node ${id} has ended by itself`);
+    if (child.exitCode !== null || child.signalCode) throw new Error(`node ${id} exited unexpectedly`);
     child.kill(signal);
     await once(child, 'exit');
   }
