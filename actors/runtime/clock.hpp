@@ -1,9 +1,23 @@
 // The time seam: nothing below the edge of a node asks the system for the time.
 #pragma once
 
+#include "touchline/time.hpp"
+
 #include <cstdint>
 
 namespace touchline::actors {
+
+/// What a clock shows at one instant.
+struct clock_reading {
+  int64_t now_ms = 0;
+  clock_doubt doubt;
+
+  /// The time that has certainly been reached.
+  int64_t earliest_ms() const noexcept { return now_ms - doubt.ahead_ms; }
+
+  /// The time that has certainly not been passed.
+  int64_t latest_ms() const noexcept { return now_ms + doubt.behind_ms; }
+};
 
 /// Where time comes from. Thread safe.
 class clock {
@@ -18,6 +32,10 @@ public:
 
   /// Milliseconds of a clock that never goes back, for intervals.
   virtual int64_t steady_ms() const = 0;
+
+  /// The time, and how wrong it may be. Only a node's clock (node_clock.hpp) has doubts. Work that
+  /// cannot be undone is due by `read().earliest_ms()`, never by `now_ms()`.
+  virtual clock_reading read() const { return {now_ms(), {}}; }
 };
 
 /// The system's own clocks.

@@ -73,6 +73,9 @@ public:
   const entity_kinds& kinds() const noexcept { return kinds_; }
   storage::store& store() noexcept { return store_; }
 
+  /// The node's clock, which knows when it is in doubt.
+  const clock& time() const noexcept { return time_; }
+
   /// Waits until nothing is under way: every message handled, every record durable, every outbox
   /// empty. False after `timeout_ms`, or when the node failed.
   /// With `begun_until_ms`, flows that begin later are not waited for.

@@ -1,6 +1,8 @@
 // The envelope of a message.
 #pragma once
 
+#include "touchline/time.hpp"
+
 #include <cstdint>
 #include <string>
 
@@ -54,6 +56,14 @@ struct header {
   uint32_t revision = UINT32_MAX;
   /// For a read: answer only once a majority has confirmed the leader. Not stored.
   bool is_linearizable = false;
+  /// How wrong `time_ms` may be, according to the node that decides. Neither sent nor stored.
+  clock_doubt doubt = {};
+
+  /// The time that has certainly been reached. Compare with it before a step that cannot be undone.
+  int64_t earliest_ms() const noexcept { return time_ms - doubt.ahead_ms; }
+
+  /// The time that has certainly not been passed. Start a grace period from it.
+  int64_t latest_ms() const noexcept { return time_ms + doubt.behind_ms; }
 
   /// The receiver's key: "ann" of "wallet/ann".
   std::string key() const { return to.substr(to.find('/') + 1); }

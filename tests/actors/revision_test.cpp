@@ -160,6 +160,7 @@ BOOST_AUTO_TEST_CASE(a_version_has_the_revision_of_the_newest_release_that_it_re
   BOOST_TEST(revision_of_version("0.2.0") == 2U);
   BOOST_TEST(revision_of_version("0.2.11") == 2U);
   BOOST_TEST(revision_of_version("0.3.0") == 3U);
+  BOOST_TEST(revision_of_version("0.4.0") == 4U);
   BOOST_TEST(revision_of_version("10.0.0") == current_revision());
   BOOST_TEST(revision_of_version("") == first_revision);
 }

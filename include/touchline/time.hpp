@@ -1,0 +1,36 @@
+// The rule for time, for a clock that can be wrong. All times are milliseconds since 1970.
+//
+// A node doubts its clock after a jump, and keeps serving. Work that cannot be undone waits for a
+// time that has certainly been reached. After the clock is corrected, a stored time can lie in the
+// future, and must not be waited for. See docs/operator/clock.md.
+#pragma once
+
+#include <cstdint>
+
+namespace touchline {
+
+/// Clocks that differ by no more than this agree.
+inline constexpr int64_t clock_tolerance_ms = 60'000;
+
+/// How far a clock may be from the true time. Both are 0 while it is trusted.
+struct clock_doubt {
+  int64_t ahead_ms = 0;
+  int64_t behind_ms = 0;
+
+  constexpr bool is_doubted() const noexcept { return ahead_ms != 0 || behind_ms != 0; }
+};
+
+/// Whether the stored time of a past event lies in the future, so that one of the two clock
+/// readings is wrong.
+constexpr bool is_future_dated(int64_t happened_ms, int64_t now_ms) noexcept {
+  return happened_ms - now_ms > clock_tolerance_ms;
+}
+
+/// Whether work that is safe to do early is due. It is also due if `due_ms` is further ahead than
+/// the longest delay that is ever set, because a wrong clock must have set it.
+constexpr bool is_due_or_misdated(int64_t due_ms, int64_t now_ms,
+                                  int64_t longest_delay_ms) noexcept {
+  return due_ms <= now_ms || is_future_dated(due_ms - longest_delay_ms, now_ms);
+}
+
+} // namespace touchline
