@@ -2,7 +2,6 @@
 
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/erasure_ledger.hpp"
-#include "nodes/access/beside_access.hpp"
 #include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/erasure_file.hpp"
 #include "nodes/backup/new_backup.hpp"
@@ -29,11 +28,11 @@ std::int64_t now_ms() {
 
 } // namespace
 
-backup_schedule::backup_schedule(cluster_node& beside, const configuration& config,
-                                 std::uint32_t node, backup_configuration what)
-  : beside_{beside},
-    config_{config},
-    node_{node},
+backup_schedule::backup_schedule(caf::actor_system& system, actors::runtime& runtime,
+                                 backup_connector connect, backup_configuration what)
+  : system_{system},
+    runtime_{runtime},
+    connect_{std::move(connect)},
     what_{std::move(what)},
     started_ms_{now_ms()},
     thread_{[this] { run(); }} {}
@@ -80,7 +79,7 @@ bool backup_schedule::is_due() const {
 
 /// Changes whenever the list of erasures may have changed.
 std::uint64_t backup_schedule::erasure_mark() const {
-  auto& runtime = beside_.runtime();
+  auto& runtime = runtime_;
   const auto group = cluster::group_of(runtime.routes().index_of(actors::erasure_ledger_address));
   if (const auto groups = runtime.store().groups();
       groups && std::ranges::count(*groups, group) > 0)
@@ -96,14 +95,11 @@ backup_result<void> backup_schedule::back_up_if_due() {
       return backup_failure(read.error());
     key = *read;
   }
-  // A node that has no cluster yet is no failure.
-  const auto signing = beside_.key();
-  if (!signing)
-    return {};
-  auto access
-    = connect_beside(config_, node_, *signing, "backups-of-node-" + std::to_string(node_), stop_);
+  const auto access = connect_(stop_);
   if (!access)
     return backup_failure(access.error().text);
+  if (!*access)
+    return {};
   const auto source = source_of(**access);
   if (!source)
     return backup_failure(source.error());
@@ -210,7 +206,7 @@ void backup_schedule::show_metrics() const {
   constexpr std::int64_t second_ms = 1'000;
   const auto age_ms = now_ms() - (newest_ms_ > 0 ? newest_ms_ : started_ms_);
   cluster::show_backup_age(
-    beside_.system(), static_cast<std::uint64_t>(std::max<std::int64_t>(age_ms, 0) / second_ms),
+    system_, static_cast<std::uint64_t>(std::max<std::int64_t>(age_ms, 0) / second_ms),
     static_cast<std::uint64_t>(what_.every_ms / second_ms), failures_, retries_);
 }
 

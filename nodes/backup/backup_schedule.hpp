@@ -1,14 +1,16 @@
 // Backups that a node makes by itself, of the whole cluster.
 #pragma once
 
+#include "actors/runtime/runtime.hpp"
+#include "nodes/access/connect_access.hpp"
 #include "nodes/backup/backup_configuration.hpp"
 #include "nodes/backup/merge_old.hpp"
-#include "nodes/cluster/cluster_node.hpp"
 
 #include <atomic>
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <thread>
@@ -22,14 +24,19 @@ inline constexpr std::int64_t backup_check_interval_ms = 3'600'000;
 /// A node without a replica of the list of erasures asks the cluster for it this often.
 inline constexpr std::int64_t erasure_poll_interval_ms = 60'000;
 
+/// Connects to the node's own cluster as an operator. Its waits end when `stop` says so. The result
+/// is null while the node has no cluster yet, which is not a failure.
+using backup_connector = std::function<tl::expected<std::shared_ptr<cluster_access>, refusal>(
+  std::function<bool()> stop)>;
+
 /// Looks at the folder again and again, and makes a backup whenever the newest one is too old or a
 /// person has been erased: of several nodes that share a folder, whoever comes first. The age of
 /// the newest one is in the metric `backup-age-seconds`; a failure is logged, counted, and tried
 /// again.
 class backup_schedule {
 public:
-  /// `beside` runs in this process, and outlives it; `config` is that of its cluster.
-  backup_schedule(cluster_node& beside, const configuration& config, std::uint32_t node,
+  /// `system` and `runtime` are the node's, and outlive it. The clock is `runtime.time()`.
+  backup_schedule(caf::actor_system& system, actors::runtime& runtime, backup_connector connect,
                   backup_configuration what);
   backup_schedule(const backup_schedule&) = delete;
   backup_schedule& operator=(const backup_schedule&) = delete;
@@ -49,9 +56,9 @@ private:
   std::uint64_t erasure_mark() const;
   void show_metrics() const;
 
-  cluster_node& beside_;
-  const configuration config_;
-  const std::uint32_t node_;
+  caf::actor_system& system_;
+  actors::runtime& runtime_;
+  const backup_connector connect_;
   const backup_configuration what_;
   /// Of the newest backup of this cluster; 0 while none is known.
   std::int64_t newest_ms_ = 0;

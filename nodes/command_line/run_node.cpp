@@ -121,7 +121,16 @@ std::variant<int, restart> run_once(const cluster_node_setup& setup,
   std::optional<runtime_tasks> own_tasks{host};
   std::optional<backup_schedule> backups;
   if (options.backups)
-    backups.emplace(**node, options.config, options.id, *options.backups);
+    backups.emplace(
+      (*node)->system(), (*node)->runtime(),
+      [&](std::function<bool()> stop) -> backup_connector::result_type {
+        const auto key = (*node)->key();
+        if (!key)
+          return nullptr;
+        return connect_beside(options.config, options.id, *key,
+                              "backups-of-node-" + std::to_string(options.id), std::move(stop));
+      },
+      *options.backups);
   constexpr int step_ms = 200;
   const auto patient_until_ms = actors::system_clock().steady_ms() + front_patience_ms;
   while (!signals.wait(step_ms)) {
