@@ -9,6 +9,7 @@ namespace touchline::storage {
 namespace {
 
 namespace record_field {
+constexpr std::uint64_t ahead_ms = 20;
 constexpr std::uint64_t cause = 2;
 constexpr std::uint64_t event = 3;
 constexpr std::uint64_t outgoing = 4;
@@ -105,6 +106,8 @@ record_facts facts_of(std::string_view record) {
   while (const auto field = take_field(record)) {
     if (field->number == record_field::cause) {
       add_cause_facts(field->bytes, facts);
+    } else if (field->number == record_field::ahead_ms) {
+      facts.ahead_ms = static_cast<std::int64_t>(field->integer);
     } else if (field->number == record_field::dead_letter) {
       facts.is_set_aside = !field->bytes.empty();
     } else if (field->number == record_field::deferred) {

@@ -23,6 +23,8 @@ struct record_facts {
   bool ends_entity = false;
   /// Milliseconds since 1970.
   std::int64_t handled_ms = 0;
+  /// How much earlier than `handled_ms` it may have been handled.
+  std::int64_t ahead_ms = 0;
   /// The number of the message that it handled.
   std::uint32_t message = 0;
   /// When its flow began, in milliseconds since 1970; never negative.

@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(a_node_serves_reads_while_a_background_read_is_stuck) {
   replicas->set(0, replica);
   const auto spawn = [&](const caf::actor& background) {
     return system.spawn<cluster::store_reader, caf::detached>(connections, replicas, stuck, 1U,
-                                                              background);
+                                                              actors::system_clock(), background);
   };
   const auto background = spawn({});
   const auto reader = spawn(background);

@@ -11,12 +11,14 @@ namespace touchline::cluster {
 store_reader::store_reader(caf::actor_config& config,
                            std::shared_ptr<const peer_environment> connections,
                            std::shared_ptr<const replica_table> replicas,
-                           const storage::store& store, uint32_t partitions, caf::actor background)
+                           const storage::store& store, uint32_t partitions,
+                           const actors::clock& time, caf::actor background)
   : event_based_actor{config},
     connections_{std::move(connections)},
     replicas_{std::move(replicas)},
     store_{store},
     partitions_{partitions},
+    time_{time},
     background_{std::move(background)} {
   // The store outlives this actor.
   connections_->running->fetch_add(1);
@@ -60,9 +62,16 @@ caf::result<Reply> store_reader::serve(const store_question& x) {
           promise.deliver(failed(ready));
           return;
         }
+        auto found = nodes::answer_query(store_, query, partition, partitions_);
+        if (found.has_entities()) {
+          const auto now = time_.read();
+          auto& page = *found.mutable_entities();
+          page.set_time_ms(now.now_ms);
+          page.set_ahead_ms(now.doubt.ahead_ms);
+          page.set_behind_ms(now.doubt.behind_ms);
+        }
         Reply reply;
-        reply.set_store(
-          nodes::answer_query(store_, query, partition, partitions_).SerializeAsString());
+        reply.set_store(found.SerializeAsString());
         promise.deliver(std::move(reply));
       },
       [this, promise](const caf::error&) mutable {

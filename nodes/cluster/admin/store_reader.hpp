@@ -30,7 +30,7 @@ public:
   /// `background` reader, it gets the backups, exports and other reads that no visitor waits for.
   store_reader(caf::actor_config& config, std::shared_ptr<const peer_environment> connections,
                std::shared_ptr<const replica_table> replicas, const storage::store& store,
-               uint32_t partitions, caf::actor background);
+               uint32_t partitions, const actors::clock& time, caf::actor background);
 
   caf::behavior make_behavior() override;
   void on_exit() override;
@@ -42,6 +42,8 @@ private:
   std::shared_ptr<const replica_table> replicas_;
   const storage::store& store_;
   uint32_t partitions_;
+  /// The clock that dates this node's records.
+  const actors::clock& time_;
   caf::actor background_;
   size_t waiting_ = 0;
 };

@@ -38,7 +38,7 @@ caf::behavior node_actor::make_behavior() {
   const auto spawn_reader = [this](const caf::actor& background) {
     return spawn<store_reader, caf::detached>(environment_->connections, environment_->replicas,
                                               *environment_->store, environment_->partitions,
-                                              background);
+                                              environment_->runtime->time(), background);
   };
   background_reader_ = spawn_reader({});
   reader_ = spawn_reader(background_reader_);
