@@ -47,6 +47,28 @@ std::optional<member_step> add_or_promote(const group_view& group) {
   return std::nullopt;
 }
 
+/// Whether the leader can count on a member to acknowledge its entries.
+bool responds(const group_view& group, consensus::server_id id) {
+  const auto node = consensus::node_of(id);
+  // A node that came back with an empty directory is connected, but its old replica is gone.
+  const auto is_replaced = std::ranges::any_of(group.wanted, [&](consensus::server_id other) {
+    return other != id && consensus::node_of(other) == node;
+  });
+  return id == group.self
+         || (group.is_connected(id) && !is_replaced && std::ranges::count(group.behind, node) == 0);
+}
+
+/// A new membership applies as soon as it is appended, so only its own majority can commit it.
+bool keeps_majority_without(const group_view& group, const consensus::server& leaves) {
+  if (leaves.role != server_role::voter)
+    return true;
+  int margin = 0;
+  for (const auto& x : group.members)
+    if (x.role == server_role::voter && x.id != leaves.id)
+      margin += responds(group, x.id) ? 1 : -1;
+  return margin > 0;
+}
+
 member_step remove_member(const group_view& group, consensus::server_id id) {
   if (id == group.self)
     return {member_move::hand_over, {}, 0};
@@ -70,9 +92,10 @@ std::optional<member_step> remove_replaced(const group_view& group) {
       return group.layout.share_zone(consensus::node_of(id), consensus::node_of(other));
     });
     const auto is_other = id != group.self;
-    return std::tuple{!is_wanted(group, id), is_other && !group.is_connected(id), in_zone,
-                      is_other};
+    return std::tuple{!is_wanted(group, id), !responds(group, id), in_zone, is_other};
   });
+  if (!keeps_majority_without(group, {leaves, server_role::voter}))
+    return std::nullopt;
   return remove_member(group, leaves);
 }
 
@@ -87,8 +110,9 @@ member_step next_member_step(const group_view& group) {
     group.members, [&](auto& x) { return x.role == server_role::voter && is_wanted(group, x.id); });
   if (static_cast<size_t>(there) < group.wanted.size())
     return {};
-  auto leaves
-    = std::ranges::find_if(group.members, [&](auto& x) { return !is_wanted(group, x.id); });
+  auto leaves = std::ranges::find_if(group.members, [&](auto& x) {
+    return !is_wanted(group, x.id) && keeps_majority_without(group, x);
+  });
   return leaves == group.members.end() ? member_step{} : remove_member(group, leaves->id);
 }
 

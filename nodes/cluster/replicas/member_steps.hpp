@@ -1,5 +1,6 @@
 // How the leader of a group brings its members closer to those that the cluster wants: one change
-// at a time, and a voter is removed only after its replacement has become one. Knows no actor.
+// at a time. A voter is removed only after its replacement has become one, and only while a
+// majority of the remaining voters responds. Knows no actor.
 #pragma once
 
 #include "nodes/cluster/replicas/zone_layout.hpp"
@@ -24,6 +25,8 @@ struct group_view {
   /// How far a member's log is known to reach.
   std::function<uint64_t(consensus::server_id)> match_of;
   zone_layout layout = {};
+  /// The nodes that are connected but do not keep up with the log.
+  std::vector<uint32_t> behind = {};
 };
 
 enum class member_move : uint8_t {

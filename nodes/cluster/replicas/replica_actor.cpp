@@ -1135,7 +1135,8 @@ group_view replica_actor::view() const {
           },
           [this](consensus::server_id id) { return core_->catch_up_of(id); },
           [this](consensus::server_id id) { return core_->match_index(id); },
-          layout_};
+          layout_,
+          lag_.behind()};
 }
 
 /// A preferred leader that has caught up for a while takes over.
