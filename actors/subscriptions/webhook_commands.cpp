@@ -1,6 +1,8 @@
 // How a list of subscriptions decides the commands about its webhooks.
 #include "actors/subscriptions/subscription_list.hpp"
 #include "actors/subscriptions/webhook_rules.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/revision.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -49,20 +51,36 @@ void forget_webhook_failures(WebhookStatus& status) {
   status.clear_retry_ms();
 }
 
-void count_webhook_failure(WebhookStatus& status, const WebhookReport& report, int64_t time_ms) {
+void begin_webhook_wait(WebhookStatus& status, const header& head) {
+  const auto& field
+    = *WebhookStatus::descriptor()->FindFieldByNumber(WebhookStatus::kWaitBeganMsFieldNumber);
+  if (added_in(field) <= std::min(head.revision, current_revision()))
+    status.set_wait_began_ms(head.time_ms);
+}
+
+int64_t webhook_retry_delay_ms(const WebhookReport& report, uint32_t failures) {
+  auto delay_ms = std::clamp<int64_t>(report.first_retry_ms(), 1, max_webhook_retry_ms);
+  for (uint32_t i = 1; i < failures && delay_ms < max_webhook_retry_ms; ++i)
+    delay_ms *= 2;
+  delay_ms = std::min(std::max(delay_ms, report.retry_after_ms()), max_webhook_retry_ms);
+  // The report has the random ID of its lease, so its hash is as good as a random number.
+  const auto choices = static_cast<uint64_t>(max_webhook_jitter_ms(delay_ms)) + 1;
+  return delay_ms + static_cast<int64_t>(content_hash(0, report) % choices);
+}
+
+void count_webhook_failure(WebhookStatus& status, const WebhookReport& report, const header& head) {
   status.set_failures(status.failures() + 1);
   status.clear_retry_ms();
   if (report.deliveries().rbegin()->status() == http_gone)
     return status.set_pause(WebhookStatus::GONE);
-  if (status.failures() >= report.max_attempts())
+  // A receiver that checks timestamps rejects every call while the clock is wrong.
+  if (status.failures() >= report.max_attempts() && !head.doubt.is_doubted())
     return status.set_pause(WebhookStatus::FAILURES);
-  auto delay_ms = std::clamp<int64_t>(report.first_retry_ms(), 1, max_webhook_retry_ms);
-  for (uint32_t i = 1; i < status.failures(); ++i)
-    delay_ms = std::min(2 * delay_ms, max_webhook_retry_ms);
-  status.set_retry_ms(time_ms + delay_ms);
+  status.set_retry_ms(head.time_ms + webhook_retry_delay_ms(report, status.failures()));
+  begin_webhook_wait(status, head);
 }
 
-void apply_webhook_outcome(WebhookStatus& status, const WebhookReport& report, int64_t time_ms) {
+void apply_webhook_outcome(WebhookStatus& status, const WebhookReport& report, const header& head) {
   const auto& calls = report.deliveries();
   if (report.lacks_rights()) {
     status.set_pause(WebhookStatus::RIGHTS);
@@ -73,7 +91,7 @@ void apply_webhook_outcome(WebhookStatus& status, const WebhookReport& report, i
   if (calls.empty() || calls.begin()->error() == WebhookDelivery::NONE)
     forget_webhook_failures(status);
   if (!calls.empty() && calls.rbegin()->error() != WebhookDelivery::NONE)
-    count_webhook_failure(status, report, time_ms);
+    count_webhook_failure(status, report, head);
 }
 
 } // namespace
@@ -97,11 +115,13 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all, const Web
     status.set_pause(WebhookStatus::BY_OWNER);
   if (message.has_url())
     change.set_url(message.url());
+  if (message.has_plain_json())
+    change.set_plain_json(message.plain_json());
   if (message.has_new_secret()) {
     auto& secrets = *change.mutable_secrets();
     secrets.set_current(message.new_secret());
     secrets.set_previous(own->webhook().secrets().current());
-    secrets.set_previous_until_ms(head.time_ms + webhook_secret_overlap_ms);
+    secrets.set_previous_until_ms(head.latest_ms() + webhook_secret_overlap_ms);
   }
   status.clear_retry_ms();
   if (status.pause() == WebhookStatus::NOT_PAUSED)
@@ -132,7 +152,12 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all, const Web
   if (message.version() != before.version() || !is_webhook_ready(before, head.time_ms))
     return refuse_overtaken();
   webhook_decision out;
-  auto& lease = *change_webhook_status(add_webhook_event(out, *own), *own).mutable_lease();
+  auto& status = change_webhook_status(add_webhook_event(out, *own), *own);
+  // A misdated delay would otherwise count again, from the new beginning.
+  if (status.retry_ms() > head.time_ms)
+    status.set_retry_ms(head.time_ms);
+  begin_webhook_wait(status, head);
+  auto& lease = *status.mutable_lease();
   lease.Clear();
   lease.set_id(message.lease());
   lease.set_until_ms(head.time_ms + message.lease_ms());
@@ -164,7 +189,7 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all, const Web
   // A gateway can stop before its first call, which says nothing about the receiver.
   if (has_lease && (before.lease().is_outdated() || message.deliveries().empty()))
     return out;
-  apply_webhook_outcome(status, message, head.time_ms);
+  apply_webhook_outcome(status, message, head);
   if (status.pause() != WebhookStatus::NOT_PAUSED && !message.lacks_owner()) {
     WebhookPaused notice;
     notice.set_owner(own->owner());

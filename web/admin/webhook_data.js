@@ -48,6 +48,9 @@ export const choices = {
   everything: { kinds: [], hasCompetition: false }
 };
 
+/** The formats of a webhook's messages, by content type. Most websites read only the first. */
+export const formats = { 'application/json': 'json', 'application/cloudevents+json': 'cloudEvents' };
+
 const messageList = choice => choices[choice].kinds.flatMap(x => messagesOf[x]).sort().join();
 
 /**

@@ -8,8 +8,8 @@ import { go } from '../route.js';
 import { Form } from './forms.js';
 import { Editing, InlineEditor } from './setup_pieces.js';
 import { texts } from './texts/webhooks.js';
-import { change, encodedUrl, hostOf, kindOf, webhookAddress, webhookPath } from './webhook_data.js';
-import { addressField, contentText, hasStopped, SecretCard, stateBadge, waitingText } from './webhook_pieces.js';
+import { change, encodedUrl, formats, hostOf, kindOf, webhookAddress, webhookPath } from './webhook_data.js';
+import { addressField, contentText, formatField, hasStopped, SecretCard, stateBadge, waitingText } from './webhook_pieces.js';
 
 const failureText = ({ error, status }) =>
   error === 'status' ? texts.errorStatus(status) : (texts.errors[error] ?? error);
@@ -23,7 +23,7 @@ function stateNote(webhook) {
 
 const deliveryKey = delivery => `${delivery.event_id}/${delivery.time_ms}`;
 
-/** Properties: `where`, `id` (a WebhookId) and `hosts`. */
+/** Properties: `where`, `id` (a WebhookId), `hosts` and `hasFormats`. */
 export class WebhookPage extends Component {
   constructor(properties) {
     super(properties);
@@ -68,10 +68,25 @@ export class WebhookPage extends Component {
     return el(InlineEditor, { key: 'address' }, el(Editing, { initial: { url: webhook.url }, draw }));
   }
 
+  formatForm(webhook) {
+    const draw = ({ format }, set) =>
+      el(
+        Form,
+        {
+          save: () => change(this.props.id, 'PATCH', '', { content_type: format }),
+          done: () => this.show({ saved: texts.formatSaved }),
+          cancel: () => this.show({})
+        },
+        formatField(format, value => set({ format: value }))
+      );
+    return el(InlineEditor, { key: 'format' }, el(Editing, { initial: { format: webhook.content_type }, draw }));
+  }
+
   controls(webhook) {
-    const { where, id } = this.props;
+    const { where, id, hasFormats } = this.props;
     const { open, busy } = this.state;
     if (open === 'address') return this.addressForm(webhook);
+    if (open === 'format') return this.formatForm(webhook);
     if (open === 'secret')
       return this.question(texts.newSecretHelp, {
         submit: texts.replaceSecret,
@@ -90,6 +105,7 @@ export class WebhookPage extends Component {
       button(busy === 'test' ? texts.testing : texts.test, () => this.test()),
       button(isPaused ? texts.resume : texts.pause, () => this.setPaused(!isPaused), isPaused ? 'main' : ''),
       button(texts.changeAddress, () => this.show({ open: 'address' })),
+      hasFormats && button(texts.changeFormat, () => this.show({ open: 'format' })),
       button(texts.newSecret, () => this.show({ open: 'secret' })),
       button(texts.delete, () => this.show({ open: 'delete' }))
     );
@@ -133,7 +149,12 @@ export class WebhookPage extends Component {
         { class: 'card stack' },
         h2({}, hostOf(webhook.url), ' ', stateBadge(webhook)),
         p({ class: 'address' }, webhook.url),
-        div({}, p({}, contentText(webhook)), p({ class: 'quiet' }, waitingText(webhook))),
+        div(
+          {},
+          p({}, contentText(webhook)),
+          this.props.hasFormats && p({}, `${texts.format}: ${texts.formats[formats[webhook.content_type]]}`),
+          p({ class: 'quiet' }, waitingText(webhook))
+        ),
         stateNote(webhook),
         !webhook.complete && hint(texts.incomplete),
         this.controls(webhook),

@@ -1,11 +1,11 @@
 // What the list of webhooks and the page of one webhook share.
 import { copy } from '../clipboard.js';
-import { action, buttonRow, textField } from '../components/controls.js';
+import { action, buttonRow, selectField, textField } from '../components/controls.js';
 import { Component, div, h2, p } from '../components/elements.js';
 import { badge } from '../components/pieces.js';
 import { entriesOf } from '../league_data.js';
 import { texts } from './texts/webhooks.js';
-import { choiceOf } from './webhook_data.js';
+import { choiceOf, formats } from './webhook_data.js';
 
 /** Whether the server paused it, not a person. */
 export const hasStopped = webhook => webhook.state === 'paused' && webhook.pause_reason !== 'owner';
@@ -44,6 +44,20 @@ export const addressField = (value, change, hosts) =>
     autocomplete: 'off',
     change,
     note: hosts.length > 0 ? texts.allowedHosts(hosts) : texts.noHostsHelp
+  });
+
+/**
+ * @param {string} value A key of `formats`.
+ * @param {(value: string) => void} change
+ */
+export const formatField = (value, change) =>
+  selectField({
+    label: texts.format,
+    name: 'content_type',
+    value,
+    options: Object.entries(formats).map(([type, key]) => [type, texts.formats[key]]),
+    change,
+    note: texts.formatHelp
   });
 
 /** The server gives a secret only once. Properties: `secret` and `close()`. */

@@ -9,9 +9,9 @@ import { Form } from './forms.js';
 import { Editing } from './setup_pieces.js';
 import { texts as shared } from './texts/shared.js';
 import { texts } from './texts/webhooks.js';
-import { change, choices, encodedUrl, filterOf, hostOf, nameFor, webhookAddress, webhookPath } from './webhook_data.js';
+import { change, choices, encodedUrl, filterOf, formats, hostOf, nameFor, webhookAddress, webhookPath } from './webhook_data.js';
 import { WebhookPage } from './webhook_page.js';
-import { addressField, contentText, hasStopped, SecretCard, stateBadge, waitingText } from './webhook_pieces.js';
+import { addressField, contentText, formatField, hasStopped, SecretCard, stateBadge, waitingText } from './webhook_pieces.js';
 
 /** A league that has joined this one keeps its own key, and so its own webhooks. */
 const listPaths = where =>
@@ -39,18 +39,19 @@ export class StoppedWebhooks extends Component {
   }
 }
 
-function AddForm({ where, webhooks, hosts, done, cancel }) {
+function AddForm({ where, webhooks, hosts, hasFormats, done, cancel }) {
   const own = pyramidFor(where);
   const competitions = competitionEntries(where);
   const joined = competitions.filter(x => pyramidOf(x.league) !== own);
-  const draw = ({ url, choice, competition }, set) => {
+  const draw = ({ url, choice, competition, format }, set) => {
     const { hasCompetition } = choices[choice];
     const league = hasCompetition ? competition : '';
     const save = () =>
       change({ tenant: league ? pyramidOf(league) : own }, 'POST', '', {
         name: nameFor(url, webhooks),
         url: encodedUrl(url),
-        filter: filterOf(choice, league)
+        filter: filterOf(choice, league),
+        ...(hasFormats && { content_type: format })
       });
     return el(
       Form,
@@ -73,10 +74,12 @@ function AddForm({ where, webhooks, hosts, done, cancel }) {
           change: value => set({ competition: value })
         }),
       !league && joined.length > 0 && hint(texts.joined(joined.map(x => x.name || x.league))),
+      hasFormats && formatField(format, value => set({ format: value })),
       p({ class: 'quiet' }, texts.privacy)
     );
   };
-  return card(texts.newWebhook, el(Editing, { initial: { url: '', choice: 'matches', competition: '' }, draw }));
+  const initial = { url: '', choice: 'matches', competition: '', format: Object.keys(formats)[0] };
+  return card(texts.newWebhook, el(Editing, { initial, draw }));
 }
 
 const webhookRow = (where, webhook) =>
@@ -106,15 +109,18 @@ export class WebhooksPage extends Component {
     const missing = sources.find(x => !x.data);
     if (missing) return instead(missing, texts.theWebhooks);
     const hosts = sources[0].data.allowed_hosts;
+    // There is no choice until the server's upgrade is finished.
+    const hasFormats = sources[0].data.content_types?.length > 1;
     const webhooks = sources.flatMap(x => x.data.webhooks);
     const [, tenant, name] = where.rest;
-    if (name) return el(WebhookPage, { where, id: { tenant, name }, hosts, key: `${tenant}/${name}` });
+    if (name) return el(WebhookPage, { where, id: { tenant, name }, hosts, hasFormats, key: `${tenant}/${name}` });
     if (created) return el(SecretCard, { secret: created.secret, close: () => this.showCreated(created) });
     if (isAdding)
       return el(AddForm, {
         where,
         webhooks,
         hosts,
+        hasFormats,
         done: body => this.setState({ isAdding: false, created: body }),
         cancel: () => this.setState({ isAdding: false })
       });

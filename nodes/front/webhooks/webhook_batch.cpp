@@ -165,6 +165,7 @@ private:
       return out;
     }
     ++services_.failures;
+    report_.set_retry_after_ms(connection_.retry_after_ms());
     spdlog::info("a call of the webhook {} of {} failed: {}, status {}", id_.name, id_.feed,
                  WebhookDelivery::Error_Name(out->error()), out->status());
     return out;

@@ -1,8 +1,11 @@
 #include "nodes/front/webhooks/webhook_connection.hpp"
 
+#include "actors/subscriptions/webhook_rules.hpp"
 #include "nodes/front/webhooks/webhook_signature.hpp"
 
 #include <curl/curl.h>
+
+#include <algorithm>
 
 namespace touchline::front {
 
@@ -38,6 +41,15 @@ WebhookDelivery::Error delivery_error(CURLcode result, long status) {
   }
 }
 
+/// libcurl reads both forms of the header: seconds, and a date.
+int64_t requested_delay_ms(CURL* curl) {
+  constexpr int64_t ms_per_second = 1'000;
+  curl_off_t seconds = 0;
+  curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &seconds);
+  return std::clamp<int64_t>(seconds, 0, actors::max_webhook_retry_ms / ms_per_second)
+         * ms_per_second;
+}
+
 /// The options that decide which servers a call can reach, and for how long.
 void restrict_call(CURL* curl, const webhook_options& options) {
   curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "https,http");
@@ -65,8 +77,10 @@ webhook_connection::webhook_connection(const webhook_options& options, const act
 
 std::optional<WebhookDelivery> webhook_connection::post(const Webhook& hook,
                                                         const cloud_event& event) {
+  retry_after_ms_ = 0;
+  const auto time = time_.read();
   WebhookDelivery out;
-  out.set_time_ms(time_.now_ms());
+  out.set_time_ms(time.now_ms);
   out.set_position(event.position);
   out.set_event_id(event.id);
   out.set_type(event.type);
@@ -75,8 +89,8 @@ std::optional<WebhookDelivery> webhook_connection::post(const Webhook& hook,
     out.set_error(WebhookDelivery::HOST_NOT_ALLOWED);
     return out;
   }
-  auto lines = signature_headers(hook.secrets(), event.id, out.time_ms(), event.json);
-  lines.emplace_back("Content-Type: application/cloudevents+json");
+  auto lines = signature_headers(hook.secrets(), event.id, time, event.json);
+  lines.push_back(std::string{"Content-Type: "} + content_type_of(hook));
   // Many receivers never answer "Expect: 100-continue".
   lines.emplace_back("Expect:");
   std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers{nullptr, curl_slist_free_all};
@@ -99,6 +113,7 @@ std::optional<WebhookDelivery> webhook_connection::post(const Webhook& hook,
   const auto result = curl_easy_perform(curl);
   long status = 0;
   curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
+  retry_after_ms_ = requested_delay_ms(curl);
   // The handle keeps its connection, but no pointers to this function's variables.
   curl_easy_reset(curl);
   if (result == CURLE_ABORTED_BY_CALLBACK && status == 0)

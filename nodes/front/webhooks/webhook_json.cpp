@@ -1,6 +1,7 @@
 #include "nodes/front/webhooks/webhook_json.hpp"
 
 #include "nodes/front/api/json_schema.hpp"
+#include "nodes/front/webhooks/webhook_connection.hpp"
 
 #include <array>
 #include <utility>
@@ -36,6 +37,7 @@ nlohmann::json webhook_json(const std::string& tenant, const Subscription& subsc
   auto out = subscription_json(tenant, subscription, end);
   out["url"] = subscription.webhook().url();
   out["private_data"] = subscription.webhook().private_data();
+  out["content_type"] = content_type_of(subscription.webhook());
   out["state"] = webhook_state(status);
   out["pause_reason"] = enum_name_in(webhook_pause_names, status.pause());
   out["failures"] = status.failures();
@@ -74,6 +76,12 @@ json private_data_field() {
               "public, and so no hidden names.");
 }
 
+json webhook_content_type_field() {
+  return webhook_choice("The Content-Type of its calls, by default application/cloudevents+json. "
+                        "The body is the same with both.",
+                        json::array({cloud_event_content_type, plain_json_content_type}));
+}
+
 json webhook_url_field() {
   return text("The URL that events are posted to. Its host must be allowed by the operator.");
 }
@@ -84,6 +92,7 @@ named_schema webhook_schema() {
   auto fields = subscription_fields();
   fields["url"] = webhook_url_field();
   fields["private_data"] = private_data_field();
+  fields["content_type"] = webhook_content_type_field();
   fields["state"] = webhook_choice("Whether events are being sent.",
                                    json::array({"active", "retrying", "paused"}));
   fields["pause_reason"] = webhook_choice("Why it is paused, or empty.", webhook_pause_names);
@@ -98,11 +107,14 @@ named_schema webhook_schema() {
 }
 
 named_schema webhook_list_schema() {
-  return {
-    "WebhookList",
-    object_of({{"allowed_hosts", webhook_list_field("The hosts that webhooks may call.", text())},
-               {"webhooks", webhook_list_field("The webhooks, sorted by name.",
-                                               reference(webhook_schema().name))}})};
+  return {"WebhookList",
+          object_of(
+            {{"allowed_hosts", webhook_list_field("The hosts that webhooks may call.", text())},
+             {"content_types", webhook_list_field("The content types that a webhook can have now. "
+                                                  "An unfinished upgrade has only the default.",
+                                                  text())},
+             {"webhooks", webhook_list_field("The webhooks, sorted by name.",
+                                             reference(webhook_schema().name))}})};
 }
 
 named_schema delivery_schema() {
@@ -120,14 +132,17 @@ named_schema new_webhook_schema() {
   auto fields = new_subscription_fields();
   fields["url"] = webhook_url_field();
   fields["private_data"] = private_data_field();
-  return {"NewWebhook", object_of(std::move(fields), {"filter", "start", "private_data"})};
+  fields["content_type"] = webhook_content_type_field();
+  return {"NewWebhook",
+          object_of(std::move(fields), {"filter", "start", "private_data", "content_type"})};
 }
 
 named_schema webhook_change_schema() {
   return {"WebhookUpdate",
           object_of({{"paused", flag("True pauses it. False resumes it, and retries at once.")},
-                     {"url", webhook_url_field()}},
-                    {"paused", "url"})};
+                     {"url", webhook_url_field()},
+                     {"content_type", webhook_content_type_field()}},
+                    {"paused", "url", "content_type"})};
 }
 
 } // namespace json_schema

@@ -1,9 +1,13 @@
 #include "nodes/front/webhooks/webhook_routes.hpp"
 
 #include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/revision.hpp"
+#include "nodes/access/node_request.hpp"
+#include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
+#include "nodes/front/webhooks/webhook_connection.hpp"
 #include "nodes/front/webhooks/webhook_json.hpp"
 #include "nodes/front/webhooks/webhook_signature.hpp"
 
@@ -20,6 +24,30 @@ tl::expected<bool, problem> read_webhook_flag(const nlohmann::json& body, const 
     return tl::unexpected{
       wrong(INVALID_ARGUMENT, "The field " + name + " must be true or false.", name)};
   return given.get<bool>();
+}
+
+/// Whether the field content_type asks for plain JSON. False if it is absent.
+tl::expected<bool, problem> read_plain_json(const nlohmann::json& body) {
+  const auto given = body.value("content_type", nlohmann::json(cloud_event_content_type));
+  if (given != cloud_event_content_type && given != plain_json_content_type)
+    return tl::unexpected{wrong(INVALID_ARGUMENT,
+                                std::string{"The field content_type must be "}
+                                  + cloud_event_content_type + " or " + plain_json_content_type
+                                  + '.',
+                                "content_type")};
+  return given == plain_json_content_type;
+}
+
+/// Plain JSON is left out only if the upgrade is known to be unfinished.
+nlohmann::json usable_content_types(nodes::league_access& access) {
+  const auto& field = *Webhook::descriptor()->FindFieldByNumber(Webhook::kPlainJsonFieldNumber);
+  cluster::Request question;
+  question.set_map(true);
+  const auto reply = nodes::ask_node(access, question);
+  auto out = nlohmann::json::array({cloud_event_content_type});
+  if (!reply || added_in(field) <= cluster::revision_in_use(reply->map()))
+    out.push_back(plain_json_content_type);
+  return out;
 }
 
 } // namespace
@@ -55,7 +83,7 @@ webhook_routes::webhook_routes(route_list& routes, gateway& services, webhook_se
   add("GET", "/{name}", "get", on(manager_, &self::get),
       {.summary = "Get a webhook and its recent deliveries", .response = one});
   add("PATCH", "/{name}", "update", on(manager_, &self::update),
-      {.summary = "Pause or resume a webhook, or change its URL",
+      {.summary = "Pause or resume a webhook, or change its URL or content type",
        .request = json_schema::webhook_change_schema(),
        .response = one});
   add("DELETE", "/{name}", "delete", on(manager_, &self::remove),
@@ -106,12 +134,14 @@ webhook_routes::outcome webhook_routes::list(const exchange& x, const subscripti
       if (one.has_webhook())
         shown.push_back(webhook_json(query.tenant, one, end));
     return nlohmann::json{{"allowed_hosts", services_.config.webhooks.hosts.entries()},
+                          {"content_types", usable_content_types(services_.access)},
                           {"webhooks", std::move(shown)}};
   });
 }
 
 webhook_routes::outcome webhook_routes::create(const exchange& x, const subscription_query& query) {
-  const auto body = read_json_object(x.request, {"name", "url", "filter", "start", "private_data"});
+  const auto body = read_json_object(
+    x.request, {"name", "url", "filter", "start", "private_data", "content_type"});
   if (!body)
     return tl::unexpected{body.error()};
   const auto url = read_url(*body);
@@ -120,10 +150,14 @@ webhook_routes::outcome webhook_routes::create(const exchange& x, const subscrip
   const auto private_data = read_webhook_flag(*body, "private_data");
   if (!private_data)
     return tl::unexpected{private_data.error()};
+  const auto plain_json = read_plain_json(*body);
+  if (!plain_json)
+    return tl::unexpected{plain_json.error()};
   const auto secret = new_webhook_secret();
   Subscription wanted;
   wanted.mutable_webhook()->set_url(*url);
   wanted.mutable_webhook()->set_private_data(*private_data);
+  wanted.mutable_webhook()->set_plain_json(*plain_json);
   wanted.mutable_webhook()->mutable_secrets()->set_current(secret);
   auto out = create_subscription(services_, x, query, *body, std::move(wanted))
                .and_then([&](const Subscription& added) { return describe(query, added); });
@@ -159,11 +193,12 @@ webhook_routes::outcome webhook_routes::remove(const exchange& x, const subscrip
 }
 
 webhook_routes::outcome webhook_routes::update(const exchange& x, const subscription_query& query) {
-  const auto body = read_json_object(x.request, {"paused", "url"});
+  const auto body = read_json_object(x.request, {"paused", "url", "content_type"});
   if (!body)
     return tl::unexpected{body.error()};
   if (body->empty())
-    return tl::unexpected{wrong(INVALID_ARGUMENT, "Set the field paused, url, or both.")};
+    return tl::unexpected{
+      wrong(INVALID_ARGUMENT, "Set at least one of the fields paused, url and content_type.")};
   WebhookChange order;
   if (body->contains("paused")) {
     const auto paused = read_webhook_flag(*body, "paused");
@@ -176,6 +211,12 @@ webhook_routes::outcome webhook_routes::update(const exchange& x, const subscrip
     if (!url)
       return tl::unexpected{url.error()};
     order.set_url(*url);
+  }
+  if (body->contains("content_type")) {
+    const auto plain_json = read_plain_json(*body);
+    if (!plain_json)
+      return tl::unexpected{plain_json.error()};
+    order.set_plain_json(*plain_json);
   }
   return change(x, query, std::move(order));
 }

@@ -46,12 +46,13 @@ std::string new_webhook_secret() {
 }
 
 std::vector<std::string> signature_headers(const WebhookSecrets& secrets, const std::string& id,
-                                           int64_t time_ms, const std::string& body) {
+                                           const actors::clock_reading& time,
+                                           const std::string& body) {
   constexpr int64_t ms_per_second = 1'000;
-  const auto timestamp = std::to_string(time_ms / ms_per_second);
+  const auto timestamp = std::to_string(time.now_ms / ms_per_second);
   const auto content = id + '.' + timestamp + '.' + body;
   auto signatures = webhook_signature(secrets.current(), content);
-  if (!secrets.previous().empty() && time_ms < secrets.previous_until_ms())
+  if (!secrets.previous().empty() && time.earliest_ms() < secrets.previous_until_ms())
     signatures += ' ' + webhook_signature(secrets.previous(), content);
   return {"webhook-id: " + id, "webhook-timestamp: " + timestamp,
           "webhook-signature: " + signatures};

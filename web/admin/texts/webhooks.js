@@ -23,6 +23,11 @@ export const texts = translated('webhooks', {
     everything: 'Everything',
     custom: 'Selected changes'
   },
+  format: 'Format',
+  formats: { json: 'JSON', cloudEvents: 'CloudEvents' },
+  formatHelp: 'Most websites need JSON. Choose CloudEvents only if the person who runs the website asks for it.',
+  changeFormat: 'Change format',
+  formatSaved: 'Saved. Changes will be sent in this format.',
   allCompetitions: 'All competitions',
   joined: names =>
     `This does not include ${listed(names)}, which joined from another league. Add a separate webhook for each.`,

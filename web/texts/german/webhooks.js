@@ -25,6 +25,12 @@ export const webhooks = {
     everything: 'Alles',
     custom: 'Ausgewählte Änderungen'
   },
+  format: 'Format',
+  formats: { json: 'JSON', cloudEvents: 'CloudEvents' },
+  formatHelp:
+    'Die meisten Websites brauchen JSON. Wählen Sie CloudEvents nur, wenn die Person, die die Website betreut, darum bittet.',
+  changeFormat: 'Format ändern',
+  formatSaved: 'Gespeichert. Änderungen werden in diesem Format gesendet.',
   allCompetitions: 'Alle Wettbewerbe',
   joined: names =>
     `Wettbewerbe aus einer verbundenen Liga sind nicht enthalten: ${listed(names)}. Fügen Sie dafür jeweils einen eigenen Webhook hinzu.`,
