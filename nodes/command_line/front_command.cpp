@@ -1,10 +1,12 @@
 #include "nodes/command_line/front_command.hpp"
 
+#include "messages/runtime/revision.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/end_signals.hpp"
+#include "nodes/command_line/key_wait.hpp"
 #include "nodes/command_line/runtime_tasks.hpp"
 #include "nodes/configuration/log_settings.hpp"
 #include "nodes/front/front.hpp"
@@ -76,7 +78,10 @@ int serve(const nodes::common_options& options, const front_configuration& confi
                        "token signing key. Add a front section to the cluster's configuration and "
                        "give some nodes the front role.");
   const nodes::log_exporter logs{options.config.tracing, options.config.node};
-  auto league = nodes::embedded_access::start(options.config, true);
+  auto with_keys = options.config;
+  if (!nodes::wait_for_key_commands(with_keys.encryption, signals, nullptr))
+    return 0;
+  auto league = nodes::embedded_access::start(with_keys, true);
   if (!league)
     return nodes::fail(league.error().text);
   auto key = (*league)->key();
@@ -102,6 +107,11 @@ int serve(const nodes::common_options& options, const front_configuration& confi
                  "and nothing can be deleted; once you no longer need to roll back, run \"{} "
                  "upgrade finish --data-dir {}\"",
                  program_name(), options.config.data_directory.string());
+  else if (const auto revision = (*league)->routes().revision(); revision < current_revision())
+    spdlog::warn("the features of version {} are not enabled yet; once you no longer need to roll "
+                 "back, run \"{} upgrade finish --data-dir {}\"",
+                 version_of_revision(revision + 1), program_name(),
+                 options.config.data_directory.string());
   if (auto first = (*running)->first_steps())
     std::cerr << *first << std::endl;
   constexpr int step_ms = 200;

@@ -8,6 +8,7 @@
 #include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/end_signals.hpp"
+#include "nodes/command_line/key_wait.hpp"
 #include "nodes/command_line/runtime_tasks.hpp"
 #include "nodes/command_line/service_notice.hpp"
 #include "nodes/configuration/host_port.hpp"
@@ -189,6 +190,8 @@ int run_node(const cluster_node_options& options) {
     }
     setup.join = cluster::node_address{0, seed->host, seed->port};
   }
+  if (!wait_for_key_commands(setup.config.encryption, signals, &manager))
+    return 0;
   for (;;) {
     const auto end = run_once(setup, options, signals, served, manager, logs);
     if (const auto* status = std::get_if<int>(&end))

@@ -11,10 +11,11 @@
 namespace touchline::nodes {
 
 struct key_source {
-  enum class kind : std::uint8_t { file, command, credential };
+  enum class kind : std::uint8_t { file, command, credential, fetched };
 
   kind from = kind::file;
-  /// An absolute path, a shell command or the name of a systemd credential.
+  /// An absolute path, a shell command, the name of a systemd credential, or the keys that a
+  /// command has printed.
   std::string value;
   /// The setting or environment variable that names it.
   std::string origin;

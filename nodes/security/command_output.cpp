@@ -62,7 +62,8 @@ tl::unexpected<std::string> not_started(int error) {
 tl::expected<std::string, std::string> command_output(const std::string& command,
                                                       const std::filesystem::path& folder,
                                                       std::int64_t timeout_ms,
-                                                      std::size_t max_bytes) {
+                                                      std::size_t max_bytes,
+                                                      const std::function<bool()>& stop) {
   std::array<int, 2> ends{};
   if (::pipe2(ends.data(), O_CLOEXEC) != 0)
     return not_started(errno);
@@ -78,7 +79,8 @@ tl::expected<std::string, std::string> command_output(const std::string& command
   std::string out;
   int status = 0;
   auto has_ended = false;
-  while (!has_ended && out.size() <= max_bytes && std::chrono::steady_clock::now() < deadline) {
+  while (!has_ended && out.size() <= max_bytes && std::chrono::steady_clock::now() < deadline
+         && !(stop && stop())) {
     constexpr int poll_interval_ms = 10;
     pollfd readable{reading.get(), POLLIN, 0};
     ::poll(&readable, 1, poll_interval_ms);

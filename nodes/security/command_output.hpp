@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string>
 
 namespace touchline::nodes {
@@ -16,6 +17,7 @@ namespace touchline::nodes {
 tl::expected<std::string, std::string> command_output(const std::string& command,
                                                       const std::filesystem::path& folder,
                                                       std::int64_t timeout_ms,
-                                                      std::size_t max_bytes);
+                                                      std::size_t max_bytes,
+                                                      const std::function<bool()>& stop = {});
 
 } // namespace touchline::nodes

@@ -24,11 +24,19 @@ void override_key_source(std::optional<key_source>& source, const char* variable
     source = key_source{key_source::kind::file, std::move(file), variable};
 }
 
+void override_key_sources(encryption_settings& settings) {
+  override_key_source(settings.key, "TOUCHLINE_KEY_FILE");
+  override_key_source(settings.old_key, "TOUCHLINE_OLD_KEY_FILE");
+}
+
 tl::expected<std::string, key_error> read_key_text(const key_source& source,
-                                                   const encryption_settings& settings) {
+                                                   const encryption_settings& settings,
+                                                   const std::function<bool()>& stop = {}) {
+  if (source.from == key_source::kind::fetched)
+    return source.value;
   if (source.from == key_source::kind::command)
     return command_output(source.value, settings.command_folder, settings.command_timeout_ms,
-                          max_key_text_bytes)
+                          max_key_text_bytes, stop)
       .map_error([&source](const std::string& what) {
         return key_error{source.origin, "The command in " + source.origin + ' ' + what
                                           + ". Check that it prints the encryption key."};
@@ -91,8 +99,7 @@ tl::expected<std::vector<storage::encryption_key>, key_error> load_keys(
 } // namespace
 
 tl::expected<storage::store_keys, key_error> load_storage_keys(encryption_settings settings) {
-  override_key_source(settings.key, "TOUCHLINE_KEY_FILE");
-  override_key_source(settings.old_key, "TOUCHLINE_OLD_KEY_FILE");
+  override_key_sources(settings);
   storage::store_keys out;
   if (const auto& source = settings.key) {
     const auto keys = load_keys(*source, settings);
@@ -111,6 +118,25 @@ tl::expected<storage::store_keys, key_error> load_storage_keys(encryption_settin
     out.old = std::move(*keys);
   }
   return out;
+}
+
+tl::expected<void, key_error> run_key_commands(encryption_settings& settings,
+                                               const std::function<bool()>& stop) {
+  override_key_sources(settings);
+  for (auto* const slot : {&settings.key, &settings.old_key}) {
+    auto& source = *slot;
+    if (!source || source->from != key_source::kind::command)
+      continue;
+    auto text = read_key_text(*source, settings, stop);
+    if (!text)
+      return tl::unexpected{text.error()};
+    key_source fetched{key_source::kind::fetched, std::move(*text), source->origin};
+    // A pipeline whose first command fails can succeed, and print nothing.
+    if (const auto keys = load_keys(fetched, settings); !keys)
+      return tl::unexpected{keys.error()};
+    source = std::move(fetched);
+  }
+  return {};
 }
 
 } // namespace touchline::nodes

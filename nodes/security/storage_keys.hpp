@@ -7,6 +7,7 @@
 #include <tl/expected.hpp>
 
 #include <cstddef>
+#include <functional>
 #include <string>
 
 namespace touchline::nodes {
@@ -26,5 +27,11 @@ struct key_error {
 /// The keys that the settings name. The files in the environment variables TOUCHLINE_KEY_FILE and
 /// TOUCHLINE_OLD_KEY_FILE take their places.
 tl::expected<storage::store_keys, key_error> load_storage_keys(encryption_settings settings);
+
+/// Runs the key commands of the settings and replaces each by the keys that it prints, so that
+/// `load_storage_keys` does not run it again. A command that fails stays, and can be retried. A
+/// command is killed once `stop` returns true.
+tl::expected<void, key_error> run_key_commands(encryption_settings& settings,
+                                               const std::function<bool()>& stop);
 
 } // namespace touchline::nodes
