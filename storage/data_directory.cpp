@@ -144,6 +144,25 @@ tl::expected<void, storage_error> set_aside(const fs::path& path) {
   return directory->sync();
 }
 
+result<void> move_back_from_aside(const fs::path& path) {
+  const auto directory = data_directory::take(path);
+  if (!directory)
+    return tl::make_unexpected(directory.error());
+  const auto from = aside(path);
+  std::error_code error;
+  for (const auto& file : {directory->journal_file(), directory->data_file()}) {
+    if (fs::exists(from / file.filename(), error))
+      fs::rename(from / file.filename(), file, error);
+    if (error)
+      return fail(error.value(), "move the data back from", from);
+    if (auto synced = directory->sync(); !synced)
+      return synced;
+  }
+  // This fails, harmlessly, if the folder holds anything else.
+  fs::remove(from, error);
+  return {};
+}
+
 result<void> remove_working_copies(const fs::path& directory) {
   constexpr std::string_view checked = ".upgrade-check";
   const auto with_slash = directory / "";

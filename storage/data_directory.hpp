@@ -58,6 +58,10 @@ std::filesystem::path aside(const std::filesystem::path& path);
 /// set aside before: the next store there begins empty.
 tl::expected<void, storage_error> set_aside(const std::filesystem::path& path);
 
+/// Undoes `set_aside`, in place of the data that the directory has now, which nobody may have open.
+/// The data file is replaced last, so an interrupted call can be repeated.
+result<void> move_back_from_aside(const std::filesystem::path& path);
+
 /// Removes the working copies that a killed `upgrade check` or restore has left behind.
 result<void> remove_working_copies(const std::filesystem::path& directory);
 

@@ -44,7 +44,8 @@ inline constexpr std::array data_tables{
   table::meta,    table::deadlines, table::log,       table::replicas, table::staged,
   table::archive, table::index,     table::tombstones};
 
-/// Whether only stores of format 7 have this table. The first write to one of them creates all.
+/// Whether only stores from format 7 on have this table. The first write to one of them creates
+/// all.
 constexpr bool is_archive_table(table where) noexcept {
   return where >= table::archive;
 }
@@ -57,8 +58,10 @@ inline constexpr std::array content_tables{table::streams, table::snapshots,    
                                            table::archive, table::index,        table::tombstones};
 
 /// The version of the whole layout, kept in the seal. A store of another version is refused, but
-/// for those from `oldest_format` on, which lack the archive's tables.
-inline constexpr std::uint64_t store_format = 7;
+/// for those from `oldest_format` on. A store gets this format with its `revision_row`.
+inline constexpr std::uint64_t store_format = 9;
+/// The format of a store that has the archive's tables. Release 0.3.0 reads it.
+inline constexpr std::uint64_t archive_format = 7;
 /// The format of a store whose journal is a ring, and that has no archive yet.
 inline constexpr std::uint64_t ring_format = 6;
 /// The format of a store whose journal is not a ring; see `ring_row`. Release 0.2.0 reads it.

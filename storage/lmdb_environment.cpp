@@ -422,7 +422,7 @@ int lmdb_environment::open_dbis(MDB_txn* txn, bool of_archive, unsigned flags) {
   return rc;
 }
 
-int lmdb_environment::add_archive_tables() {
+int lmdb_environment::add_archive_tables(std::uint64_t format) {
   auto rc = MDB_SUCCESS;
   // LMDB changes its list of tables without a lock, and each new read copies that list.
   without_readers([&] {
@@ -431,7 +431,7 @@ int lmdb_environment::add_archive_tables() {
     if (rc == MDB_SUCCESS)
       rc = open_dbis(txn.get(), true, MDB_CREATE);
     if (rc == MDB_SUCCESS)
-      rc = put_seal(txn.get(), dbis_[0], sealed_format(store_format));
+      rc = put_seal(txn.get(), dbis_[0], sealed_format(format));
     if (rc == MDB_SUCCESS)
       rc = txn.commit();
     has_archive_ = rc == MDB_SUCCESS;

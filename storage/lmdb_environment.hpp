@@ -134,9 +134,9 @@ public:
   /// not. For the writing thread, outside of a transaction.
   result<void> mend();
 
-  /// Creates the tables of format 7. Returns LMDB's code. For the writing thread, outside of a
-  /// transaction.
-  int add_archive_tables();
+  /// Creates the tables of format 7, and seals the store with `format`. Returns LMDB's code. For
+  /// the writing thread, outside of a transaction.
+  int add_archive_tables(std::uint64_t format);
 
   /// Whether `dbi(where)` is valid in the transactions that begin from now on.
   bool has(table where) const noexcept { return !is_archive_table(where) || has_archive_.load(); }
@@ -177,7 +177,7 @@ public:
 
   /// The format for the seal, given the one that the store would have without encryption.
   std::uint64_t sealed_format(std::uint64_t plain) const noexcept {
-    return cipher_ ? encrypted_format : plain;
+    return cipher_ ? encrypted_format_of(plain) : plain;
   }
 
   /// For the writing thread. Readers take `mdb_txn_env` of their transaction.

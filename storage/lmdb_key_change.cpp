@@ -41,7 +41,7 @@ result<void> replace_data_file(lmdb_environment& env, const store_keys& keys,
   std::optional<value_cipher> cipher;
   if (keys.current)
     cipher.emplace(*keys.current);
-  lmdb_copy copy{env, {cipher ? &*cipher : nullptr, cipher ? encrypted_format : plain}};
+  lmdb_copy copy{env, {cipher ? &*cipher : nullptr, cipher ? encrypted_format_of(plain) : plain}};
   auto done = directory.sync().and_then([&copy] { return copy.create(); });
   while (done && !copy.is_complete()) {
     announce();

@@ -132,6 +132,8 @@ struct lmdb_store::implementation {
   bool appends = false;              // to the journal; else it is only read
   bool is_ring = false;              // see ring_row
   bool makes_ring = false;           // the current transaction
+  bool has_revision = false;         // see revision_row
+  bool adds_revision = false;        // the current transaction
   std::uint64_t journal_id = 0;      // 0: the store never had a journal
   std::uint64_t journal_written = 0; // as in the row
   std::uint64_t ending = 0;          // the last record that the current transaction releases
@@ -220,6 +222,7 @@ result<std::unique_ptr<lmdb_store>> lmdb_store::open(const lmdb_options& options
   if (!ring)
     return tl::make_unexpected(ring.error());
   store->impl_->is_ring = ring->has_value();
+  store->impl_->has_revision = report->format >= store_format;
   if (options.precondition)
     if (auto met = options.precondition(*store); !met)
       return tl::make_unexpected(std::move(met.error()));
@@ -493,6 +496,7 @@ result<void> lmdb_store::implementation::transact(std::span<const write_batch> b
   if (journal)
     ending = overwrites_journal() ? journal->last() : std::max(release, journal->due_for_release());
   makes_ring = writes_meta(ring_row);
+  adds_revision = !has_revision && writes_meta(revision_row);
   if (auto prepared = log.prepare(readable_journal(), ending); !prepared) {
     fatal = prepared.error();
     return prepared;
@@ -516,15 +520,18 @@ bool lmdb_store::implementation::needs_archive_tables() const {
 }
 
 std::uint64_t lmdb_store::implementation::format() const noexcept {
-  if (env.has(table::archive))
+  if (has_revision || adds_revision)
     return store_format;
+  if (env.has(table::archive))
+    return archive_format;
   return is_ring || makes_ring ? ring_format : plain_format;
 }
 
 attempt lmdb_store::implementation::write() {
-  if (const auto rc = needs_archive_tables() ? env.add_archive_tables() : MDB_SUCCESS;
-      rc != MDB_SUCCESS)
-    return {rc};
+  if (needs_archive_tables())
+    if (const auto rc = env.add_archive_tables(has_revision ? store_format : archive_format);
+        rc != MDB_SUCCESS)
+      return {rc};
   write_transaction txn{env.get()};
   if (txn.error() != MDB_SUCCESS)
     return {txn.error()};
@@ -554,6 +561,7 @@ attempt lmdb_store::implementation::write() {
     flows.committed(operations);
     if (sums)
       sums->commit();
+    has_revision = has_revision || adds_revision;
     end_journal();
   }
   return done;

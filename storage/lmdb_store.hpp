@@ -73,8 +73,12 @@ inline constexpr std::string_view loss_row = "touchline/loss";
 /// Once table meta has this row, the journal is used as a ring and the store has at least format 6.
 inline constexpr std::string_view ring_row = "touchline/journal-ring";
 
-/// Once table meta has this row, the store has format 7.
+/// Once table meta has this row, the store has at least format 7.
 inline constexpr std::string_view archive_row = "touchline/archive";
+
+/// Once table meta has this row, the store has format 9, which earlier releases refuse. The row
+/// holds the revision that a program must know before it changes the store.
+inline constexpr std::string_view revision_row = "touchline/revision";
 
 /// A transaction that writes this row of table meta also frees the space of all erased log entries,
 /// provided that few entries are left.

@@ -263,7 +263,8 @@ tl::expected<page_report, storage_error> checker::run(check_depth depth) {
   report_.fresh = false;
   report_.transaction = metas_[newest].transaction;
   report_.used_bytes = (last_page_ + 1) * page_bytes_;
-  const auto is_encrypted = report_.format == encrypted_format;
+  const auto is_encrypted
+    = report_.format == first_encrypted_format || report_.format == encrypted_format;
   if (depth == check_depth::everything)
     report_.pages = 0;
   for (const auto& [name, record] : tables_)

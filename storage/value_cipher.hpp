@@ -16,8 +16,15 @@
 namespace touchline::storage {
 
 /// The format of an encrypted store, with or without the features of formats 6 and 7.
-inline constexpr std::uint64_t encrypted_format = 8;
+inline constexpr std::uint64_t first_encrypted_format = 8;
+/// The format of an encrypted store with the features of `store_format`.
+inline constexpr std::uint64_t encrypted_format = 10;
 static_assert(store_format < encrypted_format, "the next format has to skip the encrypted one");
+
+/// The format of an encrypted store, given the one that it would have without encryption.
+constexpr std::uint64_t encrypted_format_of(std::uint64_t plain) noexcept {
+  return plain < first_encrypted_format ? first_encrypted_format : encrypted_format;
+}
 
 /// The only row of an encrypted store that is not encrypted, in table meta. It holds the key's id
 /// and the store's random salt.

@@ -13,6 +13,7 @@
 #include "nodes/cluster/health/stall_watch.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/cluster/membership/mistaken_aside.hpp"
 #include "nodes/cluster/membership/node_actor.hpp"
 #include "nodes/cluster/peers/connector.hpp"
 #include "nodes/cluster/peers/known_peers.hpp"
@@ -107,13 +108,6 @@ storage::result<std::unique_ptr<storage::lmdb_store>> open_damaged(
   return cluster::open_own_directory(options);
 }
 
-bool has_never_joined(const storage::store& store) {
-  const auto groups = store.groups();
-  const auto addresses = store.addresses({}, {}, 1);
-  const auto map = store.meta(cluster::map_row);
-  return groups && groups->empty() && addresses && addresses->empty() && map && !*map;
-}
-
 /// Commands on the node's machine and restores read the signing key from the data directory, where
 /// a node that has joined a cluster still has the one that it created at its first start.
 void replace_key_file(const std::filesystem::path& directory, std::string_view bytes) {
@@ -174,6 +168,8 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   options.before_key_change = [this, id = options.keys.current_id()](const std::string& old_id) {
     log_key_change(data_directory_, old_id, id);
   };
+  if (const auto undone = cluster::undo_mistaken_aside(data_directory_); !undone)
+    return tl::unexpected{actors::to_refusal(undone.error())};
   auto store = cluster::open_own_directory(options);
   const auto is_damaged = !store && store.error().code == storage::error_code::damaged;
   if (is_damaged && has_others(setup) && !config.accept_loss)
@@ -187,6 +183,11 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   if (!store)
     return tl::unexpected{actors::to_refusal(store.error())};
   store_ = std::move(*store);
+  if (const auto folder = storage::aside(data_directory_);
+      known && std::filesystem::exists(folder / "data.mdb") && cluster::has_never_joined(*store_))
+    spdlog::warn("this node is empty and will copy its data from the other nodes; its earlier data "
+                 "are in {}. If no node has data, see \"Roll back\" in operator/upgrade.md",
+                 folder.string());
   if (const auto id = store_->key_id(); !id.empty() && options.applies_current_key)
     spdlog::info("the data directory is encrypted with the key {}", id);
   store_options_ = std::move(options);
@@ -299,8 +300,10 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   map.set_cluster(name);
   map.set_replicas(setup.config.cluster->replicas);
   map.set_version(map.version() + 1);
-  // Alone, it has used all that it knows.
+  // Alone, it may have used more than the map says.
+  const auto revision = cluster::standalone_revision(map);
   cluster::use_revision_of(map, *self_);
+  map.set_revision(revision);
   *map.mutable_node(0) = *self_;
   map.set_leader_zone(self_->leader_zone());
   storage::write_batch batch;
@@ -404,7 +407,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   prepare_purges(setup);
   env.time = x.time;
   env.partitions = partitions_;
-  if (setup.id != 0 && !config.sets_partitions && has_never_joined(*store_))
+  if (setup.id != 0 && !config.sets_partitions && cluster::has_never_joined(*store_))
     env.adopt_partitions = std::bind_front(&cluster_node::adopt_partitions, this);
   env.self = *self_;
   // Whoever set data aside does not begin a cluster without them.
@@ -719,6 +722,7 @@ void cluster_node::describe(cluster::NodeStatus& out) const {
   out.set_memory_bytes(static_cast<uint64_t>(resident_mib()) << 20);
   out.set_load_permille(load_.permille());
   out.set_key_id(store_->key_id());
+  out.set_directory_revision(cluster::directory_revision(*store_).value_or(0));
   for (auto& role : roles_)
     out.add_role(role);
   if (auto facts = store_->statistics())

@@ -4,6 +4,7 @@
 #include "nodes/access/membership_report.hpp"
 #include "nodes/access/node_request.hpp"
 #include "nodes/access/open_access.hpp"
+#include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/telemetry/program_version.hpp"
@@ -12,9 +13,11 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <chrono>
 #include <iomanip>
 #include <iostream>
 #include <sstream>
+#include <thread>
 
 namespace touchline::nodes {
 
@@ -50,6 +53,44 @@ std::string zone_cell(const cluster::ClusterMap& map, std::string text) {
     text = "-";
   text.resize(width + 2, ' ');
   return text;
+}
+
+/// The reachable nodes whose data directories an older version could still open.
+std::vector<uint32_t> nodes_open_to_rollback(league_access& access) {
+  std::vector<cluster::NodeStatus> statuses;
+  if (auto* connected = dynamic_cast<cluster_access*>(&access)) {
+    statuses = read_statuses(*connected);
+  } else {
+    cluster::Request question;
+    question.set_status(true);
+    if (const auto reply = ask_node(access, question))
+      statuses.push_back(reply->status());
+  }
+  std::vector<uint32_t> out;
+  for (const auto& x : statuses)
+    if (x.directory_revision() < current_revision())
+      out.push_back(x.node().id());
+  return out;
+}
+
+/// Each node writes the new revision to its data directory a moment after it is committed. Until
+/// then, an older version would open the directory after a crash.
+int confirm_finished_upgrade(league_access& access, const std::string& result) {
+  constexpr std::chrono::seconds timeout{20};
+  constexpr std::chrono::milliseconds interval{20};
+  const auto deadline = std::chrono::steady_clock::now() + timeout;
+  while (cluster::needs_directory_revision(current_revision())) {
+    const auto waiting = nodes_open_to_rollback(access);
+    if (waiting.empty())
+      break;
+    if (std::chrono::steady_clock::now() > deadline)
+      return fail("The new features are enabled, but the upgrade has not been written to the data "
+                  "directory of "
+                  + cluster::enumerate("node", waiting)
+                  + ". Check the disk and the log there, then run this command again.");
+    std::this_thread::sleep_for(interval);
+  }
+  return print_result(result);
 }
 
 } // namespace
@@ -142,16 +183,18 @@ int finish_upgrade(const common_options& options) {
   if (auto reply = ask_node(**access, wish); !reply)
     return fail(reply.error().text);
   if (!is_standalone)
-    return print_result("The upgrade is finished. The new features are enabled, and nodes with an "
-                        "older version can no longer join.\n");
+    return confirm_finished_upgrade(
+      **access, "The upgrade is finished. The new features are enabled, and nodes with an "
+                "older version can no longer join.\n");
   const auto after = ask_node(**access, question);
   if (!after)
     return fail(after.error().text);
   if (cluster::revision_in_use(after->map()) < current_revision())
     return fail("The server runs an older version. Restart it with version " + newest.version()
                 + " first.");
-  return print_result("The upgrade is finished. The new features are enabled, and older versions "
-                      "can no longer use this data directory.\n");
+  return confirm_finished_upgrade(
+    **access, "The upgrade is finished. The new features are enabled, and older versions "
+              "can no longer use this data directory.\n");
 }
 
 int transfer_partition(const common_options& options, uint32_t partition, uint32_t node) {

@@ -78,7 +78,7 @@ tl::expected<void, refusal> finish_upgrade_for_erasure(league_access& access) {
   const auto reply = ask_node(access, question);
   if (!reply)
     return tl::unexpected{reply.error()};
-  if (cluster::revision_in_use(reply->map()) >= current_revision()
+  if (cluster::has_archive(cluster::revision_in_use(reply->map()))
       || !reply->map().cluster().empty())
     return {};
   std::cout << "Erasure needs the new store format, so the upgrade of this data directory is being "

@@ -100,7 +100,7 @@ tl::expected<ordered_erasure, refusal> erase_person(nodes::league_access& access
   const auto reply = nodes::ask_node(access, question);
   if (!reply)
     return tl::unexpected{reply.error()};
-  if (cluster::revision_in_use(reply->map()) < current_revision())
+  if (!cluster::has_archive(cluster::revision_in_use(reply->map())))
     return tl::unexpected{needs_finished_upgrade("erasure")};
   const auto links = link_accounts(access.store(), who);
   if (!links)

@@ -1,10 +1,12 @@
 #include "nodes/cluster/membership/cluster_map.hpp"
 
 #include "messages/runtime/revision.hpp"
+#include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/membership/zone_placement.hpp"
 
 #include <algorithm>
 #include <map>
+#include <optional>
 
 namespace touchline::cluster {
 
@@ -174,6 +176,26 @@ uint32_t revision_of_legacy_fields() {
   return runtime_revision_of(first_revision) >= 2 ? first_revision : first_revision + 1;
 }
 
+/// Why `removed` must stay in the cluster, given the map without it; nothing if it can go.
+std::optional<refusal> check_majorities(const ClusterMap& map, uint32_t removed,
+                                        const std::function<bool(const Node&)>& is_there) {
+  for (int i = 0; i < map.placement_size(); ++i) {
+    const auto& nodes = map.placement(i).node();
+    std::vector<uint32_t> away;
+    std::ranges::copy_if(nodes, std::back_inserter(away),
+                         [&](uint32_t id) { return !is_there(*find_node(map, id)); });
+    if (away.empty() || 2 * away.size() < static_cast<size_t>(nodes.size()))
+      continue;
+    std::ranges::sort(away);
+    const auto names = enumerate("node", away);
+    return refusal{CONFLICT, "Removing node " + std::to_string(removed) + " would leave partition "
+                               + std::to_string(i) + " without a reachable majority, because "
+                               + names + " cannot be reached. Start or remove " + names
+                               + " first."};
+  }
+  return std::nullopt;
+}
+
 } // namespace
 
 const Node* find_node(const ClusterMap& map, uint32_t id) {
@@ -249,7 +271,10 @@ tl::expected<ClusterMap, refusal> with_wish(ClusterMap map, const ChangeNode& wi
   if (wish.wish() != ChangeNode::UNDRAIN && node->hosts() && others == 0)
     return tl::unexpected<refusal>{
       {CONFLICT, name + " is the last active node that holds partitions. Add another node first."}};
-  if (wish.wish() == ChangeNode::REMOVE && node->state() == ACTIVE && is_there(*node))
+  // Removing a node that is down takes no vote away.
+  const auto loses_vote = wish.wish() == ChangeNode::REMOVE && is_there(*node);
+  const auto hosts = node->hosts();
+  if (loses_vote && node->state() == ACTIVE)
     return tl::unexpected<refusal>{
       {CONFLICT, name + " is still connected and active. Drain it or stop it first."}};
   if (wish.wish() == ChangeNode::REMOVE) {
@@ -261,6 +286,9 @@ tl::expected<ClusterMap, refusal> with_wish(ClusterMap map, const ChangeNode& wi
   }
   map.set_version(map.version() + 1);
   place(map);
+  if (loses_vote && hosts)
+    if (auto refused = check_majorities(map, wish.node(), is_there))
+      return tl::unexpected{std::move(*refused)};
   return map;
 }
 
@@ -316,6 +344,18 @@ uint32_t revision_in_use(const ClusterMap& map) {
     = std::max(map.revision(), map.messages() > 0 ? revision_of_legacy_fields() : first_revision);
   for (const auto& node : map.node())
     revision = std::min(revision, revision_of_version(node.version()));
+  return revision;
+}
+
+bool needs_directory_revision(uint32_t revision) {
+  constexpr uint32_t revision_with_format_9 = 4;
+  return runtime_revision_of(revision) >= revision_with_format_9;
+}
+
+uint32_t standalone_revision(const ClusterMap& map) {
+  auto revision = revision_in_use(map);
+  while (revision < current_revision() && !needs_directory_revision(revision + 1))
+    ++revision;
   return revision;
 }
 

@@ -38,7 +38,8 @@ bool is_removed(const ClusterMap& map, const Node& node);
 tl::expected<ClusterMap, refusal> with_node(ClusterMap map, const Node& node, bool replaced);
 
 /// The map after an operator's wish. Refuses to remove or drain what the cluster cannot do without,
-/// and to remove a node that takes part and, as `is_there` knows, is there.
+/// and to remove a node that `is_there` while it is active, or while a partition would be left
+/// without a majority of nodes that are there.
 tl::expected<ClusterMap, refusal> with_wish(ClusterMap map, const ChangeNode& wish,
                                             const std::function<bool(const Node&)>& is_there);
 
@@ -65,6 +66,13 @@ uint32_t revision_in_use(const ClusterMap& map);
 
 /// Whether a revision has store format 7 and backup layout 2, which release 0.2.0 cannot read.
 bool has_archive(uint32_t revision);
+
+/// Whether a revision has store format 9, which release 0.3.0 refuses.
+bool needs_directory_revision(uint32_t revision);
+
+/// The revision that a standalone directory uses. Revisions without store format 9 need no finished
+/// upgrade there.
+uint32_t standalone_revision(const ClusterMap& map);
 
 /// The map with the revision of `newest` switched on. CONFLICT while a node has an older one;
 /// unchanged when it was done before.

@@ -1,11 +1,15 @@
 #include "nodes/cluster/membership/directory_owner.hpp"
 
 #include "actors/runtime/placement.hpp"
+#include "messages/runtime/revision.hpp"
 #include "nodes/application/application_name.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/telemetry/program_version.hpp"
 #include "storage/directory_key.hpp"
 
+#include <charconv>
 #include <string>
 #include <utility>
 
@@ -44,6 +48,19 @@ storage::result<void> check_owner(const storage::store& store, const std::filesy
     {storage::error_code::incompatible, std::move(*wrong)}};
 }
 
+storage::result<void> check_directory_revision(const storage::store& store,
+                                               const std::filesystem::path& path) {
+  return directory_revision(store).and_then([&path](uint32_t revision) -> storage::result<void> {
+    if (revision <= current_revision())
+      return {};
+    return tl::unexpected<storage::storage_error>{
+      {storage::error_code::incompatible,
+       "the data directory " + path.string() + " has been upgraded to a version newer than "
+         + nodes::program_version()
+         + "; reinstall the newer version, or restore a backup made by this version"}};
+  });
+}
+
 } // namespace
 
 storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
@@ -53,8 +70,10 @@ storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
   options.precondition
     = [path = original.empty() ? options.path : original, groups = options.groups,
        partitions](const storage::store& store) -> storage::result<void> {
-    if (auto owner = check_owner(store, path); !owner || groups == 0)
-      return owner;
+    if (auto usable
+        = check_owner(store, path).and_then([&] { return check_directory_revision(store, path); });
+        !usable || groups == 0)
+      return usable;
     const auto stored = stored_partitions(store);
     if (!stored)
       return tl::unexpected{stored.error()};
@@ -109,6 +128,20 @@ storage::result<void> check_directory_owner(const std::filesystem::path& directo
 
 void put_directory_owner(storage::write_batch& batch) {
   batch.put_meta(application_row, nodes::installed_application().name);
+}
+
+storage::result<std::uint32_t> directory_revision(const storage::store& store) {
+  return store.meta(storage::revision_row).map([](const std::optional<std::string>& row) {
+    std::uint32_t revision = 0;
+    if (row)
+      std::from_chars(row->data(), row->data() + row->size(), revision);
+    return revision;
+  });
+}
+
+void put_directory_revision(storage::write_batch& batch, std::uint32_t revision) {
+  if (needs_directory_revision(revision))
+    batch.put_meta(storage::revision_row, std::to_string(revision));
 }
 
 } // namespace touchline::cluster

@@ -1,5 +1,5 @@
 // Which application a data directory belongs to. Message numbers differ between applications, so a
-// program must neither read nor change another one's directory.
+// program must neither read nor change another one's directory, or one of a newer revision.
 #pragma once
 
 #include "storage/lmdb_store.hpp"
@@ -12,8 +12,9 @@
 namespace touchline::cluster {
 
 /// Opens a store as `lmdb_store::open` does, but fails with `incompatible`, before anything is
-/// written, if it belongs to another application. For a copy, `original` is the directory that the
-/// error names. If `options` asks for content sums, they follow the directory's own partitions.
+/// written, if it belongs to another application or a newer revision. For a copy, `original` is the
+/// directory that the error names. If `options` asks for content sums, they follow the directory's
+/// own partitions.
 storage::result<std::unique_ptr<storage::lmdb_store>> open_own_directory(
   storage::lmdb_options options, const std::filesystem::path& original = {});
 
@@ -30,5 +31,12 @@ storage::result<void> check_directory_owner(const std::filesystem::path& directo
 
 /// Adds the row that names this process's application as the directory's owner.
 void put_directory_owner(storage::write_batch& batch);
+
+/// The revision that a program must know to open the directory; 0 if the directory names none.
+storage::result<std::uint32_t> directory_revision(const storage::store& store);
+
+/// Adds the row that makes programs without `revision` refuse the directory. It adds nothing unless
+/// `needs_directory_revision(revision)`.
+void put_directory_revision(storage::write_batch& batch, std::uint32_t revision);
 
 } // namespace touchline::cluster

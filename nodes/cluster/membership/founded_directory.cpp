@@ -26,6 +26,7 @@ storage::result<void> found_directory(storage::store& store, std::uint32_t node,
   const auto map = newborn_map({}, 1, partitions, self, key.bytes());
   storage::write_batch batch;
   put_directory_owner(batch);
+  put_directory_revision(batch, revision_in_use(map));
   batch.put_meta(node_row, std::to_string(node) + '/' + std::to_string(self.incarnation()));
   batch.put_meta(partitions_row, std::to_string(partitions));
   batch.put_snapshot(map_address, map.version(), map.SerializeAsString());

@@ -4,6 +4,7 @@
 #include "messages/runtime/revision.hpp"
 #include "storage/lmdb_store.hpp"
 
+#include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "storage/writer.hpp"
 
@@ -50,18 +51,25 @@ void node_actor::take_map(ClusterMap map) {
   former_peers_.record(map_, environment_->self.id());
   environment_->connections->birth = map_.birth();
   environment_->identity_key = map_.identity_key();
-  if (!environment_->alone)
-    environment_->runtime->routes().set_revision(revision_in_use(map_));
+  const auto revision = revision_in_use(map_);
   storage::write_batch batch;
   batch.put_meta(map_row, map_.SerializeAsString());
   // Until the upgrade is finished, release 0.2.0 must be able to take the data directory back.
-  if (has_archive(revision_in_use(map_))) {
+  if (has_archive(revision)) {
     batch.put_meta(storage::archive_row, {});
     if (!environment_->alone)
       batch.put_meta(storage::ring_row, {});
     environment_->runtime->routes().set_uses_archive(true);
   }
-  environment_->replicas_of->writer->submit(std::move(batch), 0, storage::urgency::later);
+  // Older programs must refuse the directory before it holds anything that they would misread.
+  const auto locks_out = needs_directory_revision(revision)
+                         && revision > directory_revision(*environment_->store).value_or(0);
+  if (locks_out)
+    put_directory_revision(batch, revision);
+  environment_->replicas_of->writer->submit(
+    std::move(batch), 0, locks_out ? storage::urgency::now : storage::urgency::later);
+  environment_->runtime->routes().set_revision(environment_->alone ? standalone_revision(map_)
+                                                                   : revision);
   act_by_map();
   answer_wishes();
   spread_news(true);
