@@ -1,7 +1,6 @@
 #include "actors/runtime/tenant_loader.hpp"
 
 #include "actors/runtime/placement.hpp"
-#include "messages/runtime/record.pb.h"
 #include "messages/runtime/revision.hpp"
 
 #include <algorithm>
@@ -15,6 +14,9 @@ decided<TenantLocks> tenant_loader::decide(const state& locks, const TenantLock&
     return refuse(INVALID_ARGUMENT, "A lock needs a job and at least one tenant.");
   if (!head.allows(message.file_revision()))
     return tl::unexpected{needs_finished_upgrade("loading this file")};
+  const auto announces
+    = head.to == first_loader_address && head.allows(added_in(*TenantReplaced::descriptor()));
+  decision<event> result;
   event after;
   for (const auto& lock : locks.locks())
     if (std::ranges::count(message.tenants(), lock.tenant()) == 0)
@@ -24,8 +26,14 @@ decided<TenantLocks> tenant_loader::decide(const state& locks, const TenantLock&
     const auto is_lost = held ? held->job() != message.job() : message.stage() == LOAD_WRITING;
     if (is_lost && message.stage() != LOAD_CLEARING)
       return tl::unexpected{load_superseded()};
-    if (message.stage() == LOAD_UNLOCKED)
+    if (message.stage() == LOAD_UNLOCKED) {
+      if (announces && held && held->stage() == LOAD_WRITING) {
+        TenantReplaced notice;
+        notice.set_tenant(tenant);
+        result.send(std::move(notice));
+      }
       continue;
+    }
     auto& lock = *after.add_locks();
     lock.set_tenant(tenant);
     lock.set_job(message.job());
@@ -35,7 +43,6 @@ decided<TenantLocks> tenant_loader::decide(const state& locks, const TenantLock&
   if (after.locks_size() > max_locked_tenants)
     return refuse(TOO_LARGE, "At most " + std::to_string(max_locked_tenants)
                                + " keys can be loaded at a time. Finish the other loads first.");
-  decision<event> result;
   result.answer_with(after);
   return std::move(result.record(std::move(after)));
 }
@@ -87,9 +94,18 @@ storage::result<TenantLocks> read_tenant_locks(const storage::store& from,
   return locks;
 }
 
+bool is_placeholder(const Record& record) {
+  return record.cause().message() == number_of<TenantLoad> && record.event().empty();
+}
+
 const TenantLocks::Lock* find_lock(const TenantLocks& locks, std::string_view tenant) {
   const auto at = std::ranges::find(locks.locks(), tenant, &TenantLocks::Lock::tenant);
   return at == locks.locks().end() ? nullptr : &*at;
+}
+
+storage::result<bool> is_tenant_loading(const storage::store& from, std::string_view tenant) {
+  return read_tenant_locks(from, std::string{first_loader_address})
+    .map([tenant](const TenantLocks& locks) { return find_lock(locks, tenant) != nullptr; });
 }
 
 /// Not UNAVAILABLE, which clients would retry and count against the partition's health.

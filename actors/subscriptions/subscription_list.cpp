@@ -23,6 +23,8 @@ void move_subscription(Subscription& own, const SubscriptionEvent::Moved& moved)
   own.set_position(moved.position());
   if (moved.acknowledged_ms() != 0)
     own.set_acknowledged_ms(moved.acknowledged_ms());
+  if (moved.history_end() != 0)
+    own.set_history_end(moved.history_end());
 }
 
 } // namespace
@@ -99,13 +101,14 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all,
   const auto* found = find_subscription(all, message.name());
   if (!found)
     return tl::unexpected{unknown_subscription(message.name())};
-  if (message.position() == found->position()
+  if ((message.position() == found->position() && message.history_end() <= found->history_end())
       || (message.position() < found->position() && !message.is_replay()))
     return decision<event>{}.answer_with(*found);
   event change;
   change.set_name(message.name());
   change.mutable_moved()->set_position(message.position());
   change.mutable_moved()->set_acknowledged_ms(message.is_replay() ? 0 : head.time_ms);
+  change.mutable_moved()->set_history_end(message.history_end());
   auto after = *found;
   move_subscription(after, change.moved());
   return decision<event>{}.record(std::move(change)).answer_with(after);

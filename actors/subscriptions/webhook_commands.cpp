@@ -102,8 +102,10 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all, const Web
   if (!own)
     return tl::unexpected{unknown_subscription(message.name())};
   webhook_decision out;
-  if (message.has_position())
+  if (message.has_position()) {
     add_webhook_move(out, *own, message.position(), 0);
+    out.events.back().mutable_moved()->set_history_end(message.history_end());
+  }
   auto& change = add_webhook_event(out, *own);
   auto& status = change_webhook_status(change, *own);
   const bool resumes = message.has_paused() && !message.paused();

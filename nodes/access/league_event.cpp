@@ -1,6 +1,7 @@
 #include "nodes/access/league_event.hpp"
 
 #include "actors/runtime/tenant_loader.hpp"
+#include "actors/subscriptions/replacements.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 
@@ -42,9 +43,11 @@ void add_keys(std::string_view address, std::set<std::string, std::less<>>& out)
 } // namespace
 
 std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_facts,
-                                     const fact_filter& filter, deletions ends) {
+                                     const fact_filter& filter, deletions ends,
+                                     loaded_records loaded) {
   Record record;
-  if (!record.ParseFromString(x.record()) || record.node() == actors::loaded_record_node)
+  if (!record.ParseFromString(x.record())
+      || (loaded == loaded_records::ignored && record.node() == actors::loaded_record_node))
     return std::nullopt;
   const bool is_deletion = ends == deletions::reported && record.ends_entity();
   if (record.event().empty() && !is_deletion)
@@ -77,6 +80,36 @@ std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_fa
     data["facts_left_out_bytes"] = text.size();
   out.data = data.dump(-1, ' ', false, json::error_handler_t::replace);
   return out;
+}
+
+bool is_replacement(std::string_view address) {
+  return kind_of(address) == actors::replacements::kind;
+}
+
+std::optional<league_event> replacement_event_of(const cluster::TailRecord& x) {
+  Record record;
+  Replacement change;
+  if (!record.ParseFromString(x.record()) || record.event().empty()
+      || !change.ParseFromString(record.event(0)) || change.is_silent())
+    return std::nullopt;
+  league_event out;
+  out.message = catalogue_data::find(number_of<TenantReplaced>)->name;
+  out.address = x.address();
+  out.handled_ms = record.handled_ms();
+  out.data = json{{"address", x.address()},
+                  {"position", x.position()},
+                  {"message", out.message},
+                  {"handled_ms", record.handled_ms()},
+                  {"tenant", actors::tenant_of_replacements(x.address())},
+                  {"facts", json::array()}}
+               .dump(-1, ' ', false, json::error_handler_t::replace);
+  return out;
+}
+
+std::string ruling_address(const std::string& address) {
+  if (!is_replacement(address))
+    return address;
+  return std::string{actors::replacements::kind} + '/' + actors::tenant_of_replacements(address);
 }
 
 bool event_filter::wants_entity(std::string_view address) const {

@@ -34,12 +34,27 @@ struct league_event {
 /// "deleted".
 enum class deletions { ignored, reported };
 
+/// Whether a record that was loaded from a file or a backup is an event. It is part of the history,
+/// but it is not news.
+enum class loaded_records { ignored, reported };
+
 /// The event of a record; nothing for one that cannot be read, and for one without facts. Facts of
 /// more than `max_facts` bytes are left out, and whatever `filter` empties.
 std::optional<league_event> event_of(const cluster::TailRecord& x,
                                      size_t max_facts = max_fact_bytes,
                                      const fact_filter& filter = {},
-                                     deletions ends = deletions::ignored);
+                                     deletions ends = deletions::ignored,
+                                     loaded_records loaded = loaded_records::ignored);
+
+/// Whether the entity at an address records loads and restores (actors::replacements).
+bool is_replacement(std::string_view address);
+
+/// The event "tenant.replaced" of a record of such an entity, unless the record is silent.
+std::optional<league_event> replacement_event_of(const cluster::TailRecord& x);
+
+/// The address whose rules decide who sees an entity's events. For a replacement, it is one within
+/// the replaced tenant.
+std::string ruling_address(const std::string& address);
 
 /// Which events a client wants; empty for all.
 struct event_filter {

@@ -2,6 +2,7 @@
 
 #include "actors/identity/identity.hpp"
 #include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/tenant_loader.hpp"
 #include "actors/runtime/tenant_marker.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/records/tenant_addresses.hpp"
@@ -23,8 +24,9 @@ constexpr int64_t deletion_settle_ms = 5'000;
 /// Sends commands side by side and keeps the first failure.
 class deletion_commands {
 public:
-  explicit deletion_commands(league_access& access)
+  explicit deletion_commands(league_access& access, address_test returns = {})
     : access_{access},
+      returns_{std::move(returns)},
       client_{access.system(), access.routes(), actors::system_clock(), access.sending()} {}
 
   /// Changes only the markers that differ.
@@ -50,7 +52,7 @@ public:
     EntityDelete message;
     message.set_kind(std::string{kind_of(address)});
     message.set_key(address.substr(message.kind().size() + 1));
-    post(std::move(message));
+    post(std::move(message), returns_ && returns_(address) ? actors::replacement_id_prefix : "");
   }
 
   tl::expected<void, refusal> finish() {
@@ -63,16 +65,18 @@ public:
 private:
   /// NOT_FOUND means that an earlier attempt has deleted the entity.
   template <class Message>
-  void post(Message message) {
+  void post(Message message, std::string_view id_prefix = {}) {
     if (failure_)
       return;
-    client_.post(random_hex(deletion_id_bytes), std::move(message), [this](const answer& reply) {
+    const auto id = std::string{id_prefix} + random_hex(deletion_id_bytes);
+    client_.post(id, std::move(message), [this](const answer& reply) {
       if (!reply.ok() && reply.code != NOT_FOUND && !failure_)
         failure_ = refusal{reply.code, reply.text};
     });
   }
 
   league_access& access_;
+  address_test returns_;
   std::optional<refusal> failure_;
   actors::client client_;
 };
@@ -96,8 +100,8 @@ tl::expected<void, refusal> delete_new_entities(deletion_commands& commands,
 tl::expected<size_t, refusal> delete_until_gone(
   league_access& access,
   const std::function<storage::result<std::vector<std::string>>()>& find_left,
-  const std::function<bool()>& stop) {
-  deletion_commands commands{access};
+  const std::function<bool()>& stop, const address_test& returns = {}) {
+  deletion_commands commands{access, returns};
   const auto& time = actors::system_clock();
   std::set<std::string> deleted;
   size_t left_before = 0;
@@ -128,7 +132,8 @@ tl::expected<void, refusal> close_tenant(league_access& access, const std::strin
 }
 
 tl::expected<size_t, refusal> erase_closed_tenant(league_access& access, const std::string& tenant,
-                                                  const std::function<bool()>& stop) {
+                                                  const std::function<bool()>& stop,
+                                                  const address_test& returns) {
   // Entities that were created just before the markers must be in the store to be found. Flows of
   // other tenants may be stuck, so a timeout is no reason to give up.
   access.settle(deletion_settle_ms);
@@ -140,7 +145,7 @@ tl::expected<size_t, refusal> erase_closed_tenant(league_access& access, const s
       return tl::unexpected{is_closed.error()};
     return *is_closed ? std::move(left) : std::vector<std::string>{};
   };
-  return delete_until_gone(access, find_left, stop);
+  return delete_until_gone(access, find_left, stop, returns);
 }
 
 tl::expected<void, refusal> delete_entities(league_access& access,

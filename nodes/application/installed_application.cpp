@@ -8,6 +8,7 @@
 #include "actors/runtime/tenant_loader.hpp"
 #include "actors/runtime/tenant_marker.hpp"
 #include "actors/subscriptions/feed.hpp"
+#include "actors/subscriptions/replacements.hpp"
 #include "actors/subscriptions/subscription_list.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
@@ -39,6 +40,7 @@ void complete(detail::application_parts& app) {
         actors::kind_of_context<actors::erasure_ledger>(), actors::kind_of_context<actors::feed>(),
         actors::kind_of_context<actors::wanted_feeds>(),
         actors::kind_of_context<actors::subscription_list>(),
+        actors::kind_of_context<actors::replacements>(),
         actors::kind_of_context<actors::tenant_loader>(),
         actors::kind_of_context<actors::tenant_marker>()})
     if (std::ranges::find(app.kinds, own.name, &actors::entity_kind::name) == app.kinds.end())

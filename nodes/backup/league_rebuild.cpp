@@ -67,7 +67,6 @@ public:
   tl::expected<rebuilt_league, std::string> run(league_records& from) {
     auto done = copy(from)
                   .and_then([this] { return leave_out_what_has_no_cause(); })
-                  .and_then([this] { return forget_what_is_undone(); })
                   .and_then([this] { return mark_outboxes(); })
                   .and_then([&] { return copy_letters(from); });
     if (!done)
@@ -77,9 +76,6 @@ public:
 
 private:
   bool is_wanted(std::string_view address) const { return !what_.wanted || what_.wanted(address); }
-  bool is_earlier(std::string_view address) const {
-    return !what_.earlier || what_.earlier(address);
-  }
 
   // -- records ------------------------------------------------------------------------------------
 
@@ -101,7 +97,6 @@ private:
     entity_rebuild state;
     /// If not, only the messages that it handled are of interest.
     bool is_wanted = true;
-    std::int64_t until_ms = for_ever_ms;
     /// Its tombstone, if its last record ends it.
     std::optional<storage::tombstone> ending = {};
   };
@@ -110,8 +105,7 @@ private:
     auto begun = entity_rebuild::begin(address);
     if (!begun)
       return tl::unexpected{begun.error()};
-    copied_entity entity{std::move(*begun), is_wanted(address),
-                         is_earlier(address) ? what_.until_ms : for_ever_ms};
+    copied_entity entity{std::move(*begun), is_wanted(address)};
     for (BackupEntity part;;) {
       if (what_.stop())
         return tl::unexpected{std::string{"The rebuild was stopped."}};
@@ -133,7 +127,7 @@ private:
       if (!record.ParseFromString(bytes) || record.position() != state.position() + 1)
         return tl::unexpected{"Record " + std::to_string(state.position() + 1) + " of "
                               + state.address() + " is damaged."};
-      if (record.handled_ms() > entity.until_ms)
+      if (record.handled_ms() > what_.until_ms)
         return false;
       if (auto done = copy_record(entity, record, bytes); !done)
         return tl::unexpected{done.error()};
@@ -170,7 +164,7 @@ private:
     // The ending record is there, and its messages may still have to be sent.
     if (part.first() == state.position())
       return true;
-    const auto is_past = part.deleted_ms() <= entity.until_ms;
+    const auto is_past = part.deleted_ms() <= what_.until_ms;
     if (is_past || state.is_deleted())
       return bury(entity, {state.address(), part.first(), part.tombstone()}).map([is_past] {
         return is_past;
@@ -279,11 +273,9 @@ private:
     return {};
   }
 
-  /// Whether the record that sent a message is missing. What is from now keeps what it has heard
-  /// of those who are from earlier.
-  tl::expected<bool, std::string> lacks_cause(const std::string& address, const std::string& from,
-                                              std::uint64_t sequence) {
-    if (from.empty() || !is_wanted(from) || (is_earlier(from) && !is_earlier(address)))
+  /// Whether the record that sent a message is missing.
+  tl::expected<bool, std::string> lacks_cause(const std::string& from, std::uint64_t sequence) {
+    if (from.empty() || !is_wanted(from))
       return false;
     return last_used(from).map([sequence](auto last) { return last < sending_position(sequence); });
   }
@@ -330,7 +322,7 @@ private:
       return tl::unexpected{"The state of " + address + " cannot be read back."};
     auto is_whole = true;
     for (auto& mark : snapshot.inbox()) {
-      const auto check = [&] { return lacks_cause(address, mark.from(), mark.sequence()); };
+      const auto check = [&] { return lacks_cause(mark.from(), mark.sequence()); };
       auto lacks = check();
       if (lacks && *lacks)
         lacks = cover_lost_records(mark.from(), sending_position(mark.sequence())).and_then(check);
@@ -343,7 +335,7 @@ private:
     std::optional<std::uint64_t> out;
     std::string wrong;
     auto read = each_record(address, 1, [&](const Record& x, std::string_view) {
-      auto lacks = lacks_cause(address, x.cause().from(), x.cause().sequence());
+      auto lacks = lacks_cause(x.cause().from(), x.cause().sequence());
       if (!lacks)
         wrong = lacks.error();
       else if (*lacks)
@@ -429,40 +421,6 @@ private:
     }
     note(*entity);
     return league_.commit().and_then([this] { return marks_.commit(); });
-  }
-
-  /// Who is from earlier will send messages under numbers that others have seen: those take them
-  /// for new ones.
-  outcome forget_what_is_undone() {
-    if (!what_.earlier)
-      return {};
-    auto done = each_entity([this](const std::string& address) -> outcome {
-      if (is_earlier(address))
-        return {};
-      auto stored = to_.read_snapshot(address);
-      EntitySnapshot snapshot;
-      if (!stored || !*stored || !snapshot.ParseFromString((*stored)->bytes))
-        return tl::unexpected{"The state of " + address + " cannot be read back."};
-      auto changed = false;
-      for (auto& mark : *snapshot.mutable_inbox()) {
-        if (!is_earlier(mark.from()))
-          continue;
-        const auto last = last_used(mark.from());
-        if (!last)
-          return tl::unexpected{last.error()};
-        if (*last >= sending_position(mark.sequence()))
-          continue;
-        mark.set_sequence(sequence_of(*last + 1, 0) - 1);
-        marks_->put_command(address, mark.from(), mark.sequence());
-        changed = true;
-      }
-      if (changed)
-        league_->put_snapshot(address, snapshot.position(), snapshot.SerializeAsString());
-      return league_.commit_if_full();
-    });
-    return done.and_then([this] { return league_.commit(); }).and_then([this] {
-      return marks_.commit();
-    });
   }
 
   // -- messages on their way ----------------------------------------------------------------------

@@ -18,8 +18,6 @@ namespace touchline::nodes {
 struct rebuild_request {
   /// What was handled later is left out: milliseconds since 1970.
   std::int64_t until_ms = std::numeric_limits<std::int64_t>::max();
-  /// Addresses for which that holds, when the others are from now; empty for everything.
-  std::function<bool(std::string_view address)> earlier = {};
   /// Addresses of what is built; empty for everything.
   std::function<bool(std::string_view address)> wanted = {};
   /// Asked often; ends it.

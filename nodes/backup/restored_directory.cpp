@@ -80,8 +80,8 @@ tl::expected<std::unique_ptr<storage::lmdb_store>, std::string> open_new(
 tl::expected<rebuilt_league, std::string> build_content(league_records& from,
                                                         const rebuild_request& what,
                                                         const directory_request& where,
-                                                        const work_folder& work,
-                                                        storage::store& to) {
+                                                        const work_folder& work, storage::store& to,
+                                                        std::vector<std::string>& amended) {
   auto notes = open_new(work / "notes", where);
   if (!notes)
     return tl::unexpected{notes.error()};
@@ -95,6 +95,8 @@ tl::expected<rebuilt_league, std::string> build_content(league_records& from,
       .and_then([&] { return record_as_complete(**records, where.erasures); })
       .and_then([&] { return place_tenant_markers(**records, where.partitions); })
       .map_error([](const auto& x) { return x.text + '.'; })
+      .and_then([&] { return where.amend ? where.amend(**records) : std::vector<std::string>{}; })
+      .map([&amended](std::vector<std::string> lines) { amended = std::move(lines); })
       .and_then([&] { return copy_archived(**records, to, where.partitions, what.stop); })
       .map([&built] { return built; });
   });
@@ -142,13 +144,15 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
   auto store = open_new(work / "data", where);
   if (!store)
     return tl::unexpected{store.error()};
-  auto built = build_content(from, what, where, work, **store);
+  std::vector<std::string> notes;
+  auto built = build_content(from, what, where, work, **store, notes);
   if (!built)
     return tl::unexpected{built.error()};
   auto problems = extension<store_check>().problems(**store);
   if (!problems)
     return tl::unexpected{problems.error()};
   restored_league out{*built, std::move(*problems), {}};
+  out.notes = std::move(notes);
   out.is_empty = built->records == 0 && (built->deleted == 0 || what.wanted);
   if (out.is_empty || (!out.problems.empty() && !where.accept_problems))
     return out;

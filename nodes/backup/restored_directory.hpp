@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -33,6 +34,8 @@ struct directory_request {
   erasure_list erasures = {};
   /// Those of them whose entities may still exist in the records.
   erasure_list applied = {};
+  /// Changes the records before they are checked, and returns notes for the operator.
+  std::function<tl::expected<std::vector<std::string>, std::string>(storage::store&)> amend = {};
 };
 
 struct restored_league {
@@ -43,6 +46,8 @@ struct restored_league {
   std::string warning;
   /// There was nothing to restore. The tombstones of a tenant that is wanted do not count.
   bool is_empty = false;
+  /// Those of `amend`.
+  std::vector<std::string> notes = {};
 };
 
 /// One sentence when a directory cannot become that of a restored league: it has data.

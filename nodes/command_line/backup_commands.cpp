@@ -12,7 +12,6 @@
 #include "nodes/backup/backup_series.hpp"
 #include "nodes/backup/erased_records.hpp"
 #include "nodes/backup/erasure_file.hpp"
-#include "nodes/backup/joined_records.hpp"
 #include "nodes/backup/merge_old.hpp"
 #include "nodes/backup/moment.hpp"
 #include "nodes/backup/new_backup.hpp"
@@ -27,7 +26,9 @@
 #include "nodes/records/stored_state.hpp"
 #include "nodes/security/password_input.hpp"
 #include "nodes/security/storage_keys.hpp"
+#include "nodes/tenants/restored_state.hpp"
 #include "nodes/tenants/tenant_backup.hpp"
+#include "nodes/tenants/tenant_beside.hpp"
 #include "text/counted.hpp"
 #include "text/program_name.hpp"
 
@@ -377,6 +378,8 @@ int print_problems(const std::vector<std::string>& problems, bool accepted) {
 /// Says how a league goes on that has a directory of its own now.
 void print_next_steps(const directory_request& where, const restored_league& restored,
                       bool has_new_key) {
+  for (const auto& note : restored.notes)
+    std::cout << note << '\n';
   if (!restored.warning.empty())
     std::cout << restored.warning << '\n';
   std::cout << "This directory is now node " << where.node << " of a new cluster with "
@@ -466,10 +469,12 @@ opened_records open_survivors(const survivors& left, const erasure_list& erasure
   return open_erased([&left]() -> opened_records { return left.records(); }, erasures, stop);
 }
 
-/// Sets `moment_ms` to the time that is restored, and `applied` to the tenant's later erasures.
+/// Sets `moment_ms` to the time that is restored, `applied` to the tenant's later erasures, and
+/// `listed` to all that the folder lists.
 tl::expected<backed_up_tenant, std::string> rebuild_tenant(const backup_arguments& args,
                                                            std::int64_t& moment_ms,
-                                                           erasure_list& applied) {
+                                                           erasure_list& applied,
+                                                           erasure_list& listed) {
   const end_signals signals;
   const auto key = find_key(args);
   if (!key)
@@ -486,6 +491,7 @@ tl::expected<backed_up_tenant, std::string> rebuild_tenant(const backup_argument
   if (!erasures)
     return tl::unexpected{erasures.error().text};
   const std::function<bool()> stop = [&signals] { return signals.wait(0); };
+  listed = *erasures;
   applied = erasures_after(*erasures, used.back().head, moment_ms);
   auto out
     = read_backed_up_tenant([&] { return open_moment(used, moment_ms, *key, *erasures, stop); },
@@ -503,7 +509,8 @@ int restore_into_running(const arguments& common, const backup_arguments& args) 
     return fail(options->why_not_local.empty() ? stored.error() : options->why_not_local);
   std::int64_t moment_ms = 0;
   erasure_list applied;
-  const auto tenant = rebuild_tenant(args, moment_ms, applied);
+  erasure_list listed;
+  const auto tenant = rebuild_tenant(args, moment_ms, applied, listed);
   if (!tenant)
     return fail(tenant.error());
   if (const auto status = report_rebuild(tenant->restored, moment_ms, args); status != 0)
@@ -511,7 +518,76 @@ int restore_into_running(const arguments& common, const backup_arguments& args) 
   if (!applied.empty())
     std::cout << "Applied " << counted(applied.size(), "later erasure")
               << " from the backup folder.\n";
-  return load_tenant(*options, tenant->file, {file_source::own_backup, true, args.yes});
+  return load_tenant(*options, tenant->file,
+                     {file_source::own_backup, true, args.yes, tenant->webhooks});
+}
+
+/// The new directory, which must have no data. The caller chooses its partitions and erasures.
+tl::expected<directory_request, std::string> target_of_restore(const common_options& options,
+                                                               const arguments& common,
+                                                               const backup_arguments& args) {
+  const auto keys = load_storage_keys(options.config.encryption);
+  if (!keys)
+    return tl::unexpected<std::string>{keys.error().text};
+  directory_request where;
+  where.storage_keys = *keys;
+  where.node = args.node != 0 ? args.node : configured_node_id(options.config);
+  where.directory = options.config.data_directory;
+  if (const auto* own = options.config.cluster ? options.config.cluster->find(where.node) : nullptr;
+      own && common.data_directory.empty())
+    where.directory = own->data_directory;
+  where.accept_problems = args.accept_problems;
+  return check_vacant(where.directory).map([&where] { return std::move(where); });
+}
+
+auto amendment_of(bool is_from_backup) {
+  return [is_from_backup](storage::store& records) {
+    return amend_restored_state(
+      records, {.now_ms = actors::system_clock().now_ms(), .is_from_backup = is_from_backup});
+  };
+}
+
+void print_restored(const restored_league& restored, std::int64_t moment_ms,
+                    const directory_request& where) {
+  std::cout << "Restored " << counted(restored.league.records, "record") << " of "
+            << counted(restored.league.entities, "entity", "entities") << ", as of "
+            << time_text(moment_ms) << " UTC, into " << where.directory.string()
+            << (restored.problems.empty() ? ". The consistency check passed.\n" : ".\n");
+}
+
+int restore_beside(const common_options& options, directory_request where,
+                   const backup_arguments& args) {
+  const auto others = survivors::open({args.directories.begin(), args.directories.end()},
+                                      where.directory, where.storage_keys);
+  const auto known = others.and_then([](const auto& x) { return x->erasures(); });
+  if (!known)
+    return fail(known.error());
+  std::int64_t moment_ms = 0;
+  erasure_list later;
+  const auto tenant = rebuild_tenant(args, moment_ms, later, where.erasures);
+  if (!tenant)
+    return fail(tenant.error());
+  if (const auto status = report_rebuild(tenant->restored, moment_ms, args); status != 0)
+    return status;
+  add_erasures(where.erasures, *known);
+  // The other directories may be older than any of the erasures.
+  where.applied = where.erasures;
+  where.key = (*others)->key();
+  where.partitions = (*others)->partitions();
+  const end_signals signals;
+  const auto restored = restore_tenant_beside(*tenant, **others, where, options.config,
+                                              [&signals] { return signals.wait(0); });
+  if (!restored)
+    return fail(restored.error());
+  if (const auto status = report_rebuild(*restored, moment_ms, args); status != 0)
+    return status;
+  print_restored(*restored, moment_ms, where);
+  if (!where.applied.empty())
+    std::cout << "Applied " << counted(where.applied.size(), "erasure") << ".\n";
+  std::cout << "The users of the restored " << extension<tenant_option>().name
+            << " must sign in again.\n";
+  print_next_steps(where, *restored, !where.key);
+  return end_backup_output();
 }
 
 int restore(const common_options& options, const arguments& common, const backup_arguments& args) {
@@ -523,6 +599,12 @@ int restore(const common_options& options, const arguments& common, const backup
                 + (one.empty() ? ""
                                : " To replace one " + one + " in a running cluster, use --" + one
                                    + " KEY --running."));
+  auto target = target_of_restore(options, common, args);
+  if (!target)
+    return fail(target.error());
+  auto& where = *target;
+  if (!args.directories.empty())
+    return restore_beside(options, std::move(where), args);
   const end_signals signals;
   auto key = find_key(args);
   if (!key)
@@ -534,21 +616,9 @@ int restore(const common_options& options, const arguments& common, const backup
   if (!moment)
     return fail(moment.error());
   const auto used = backups_until(some->all, *moment);
-  const auto keys = load_storage_keys(options.config.encryption);
-  if (!keys)
-    return fail(keys.error().text);
-  directory_request where;
-  where.storage_keys = *keys;
-  where.node = args.node != 0 ? args.node : configured_node_id(options.config);
-  where.directory = options.config.data_directory;
-  if (const auto* own = options.config.cluster ? options.config.cluster->find(where.node) : nullptr;
-      own && common.data_directory.empty())
-    where.directory = own->data_directory;
   where.partitions = options.config.sets_partitions ? options.config.runtime.partitions
                                                     : used.back().head.partitions();
-  where.accept_problems = args.accept_problems;
-  if (auto vacant = check_vacant(where.directory); !vacant)
-    return fail(vacant.error());
+  where.amend = amendment_of(true);
   if (auto there = some->place->download(used); !there)
     return fail(there.error().text);
   auto erasures = erasures_of_folder(*some->place, some->all, *key);
@@ -558,51 +628,22 @@ int restore(const common_options& options, const arguments& common, const backup
   rebuild_request what;
   what.until_ms = *moment;
   what.stop = [&signals] { return signals.wait(0); };
-  std::unique_ptr<survivors> others;
-  opened_records of_others;
-  if (args.directories.empty()) {
-    what.wanted = only_tenant(args.tenant);
-    keep_only_tenant(where.erasures, args.tenant);
-  } else {
-    auto opened
-      = survivors::open({args.directories.begin(), args.directories.end()}, where.directory, *keys);
-    if (!opened)
-      return fail(opened.error());
-    others = std::move(*opened);
-    of_others = others->erasures().and_then([&](const erasure_list& more) {
-      add_erasures(where.erasures, more);
-      return open_survivors(*others, where.erasures, what.stop);
-    });
-    if (!of_others)
-      return fail(of_others.error());
-    what.earlier = only_tenant(args.tenant);
-    where.key = others->key();
-    where.partitions = others->partitions();
-  }
-  // The other directories may be older than any of the erasures.
-  where.applied
-    = others ? where.erasures : erasures_after(where.erasures, used.back().head, *moment);
+  what.wanted = only_tenant(args.tenant);
+  keep_only_tenant(where.erasures, args.tenant);
+  where.applied = erasures_after(where.erasures, used.back().head, *moment);
   const auto records = open_moment(used, *moment, *key, where.erasures, what.stop);
   if (!records)
     return fail(records.error());
-  league_records* from = records->get();
-  std::optional<joined_records> joined;
-  if (others)
-    from = &joined.emplace(**of_others, **records, what.earlier);
   std::error_code ignored;
-  const auto has_key = where.key || fs::exists(where.directory / identity_key_file, ignored);
-  auto restored = restore_directory(*from, what, where);
+  const auto has_key = fs::exists(where.directory / identity_key_file, ignored);
+  auto restored = restore_directory(**records, what, where);
   if (!restored)
     return fail(restored.error());
   if (const auto status = report_rebuild(*restored, *moment, args); status != 0)
     return status;
-  std::cout << "Restored " << counted(restored->league.records, "record") << " of "
-            << counted(restored->league.entities, "entity", "entities") << ", as of "
-            << time_text(*moment) << " UTC, into " << where.directory.string()
-            << (restored->problems.empty() ? ". The consistency check passed.\n" : ".\n");
+  print_restored(*restored, *moment, where);
   if (!where.applied.empty())
-    std::cout << "Applied " << counted(where.applied.size(), others ? "erasure" : "later erasure")
-              << ".\n";
+    std::cout << "Applied " << counted(where.applied.size(), "later erasure") << ".\n";
   print_next_steps(where, *restored, !has_key);
   return end_backup_output();
 }
@@ -676,6 +717,7 @@ int recover(const backup_arguments& args) {
   where.node = args.node != 0 ? args.node : (*left)->nodes().front();
   where.partitions = (*left)->partitions();
   where.key = (*left)->key();
+  where.amend = amendment_of(false);
   where.accept_problems = args.accept_problems;
   rebuild_request what;
   what.stop = [&signals] { return signals.wait(0); };

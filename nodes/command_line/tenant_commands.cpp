@@ -92,7 +92,7 @@ int load_named_file(const common_options& options, const tenant_arguments& args)
 
 int load_tenant(const common_options& options, std::string_view bytes,
                 const load_choices& choices) {
-  const auto file = tenant_file::open(bytes);
+  const auto file = tenant_file::open(bytes, choices.source);
   if (!file)
     return fail(file.error().text);
   const auto checked = check_tenant_file(*file, choices.source);
@@ -103,7 +103,8 @@ int load_tenant(const common_options& options, std::string_view bytes,
   const auto access = open_access(options);
   if (!access)
     return fail(access.error().text);
-  load_request request{.replace = choices.replace};
+  load_request request{.replace = choices.replace, .webhooks = choices.webhooks};
+  request.tell = [](const std::string& sentence) { std::cout << sentence << '\n'; };
   request.by.from = command_line_origin;
   const auto loaded = load_tenant_file(**access, *file, *checked, request);
   if (!loaded)

@@ -3,6 +3,7 @@
 
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/tenants/tenant_check.hpp"
+#include "nodes/tenants/tenant_webhooks.hpp"
 
 #include <string_view>
 
@@ -15,6 +16,8 @@ struct load_choices {
   bool replace = false;
   /// Replaces without asking.
   bool is_confirmed = false;
+  /// See load_request.
+  tenant_webhooks webhooks = {};
 };
 
 /// Checks a tenant's file, asks for confirmation if it is to replace data, and loads it into what

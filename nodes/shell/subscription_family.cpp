@@ -30,15 +30,16 @@ tl::expected<WantedFeeds, std::string> feeds_to_list(session& with, const invoca
 void add_subscription_row(report& out, const std::string& tenant, const Subscription& x,
                           const nodes::feed_end& end) {
   const auto lag = nodes::lag_of(end.length, x.position());
+  const auto position = end.positions.shown(x.position());
   const char* type = x.has_webhook() ? "webhook" : "pull";
   out.table->rows.push_back({tenant.empty() ? "-" : tenant, x.name(), type, x.owner(),
-                             std::to_string(x.position()), std::to_string(lag),
+                             std::to_string(position), std::to_string(lag),
                              nodes::time_text(x.acknowledged_ms())});
   out.data.push_back({{"tenant", tenant},
                       {"name", x.name()},
                       {"type", type},
                       {"owner", x.owner()},
-                      {"position", x.position()},
+                      {"position", position},
                       {"lag", lag},
                       {"acknowledged_ms", x.acknowledged_ms()},
                       {"complete", !end.is_full}});

@@ -2,8 +2,10 @@
 
 #include "actors/runtime/entity.hpp"
 #include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/tenant_loader.hpp"
 #include "actors/runtime/tenant_marker.hpp"
 #include "actors/subscriptions/feed.hpp"
+#include "actors/subscriptions/replacements.hpp"
 #include "actors/subscriptions/subscription_list.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/record.pb.h"
@@ -14,6 +16,7 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace touchline::nodes {
@@ -27,13 +30,37 @@ constexpr size_t max_separate_scans = 8;
 
 constexpr std::string_view owner_kind = "identity";
 
+/// Whether entities of a kind say that a tenant is deleted or is being loaded.
+bool is_about_tenants(std::string_view kind) {
+  return kind == actors::tenant_marker::kind || kind == actors::tenant_loader::kind;
+}
+
+/// A load also marks its tenant as deleted, but only while it holds the lock. The marker and the
+/// lock are read in one partition. If the marker changes in between, the next check decides.
+storage::result<bool> is_deleted_for_good(const league_access& access, const std::string& tenant) {
+  const auto& from = access.store();
+  const auto partitions = access.routes().partitions();
+  const auto partition = access.routes().index_of(std::string{actors::first_loader_address});
+  const auto marker = actors::marker_address(tenant, partition, partitions);
+  return from.last_position(marker).and_then([&](uint64_t before) {
+    return actors::is_tenant_deleted(from, tenant, partition, partitions)
+      .and_then([&](bool is_deleted) {
+        return is_deleted ? actors::is_tenant_loading(from, tenant).map(std::logical_not{}) : false;
+      })
+      .and_then([&](bool is_over) {
+        return from.last_position(marker).map([&](uint64_t x) { return is_over && x == before; });
+      });
+  });
+}
+
 cluster::TailQuery feed_tail_query(const std::map<uint32_t, uint64_t>& seen) {
   cluster::TailQuery out;
   out.set_in_order(true);
   out.set_limit(cluster::max_tail);
   for (const auto& kind : actors::installed_kinds().all())
     if (policy().has_live_events(kind.name) || kind.name == owner_kind
-        || kind.name == actors::subscription_list::kind || kind.name == actors::tenant_marker::kind)
+        || kind.name == actors::subscription_list::kind || kind.name == actors::replacements::kind
+        || is_about_tenants(kind.name))
       out.add_kind(std::string{kind.name});
   for (const auto& [partition, index] : seen) {
     auto& cursor = *out.add_cursor();
@@ -147,7 +174,7 @@ tl::expected<bool, refusal> feed_collector::follow_logs() {
   for (const auto& x : batch->record()) {
     const auto kind = kind_of(x.address());
     record.ParseFromString(x.record());
-    if (kind == owner_kind || kind == actors::tenant_marker::kind) {
+    if (kind == owner_kind || is_about_tenants(kind)) {
       may_have_orphans_ = may_have_orphans_ || record.ends_entity() || kind != owner_kind;
     } else if (kind != actors::subscription_list::kind) {
       auto& end = by_time.emplace_back(record.handled_ms(), StreamEnd{}).second;
@@ -172,14 +199,23 @@ tl::expected<bool, refusal> feed_collector::follow_logs() {
   return has_more;
 }
 
-/// A record belongs to the feed of its tenant and to that of the cluster.
+/// A record belongs to the feed of its tenant and to that of the cluster. The cluster's own
+/// replacements belong to every feed.
 void feed_collector::assign(const StreamEnd& end, feed_additions& out) const {
   const auto add = [&](const std::string& key) {
     if (feeds_.contains(key))
       out[key].push_back(end);
   };
+  if (end.address() == actors::replacements_address({})) {
+    for (const auto& [key, feed] : feeds_)
+      add(key);
+    return;
+  }
   add(actors::feed_key({}));
-  if (const auto tenant = policy().tenant_of(end.address()); !tenant.empty())
+  const auto tenant = kind_of(end.address()) == actors::replacements::kind
+                        ? actors::tenant_of_replacements(end.address())
+                        : policy().tenant_of(end.address());
+  if (!tenant.empty())
     add(actors::feed_key(tenant));
 }
 
@@ -220,18 +256,22 @@ tl::expected<bool, refusal> feed_collector::is_orphan(const std::string& feed,
   if (subscription.has_webhook() && tenant.empty())
     return false;
   if (subscription.has_webhook())
-    return actors::is_tenant_deleted(access_->store(), tenant, 0, access_->routes().partitions())
-      .map_error([](const auto& why) { return actors::to_refusal(why); });
+    return is_deleted_for_good(*access_, tenant).map_error([](const auto& why) {
+      return actors::to_refusal(why);
+    });
   AccountGet question;
   question.set_account(subscription.owner());
   const auto owner = ask_entity<AccountDetails>(client_, std::move(question));
-  if (!owner && owner.error().code != NOT_FOUND)
+  // The owner's tenant is being loaded. The end of the load starts another check.
+  if (owner || owner.error().code == CONFLICT)
+    return false;
+  if (owner.error().code != NOT_FOUND)
     return tl::unexpected{owner.error()};
-  return !owner;
+  return true;
 }
 
 tl::expected<void, refusal> feed_collector::delete_orphans() {
-  if (!may_have_orphans_)
+  if (!may_have_orphans_ || !access_->wait_until_readable(feed_command_timeout_ms))
     return {};
   for (const auto& [key, feed] : feeds_)
     for (const auto& subscription : feed.subscriptions.subscriptions()) {

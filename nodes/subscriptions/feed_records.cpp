@@ -2,6 +2,8 @@
 
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/tenant_loader.hpp"
+#include "storage/record_facts.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -36,7 +38,9 @@ tl::expected<std::string, refusal> feed_records::take(const feed_entry& entry) {
   // A single server writes committed records to its store a little later.
   if (found == false && access_.wait_until_readable(feed_record_timeout_ms))
     found = fetch(entry, own);
-  if (found == false && actors::system_clock().now_ms() > entry.added_ms + lost_record_ms) {
+  if (found == false
+      && is_due_or_misdated(entry.added_ms + lost_record_ms, actors::system_clock().now_ms(),
+                            lost_record_ms)) {
     std::this_thread::sleep_for(lost_record_pause);
     found = fetch(entry, own);
     if (found == false) {
@@ -50,6 +54,20 @@ tl::expected<std::string, refusal> feed_records::take(const feed_entry& entry) {
     return refuse(UNAVAILABLE, "The next event cannot be read yet. Try again in a few seconds.");
   auto record = own.records.extract(entry.position);
   return record ? std::move(record.mapped()) : std::string{};
+}
+
+tl::expected<bool, refusal> feed_records::is_undone_deletion(const feed_entry& entry,
+                                                             const std::string& record) const {
+  Record parsed;
+  if (!storage::facts_of(record).ends_entity || !parsed.ParseFromString(record))
+    return false;
+  if (parsed.cause().id().starts_with(actors::replacement_id_prefix))
+    return true;
+  const auto next = access_.store().read_record(entry.address, entry.position + 1);
+  if (!next)
+    return tl::unexpected{actors::to_refusal(next.error())};
+  const auto& bytes = *next;
+  return bytes && parsed.ParseFromString(*bytes) && !actors::is_placeholder(parsed);
 }
 
 /// Whether the record is in `own` now, or is known to be gone.

@@ -25,6 +25,10 @@ public:
   /// the record that deleted an entity, it is the tombstone. Fails if it cannot be read yet.
   tl::expected<std::string, refusal> take(const feed_entry& entry);
 
+  /// Whether an entry's record deleted an entity that a load brings back, or has brought back.
+  tl::expected<bool, refusal> is_undone_deletion(const feed_entry& entry,
+                                                 const std::string& record) const;
+
 private:
   struct entity_records {
     /// The last position that the page has.

@@ -2,6 +2,8 @@
 
 #include "actors/runtime/entity.hpp"
 #include "actors/runtime/storage_refusal.hpp"
+#include "actors/subscriptions/feed.hpp"
+#include "actors/subscriptions/replacements.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/records/stream_ends.hpp"
@@ -51,6 +53,21 @@ storage::result<void> add_stream_ends(const storage::store& from, const std::str
   }
 }
 
+storage::result<void> add_replacements(const storage::store& from, const std::string& tenant,
+                                       std::vector<StreamEnd>& out) {
+  if (tenant.empty())
+    return add_stream_ends(from, std::string{actors::replacements::kind} + '/', out);
+  for (const auto& address :
+       {actors::replacements_address({}), actors::replacements_address(tenant)}) {
+    const auto last = from.last_position(address);
+    if (!last)
+      return tl::unexpected{last.error()};
+    if (*last > 0)
+      add_stream_end(out, address, *last);
+  }
+  return {};
+}
+
 storage::result<uint64_t> end_of_stream(const storage::store& from, const std::string& address) {
   return from.last_position(address).and_then([&](uint64_t last) {
     return from.read_tombstone(address).map([last](const auto& tombstone) {
@@ -76,6 +93,8 @@ tl::expected<std::vector<StreamEnd>, refusal> scan_streams(league_access& access
   if (!tenant.empty())
     std::erase_if(out,
                   [&tenant](const auto& x) { return policy().tenant_of(x.address()) != tenant; });
+  if (const auto added = add_replacements(access.store(), tenant, out); !added)
+    return tl::unexpected{actors::to_refusal(added.error())};
   return out;
 }
 
@@ -94,6 +113,13 @@ tl::expected<FeedExtended, refusal> extend_feed(actors::client& client, const st
     all.MergeFrom(*reply);
   } while (!ends.empty());
   return all;
+}
+
+tl::expected<FeedExtended, refusal> update_feed(league_access& access, actors::client& client,
+                                                const std::string& tenant) {
+  return scan_streams(access, tenant).and_then([&](const std::vector<StreamEnd>& ends) {
+    return extend_feed(client, actors::feed_key(tenant), ends);
+  });
 }
 
 tl::expected<void, refusal> correct_feed(league_access& access, actors::client& client,

@@ -86,10 +86,13 @@ std::string feed_address(const std::string& feed) {
 }
 
 storage::result<feed_end> read_feed_end(const storage::store& from, const std::string& feed) {
+  auto positions = shown_positions::read(from, feed);
+  if (!positions)
+    return tl::unexpected{std::move(positions.error())};
   const auto address = feed_address(feed);
   return from.last_position(address).and_then([&](uint64_t last) {
-    return feed_step_until(from, address, last).map([last](const feed_step& step) {
-      return feed_end{step.length_after(), step.change.is_full(), last};
+    return feed_step_until(from, address, last).map([&](const feed_step& step) {
+      return feed_end{step.length_after(), step.change.is_full(), last, std::move(*positions)};
     });
   });
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "messages/runtime/feeds.hpp"
+#include "nodes/subscriptions/shown_positions.hpp"
 #include "storage/store.hpp"
 
 #include <cstddef>
@@ -22,6 +23,7 @@ struct feed_end {
   bool is_full = false;
   /// The last position of the feed's own stream.
   uint64_t stream_position = 0;
+  shown_positions positions = {};
 };
 
 /// The records of a feed after a position.

@@ -133,7 +133,7 @@ tl::expected<std::string, refusal> erase_from_file(const tenant_file& file,
   if (!copied)
     return tl::unexpected{refusal{UNAVAILABLE, copied.error()}};
   head.mutable_deleted()->Assign(dropped.begin(), dropped.end());
-  return make_tenant_file(std::move(head), std::move(frames));
+  return make_tenant_file(std::move(head), std::move(frames), file_source::own_backup);
 }
 
 } // namespace touchline::nodes

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/records/tenant_addresses.hpp"
 #include "nodes/tenants/tenant_download.hpp"
 #include "nodes/tenants/tenant_rules.hpp"
 #include "text/program_name.hpp"
@@ -46,8 +47,10 @@ tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_
                                                                   const std::string& tenant,
                                                                   const erasure_list& applied) {
   std::set wanted{tenant};
-  what.wanted
-    = [&wanted](std::string_view address) { return wanted.contains(policy().tenant_of(address)); };
+  what.wanted = [&wanted](std::string_view address) {
+    return wanted.contains(policy().tenant_of(address))
+           || wanted.contains(tenant_of_subscriptions(address));
+  };
   // Nobody can read what a killed process leaves in TMPDIR.
   const storage::store_keys temporary_keys{storage::encryption_key::generate()};
   // Which tenants are joined is known only from their data, so each discovery costs another pass.
@@ -72,6 +75,13 @@ tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_
     const auto store = storage::lmdb_store::open(options);
     if (!store)
       return tl::unexpected{store.error().text + '.'};
+    // What was built may be only its subscriptions.
+    const auto own = addresses_of_tenant(**store, tenant);
+    if (!own)
+      return tl::unexpected{own.error().text + '.'};
+    restored->is_empty = own->empty();
+    if (restored->is_empty)
+      return backed_up_tenant{std::move(*restored), {}};
     const auto tenants = extension<tenant_rules>().joined_tenants(**store, tenant);
     if (!tenants)
       return tl::unexpected<std::string>{tenants.error().text};
@@ -79,10 +89,12 @@ tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_
     wanted.insert(tenants->begin(), tenants->end());
     if (wanted.size() > known)
       continue;
-    auto file = write_tenant_file(**store, *tenants, what.until_ms);
+    auto file = write_tenant_file(**store, *tenants, what.until_ms, file_source::own_backup);
     if (!file)
       return tl::unexpected<std::string>{file.error().text};
-    return backed_up_tenant{std::move(*restored), std::move(*file)};
+    return read_tenant_webhooks(**store, *tenants).map([&](tenant_webhooks webhooks) {
+      return backed_up_tenant{std::move(*restored), std::move(*file), std::move(webhooks)};
+    });
   }
 }
 

@@ -3,6 +3,7 @@
 
 #include "nodes/backup/erased_records.hpp"
 #include "nodes/backup/restored_directory.hpp"
+#include "nodes/tenants/tenant_webhooks.hpp"
 
 #include <functional>
 #include <memory>
@@ -14,6 +15,7 @@ struct backed_up_tenant {
   restored_league restored;
   /// Empty if the backups have nothing of the tenant at that time.
   std::string file;
+  tenant_webhooks webhooks = {};
 };
 
 /// Rebuilds the tenant and those that are joined with it, as of `what.until_ms`, in a temporary

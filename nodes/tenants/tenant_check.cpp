@@ -1,6 +1,7 @@
 #include "nodes/tenants/tenant_check.hpp"
 
 #include "actors/identity/identity.hpp"
+#include "actors/runtime/tenant_loader.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
@@ -56,6 +57,7 @@ private:
           = check_record(address, record, found).and_then([&] { return apply(record, *rebuilt); });
           !valid)
         return valid;
+      found.has_data = found.has_data || !actors::is_placeholder(record);
       if (!record.dead_letter().empty())
         letters.insert(record.dead_letter());
       unmeasured_bytes += record.ByteSizeLong();
@@ -130,7 +132,8 @@ private:
   }
 
   tenant_outcome check_size(const entity_rebuild& entity, size_t letters) const {
-    if (links_ + letters + entity.handled().size() + entity.sent().size() > max_file_links)
+    if (source_ == file_source::anybody
+        && links_ + letters + entity.handled().size() + entity.sent().size() > max_file_links)
       return tenant_too_large();
     if (entity.state().ByteSizeLong() > storage::max_value_bytes)
       return invalid_tenant_file("The state of " + entity.address() + " is too large.");

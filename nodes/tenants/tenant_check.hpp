@@ -17,15 +17,14 @@ inline constexpr size_t max_undelivered_file_messages = 16'384;
 /// Pairs of a sender and a receiver that the check remembers, and messages to other tenants.
 inline constexpr size_t max_file_links = 2'000'000;
 
-/// Whether a file may have been made up.
-enum class file_source : uint8_t { anybody, own_backup };
-
 /// What the check found out, in the file's own numbering.
 struct checked_entity {
   /// The numbers of its messages to receivers outside the file, in order. They are not loaded.
   std::vector<uint64_t> dropped_messages;
   /// The first record with a message that has not been handled; 0 for none.
   uint64_t first_undelivered = 0;
+  /// False if it has only the placeholder of an earlier load.
+  bool has_data = false;
   /// Of an account.
   std::string email;
 };

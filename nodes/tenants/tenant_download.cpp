@@ -33,9 +33,11 @@ tl::unexpected<refusal> changed_during_download() {
 /// message which a later stream has handled, so it is read further, but only that far.
 class tenant_reader {
 public:
-  tenant_reader(const storage::store& from, const std::vector<std::string>& tenants)
+  tenant_reader(const storage::store& from, const std::vector<std::string>& tenants,
+                file_source source)
     : from_{from},
-      tenants_{tenants} {}
+      tenants_{tenants},
+      source_{source} {}
 
   tl::expected<std::string, refusal> run(int64_t time_ms) {
     TenantFileHead head;
@@ -61,7 +63,7 @@ public:
     for (const auto& [address, position] : deleted_)
       if (!streams_.contains(address))
         head.add_deleted(address);
-    return make_tenant_file(std::move(head), std::move(frames));
+    return make_tenant_file(std::move(head), std::move(frames), source_);
   }
 
 private:
@@ -153,8 +155,9 @@ private:
     to.head.set_blocks(to.head.blocks() + 1);
     file_bytes_ += to.frames.size() - before;
     record_bytes_ += block.ByteSizeLong();
-    if (file_bytes_ > max_tenant_file_bytes
-        || record_bytes_ > max_tenant_record_bytes - max_tenant_head_bytes)
+    if (source_ == file_source::anybody
+        && (file_bytes_ > max_tenant_file_bytes
+            || record_bytes_ > max_tenant_record_bytes - max_tenant_head_bytes))
       return tenant_too_large();
     return {};
   }
@@ -182,6 +185,7 @@ private:
 
   const storage::store& from_;
   const std::vector<std::string>& tenants_;
+  const file_source source_;
   std::map<std::string, stream> streams_;
   std::map<std::string, uint64_t> deleted_;
   /// By sender, the last record whose message has been handled.
@@ -220,8 +224,8 @@ tl::expected<std::string, refusal> download_tenants(league_access& access,
 
 tl::expected<std::string, refusal> write_tenant_file(const storage::store& from,
                                                      const std::vector<std::string>& tenants,
-                                                     int64_t time_ms) {
-  return tenant_reader{from, tenants}.run(time_ms);
+                                                     int64_t time_ms, file_source source) {
+  return tenant_reader{from, tenants, source}.run(time_ms);
 }
 
 } // namespace touchline::nodes

@@ -22,6 +22,7 @@ tl::expected<std::string, refusal> download_tenants(league_access& access,
 /// as sent. NOT_FOUND if they have no entities.
 tl::expected<std::string, refusal> write_tenant_file(const storage::store& from,
                                                      const std::vector<std::string>& tenants,
-                                                     int64_t time_ms);
+                                                     int64_t time_ms,
+                                                     file_source source = file_source::anybody);
 
 } // namespace touchline::nodes

@@ -11,6 +11,7 @@
 #include "storage/little_endian.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <set>
 
 #include <xxhash.h>
@@ -44,7 +45,8 @@ tl::unexpected<refusal> newer_tenant_file() {
                                     "server, then load the file again."));
 }
 
-tl::expected<std::vector<std::string_view>, refusal> split_tenant_frames(std::string_view rest) {
+tl::expected<std::vector<std::string_view>, refusal> split_tenant_frames(std::string_view rest,
+                                                                         bool is_limited) {
   std::vector<std::string_view> frames;
   uint64_t original_bytes = 0;
   while (!rest.empty()) {
@@ -55,13 +57,17 @@ tl::expected<std::vector<std::string_view>, refusal> split_tenant_frames(std::st
     const auto size = storage::original_size(frame);
     if (!size)
       return invalid_tenant_file("A block is not compressed with Zstandard.");
-    if (*size > max_tenant_record_bytes - original_bytes)
+    if (is_limited && *size > max_tenant_record_bytes - original_bytes)
       return tenant_too_large();
     original_bytes += *size;
     frames.push_back(frame);
     rest.remove_prefix(sizeof(uint32_t) + frame.size());
   }
   return frames;
+}
+
+bool has_too_many_entities(const TenantFileHead& head) {
+  return head.entity_size() > max_tenant_entities || head.deleted_size() > max_tenant_entities;
 }
 
 bool is_valid_address(const std::string& address) {
@@ -71,8 +77,9 @@ bool is_valid_address(const std::string& address) {
 
 } // namespace
 
-tl::expected<tenant_file, refusal> tenant_file::open(std::string_view bytes) {
-  if (bytes.size() > max_tenant_file_bytes)
+tl::expected<tenant_file, refusal> tenant_file::open(std::string_view bytes, file_source source) {
+  const auto is_limited = source == file_source::anybody;
+  if (is_limited && bytes.size() > max_tenant_file_bytes)
     return tenant_too_large();
   if (!bytes.starts_with(tenant_file_signature))
     return refuse(INVALID_ARGUMENT,
@@ -90,19 +97,21 @@ tl::expected<tenant_file, refusal> tenant_file::open(std::string_view bytes) {
       phrase("load.damaged-file", "This file is incomplete or damaged. Download it again."));
   if (static_cast<uint8_t>(content[start - 1]) != tenant_file_format)
     return newer_tenant_file();
-  const auto frames = split_tenant_frames(content.substr(start));
+  const auto frames = split_tenant_frames(content.substr(start), is_limited);
   if (!frames)
     return tl::unexpected{frames.error()};
   file.head_ = std::make_unique<TenantFileHead>();
-  if (frames->empty() || !parse_tenant_frame(frames->front(), max_tenant_head_bytes, *file.head_))
+  const size_t head_bytes = is_limited ? max_tenant_head_bytes : std::numeric_limits<int>::max();
+  if (frames->empty() || !parse_tenant_frame(frames->front(), head_bytes, *file.head_))
     return invalid_tenant_file("Its list of entities cannot be read.");
-  if (auto checked = file.check_origin().and_then([&] { return file.take_entities(*frames); });
+  if (auto checked
+      = file.check_origin(source).and_then([&] { return file.take_entities(*frames); });
       !checked)
     return tl::unexpected{std::move(checked.error())};
   return file;
 }
 
-tenant_outcome tenant_file::check_origin() const {
+tenant_outcome tenant_file::check_origin(file_source source) const {
   if (head_->application() != installed_application().name)
     return refuse(INVALID_ARGUMENT,
                   phrase("load.other-application",
@@ -111,7 +120,7 @@ tenant_outcome tenant_file::check_origin() const {
                          {{"application", excerpt(head_->application())}}));
   if (head_->revision() > current_revision())
     return newer_tenant_file();
-  if (head_->entity_size() > max_tenant_entities || head_->deleted_size() > max_tenant_entities
+  if ((source == file_source::anybody && has_too_many_entities(*head_))
       || head_->tenant_size() > actors::max_locked_tenants)
     return tenant_too_large();
   if (head_->tenant().empty() || head_->entity().empty())
@@ -185,7 +194,8 @@ void add_tenant_block(std::string& frames, const TenantFileBlock& block) {
 }
 
 tl::expected<std::string, refusal> make_tenant_file(TenantFileHead head,
-                                                    std::vector<std::string> frames) {
+                                                    std::vector<std::string> frames,
+                                                    file_source source) {
   head.set_application(installed_application().name);
   head.set_version(installed_application().version);
   head.set_revision(current_revision());
@@ -195,8 +205,9 @@ tl::expected<std::string, refusal> make_tenant_file(TenantFileHead head,
   auto size = file.size() + sizeof(uint64_t);
   for (const auto& x : frames)
     size += x.size();
-  if (size > max_tenant_file_bytes || head.ByteSizeLong() > max_tenant_head_bytes
-      || head.entity_size() > max_tenant_entities || head.deleted_size() > max_tenant_entities)
+  if (source == file_source::anybody
+      && (size > max_tenant_file_bytes || head.ByteSizeLong() > max_tenant_head_bytes
+          || has_too_many_entities(head)))
     return tenant_too_large();
   file.reserve(size);
   for (auto& x : frames) {

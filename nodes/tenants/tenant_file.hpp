@@ -33,6 +33,10 @@ inline constexpr size_t max_tenant_head_bytes = size_t{32} << 20;
 /// A block takes no further record once it has this many bytes.
 inline constexpr size_t tenant_block_bytes = size_t{512} << 10;
 
+/// Whether a file may have been made up. One that this process has made from a backup never leaves
+/// it, so only the process's memory limits its size.
+enum class file_source : uint8_t { anybody, own_backup };
+
 using tenant_outcome = tl::expected<void, refusal>;
 
 /// A file whose checksum, application, revision and addresses have been checked, but not its
@@ -44,7 +48,8 @@ public:
     std::vector<std::string_view> blocks;
   };
 
-  static tl::expected<tenant_file, refusal> open(std::string_view bytes);
+  static tl::expected<tenant_file, refusal> open(std::string_view bytes,
+                                                 file_source source = file_source::anybody);
 
   const TenantFileHead& head() const noexcept { return *head_; }
   const std::vector<std::string>& tenants() const noexcept { return tenants_; }
@@ -64,7 +69,7 @@ public:
 
 private:
   tenant_file() = default;
-  tenant_outcome check_origin() const;
+  tenant_outcome check_origin(file_source source) const;
   tenant_outcome take_entities(const std::vector<std::string_view>& frames);
 
   /// On the heap, because `entities_` points into it.
@@ -83,7 +88,8 @@ void add_tenant_block(std::string& frames, const TenantFileBlock& block);
 /// The file with this head and the frames of its entities, which are consumed. Sets the head's
 /// application, version and revision.
 tl::expected<std::string, refusal> make_tenant_file(TenantFileHead head,
-                                                    std::vector<std::string> frames);
+                                                    std::vector<std::string> frames,
+                                                    file_source source = file_source::anybody);
 
 /// The refusal of a file whose checksum is right and whose content is not. `problem` is a sentence.
 tl::unexpected<refusal> invalid_tenant_file(const std::string& problem);

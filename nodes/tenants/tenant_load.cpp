@@ -2,6 +2,9 @@
 
 #include "actors/identity/email_index.hpp"
 #include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/tenant_marker.hpp"
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/pseudonym.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/tenant_addresses.hpp"
@@ -51,9 +54,15 @@ public:
       return tl::unexpected{actors::tenant_locked(locks->front().tenant())};
     // A load that died while taking its first locks had not yet made sure that the keys are free.
     const auto may_delete = request_.replace || (is_repeat && is_everywhere(*locks));
+    // An interrupted load has marked the tenants as deleted itself.
+    const auto webhooks = locks->empty() ? webhooks_of_deleted() : tenant_webhooks{};
+    if (!webhooks)
+      return tl::unexpected{webhooks.error()};
     if (auto begun = begin(may_delete); !begun)
       return begun;
-    return replace_data(may_delete).map_error(interrupted);
+    return add_tenant_webhooks(access_, client_, *webhooks)
+      .and_then([&] { return replace_data(may_delete); })
+      .map_error(interrupted);
   }
 
 private:
@@ -68,11 +77,29 @@ private:
            && std::ranges::all_of(locks, [](const auto& x) { return x.stage() == LOAD_WRITING; });
   }
 
+  /// Leaves out those whose owner has been erased since.
+  tl::expected<tenant_webhooks, refusal> webhooks_of_deleted() const {
+    tenant_webhooks out;
+    for (const auto& [tenant, list] : request_.webhooks) {
+      const auto is_deleted
+        = actors::is_tenant_deleted(access_.store(), tenant, 0, access_.routes().partitions());
+      if (!is_deleted)
+        return tl::unexpected{actors::to_refusal(is_deleted.error())};
+      for (const auto& hook : list) {
+        const auto owner = account_address(hook.owner());
+        if (*is_deleted && (policy().tenant_of(owner).empty() || checked_.contains(owner)))
+          out[tenant].push_back(hook);
+      }
+    }
+    return out;
+  }
+
   tenant_outcome begin(bool may_delete) {
     if (auto vacant = may_delete ? tenant_outcome{} : check_vacant(); !vacant)
       return vacant;
     for (const auto& tenant : file_.tenants())
-      if (auto prepared = extension<tenant_rules>().prepare_load(client_, tenant); !prepared)
+      if (auto prepared = extension<tenant_rules>().prepare_load(client_, tenant, request_.tell);
+          !prepared)
         return prepared;
     if (auto locked = lock(LOAD_CLEARING); !locked || may_delete)
       return locked;
@@ -100,9 +127,13 @@ private:
   }
 
   tenant_outcome delete_present_data() {
+    const auto returns = [this](const std::string& address) {
+      const auto found = checked_.find(address);
+      return found != checked_.end() && found->second.has_data;
+    };
     for (const auto& tenant : file_.tenants())
       if (const auto deleted = close_tenant(access_, tenant).and_then([&] {
-            return erase_closed_tenant(access_, tenant, request_.stop);
+            return erase_closed_tenant(access_, tenant, request_.stop, returns);
           });
           !deleted)
         return tl::unexpected{deleted.error()};
@@ -199,12 +230,13 @@ tl::expected<size_t, refusal> load_tenant_file(league_access& access, const tena
   const auto bytes = erase_from_file(file, *erasures, request.stop);
   if (!bytes)
     return tl::unexpected{bytes.error()};
-  return tenant_file::open(*bytes).and_then([&](const tenant_file& erased) {
-    // Its references were checked with the original.
-    return check_tenant_file(erased, file_source::own_backup).and_then([&](const auto& found) {
-      return load(erased, found);
+  return tenant_file::open(*bytes, file_source::own_backup)
+    .and_then([&](const tenant_file& erased) {
+      // Its references were checked with the original.
+      return check_tenant_file(erased, file_source::own_backup).and_then([&](const auto& found) {
+        return load(erased, found);
+      });
     });
-  });
 }
 
 } // namespace touchline::nodes

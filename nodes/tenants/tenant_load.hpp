@@ -4,6 +4,7 @@
 
 #include "nodes/access/league_access.hpp"
 #include "nodes/tenants/tenant_check.hpp"
+#include "nodes/tenants/tenant_webhooks.hpp"
 
 #include <functional>
 
@@ -16,6 +17,10 @@ struct load_request {
   origin by = {};
   /// Asked often; ends the load early.
   std::function<bool()> stop = [] { return false; };
+  /// Those of the backup. Only tenants that are deleted on this cluster get theirs.
+  tenant_webhooks webhooks = {};
+  /// Gets a sentence for each change that the operator may not expect.
+  std::function<void(const std::string&)> tell = [](const std::string&) {};
 };
 
 /// `checked` is the result of `check_tenant_file`. Needs an operator's connection and a finished

@@ -1,5 +1,6 @@
 #include "nodes/tenants/tenant_locks.hpp"
 
+#include "actors/runtime/storage_refusal.hpp"
 #include "nodes/security/password.hpp"
 
 namespace touchline::nodes {
@@ -27,16 +28,30 @@ tl::expected<std::vector<TenantLocks::Lock>, refusal> read_locks_of(
   return found;
 }
 
+tenant_outcome check_not_loading(const storage::store& from, std::string_view tenant) {
+  const auto is_loading = tenant.empty() ? false : actors::is_tenant_loading(from, tenant);
+  if (!is_loading)
+    return tl::unexpected{actors::to_refusal(is_loading.error())};
+  if (*is_loading)
+    return tl::unexpected{actors::tenant_locked(std::string{tenant})};
+  return {};
+}
+
 tenant_outcome set_locks(actors::client& client, uint32_t partitions, TenantLock lock) {
   tenant_outcome result;
-  for (uint32_t partition = 0; partition < partitions; ++partition) {
-    lock.set_loader(actors::loader_key(partition, partitions));
-    client.post(load_command_id(), lock, [&result](const answer& reply) {
-      if (!reply.ok())
-        result = refuse(reply.code, reply.text);
-    });
+  for (const auto wants_first : {false, true}) {
+    for (uint32_t partition = 0; partition < partitions && result; ++partition) {
+      if ((actors::loader_address(partition, partitions) == actors::first_loader_address)
+          != wants_first)
+        continue;
+      lock.set_loader(actors::loader_key(partition, partitions));
+      client.post(load_command_id(), lock, [&result](const answer& reply) {
+        if (!reply.ok())
+          result = refuse(reply.code, reply.text);
+      });
+    }
+    client.finish();
   }
-  client.finish();
   return result;
 }
 

@@ -14,7 +14,10 @@ namespace touchline::nodes {
 tl::expected<std::vector<TenantLocks::Lock>, refusal> read_locks_of(
   league_access& access, const std::vector<std::string>& tenants);
 
-/// Sends `lock` to the loader of every partition.
+/// For those who read the store, which has only part of a tenant while it is being loaded.
+tenant_outcome check_not_loading(const storage::store& from, std::string_view tenant);
+
+/// Sends `lock` to the loader of every partition, and to the first loader last.
 tenant_outcome set_locks(actors::client& client, uint32_t partitions, TenantLock lock);
 
 /// A new id for a command of a load.

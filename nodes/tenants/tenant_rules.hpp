@@ -8,12 +8,32 @@
 #include <google/protobuf/message.h>
 #include <tl/expected.hpp>
 
+#include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace touchline::nodes {
+
+/// A restore that makes a new data directory.
+struct restore_circumstances {
+  int64_t now_ms = 0;
+  /// The data is from a backup, so the cluster may have done more since. Otherwise it is from the
+  /// directories of a stopped cluster.
+  bool is_from_backup = true;
+  /// The tenants that a load will replace.
+  std::vector<std::string> replaced = {};
+};
+
+/// What a restore changes in one entity.
+struct restore_amendment {
+  std::string address;
+  std::vector<std::string> events;
+  /// For the operator; may be empty.
+  std::string note = {};
+};
 
 /// An extension. By default a tenant stands alone and its state needs no attention.
 class tenant_rules {
@@ -41,13 +61,21 @@ public:
     return {};
   }
 
+  /// The changes that keep a new cluster from repeating what the old one may have done since, or
+  /// doing what it may have called off.
+  virtual tl::expected<std::vector<restore_amendment>, std::string> amendments(
+    const storage::store& /*restored*/, const restore_circumstances& /*how*/) const {
+    return {};
+  }
+
   /// Whether entities of a kind decide who may see the others. They are loaded first, because read
   /// models follow the store whether or not a tenant is locked.
   virtual bool guards_privacy(std::string_view /*kind*/) const { return false; }
 
   /// Called when a file has passed its checks, before anything is locked or deleted.
-  virtual tl::expected<void, refusal> prepare_load(actors::client& /*client*/,
-                                                   const std::string& /*tenant*/) const {
+  virtual tl::expected<void, refusal> prepare_load(
+    actors::client& /*client*/, const std::string& /*tenant*/,
+    const std::function<void(const std::string&)>& /*tell*/) const {
     return {};
   }
 };

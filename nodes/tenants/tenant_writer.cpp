@@ -61,7 +61,7 @@ public:
     if (!done)
       return done;
     if (auto events = arrival_events_of(rebuilt->state(), now_ms_); !events.empty()) {
-      auto record = own_record(rebuilt->position() + 1);
+      auto record = record_of_load(rebuilt->position() + 1, job_, now_ms_);
       for (auto& event : events)
         record.add_event(std::move(event));
       if (done = append(record, *rebuilt); !done)
@@ -86,7 +86,7 @@ public:
     auto rebuilt = entity_rebuild::begin(address);
     if (!rebuilt)
       return refuse(DAMAGED, rebuilt.error());
-    return append(own_record(tombstone + 1), *rebuilt);
+    return append(record_of_load(tombstone + 1, job_, now_ms_), *rebuilt);
   }
 
   tenant_outcome flush() {
@@ -99,18 +99,6 @@ public:
 private:
   storage::write_batch& batch_of(const std::string& address) {
     return batches_[routes_.index_of(address)];
-  }
-
-  Record own_record(uint64_t position) const {
-    Record record;
-    record.set_position(position);
-    record.set_handled_ms(now_ms_);
-    record.set_node(std::string{actors::loaded_record_node});
-    auto& cause = *record.mutable_cause();
-    cause.set_message(number_of<TenantLoad>);
-    cause.set_correlation(job_);
-    cause.set_time_ms(now_ms_);
-    return record;
   }
 
   /// A full batch is sent before the next record, so an entity's snapshot is always in the same
@@ -153,6 +141,18 @@ private:
 };
 
 } // namespace
+
+Record record_of_load(uint64_t position, const std::string& job, int64_t now_ms) {
+  Record record;
+  record.set_position(position);
+  record.set_handled_ms(now_ms);
+  record.set_node(std::string{actors::loaded_record_node});
+  auto& cause = *record.mutable_cause();
+  cause.set_message(number_of<TenantLoad>);
+  cause.set_correlation(job);
+  cause.set_time_ms(now_ms);
+  return record;
+}
 
 tenant_outcome write_tenant_records(league_access& access, actors::client& client,
                                     const tenant_file& file, const checked_entities& checked,

@@ -12,6 +12,9 @@ namespace touchline::nodes {
 /// A batch takes no further record once it has this many bytes. One is in flight at a time.
 inline constexpr size_t load_batch_bytes = size_t{512} << 10;
 
+/// An empty record that a load or restore adds to a stream.
+Record record_of_load(uint64_t position, const std::string& job, int64_t now_ms);
+
 /// `job` holds the locks. Ends early with UNAVAILABLE if `stop` says so.
 tenant_outcome write_tenant_records(league_access& access, actors::client& client,
                                     const tenant_file& file, const checked_entities& checked,

@@ -20,6 +20,7 @@
 #include "nodes/records/stored_state.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/records/whole_stream.hpp"
+#include "nodes/tenants/tenant_locks.hpp"
 #include "server/history/privacy_facts.hpp"
 #include "server/seasons/table_format.hpp"
 #include "storage/private_files.hpp"
@@ -233,7 +234,8 @@ public:
     const auto team = team_of_address(x.address());
     return nodes::event_of(
       x, std::numeric_limits<size_t>::max(),
-      [&](google::protobuf::Message& fact) { filter_message({}, pyramid, *rules, fact, team); });
+      [&](google::protobuf::Message& fact) { filter_message({}, pyramid, *rules, fact, team); },
+      deletions::ignored, loaded_records::reported);
   }
 
 private:
@@ -321,7 +323,8 @@ tl::expected<uint64_t, std::string> write_events(std::vector<entity_records>& en
     if (!record)
       return tl::unexpected{record.error()};
     const auto shown = everybody ? everybody->event_of(*record)
-                                 : event_of(*record, std::numeric_limits<size_t>::max());
+                                 : event_of(*record, std::numeric_limits<size_t>::max(), {},
+                                            deletions::ignored, loaded_records::reported);
     if (!shown)
       return tl::unexpected{shown.error()};
     const auto& event = *shown;
@@ -354,6 +357,8 @@ int export_events(const common_options& options, const export_request& what) {
                                                          : expected_reads::some);
   if (!store)
     return fail(store.error());
+  if (const auto whole = check_not_loading(**store, pyramid_of(what.league)); !whole)
+    return fail(whole.error().text);
   auto entities = find_entities(**store, what.league);
   if (!entities)
     return fail(entities.error());

@@ -1,12 +1,15 @@
 #include "server/history/league_move_rules.hpp"
 
-#include "actors/mail_manager/mail_manager.pb.h"
+#include "actors/league_deletion/league_deletion.hpp"
+#include "actors/mail_manager/mail_manager.hpp"
 #include "actors/pyramid/league_description.hpp"
 #include "messages/league_deletion.hpp"
 #include "messages/pyramid.hpp"
+#include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
 #include "nodes/tenants/tenant_rules.hpp"
+#include "text/counted.hpp"
 
 #include <algorithm>
 #include <array>
@@ -38,6 +41,58 @@ tl::expected<League, refusal> stored_description(const storage::store& from,
   if (!state)
     return refuse(UNAVAILABLE, state.error());
   return actors::league_of(*state, key);
+}
+
+/// Visits the address and state of each entity of a kind.
+template <class State, class Visit>
+tl::expected<void, std::string> visit_states(const storage::store& from, std::string_view kind,
+                                             const Visit& visit) {
+  const auto addresses = nodes::addresses_with(from, std::string{kind} + '/');
+  if (!addresses)
+    return tl::unexpected{addresses.error()};
+  for (const auto& address : *addresses) {
+    const auto state = nodes::read_state_of<State>(from, address);
+    if (!state)
+      return tl::unexpected{state.error()};
+    visit(address, *state);
+  }
+  return {};
+}
+
+std::string deletion_cancelled_text(const std::string& key) {
+  return "The request to delete the league " + key + " has been cancelled.";
+}
+
+/// The league may have cancelled its request after the backup, so it gets the time to do so again.
+nodes::restore_amendment amend_deletion(const std::string& address, LeagueDeletion request,
+                                        const nodes::restore_circumstances& how) {
+  constexpr int64_t grace_ms = int64_t{actors::deletion_grace_days} * 86'400'000;
+  const auto key = address.substr(address.find('/') + 1);
+  if (std::ranges::count(how.replaced, key) > 0)
+    return {address, {LeagueDeletion{}.SerializeAsString()}, deletion_cancelled_text(key)};
+  if (request.stage() != GRACE_PERIOD)
+    return {address,
+            {},
+            "Warning: the league " + key
+              + " was already being deleted, and its deletion will be completed. To keep it, "
+                "restore it from an earlier time with --at."};
+  request.set_due_ms(std::max(request.due_ms(), how.now_ms + grace_ms));
+  return {address,
+          {request.SerializeAsString()},
+          "Warning: the league " + key
+            + " has a pending deletion. Its grace period starts again, and ends at "
+            + nodes::time_text(request.due_ms())
+            + " UTC. To keep the league, start the server and enter `send deletion.cancel pyramid="
+            + key + "` in the shell."};
+}
+
+std::string held_mail_text(const std::string& address, const actors::MailManagerState& mail) {
+  if (mail.waiting().empty())
+    return {};
+  return "Marked " + counted(static_cast<size_t>(mail.waiting_size()), "queued email") + " in "
+         + address
+         + " as failed, because they may have been sent since the backup. An administrator can "
+           "resend them.";
 }
 
 class league_move_rules final : public nodes::tenant_rules {
@@ -116,13 +171,31 @@ public:
     return events;
   }
 
+  tl::expected<std::vector<nodes::restore_amendment>, std::string> amendments(
+    const storage::store& restored, const nodes::restore_circumstances& how) const override {
+    std::vector<nodes::restore_amendment> out;
+    auto done = visit_states<LeagueDeletion>(
+      restored, actors::league_deletion::kind, [&](const auto& address, const auto& request) {
+        if (request.stage() != NO_DELETION)
+          out.push_back(amend_deletion(address, request, how));
+      });
+    if (done && how.is_from_backup)
+      done = visit_states<actors::MailManagerState>(
+        restored, actors::mail_manager::kind, [&](const auto& address, const auto& mail) {
+          if (auto events = arrival_events(mail, how.now_ms); !events.empty())
+            out.push_back({address, std::move(events), held_mail_text(address, mail)});
+        });
+    return done.map([&out] { return std::move(out); });
+  }
+
   bool guards_privacy(std::string_view kind) const override {
     return kind == "team-manager" || kind == "site";
   }
 
   /// A request to delete the league that this one replaces must not delete the loaded one.
-  tl::expected<void, refusal> prepare_load(actors::client& client,
-                                           const std::string& tenant) const override {
+  tl::expected<void, refusal> prepare_load(
+    actors::client& client, const std::string& tenant,
+    const std::function<void(const std::string&)>& tell) const override {
     DeletionGet question;
     question.set_pyramid(tenant);
     auto reply = client.ask(nodes::load_command_id(), question);
@@ -131,6 +204,8 @@ public:
       DeletionCancel cancel;
       cancel.set_pyramid(tenant);
       reply = client.ask(nodes::load_command_id(), cancel);
+      if (reply.ok())
+        tell(deletion_cancelled_text(tenant));
     }
     if (!reply.ok())
       return refuse(reply.code, reply.text);

@@ -6,6 +6,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/tenant_addresses.hpp"
+#include "nodes/tenants/tenant_locks.hpp"
 #include "nodes/tenants/tenant_rules.hpp"
 #include "server/people/recorded_links.hpp"
 #include "text/words.hpp"
@@ -102,6 +103,8 @@ tl::expected<std::vector<std::string>, refusal> tenants_of_league(const storage:
   const auto addresses = nodes::addresses_of_tenant(from, tenant);
   if (!addresses)
     return tl::unexpected{actors::to_refusal(addresses.error())};
+  if (auto whole = nodes::check_not_loading(from, tenant); !whole)
+    return tl::unexpected{std::move(whole.error())};
   if (addresses->empty())
     return refuse(
       NOT_FOUND,
@@ -120,6 +123,9 @@ tl::expected<people_directory, refusal> read_directory(const storage::store& fro
   const auto links = read_links(from, *tenants);
   if (!links)
     return tl::unexpected{links.error()};
+  // A load may have begun since.
+  if (auto whole = nodes::check_not_loading(from, tenants->front()); !whole)
+    return tl::unexpected{std::move(whole.error())};
   record_sets sets{std::move(traces->keyed)};
   for (const auto& [former, present] : traces->carried)
     sets.join(former, present);

@@ -208,17 +208,4 @@ BOOST_AUTO_TEST_CASE(timers_and_used_deadlines_are_those_of_the_records_that_sta
   BOOST_TEST(deadlines[0].deadline_ms == 2'001u);
   BOOST_TEST(shortened.store.find_command(elm, "deadline/2000")->has_value());
   BOOST_TEST(!shortened.store.find_command(elm, "deadline/2001")->has_value());
-
-  // Only Ash goes back, so Elm keeps its records and its snapshot is rewritten.
-  written_records again;
-  write(again);
-  rebuild_request what;
-  what.until_ms = 3'000;
-  what.earlier = [](std::string_view address) { return address == ash; };
-  storage::memory_store store;
-  storage::memory_store notes;
-  BOOST_TEST_REQUIRE(rebuild_league(again, what, store, notes).has_value());
-  BOOST_TEST(snapshot_of(store).used_deadline_ms() == 2'001);
-  BOOST_TEST(snapshot_of(store).timer().empty());
-  BOOST_TEST(store.deadlines({}, 10)->empty());
 }

@@ -44,7 +44,7 @@ const std::vector<std::string>& expected_row::of(size_t role) const {
   // Administrators use the route that checks their rights in both leagues.
   if (message == "pyramid.join")
     return any;
-  if (message == "feed.demand" || message == "webhook.paused")
+  if (message == "feed.demand" || message == "webhook.paused" || message == "tenant.replaced")
     return nobody;
   // The runtime's own messages for deleting, loading, erasing and feeds are for operators only.
   if (message.starts_with("entity.") || message.starts_with("tenant.")
@@ -144,6 +144,7 @@ const std::vector<expected_row> table{
   {"tenant.mark", {}},
   {"tenant.lock", {}},
   {"tenant.locks", {}},
+  {"tenant.replaced", {}},
   {"tenant.load", {}},
   {"erasure.order", {}},
   {"erasure.advance", {}},

@@ -1,6 +1,7 @@
 #include "nodes/cluster/admin/operator_questions.hpp"
 
 #include "actors/runtime/placement.hpp"
+#include "actors/subscriptions/replacements.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/catalogue.hpp"
@@ -235,7 +236,8 @@ private:
     const auto& kinds = query_.kind();
     return fits_pattern(query_.pattern(), address)
            && (kinds.empty() || std::ranges::find(kinds, kind) != kinds.end())
-           && (!query_.open_only() || policy().has_live_events(kind));
+           && (!query_.open_only() || policy().has_live_events(kind)
+               || kind == actors::replacements::kind);
   }
 
   void take(uint32_t partition, uint64_t index, std::string_view entry) {

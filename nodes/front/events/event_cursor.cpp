@@ -35,6 +35,11 @@ std::optional<log_place> parse_place(std::string_view text) {
 
 std::optional<event_cursor> event_cursor::parse(std::string_view text) {
   event_cursor out;
+  if (const auto mark = text.find('~'); mark != std::string_view::npos) {
+    if (!read_number(text.substr(mark + 1), out.epoch_))
+      return std::nullopt;
+    text = text.substr(0, mark);
+  }
   if (text.empty())
     return std::nullopt;
   for (bool last = false; !last;) {
@@ -64,6 +69,10 @@ std::string event_cursor::text() const {
       out += '-';
       append_number(out, place->records);
     }
+  }
+  if (epoch_ != 0) {
+    out += '~';
+    append_number(out, epoch_);
   }
   return out;
 }

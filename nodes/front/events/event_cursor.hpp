@@ -29,16 +29,21 @@ public:
   event_cursor() = default;
 
   /// Without a place in any of so many partitions.
-  explicit event_cursor(size_t partitions) : places_(partitions) {}
+  explicit event_cursor(size_t partitions, uint64_t epoch = 0)
+    : places_(partitions),
+      epoch_{epoch} {}
 
   /// What `text` wrote; nothing for any other text.
   static std::optional<event_cursor> parse(std::string_view text);
 
   /// The places of partitions 0, 1, ... with points between them, each an index in base 36, and
-  /// behind a hyphen the records, if any: "2s.1f-2.".
+  /// behind a hyphen the records, if any: "2s.1f-2.". An epoch follows after "~".
   std::string text() const;
 
   size_t partitions() const noexcept { return places_.size(); }
+
+  /// A restored cluster has new logs, and a different epoch. It is 0 before the first restore.
+  uint64_t epoch() const noexcept { return epoch_; }
 
   std::optional<log_place> at(uint32_t partition) const;
 
@@ -53,6 +58,7 @@ public:
 
 private:
   std::vector<std::optional<log_place>> places_;
+  uint64_t epoch_ = 0;
 };
 
 } // namespace touchline::front

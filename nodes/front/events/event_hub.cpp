@@ -2,6 +2,7 @@
 
 #include "actors/runtime/clock.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/subscriptions/shown_positions.hpp"
 
 #include <algorithm>
 #include <map>
@@ -203,23 +204,19 @@ tl::expected<http_response, problem> event_hub::open(const std::string& caller, 
     return tl::unexpected{why};
   }
   auto place = std::make_shared<seat>(seats_, caller);
-  // An id from before a restore with another number of partitions refers to logs that are gone.
-  const auto has_gap = from && from->partitions() != league_.routes().partitions();
-  if (has_gap)
-    from.reset();
   http_response out;
   out.set("Content-Type", "text/event-stream");
   out.set("Cache-Control", "no-store");
   // Proxies that collect responses would keep the events to themselves.
   out.set("X-Accel-Buffering", "no");
   out.stream = [this, place = std::move(place), may = std::make_shared<rights>(std::move(reader)),
-                filter = std::move(filter), has_gap,
+                filter = std::move(filter),
                 from = std::move(from)](std::shared_ptr<response_stream> stream) {
     {
       std::lock_guard guard{mutex_};
       if (ending_)
         return stream->finish(end_of_front);
-      arrived_.push_back({place, may, filter, from, std::move(stream), 0, 0, 0, has_gap});
+      arrived_.push_back({place, may, filter, from, std::move(stream)});
     }
     came_.notify_one();
   };
@@ -267,13 +264,45 @@ bool event_hub::wait_for_listeners() {
 }
 
 void event_hub::round() {
-  if (now_ms() >= next_check_ms_)
+  const auto is_check_due = now_ms() >= next_check_ms_;
+  if (is_check_due)
     check_streams();
   goes_on_ = false;
-  if (listeners_.empty())
+  if (listeners_.empty()) {
+    knows_epoch_ = false;
     return live_.reset();
+  }
+  if (!knows_epoch_ && (is_check_due || !live_))
+    read_epoch();
+  restart_outdated();
   look_for_all();
   catch_up();
+}
+
+/// If its partition has no leader, the streams go on, and get a gap should the epoch have changed.
+void event_hub::read_epoch() {
+  const auto epoch = nodes::read_position_base(league_.store());
+  knows_epoch_ = epoch.has_value();
+  epoch_ = epoch.value_or(epoch_);
+}
+
+/// A place from before a restore refers to logs that are gone, so its listener starts again.
+void event_hub::restart_outdated() {
+  const auto partitions = league_.routes().partitions();
+  if (live_ && live_->epoch() != epoch_) {
+    for (auto& [number, x] : listeners_)
+      if (unindexed_.insert(number).second) {
+        index_.remove(x.key, number);
+        x.seen = live_;
+      }
+    live_.reset();
+  }
+  for (const auto number : unindexed_)
+    if (auto& x = listeners_.at(number);
+        x.seen && (x.seen->epoch() != epoch_ || x.seen->partitions() != partitions)) {
+      x.seen.reset();
+      x.has_gap = true;
+    }
 }
 
 std::optional<tail_batch> event_hub::look_from(const event_cursor& from) {
@@ -285,6 +314,7 @@ std::optional<tail_batch> event_hub::look_from(const event_cursor& from) {
   auto batch = league_.tail(query);
   if (!batch) {
     ++failed_looks_;
+    knows_epoch_ = false;
     return std::nullopt;
   }
   return tail_batch{from, std::move(*batch), shown_};
@@ -292,7 +322,7 @@ std::optional<tail_batch> event_hub::look_from(const event_cursor& from) {
 
 /// Those that are not behind get what is new, and those that are new begin with it.
 void event_hub::look_for_all() {
-  auto found = look_from(live_.value_or(event_cursor{league_.routes().partitions()}));
+  auto found = look_from(live_.value_or(event_cursor{league_.routes().partitions(), epoch_}));
   if (!found)
     return;
   auto& batch = *found;
@@ -315,6 +345,17 @@ void event_hub::look_for_all() {
   });
 }
 
+/// The indexed listeners that may want a record. A replacement concerns every filter.
+std::vector<uint64_t> event_hub::listeners_for(const tail_batch::record& x) const {
+  if (!nodes::is_replacement(x.stored->address()))
+    return index_.find(x.keys);
+  std::vector<uint64_t> out;
+  for (const auto& [number, own] : listeners_)
+    if (!unindexed_.contains(number))
+      out.push_back(number);
+  return out;
+}
+
 /// A listener whose client has too much waiting leaves the index, and catches up later.
 void event_hub::deliver_live(tail_batch& what) {
   if (what.lost_entries() > 0)
@@ -325,7 +366,7 @@ void event_hub::deliver_live(tail_batch& what) {
   auto after = what.from;
   for (auto& x : what.records) {
     after.set(x.stored->partition(), x.behind);
-    for (const auto number : index_.find(x.keys)) {
+    for (const auto number : listeners_for(x)) {
       auto& to = listeners_.at(number);
       if (!is_full(to)) {
         offer(to, what, x, after);
@@ -370,7 +411,8 @@ bool event_hub::deliver(listener& to, tail_batch& what) {
     if (is_full(to))
       return true;
     seen.set(x.stored->partition(), x.behind);
-    if (std::ranges::binary_search(x.keys, std::string_view{to.key}))
+    if (nodes::is_replacement(x.stored->address())
+        || std::ranges::binary_search(x.keys, std::string_view{to.key}))
       offer(to, what, x, seen);
   }
   for (uint32_t i = 0; i < what.to.partitions(); ++i)
@@ -388,7 +430,9 @@ void event_hub::offer(listener& to, tail_batch& what, tail_batch::record& x,
   ++offered_;
   const auto* event = what.shown_to(*to.may->holder(), x);
   decoded_ += std::exchange(what.decoded, 0);
-  if (event && to.filter.wants(*event)) {
+  if (event && nodes::is_replacement(event->address)) {
+    send(to, "id: " + id.text() + '\n' + gap_text(0));
+  } else if (event && to.filter.wants(*event)) {
     send(to, event_text(*event, id.text(), to.may->takes_names()));
     ++events_;
   }

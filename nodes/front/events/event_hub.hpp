@@ -117,7 +117,10 @@ private:
   bool wait_for_listeners();
   void round();
   std::optional<tail_batch> look_from(const event_cursor& from);
+  void read_epoch();
+  void restart_outdated();
   void look_for_all();
+  std::vector<uint64_t> listeners_for(const tail_batch::record& x) const;
   void deliver_live(tail_batch& what);
   void catch_up();
   bool deliver(listener& to, tail_batch& what);
@@ -154,6 +157,10 @@ private:
   std::set<uint64_t> unindexed_;
   /// How far those are that are not behind; nothing while there are none.
   std::optional<event_cursor> live_;
+  /// See event_cursor::epoch.
+  uint64_t epoch_ = 0;
+  /// False while the cluster may have been replaced by a restored one.
+  bool knows_epoch_ = false;
   uint64_t last_caught_up_ = 0;
   bool goes_on_ = false;
   std::thread thread_;

@@ -32,16 +32,18 @@ const nodes::league_event* tail_batch::shown_to(const Grant& who, record& x) {
   const auto& address = x.stored->address();
   auto known = rules_.find(address);
   if (known == rules_.end())
-    known = rules_.emplace(address, shown_(address)).first;
+    known = rules_.emplace(address, shown_(nodes::ruling_address(address))).first;
   const auto& rules = known->second;
   if (!rules.may_follow(who))
     return nullptr;
   if (!std::exchange(x.is_decoded, true)) {
     ++decoded;
     x.event
-      = nodes::event_of(*x.stored, nodes::max_fact_bytes, [&](google::protobuf::Message& fact) {
-          x.is_filtered |= rules.filter({}, fact);
-        });
+      = nodes::is_replacement(address)
+          ? nodes::replacement_event_of(*x.stored)
+          : nodes::event_of(*x.stored, nodes::max_fact_bytes, [&](google::protobuf::Message& fact) {
+              x.is_filtered |= rules.filter({}, fact);
+            });
   }
   if (!x.event)
     return nullptr;

@@ -1,5 +1,7 @@
 #include "nodes/front/subscriptions/subscription_events.hpp"
 
+#include "actors/subscriptions/feed.hpp"
+#include "actors/subscriptions/replacements.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/subscriptions/subscription_requests.hpp"
@@ -31,17 +33,54 @@ std::string event_id_of(const nodes::feed_entry& entry, int64_t handled_ms) {
 /// Turns a feed's entries into the events that one owner gets.
 class event_selector {
 public:
-  event_selector(gateway_hooks& hooks, const Grant& owner, const Grant& reader,
-                 nodes::event_filter filter)
+  event_selector(gateway_hooks& hooks, const Grant& owner, const std::string& feed,
+                 const Subscription& subscription, nodes::event_filter filter,
+                 const nodes::shown_positions& positions)
     : hooks_{hooks},
       owner_{owner},
-      reader_{reader},
-      filter_{std::move(filter)} {}
+      reader_{subscription.has_webhook() && !subscription.webhook().private_data()
+                ? Grant::default_instance()
+                : owner},
+      filter_{std::move(filter)},
+      positions_{positions},
+      history_end_{subscription.history_end()},
+      has_one_tenant_{!actors::tenant_of_feed(feed).empty()} {}
 
   /// Nothing if the entry has no event for this subscription.
   tl::expected<std::optional<cloud_event>, problem> select(nodes::feed_records& records,
                                                            const nodes::feed_entry& entry,
                                                            uint64_t position) {
+    const auto is_history = position <= history_end_;
+    const auto event = nodes::is_replacement(entry.address)
+                         ? replacement_of(records, entry, is_history)
+                         : change_of(records, entry, is_history);
+    if (!event)
+      return tl::unexpected{event.error()};
+    const auto& found = *event;
+    if (!found)
+      return std::nullopt;
+    auto out = make_cloud_event(positions_.shown(position), event_id_of(entry, found->handled_ms),
+                                found->message, entry.address, found->handled_ms, found->data);
+    out.position = position;
+    return out;
+  }
+
+private:
+  using selection = tl::expected<std::optional<nodes::league_event>, problem>;
+
+  static tl::expected<cluster::TailRecord, problem> record_of(nodes::feed_records& records,
+                                                              const nodes::feed_entry& entry) {
+    return records.take(entry).map_error(problem_of).map([&entry](std::string bytes) {
+      cluster::TailRecord stored;
+      stored.set_address(entry.address);
+      stored.set_position(entry.position);
+      stored.set_record(std::move(bytes));
+      return stored;
+    });
+  }
+
+  selection change_of(nodes::feed_records& records, const nodes::feed_entry& entry,
+                      bool is_history) {
     if (!filter_.wants_entity(entry.address))
       return std::nullopt;
     const auto& view = view_of(entry.address);
@@ -49,23 +88,39 @@ public:
       return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
     if (!view.may_follow(owner_))
       return std::nullopt;
-    auto bytes = records.take(entry);
-    if (!bytes)
-      return tl::unexpected{problem_of(bytes.error())};
-    cluster::TailRecord stored;
-    stored.set_address(entry.address);
-    stored.set_position(entry.position);
-    stored.set_record(std::move(*bytes));
-    const auto event = nodes::event_of(
-      stored, nodes::max_fact_bytes, [&](auto& fact) { view.filter(reader_, fact); },
-      nodes::deletions::reported);
-    if (!event || !filter_.wants(*event))
+    const auto stored = record_of(records, entry);
+    if (!stored)
+      return tl::unexpected{stored.error()};
+    const auto is_undone = records.is_undone_deletion(entry, stored->record());
+    if (!is_undone)
+      return tl::unexpected{problem_of(is_undone.error())};
+    if (*is_undone)
       return std::nullopt;
-    return make_cloud_event(position, event_id_of(entry, event->handled_ms), event->message,
-                            entry.address, event->handled_ms, event->data);
+    auto event = nodes::event_of(
+      *stored, nodes::max_fact_bytes, [&](auto& fact) { view.filter(reader_, fact); },
+      nodes::deletions::reported,
+      is_history ? nodes::loaded_records::reported : nodes::loaded_records::ignored);
+    if (event && !filter_.wants(*event))
+      event.reset();
+    return event;
   }
 
-private:
+  /// It passes every filter. A subscription that reads the history has no outdated data.
+  selection replacement_of(nodes::feed_records& records, const nodes::feed_entry& entry,
+                           bool is_history) {
+    if (is_history)
+      return std::nullopt;
+    const auto tenant = actors::tenant_of_replacements(entry.address);
+    if (!has_one_tenant_ && !tenant.empty() && !policy().sees_all(owner_, tenant)) {
+      const auto& view = view_of(nodes::ruling_address(entry.address));
+      if (view.is_assumed)
+        return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+      if (!view.may_follow(owner_))
+        return std::nullopt;
+    }
+    return record_of(records, entry).map(nodes::replacement_event_of);
+  }
+
   const entity_view& view_of(const std::string& address) {
     auto known = views_.find(address);
     if (known == views_.end())
@@ -78,6 +133,9 @@ private:
   /// Decides how much of each event is shown.
   const Grant& reader_;
   const nodes::event_filter filter_;
+  const nodes::shown_positions& positions_;
+  const uint64_t history_end_;
+  const bool has_one_tenant_;
   std::map<std::string, entity_view> views_;
 };
 
@@ -137,11 +195,8 @@ tl::expected<event_page, problem> read_events(gateway& services, gateway_hooks& 
   const auto end = feed_end_of(services, feed);
   if (!end)
     return tl::unexpected{end.error()};
-  const bool is_public = subscription.has_webhook() && !subscription.webhook().private_data();
-  event_selector selector{hooks, owner, is_public ? Grant::default_instance() : owner,
-                          std::move(*filter)};
-  event_page page{
-    .events = {}, .position = after, .length = end->length, .is_complete = !end->is_full};
+  event_selector selector{hooks, owner, feed, subscription, std::move(*filter), end->positions};
+  event_page page{.events = {}, .position = after, .end = *end};
   const auto last = std::min<uint64_t>(end->length, after + max_page_records);
   // The first read assumes that every record has an event.
   for (auto count = limit; page.position < last; count = max_page_events) {

@@ -4,6 +4,7 @@
 #include "messages/runtime/subscriptions.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/dispatch/gateway_hooks.hpp"
+#include "nodes/subscriptions/stored_feed.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -20,7 +21,7 @@ inline constexpr size_t max_page_records = 5'000;
 
 /// An event in the JSON format of CloudEvents 1.0.
 struct cloud_event {
-  /// In the feed.
+  /// In the feed. `json` has the position that subscribers see.
   uint64_t position = 0;
   /// The same for every subscription and every delivery. It has only letters, digits and "_".
   std::string id;
@@ -39,10 +40,7 @@ struct event_page {
   uint64_t position = 0;
   /// The records after `position`.
   uint64_t lag = 0;
-  /// Of the feed.
-  uint64_t length = 0;
-  /// False if the feed is full.
-  bool is_complete = true;
+  nodes::feed_end end;
 };
 
 /// Up to `limit` events after a position that pass the subscription's filter and that `owner` may

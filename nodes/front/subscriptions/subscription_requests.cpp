@@ -57,12 +57,14 @@ tl::expected<void, problem> take_subscription_filter(const nlohmann::json& given
 }
 
 /// The feed's length once it has everything that is committed now.
-tl::expected<uint64_t, problem> update_feed(gateway& services, const exchange& x,
-                                            const subscription_query& query) {
+tl::expected<uint64_t, problem> prepare_feed(gateway& services, const exchange& x,
+                                             const subscription_query& query) {
   const auto ends = nodes::scan_streams(services.access, query.tenant);
   if (!ends)
     return tl::unexpected{problem_of(ends.error())};
-  if (ends->empty() && query.tenant != tenant_of_account(x.holder->account()))
+  const auto is_empty = std::ranges::all_of(
+    *ends, [](const StreamEnd& end) { return nodes::is_replacement(end.address()); });
+  if (is_empty && query.tenant != tenant_of_account(x.holder->account()))
     return tl::unexpected{
       wrong(NOT_FOUND, fmt::format("There is no tenant \"{}\".", query.tenant), "tenant")};
   const auto reply = nodes::extend_feed(*services.client_for({}), query.feed, *ends);
@@ -176,19 +178,32 @@ tl::expected<Subscription, problem> create_subscription(gateway& services, const
   const auto start = body.value("start", nlohmann::json("now"));
   if (start != "now" && start != "beginning")
     return wrong_subscription(R"(The field start must be "now" or "beginning".)", "start");
-  const auto length = update_feed(services, x, query);
+  const auto length = prepare_feed(services, x, query);
   if (!length)
     return tl::unexpected{length.error()};
   wanted.set_owner(x.holder->account());
   wanted.set_position(start == "now" ? *length : 0);
+  wanted.set_history_end(start == "now" ? 0 : *length);
   SubscriptionCreate order;
   order.set_feed(query.feed);
   *order.mutable_subscription() = std::move(wanted);
   return ask_for<Subscription>(services, x, std::move(order));
 }
 
-tl::expected<uint64_t, problem> read_position(gateway& services, const exchange& x,
-                                              const subscription_query& query) {
+tl::expected<uint64_t, problem> position_in_feed(const nodes::feed_end& end, uint64_t shown,
+                                                 const std::string& field) {
+  if (const auto position = end.positions.own(shown))
+    return *position;
+  return tl::unexpected{
+    wrong(CONFLICT,
+          "This position is from before a restore, which has undone its event. Discard it, and "
+          "read from the subscription's acknowledged position.",
+          field)};
+}
+
+tl::expected<subscription_move, problem> read_move(gateway& services, const exchange& x,
+                                                   const subscription_query& query,
+                                                   bool is_replay) {
   const auto body = read_json_object(x.request, {"position"});
   if (!body)
     return tl::unexpected{body.error()};
@@ -196,10 +211,18 @@ tl::expected<uint64_t, problem> read_position(gateway& services, const exchange&
   if (!end)
     return tl::unexpected{end.error()};
   const auto given = body->find("position");
-  if (given == body->end() || !given->is_number_unsigned() || given->get<uint64_t>() > end->length)
+  const auto last = end->positions.shown(end->length);
+  if (given == body->end() || !given->is_number_unsigned() || given->get<uint64_t>() > last)
     return wrong_subscription(
-      fmt::format("The position must be a whole number from 0 to {}.", end->length), "position");
-  return given->get<uint64_t>();
+      fmt::format("The position must be a whole number from 0 to {}.", last), "position");
+  if (!is_replay || given->get<uint64_t>() > 0)
+    return position_in_feed(*end, given->get<uint64_t>(), "position").map([](uint64_t position) {
+      return subscription_move{.position = position};
+    });
+  // The collector may not have reached all loaded records yet.
+  return nodes::update_feed(services.access, *services.client_for({}), query.tenant)
+    .map([](const FeedExtended& reply) { return subscription_move{.history_end = reply.length()}; })
+    .map_error(problem_of);
 }
 
 tl::expected<nodes::event_filter, problem> filter_of(const Subscription& subscription) {
@@ -219,7 +242,7 @@ nlohmann::json subscription_json(const std::string& tenant, const Subscription& 
           {"tenant", tenant},
           {"owner", subscription.owner()},
           {"filter", std::move(filter)},
-          {"position", subscription.position()},
+          {"position", end.positions.shown(subscription.position())},
           {"lag", nodes::lag_of(end.length, subscription.position())},
           {"complete", !end.is_full},
           {"created_ms", subscription.created_ms()},

@@ -70,9 +70,21 @@ tl::expected<Subscription, problem> create_subscription(gateway& services, const
                                                         const nlohmann::json& body,
                                                         Subscription wanted = {});
 
-/// The field `position` of the request's body. Refuses one beyond the feed's end.
-tl::expected<uint64_t, problem> read_position(gateway& services, const exchange& x,
-                                              const subscription_query& query);
+/// The feed's own position for one that a subscriber gave in `field`. CONFLICT if a restore has
+/// undone it.
+tl::expected<uint64_t, problem> position_in_feed(const nodes::feed_end& end, uint64_t shown,
+                                                 const std::string& field);
+
+/// Where an acknowledgement or a replay takes a subscription.
+struct subscription_move {
+  uint64_t position = 0;
+  /// For a replay from the beginning; see Subscription.
+  uint64_t history_end = 0;
+};
+
+/// Reads the field `position` of the request's body. Refuses one beyond the feed's end.
+tl::expected<subscription_move, problem> read_move(gateway& services, const exchange& x,
+                                                   const subscription_query& query, bool is_replay);
 
 /// A subscription's filter.
 tl::expected<nodes::event_filter, problem> filter_of(const Subscription& subscription);
@@ -82,7 +94,7 @@ nlohmann::json subscription_json(const std::string& tenant, const Subscription& 
                                  const nodes::feed_end& end);
 nlohmann::json subscription_fields();
 
-/// The schemas, by name, of the fields that `create_subscription` and `read_position` read.
+/// The schemas, by name, of the fields that `create_subscription` and `read_move` read.
 nlohmann::json new_subscription_fields();
 nlohmann::json position_fields();
 

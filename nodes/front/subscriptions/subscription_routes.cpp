@@ -56,8 +56,8 @@ http_response page_response(const event_page& page) {
   out.body = R"({"events":[)";
   for (const auto& x : page.events)
     out.body.append(&x == page.events.data() ? "" : ",").append(x.json);
-  out.body += fmt::format(R"(],"position":{},"lag":{},"complete":{}}})", page.position, page.lag,
-                          page.is_complete);
+  out.body += fmt::format(R"(],"position":{},"lag":{},"complete":{}}})",
+                          page.end.positions.shown(page.position), page.lag, !page.end.is_full);
   return out;
 }
 
@@ -70,6 +70,20 @@ tl::unexpected<problem> beyond_range(const std::string& name, uint64_t least, ui
   return tl::unexpected{
     wrong(INVALID_ARGUMENT,
           fmt::format("The parameter {} must be from {} to {}.", name, least, most), name)};
+}
+
+/// The position in the feed after which a request reads.
+tl::expected<uint64_t, problem> start_of_pull(gateway& services, const subscription_query& query,
+                                              const Subscription& subscription) {
+  const auto given = query.numbers.find("after");
+  if (given == query.numbers.end())
+    return subscription.position();
+  const auto end = feed_end_of(services, query.feed);
+  if (!end)
+    return tl::unexpected{end.error()};
+  if (const auto last = end->positions.shown(end->length); given->second > last)
+    return beyond_range("after", 0, last);
+  return position_in_feed(*end, given->second, "after");
 }
 
 } // namespace
@@ -112,7 +126,7 @@ subscription_routes::subscription_routes(route_list& routes, gateway& services,
      .response = {"EventPage", json_schema::event_page_schema()}});
   add("POST", "/{name}/acknowledgements", "acknowledge", serve_on(manager_, &self::acknowledge),
       {.summary = "Acknowledge all events up to a position", .request = position, .response = one});
-  add("POST", "/{name}/replay", "replay", serve_on(manager_, &self::replay),
+  add("POST", "/{name}/replay", "replay", serve_on(creator_, &self::replay),
       {.summary = "Go back to a position, to get the events after it again",
        .request = position,
        .response = one});
@@ -199,12 +213,13 @@ subscription_routes::outcome subscription_routes::seek(const exchange& x,
                                                        const subscription_query& query,
                                                        bool is_replay) {
   return find_own(x, query)
-    .and_then([&](const Subscription&) { return read_position(services_, x, query); })
-    .and_then([&](uint64_t position) {
+    .and_then([&](const Subscription&) { return read_move(services_, x, query, is_replay); })
+    .and_then([&](const subscription_move& move) {
       SubscriptionMove order;
       order.set_feed(query.feed);
       order.set_name(x.path.field("name"));
-      order.set_position(position);
+      order.set_position(move.position);
+      order.set_history_end(move.history_end);
       order.set_is_replay(is_replay);
       return ask_for<Subscription>(services_, x, std::move(order));
     })
@@ -244,12 +259,13 @@ tl::expected<void, problem> subscription_routes::pull(const shared_exchange& x, 
   const auto found = find_own(*x, *query);
   if (!found)
     return tl::unexpected{found.error()};
-  const auto after = number_in(*query, "after", found->position());
+  const auto start = start_of_pull(services_, *query, *found);
+  if (!start)
+    return tl::unexpected{start.error()};
+  const auto after = *start;
   const auto page = read_events(services_, hooks_, *x->holder, query->feed, *found, after, limit);
   if (!page)
     return tl::unexpected{page.error()};
-  if (after > page->length && query->numbers.contains("after"))
-    return beyond_range("after", 0, page->length);
   if (!may_wait || wait_ms == 0 || page->position > after) {
     x->respond(page_response(*page));
     return {};

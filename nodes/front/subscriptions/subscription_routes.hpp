@@ -47,7 +47,7 @@ private:
   gateway_hooks& hooks_;
   /// Reads pages, so that they delay no other request.
   worker reader_{max_waiting_short_jobs};
-  /// Creates subscriptions, which scans the store.
+  /// Creates and replays subscriptions, which scans the store.
   worker creator_;
   /// For everything else.
   worker manager_{max_waiting_short_jobs};

@@ -88,7 +88,7 @@ webhook_routes::webhook_routes(route_list& routes, gateway& services, webhook_se
        .response = one});
   add("DELETE", "/{name}", "delete", on(manager_, &self::remove),
       {.summary = "Delete a webhook", .response = one});
-  add("POST", "/{name}/replay", "replay", on(manager_, &self::replay),
+  add("POST", "/{name}/replay", "replay", on(creator_, &self::replay),
       {.summary = "Send the events after a position again",
        .request = {"WebhookPosition", json_schema::object_of(position_fields())},
        .response = one});
@@ -170,13 +170,16 @@ webhook_routes::outcome webhook_routes::get(const exchange& x, const subscriptio
   const auto found = find(x, query);
   if (!found)
     return tl::unexpected{found.error()};
-  auto deliveries = nlohmann::json::array();
-  for (const auto& call : found->webhook().deliveries())
-    deliveries.insert(deliveries.begin(), delivery_json(call));
-  auto out = describe(query, *found);
-  if (out)
-    (*out)["deliveries"] = std::move(deliveries);
-  return out;
+  return feed_end_of(services_, query.feed).map([&](const nodes::feed_end& end) {
+    auto deliveries = nlohmann::json::array();
+    for (auto call : found->webhook().deliveries()) {
+      call.set_position(end.positions.shown(call.position()));
+      deliveries.insert(deliveries.begin(), delivery_json(call));
+    }
+    auto out = webhook_json(query.tenant, *found, end);
+    out["deliveries"] = std::move(deliveries);
+    return out;
+  });
 }
 
 webhook_routes::outcome webhook_routes::remove(const exchange& x, const subscription_query& query) {
@@ -222,9 +225,10 @@ webhook_routes::outcome webhook_routes::update(const exchange& x, const subscrip
 }
 
 webhook_routes::outcome webhook_routes::replay(const exchange& x, const subscription_query& query) {
-  return read_position(services_, x, query).and_then([&](uint64_t position) {
+  return read_move(services_, x, query, true).and_then([&](const subscription_move& move) {
     WebhookChange order;
-    order.set_position(position);
+    order.set_position(move.position);
+    order.set_history_end(move.history_end);
     return change(x, query, std::move(order));
   });
 }

@@ -1,0 +1,108 @@
+#include "nodes/tenants/restored_state.hpp"
+
+#include "actors/subscriptions/feed.hpp"
+#include "actors/subscriptions/replacements.hpp"
+#include "messages/runtime/revision.hpp"
+#include "nodes/application/installed_application.hpp"
+#include "nodes/backup/entity_rebuild.hpp"
+#include "nodes/erasure/stored_tenant.hpp"
+#include "nodes/records/stored_state.hpp"
+#include "nodes/subscriptions/stored_feed.hpp"
+#include "nodes/tenants/tenant_writer.hpp"
+
+#include <set>
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+using amendment_list = tl::expected<std::vector<restore_amendment>, std::string>;
+
+/// Only the cluster's record is announced, because every feed has it.
+amendment_list amendments_of_feeds(const storage::store& from, const restore_circumstances& how) {
+  if (added_in(*TenantReplaced::descriptor()) > current_revision())
+    return {};
+  const auto prefix = feed_address({});
+  const auto addresses = addresses_with(from, prefix);
+  const auto last_base = read_position_base(from);
+  if (!addresses || !last_base)
+    return tl::unexpected{addresses ? last_base.error().text + '.' : addresses.error()};
+  std::set feeds{actors::feed_key({})};
+  for (const auto& address : *addresses)
+    feeds.insert(address.substr(prefix.size()));
+  std::vector<restore_amendment> out;
+  for (const auto& feed : feeds) {
+    auto end = read_feed_end(from, feed);
+    if (!end)
+      return tl::unexpected{end.error().text + '.'};
+    const auto tenant = actors::tenant_of_feed(feed);
+    Replacement change;
+    change.set_position_base(next_position_base(*last_base, how.now_ms));
+    end->positions.add_restore(end->length, change.position_base());
+    change.mutable_spans()->Add(end->positions.spans().begin(), end->positions.spans().end());
+    change.set_is_silent(!tenant.empty() || !how.replaced.empty());
+    out.push_back({actors::replacements_address(tenant), {change.SerializeAsString()}});
+  }
+  return out;
+}
+
+tl::expected<entity_rebuild, std::string> replay_restored(const storage::store& from,
+                                                          const std::string& address) {
+  auto entity = entity_rebuild::begin(address);
+  const auto stored = from.read_tombstone(address);
+  if (!entity || !stored)
+    return tl::unexpected{entity ? stored.error().text + '.' : entity.error()};
+  const auto& tombstone = *stored;
+  auto added = tombstone ? entity->add_tombstone(*tombstone) : tl::expected<void, std::string>{};
+  const auto read = read_whole_stream(from, address, [&](uint64_t, std::string_view bytes) {
+    Record record;
+    record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
+    storage::write_batch commands;
+    added = added.and_then([&] { return entity->add(record, commands); });
+    return added.has_value();
+  });
+  if (!read || !added)
+    return tl::unexpected{read ? added.error() : read.error().text + '.'};
+  return entity;
+}
+
+tl::expected<void, std::string> append_amendment(storage::store& to,
+                                                 const restore_amendment& change, int64_t now_ms) {
+  auto entity = replay_restored(to, change.address);
+  if (!entity)
+    return tl::unexpected{std::move(entity.error())};
+  if (entity->is_deleted())
+    return {};
+  auto record = record_of_load(entity->position() + 1, "restore", now_ms);
+  record.mutable_event()->Add(change.events.begin(), change.events.end());
+  storage::write_batch batch;
+  return entity->add(record, batch).and_then([&] {
+    batch.append(change.address, record.position(), record.SerializeAsString());
+    entity->put_into(batch);
+    return to.commit({&batch, 1}).map_error([](const auto& why) { return why.text + '.'; });
+  });
+}
+
+} // namespace
+
+tl::expected<std::vector<std::string>, std::string> amend_restored_state(
+  storage::store& restored, const restore_circumstances& how) {
+  std::vector<std::string> notes;
+  for (const auto& list :
+       {amendments_of_feeds(restored, how), extension<tenant_rules>().amendments(restored, how)}) {
+    if (!list)
+      return tl::unexpected{list.error()};
+    for (const auto& change : *list) {
+      if (!change.note.empty())
+        notes.push_back(change.note);
+      if (change.events.empty())
+        continue;
+      if (auto done = append_amendment(restored, change, how.now_ms); !done)
+        return tl::unexpected{std::move(done.error())};
+    }
+  }
+  return notes;
+}
+
+} // namespace touchline::nodes

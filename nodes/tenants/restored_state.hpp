@@ -1,0 +1,17 @@
+// What a restore adds to the records of a new data directory, because the old cluster may have gone
+// on after them.
+#pragma once
+
+#include "nodes/tenants/tenant_rules.hpp"
+
+#include <string>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// Gives the feeds new positions (shown_positions.hpp), and adds the application's amendments.
+/// Returns their notes. Nothing else may use the store meanwhile.
+tl::expected<std::vector<std::string>, std::string> amend_restored_state(
+  storage::store& restored, const restore_circumstances& how);
+
+} // namespace touchline::nodes
