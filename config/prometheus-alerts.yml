@@ -82,6 +82,12 @@ groups:
         annotations:
           summary: "Another node's clock is more than a second ahead of the clock of {{ $labels.instance }}."
           description: "Deadlines and tokens may expire too early or too late. Run `touchline nodes` to see which clocks differ. See docs/operator/monitoring.md#clocksdiffer"
+      - alert: ClockInDoubt
+        expr: touchline_troubles{trouble="clock-in-doubt"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} does not trust its clock."
+          description: "Deletion, expiry and timers may be waiting. Run `touchline nodes`, and correct the clock if it is wrong. See docs/operator/monitoring.md#clockindoubt"
       - alert: PurgeStuck
         expr: touchline_troubles{trouble="purge"} > 0
         for: 10m

@@ -164,14 +164,14 @@ result<archive_planner::work> archive_planner::expire_ids(const std::string& add
     [&](std::uint64_t position, std::string_view record) {
       const auto facts = facts_of(record);
       const auto has_room = expired.size() + id_rows_ < request_.options.step_id_rows;
-      if (!indexed.oldest_ms && facts.handled_ms < cutoff_ms && has_room) {
+      if (!indexed.oldest_ms && facts.latest_ms() < cutoff_ms && has_room) {
         add_id_rows(address, position, facts, expired);
         indexed.first = position + 1;
         return true;
       }
       if (!indexed.oldest_ms) {
-        indexed.oldest_ms = facts.handled_ms;
-        left = facts.handled_ms < cutoff_ms ? work::unfinished : work::finished;
+        indexed.oldest_ms = facts.latest_ms();
+        left = facts.latest_ms() < cutoff_ms ? work::unfinished : work::finished;
       }
       // Later records of the same window may share a row with an expired one.
       add_id_rows(address, position, facts, kept);

@@ -19,6 +19,7 @@ constexpr std::uint64_t late_answer = 9;
 constexpr std::uint64_t handled_ms = 10;
 constexpr std::uint64_t timer = 12;
 constexpr std::uint64_t ends_entity = 14;
+constexpr std::uint64_t behind_ms = 15;
 } // namespace record_field
 
 namespace cause_field {
@@ -118,6 +119,8 @@ record_facts facts_of(std::string_view record) {
       facts.handled_ms = static_cast<std::int64_t>(field->integer);
     } else if (field->number == record_field::ends_entity) {
       facts.ends_entity = field->integer != 0;
+    } else if (field->number == record_field::behind_ms) {
+      facts.behind_ms = static_cast<std::int64_t>(field->integer);
     }
   }
   return facts;

@@ -34,6 +34,11 @@ struct record_facts {
   bool is_from_entity = false;
   /// The message became a dead letter.
   bool is_set_aside = false;
+  /// How much later than `handled_ms` it may have been handled.
+  std::int64_t behind_ms = 0;
+
+  /// The time from which its age counts, wherever age has irreversible effects.
+  std::int64_t latest_ms() const noexcept { return handled_ms + behind_ms; }
 
   /// Whether the record handled or answered the command with this id.
   bool has_command(std::string_view id) const noexcept;

@@ -132,7 +132,9 @@ bool sets_password(const IdentityState& now, uint64_t number, int64_t time_ms) {
   const auto& lost = now.lost_password();
   return number != 0
          && (number == now.invitation()
-             || (number == lost.number() && time_ms < lost.time_ms() + lost_password_ms));
+             || (number == lost.number()
+                 && !is_due_or_misdated(lost.time_ms() + lost_password_ms, time_ms,
+                                        lost_password_ms)));
 }
 
 // -- wrong passwords ------------------------------------------------------------------------------
@@ -148,7 +150,7 @@ int64_t open_again_ms(const Guesser& x) {
 }
 
 bool is_forgotten(const Guesser& x, int64_t time_ms) {
-  return x.last_ms() <= time_ms - guess_memory_ms;
+  return is_due_or_misdated(x.last_ms() + guess_memory_ms, time_ms, guess_memory_ms);
 }
 
 /// How long the sender of a message has to wait.
@@ -271,8 +273,9 @@ Grant grant_of(const IdentityState& now, const std::string& account, const OpenG
 }
 
 const OpenGrant* find_grant(const IdentityState& now, const std::string& token, int64_t time_ms) {
-  auto at = std::ranges::find_if(
-    now.grants(), [&](auto& x) { return x.token() == token && x.expires_ms() > time_ms; });
+  auto at = std::ranges::find_if(now.grants(), [&](auto& x) {
+    return x.token() == token && is_token_current(x.issued_ms(), x.expires_ms(), time_ms);
+  });
   return at == now.grants().end() ? nullptr : &*at;
 }
 
@@ -302,7 +305,7 @@ void apply_invited(IdentityState& now, uint64_t number) {
 
 void apply_granted(IdentityState& now, const OpenGrant& grant) {
   auto& grants = *now.mutable_grants();
-  auto expired = [&](auto& x) { return x.expires_ms() <= grant.issued_ms(); };
+  auto expired = [&](auto& x) { return x.expires_ms() <= grant.issued_ms() - grant.ahead_ms(); };
   grants.erase(std::remove_if(grants.begin(), grants.end(), expired), grants.end());
   if (grants.size() >= max_open_tokens)
     grants.DeleteSubrange(0, grants.size() - max_open_tokens + 1);
@@ -569,6 +572,7 @@ decided<event> identity::decide(const state& now, const TokenIssue& message, con
   auto& open = *fact.mutable_granted();
   open.set_token(message.token());
   open.set_issued_ms(head.time_ms);
+  open.set_ahead_ms(head.doubt.ahead_ms);
   open.set_from(head.by.from);
   open.set_expires_ms(
     head.time_ms + (message.lifetime_ms() > 0 ? message.lifetime_ms() : default_token_lifetime_ms));

@@ -23,6 +23,11 @@ inline constexpr size_t token_id_digits = 32;
 /// How long a token is good for, in milliseconds.
 inline constexpr int64_t default_token_lifetime_ms = int64_t{15} * 60'000;
 inline constexpr int64_t max_token_lifetime_ms = int64_t{30} * 24 * 60 * 60'000;
+
+/// Whether a token is valid at a time. One from the future was issued by a wrong clock.
+constexpr bool is_token_current(int64_t issued_ms, int64_t expires_ms, int64_t now_ms) noexcept {
+  return now_ms < expires_ms && !is_future_dated(issued_ms, now_ms);
+}
 /// Tokens of an account that are open at the same time; the oldest is revoked for another one.
 inline constexpr int max_open_tokens = 32;
 

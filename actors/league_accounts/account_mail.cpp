@@ -68,7 +68,9 @@ decision<IdentityEvent> lose_password(const IdentityState& now, const std::strin
   lost.set_time_ms(time_ms);
   const auto& last = now.lost_password();
   if (gets_mail(subscription_of(now, account))
-      && (last.number() == 0 || time_ms >= last.time_ms() + lost_password_pause_ms)) {
+      && (last.number() == 0
+          || is_due_or_misdated(last.time_ms() + lost_password_pause_ms, time_ms,
+                                lost_password_pause_ms))) {
     lost.set_number(now.invitations() + 1);
     result.send(letter(account, LOST_PASSWORDS, lost.number()));
   }

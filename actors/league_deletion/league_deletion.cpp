@@ -36,7 +36,7 @@ decided<LeagueDeletion> league_deletion::decide(const state& present,
                                                 const DeletionAdvance& message,
                                                 const header& head) {
   if (present.stage() == NO_DELETION || message.completed() != present.stage()
-      || (present.stage() == GRACE_PERIOD && head.time_ms < present.due_ms()))
+      || (present.stage() == GRACE_PERIOD && head.earliest_ms() < present.due_ms()))
     return refuse(CONFLICT, "The deletion of " + message.pyramid() + " has changed meanwhile.");
   auto next = present;
   if (present.stage() == GRACE_PERIOD) {

@@ -157,7 +157,8 @@ std::optional<phrase> check_reminder(const MailRemind& message) {
 Reminder::Outcome outcome_of_reminder(const MailManagerState& state, const std::string& pyramid,
                                       const MailItem& item, int64_t time_ms) {
   if (std::ranges::any_of(state.reminded(), [&](const RemindedTeam& x) {
-        return has_same_subject(x.item(), item) && time_ms < x.time_ms() + reminder_pause_ms;
+        return has_same_subject(x.item(), item)
+               && !is_due_or_misdated(x.time_ms() + reminder_pause_ms, time_ms, reminder_pause_ms);
       }))
     return Reminder::ALREADY_REMINDED;
   auto outcome = Reminder::NO_ADDRESS;

@@ -43,27 +43,40 @@ bool is_out_of_patience(const MailManagerState& now, const WaitingLetter& x, int
   return !now.has_pause() && time_ms - x.since_ms() > mail_patience_ms;
 }
 
-int64_t free_ms(const WaitingLetter& x) {
-  return std::max(x.letter().due_ms(), x.taken_until_ms());
+/// A stored time, or `time_ms` if only a wrong clock can have set it so far ahead.
+int64_t unless_misdated(int64_t due_ms, int64_t time_ms, int64_t longest_delay_ms) {
+  return is_due_or_misdated(due_ms, time_ms, longest_delay_ms) ? std::min(due_ms, time_ms) : due_ms;
+}
+
+/// When an email can be taken, as seen at `time_ms`.
+int64_t free_ms(const WaitingLetter& x, int64_t time_ms) {
+  const auto& letter = x.letter();
+  const auto delay_ms = letter.reason().empty()
+                          ? std::clamp<int64_t>(letter.due_ms() - letter.made_ms(), 0, gathering_ms)
+                          : pause_after(letter.attempts());
+  return std::max(unless_misdated(letter.due_ms(), time_ms, delay_ms),
+                  unless_misdated(x.taken_until_ms(), time_ms, max_lease_ms));
 }
 
 // -- pauses (docs/adr/0056-pausing-the-mail-queue.md) ---------------------------------------------
 
 /// When a paused queue may try this email. The interval doubles while the pause lasts. An email
 /// that was never tried does not wait that long, because the server may object only to the others.
-int64_t probe_ms(const MailPause& pause, const WaitingLetter& x) {
+int64_t probe_ms(const MailPause& pause, const WaitingLetter& x, int64_t time_ms) {
   const auto interval_ms = x.letter().reason().empty()
                              ? first_mail_pause_ms
                              : std::clamp(pause.tried_ms() - pause.since_ms(), first_mail_pause_ms,
                                           longest_probe_interval_ms);
-  return std::max(free_ms(x), pause.tried_ms() + interval_ms);
+  return std::max(free_ms(x, time_ms),
+                  unless_misdated(pause.tried_ms() + interval_ms, time_ms, interval_ms));
 }
 
 /// The email that a paused queue tries next. Accounts take turns, so that one bad address cannot
 /// keep the queue paused, and each account's emails stay in order.
-const WaitingLetter* next_probe(const MailManagerState& now) {
-  const auto rank = [&now](const WaitingLetter& x) {
-    return std::tuple{probe_ms(now.pause(), x), !x.letter().reason().empty(), x.letter().due_ms()};
+const WaitingLetter* next_probe(const MailManagerState& now, int64_t time_ms) {
+  const auto rank = [&now, time_ms](const WaitingLetter& x) {
+    return std::tuple{probe_ms(now.pause(), x, time_ms), !x.letter().reason().empty(),
+                      x.letter().due_ms()};
   };
   const WaitingLetter* out = nullptr;
   std::set<std::string_view> accounts;
@@ -75,7 +88,8 @@ const WaitingLetter* next_probe(const MailManagerState& now) {
 
 /// Decides between retrying an email later, failing it, and pausing the queue.
 decision<event> put_off(const MailManagerState& now, const WaitingLetter& x,
-                        const MailReport& report, int64_t time_ms) {
+                        const MailReport& report, const header& head) {
+  const auto time_ms = head.time_ms;
   decision<event> result;
   const auto number = x.letter().letter();
   bool pauses = report.server_fault() || (report.unclear_rejection() && now.has_pause());
@@ -94,7 +108,7 @@ decision<event> put_off(const MailManagerState& now, const WaitingLetter& x,
     outcome.mutable_paused()->set_letter(number);
     outcome.mutable_paused()->set_time_ms(time_ms);
     outcome.mutable_paused()->set_reason(report.reason());
-  } else if (is_out_of_patience(now, x, time_ms)) {
+  } else if (is_out_of_patience(now, x, head.earliest_ms())) {
     outcome = failed(number, report.reason());
   } else {
     outcome.mutable_put_off()->set_letter(number);
@@ -110,11 +124,15 @@ decision<event> put_off(const MailManagerState& now, const WaitingLetter& x,
 
 decided<event> mail_manager::decide(const state& now, const MailTake& message, const header& head) {
   decision<event> result;
-  const auto* probe = now.has_pause() ? next_probe(now) : nullptr;
+  // A daily check that a wrong clock has put off would also date every new email.
+  if (is_future_dated(now.next_day_ms() - mail_day_ms, head.latest_ms()))
+    result.events.emplace_back().set_next_day_ms(next_day_after(head.earliest_ms()));
+  const auto* probe = now.has_pause() ? next_probe(now, head.time_ms) : nullptr;
   for (auto& x : now.waiting()) {
-    if (probe ? &x != probe || probe_ms(now.pause(), x) > head.time_ms : free_ms(x) > head.time_ms)
+    if (probe ? &x != probe || probe_ms(now.pause(), x, head.time_ms) > head.time_ms
+              : free_ms(x, head.time_ms) > head.time_ms)
       continue;
-    if (is_out_of_patience(now, x, head.time_ms)) {
+    if (is_out_of_patience(now, x, head.earliest_ms())) {
       result.record(failed(x.letter().letter(), x.letter().reason()));
       continue;
     }
@@ -165,7 +183,7 @@ decided<event> mail_manager::decide(const state& now, const MailReport& message,
         return result;
       if (message.outcome() == BOUNCED)
         return std::move(result.record(failed(number, message.reason())));
-      return put_off(now, *x, message, head.time_ms);
+      return put_off(now, *x, message, head);
     default:
       return refuse(INVALID_ARGUMENT, "The report has no outcome.");
   }
@@ -173,7 +191,7 @@ decided<event> mail_manager::decide(const state& now, const MailReport& message,
 
 // -- what operators ask ---------------------------------------------------------------------------
 
-decided<event> mail_manager::decide(const state& now, const MailGet& message, const header&) {
+decided<event> mail_manager::decide(const state& now, const MailGet& message, const header& head) {
   if (message.limit() > max_shown_letters)
     return refuse(INVALID_ARGUMENT,
                   "The limit must be at most " + std::to_string(max_shown_letters) + " emails.");
@@ -184,12 +202,13 @@ decided<event> mail_manager::decide(const state& now, const MailGet& message, co
   for (auto& x : now.waiting()) {
     if (reply.letters_size() < limit)
       *reply.add_letters() = x.letter();
-    if (reply.next_ms() == 0 || free_ms(x) < reply.next_ms())
-      reply.set_next_ms(free_ms(x));
+    if (const auto next_ms = free_ms(x, head.time_ms);
+        reply.next_ms() == 0 || next_ms < reply.next_ms())
+      reply.set_next_ms(next_ms);
   }
-  if (const auto* probe = now.has_pause() ? next_probe(now) : nullptr) {
+  if (const auto* probe = now.has_pause() ? next_probe(now, head.time_ms) : nullptr) {
     *reply.mutable_pause() = now.pause();
-    reply.set_next_ms(probe_ms(now.pause(), *probe));
+    reply.set_next_ms(probe_ms(now.pause(), *probe, head.time_ms));
   }
   for (int i = std::max(0, now.failed_size() - limit); i < now.failed_size(); ++i)
     *reply.add_failed() = now.failed(i);

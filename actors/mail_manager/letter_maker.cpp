@@ -86,7 +86,7 @@ uint64_t letter_maker::add(MailLetter letter, int64_t delay_ms) {
   auto& made = *outcome.mutable_made();
   *made.mutable_letter() = std::move(letter);
   made.set_flow(head_.correlation);
-  made.set_since_ms(time_ms_);
+  made.set_since_ms(std::max(time_ms_, head_.latest_ms()));
   result_.record(std::move(outcome));
   return number;
 }

@@ -90,13 +90,14 @@ decided<event> mail_manager::decide(const state& now, const DeadlinePassed& mess
   release_scheduled(now, message.deadline_ms(), head, letters, result);
   if (message.deadline_ms() < now.next_day_ms())
     return result;
+  const auto reached_ms = head.earliest_ms();
   event fact;
-  fact.set_next_day_ms(next_day_after(head.time_ms));
+  fact.set_next_day_ms(next_day_after(reached_ms));
   result.record(std::move(fact));
-  if (now.taken_ms() == 0 || head.time_ms - now.taken_ms() > silence_ms)
+  if (now.taken_ms() == 0 || reached_ms - now.taken_ms() > silence_ms)
     return result;
   const auto last = date_of(now.next_day_ms()) - std::chrono::days{1};
-  const auto today = date_of(head.time_ms);
+  const auto today = date_of(reached_ms);
   auto look = letter_about(MISSING_RESULTS, {});
   look.set_from(text_of(last));
   look.set_to(text_of(today));

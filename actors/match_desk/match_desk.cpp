@@ -455,6 +455,11 @@ void match_desk::apply(state& now, const event& fact) {
     case event::kSettling:
       match(fact.settling()).set_settling(true);
       break;
+    case event::kReportTimeConfirmed: {
+      auto& reported = match(fact.report_time_confirmed());
+      (reported.has_home() ? reported.mutable_home() : reported.mutable_away())->clear_doubt_ms();
+      break;
+    }
     case event::kDropped:
       match(fact.dropped()).clear_home();
       match(fact.dropped()).clear_away();

@@ -118,11 +118,26 @@ std::vector<const KeptReport*> all_reports(const DeskMatch& match) {
   return result;
 }
 
-/// When a club first said this of the match: the same again wins no time.
-int64_t first_said_ms(const DeskMatch& match, bool away, const Score& score, int64_t now_ms) {
-  const auto& before = (away ? match.away() : match.home()).report();
-  const auto is_there = away ? match.has_away() : match.has_home();
-  return is_there && is_same_score(before.score(), score) ? before.reported_ms() : now_ms;
+/// Dates a club's report. Repeating a score does not restart the time until it counts.
+void date_report(const DeskMatch& match, bool away, const header& head, KeptReport& made) {
+  const auto& before = away ? match.away() : match.home();
+  const auto is_repeated = (away ? match.has_away() : match.has_home())
+                           && is_same_score(before.report().score(), made.report().score());
+  made.mutable_report()->set_reported_ms(is_repeated ? before.report().reported_ms()
+                                                     : head.latest_ms());
+  if (head.allows(4))
+    made.set_doubt_ms(is_repeated ? before.doubt_ms() : head.latest_ms() - head.earliest_ms());
+}
+
+/// The report of a match that only one club has reported.
+const KeptReport& only_report(const DeskMatch& match) {
+  return match.has_home() ? match.home() : match.away();
+}
+
+/// Like `enough_ms`, by the earliest time at which the report may have been made.
+int64_t earliest_enough_ms(const MatchDeskState& desk, const DeskMatch& match) {
+  const auto due_ms = enough_ms(desk, match);
+  return due_ms == 0 ? 0 : due_ms - only_report(match).doubt_ms();
 }
 
 /// Each club knows best who scored for it, then the referee. Of another score nobody's scorers are
@@ -236,8 +251,7 @@ int64_t enough_ms(const state& now, const DeskMatch& match) {
   if (hours == 0 || match.has_home() == match.has_away() || match.settling()
       || match.fixture().has_score() || !match.problem().empty())
     return 0;
-  const auto& only = match.has_home() ? match.home() : match.away();
-  return only.report().reported_ms() + hours * hour_ms;
+  return only_report(match).report().reported_ms() + hours * hour_ms;
 }
 
 ReportedMatch as_told(const state& now, const DeskMatch& match) {
@@ -400,8 +414,7 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
   made.set_number(message.number());
   made.set_away(fixture.away() == message.team());
   *made.mutable_report() = kept_report(match, message.score(), message.goals(), head);
-  made.mutable_report()->mutable_report()->set_reported_ms(
-    first_said_ms(match, made.away(), message.score(), head.time_ms));
+  date_report(match, made.away(), head, *made.mutable_report());
   decision<event> result;
   if (auto wrong = take_club_cards(now, match, message, result))
     return tl::unexpected{*wrong};
@@ -431,15 +444,24 @@ decided<event> match_desk::decide(const state& now, const ReportDrop& message, c
     result.answer_with(as_told(next, next.matches(static_cast<int>(message.number()) - 1))));
 }
 
-decided<event> match_desk::decide(const state& now, const DeadlinePassed& message, const header&) {
+decided<event> match_desk::decide(const state& now, const DeadlinePassed& message,
+                                  const header& head) {
   decision<event> result;
   for (auto& match : now.matches()) {
-    const auto due = enough_ms(now, match);
+    const auto due = earliest_enough_ms(now, match);
     if (due == 0 || due > message.deadline_ms())
       continue;
+    const auto& report = only_report(match);
+    const auto latest_due_ms = due + report.doubt_ms();
+    if (report.doubt_ms() != 0
+        && !is_due_or_misdated(latest_due_ms, head.time_ms,
+                               latest_due_ms - report.report().reported_ms())) {
+      result.events.emplace_back().set_report_time_confirmed(match.fixture().number());
+      continue;
+    }
     const auto sent = result.messages.size();
     settle(match, now, result);
-    result.continue_flow((match.has_home() ? match.home() : match.away()).flow(), sent);
+    result.continue_flow(report.flow(), sent);
   }
   return result;
 }
@@ -447,7 +469,7 @@ decided<event> match_desk::decide(const state& now, const DeadlinePassed& messag
 int64_t match_desk::deadline_ms(const state& now) {
   int64_t first = 0;
   for (auto& match : now.matches())
-    if (const auto due = enough_ms(now, match); due != 0 && (first == 0 || due < first))
+    if (const auto due = earliest_enough_ms(now, match); due != 0 && (first == 0 || due < first))
       first = due;
   return first;
 }

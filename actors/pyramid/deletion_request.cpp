@@ -24,7 +24,9 @@ decided<PyramidEvent> pyramid::decide(const state& now, const PyramidDelete& mes
                          {{"limit", deletion_grace_days}}));
   DeletionSchedule schedule;
   schedule.set_pyramid(message.pyramid());
-  schedule.set_due_ms(head.time_ms + std::chrono::milliseconds{std::chrono::days{days}}.count());
+  // Without a grace period, the clock has no say.
+  const auto grace_ms = std::chrono::milliseconds{std::chrono::days{days}}.count();
+  schedule.set_due_ms(days == 0 ? head.earliest_ms() : head.latest_ms() + grace_ms);
   return decision<event>{}.send(std::move(schedule));
 }
 

@@ -52,12 +52,16 @@ void withdraw_notice(RetainedPerson& x) {
   x.clear_erasing();
 }
 
-/// Gives, moves or withdraws the notice of somebody who has left.
-void update_notice(RetainedPerson& x, uint32_t months, int64_t time_ms) {
+/// Gives, moves or withdraws the notice of somebody who has left. A notice that ends too late was
+/// dated by a wrong clock, and starts again.
+void update_notice(RetainedPerson& x, uint32_t months, const header& head) {
+  const auto time_ms = head.earliest_ms();
   const auto end_ms = std::max(months_later(x.left_ms(), months), x.kept_until_ms());
   if (months == 0 || time_ms < end_ms - notice_period_ms)
     return withdraw_notice(x);
-  x.set_erase_ms(std::max(end_ms, x.erase_ms() == 0 ? time_ms + notice_period_ms : x.erase_ms()));
+  const auto starts
+    = x.erase_ms() == 0 || is_future_dated(x.erase_ms() - notice_period_ms, head.latest_ms());
+  x.set_erase_ms(std::max(end_ms, starts ? head.latest_ms() + notice_period_ms : x.erase_ms()));
   x.set_erasing(x.erasing() && x.erase_ms() <= time_ms);
 }
 
@@ -141,8 +145,8 @@ decided<event> retention::decide(const state& present, const RetentionSet& messa
   auto people = by_id(present);
   for (auto& [id, x] : people)
     if (x.erase_ms() != 0)
-      update_notice(x, message.months(), head.time_ms);
-  return save_people(present, people, head.time_ms, std::move(result));
+      update_notice(x, message.months(), head);
+  return save_people(present, people, head.earliest_ms(), std::move(result));
 }
 
 decided<event> retention::decide(const state& present, const RetentionGet&, const header&) {
@@ -165,7 +169,7 @@ decided<event> retention::decide(const state& present, const RetentionExtend& me
     return refuse(CONFLICT, phrase("retention.started", "This person is already being erased. This "
                                                         "can no longer be stopped."));
   const auto is_kept
-    = [&head](const RetainedPerson& y) { return y.kept_until_ms() > head.time_ms; };
+    = [&head](const RetainedPerson& y) { return y.kept_until_ms() > head.earliest_ms(); };
   if (message.months() == 0 && !is_kept(x))
     return decision<event>{}.answer_with(present);
   if (!is_kept(x) && std::ranges::count_if(present.people(), is_kept) >= max_retention_extensions)
@@ -173,9 +177,10 @@ decided<event> retention::decide(const state& present, const RetentionExtend& me
                                    "A league can keep at most {most} people for longer. Choose a "
                                    "longer retention period instead.",
                                    {{"most", max_retention_extensions}}));
-  x.set_kept_until_ms(months_later(head.time_ms, message.months()));
+  x.set_kept_until_ms(
+    months_later(message.months() == 0 ? head.earliest_ms() : head.latest_ms(), message.months()));
   withdraw_notice(x);
-  return save_people(present, people, head.time_ms, {});
+  return save_people(present, people, head.earliest_ms(), {});
 }
 
 decided<event> retention::decide(const state& present, const RetentionReview& message,
@@ -188,11 +193,11 @@ decided<event> retention::decide(const state& present, const RetentionReview& me
     return refuse(INVALID_ARGUMENT, "A review can have at most "
                                       + std::to_string(max_reviewed_people)
                                       + " people, and each needs an ID.");
-  const auto has_paused = head.time_ms - present.checked_ms() > longest_pause_ms;
+  const auto has_paused = head.earliest_ms() - present.checked_ms() > longest_pause_ms;
   auto known = by_id(present);
   retained_people people;
   event::Checked checked;
-  checked.set_time_ms(head.time_ms);
+  checked.set_time_ms(head.earliest_ms());
   checked.set_next_ms(head.time_ms + retention_day_ms);
   checked.set_waiting(message.omitted());
   auto notices = 0;
@@ -200,15 +205,15 @@ decided<event> retention::decide(const state& present, const RetentionReview& me
   for (const auto& person : message.people()) {
     auto x = take_entry(known, person);
     const auto announced_ms = x.erase_ms();
-    update_notice(x, present.months(), head.time_ms);
+    update_notice(x, present.months(), head);
     notices += x.erase_ms() != 0 ? 1 : 0;
     if (x.erase_ms() != 0 && notices > max_retention_notices) {
       withdraw_notice(x);
       checked.set_waiting(checked.waiting() + 1);
     } else if (x.erase_ms() != 0) {
       if (has_paused)
-        x.set_erase_ms(std::max(x.erase_ms(), head.time_ms + longest_pause_ms));
-      x.set_erasing(x.erase_ms() <= head.time_ms);
+        x.set_erase_ms(std::max(x.erase_ms(), head.latest_ms() + longest_pause_ms));
+      x.set_erasing(x.erase_ms() <= head.earliest_ms());
       has_news = has_news || x.erase_ms() != announced_ms;
     }
     if (x.erasing())
@@ -222,7 +227,7 @@ decided<event> retention::decide(const state& present, const RetentionReview& me
   *result.events.emplace_back().mutable_checked() = std::move(checked);
   if (has_news)
     result.send(retention_alert(message.pyramid()));
-  return save_people(present, people, head.time_ms, std::move(result));
+  return save_people(present, people, head.earliest_ms(), std::move(result));
 }
 
 decided<event> retention::decide(const state& present, const InfoAccountDeleted& message,

@@ -36,6 +36,9 @@ public:
   /// The time, and how wrong it may be. Only a node's clock (node_clock.hpp) has doubts. Work that
   /// cannot be undone is due by `read().earliest_ms()`, never by `now_ms()`.
   virtual clock_reading read() const { return {now_ms(), {}}; }
+
+  /// How wrong the time in a message's header may be. `is_new`: the message has just been stamped.
+  virtual clock_doubt doubt_about(int64_t /*time_ms*/, bool /*is_new*/) const { return {}; }
 };
 
 /// The system's own clocks.

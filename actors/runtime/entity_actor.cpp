@@ -2,6 +2,7 @@
 
 #include "actors/runtime/command_check.hpp"
 #include "actors/runtime/local_messages.hpp"
+#include "actors/runtime/relative_timers.hpp"
 #include "actors/runtime/revision_gate.hpp"
 #include "actors/runtime/storage_refusal.hpp"
 #include "messages/runtime/access_policy.hpp"
@@ -300,15 +301,26 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
   // The timer was cancelled or moved while its deadline was on the way.
   if (passed && !fired)
     return encoded_decision{};
+  if (const auto later_ms
+      = fired && !passed->has_timer() ? timers_.postponement(*fired, head.time_ms) : std::nullopt) {
+    encoded_decision postponed;
+    postponed.timers.push_back({*fired, *later_ms});
+    return postponed;
+  }
   const auto handle = [&](const header& with) {
     if (number == number_of<EntityDelete>)
       return decide_deletion(with, body);
     return fired ? entity_->fire(with, {*fired}) : entity_->decide(with, number, body);
   };
   const auto revision = environment_->routes->revision();
-  auto decided = revision < current_revision()
-                   ? decide_at_revision(*entity_, revision, head, number, body, handle)
-                   : handle(head);
+  const auto handle_at_revision = [&](const header& with) {
+    return revision < current_revision()
+             ? decide_at_revision(*entity_, revision, with, number, body, handle)
+             : handle(with);
+  };
+  const auto doubt = environment_->time->doubt_about(head.time_ms, head.from_outside());
+  auto decided = doubt.is_doubted() ? decide_with_doubt(head, doubt, handle_at_revision)
+                                    : handle_at_revision(head);
   if (auto mistake = decided ? check_reply_types(*decided, number) : std::nullopt)
     return tl::unexpected{std::move(*mistake)};
   const auto is_mark = number == number_of<TenantMark>;
@@ -468,6 +480,12 @@ void entity_actor::record(const header& head, uint32_t number,
     timer.set_name(std::move(change.name));
     timer.set_due_ms(change.due_ms);
   }
+  for (const auto& [index, delay] : decided.timer_delays) {
+    auto& timer
+      = *x.mutable_timer(x.timer_size() - static_cast<int>(decided.timers.size() - index));
+    timer.set_latest_due_ms(delay.latest_due_ms);
+    timer.set_delay_ms(delay.delay_ms);
+  }
   entity_outcome outcome;
   outcome.reply = {{}, OK, {}, std::move(decided.reply), position_ + 1, false};
   if (decided.refused)
@@ -598,7 +616,9 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
 void entity_actor::commit(const header& head, Record x, entity_outcome outcome) {
   position_ = x.position();
   timers_.apply(x);
-  x.set_handled_ms(environment_->time->now_ms());
+  const auto now = environment_->time->read();
+  x.set_handled_ms(now.now_ms);
+  x.set_behind_ms(now.doubt.behind_ms);
   x.set_node(environment_->node);
   if (!head.dead_letter.empty() && outcome.dead_letter.empty())
     outcome.batch.erase_dead_letter(head.dead_letter);

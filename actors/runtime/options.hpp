@@ -44,6 +44,8 @@ struct runtime_options {
   restart_policy partitions_policy{5, 60'000, 50, 5'000};
   /// When records are archived, and how long their ids are kept.
   storage::archive_options archive = {};
+  /// How long a node runs before it trusts a new time, at most; see node_clock.hpp.
+  int64_t clock_trust_delay_ms = int64_t{24} * 60 * 60'000;
 };
 
 } // namespace touchline::actors

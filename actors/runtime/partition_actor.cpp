@@ -685,9 +685,9 @@ void partition_actor::take_side_answer(side_answer& x) {
 
 /// Under the same id each time, until the entity has moved its deadline.
 void partition_actor::tell_deadlines() {
-  auto now = environment_.entities->time->now_ms();
+  const auto now = environment_.entities->time->read();
   while (!failed_) {
-    auto due = deadlines_.take_due(now, options_.redelivery_ms);
+    auto due = deadlines_.take_due(now.earliest_ms(), options_.redelivery_ms);
     if (!due)
       return;
     const auto& address = due->address;
@@ -702,7 +702,7 @@ void partition_actor::tell_deadlines() {
         kind && kind->has_timers)
       head.id.append("/").append(std::to_string(XXH3_64bits(address.data(), address.size())));
     head.correlation = head.id;
-    head.time_ms = now;
+    head.time_ms = now.now_ms;
     ++commands_;
     environment_.metrics->commands_in_flight->inc();
     environment_.metrics->deadlines->inc();
@@ -747,7 +747,7 @@ tl::expected<void, storage::storage_error> partition_actor::recover_letters() {
 }
 
 void partition_actor::report_overdue() {
-  auto time_ms = environment_.entities->time->now_ms();
+  auto time_ms = environment_.entities->time->read().earliest_ms();
   auto late = outbox_.take_newly_overdue(time_ms, now_ms());
   std::ranges::move(letters_.take_newly_overdue(time_ms), std::back_inserter(late));
   std::erase_if(late, [this](auto& x) { return !environment_.reported->note(x.correlation); });

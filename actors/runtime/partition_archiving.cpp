@@ -27,7 +27,9 @@ void partition_actor::continue_archiving() {
   if (archiver_.has_archived_everything(applied_ticket_))
     for (auto& waiting : std::exchange(archive_waiters_, {}))
       waiting.deliver(archiving_answer({OK, {}}));
-  auto request = archiver_.next(now_ms(), environment_.entities->time->now_ms(), applied_ticket_);
+  // A pass can forget command ids, which a doubted time must not cause.
+  const auto reached_ms = environment_.entities->time->read().earliest_ms();
+  auto request = archiver_.next(now_ms(), reached_ms, applied_ticket_);
   if (request)
     plan_archive_step(std::move(*request));
 }

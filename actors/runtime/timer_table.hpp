@@ -27,16 +27,20 @@ public:
   /// The earliest timer that is due at a time. Of two with the same time, the first by name.
   std::optional<std::string> due_at(int64_t time_ms) const;
 
+  /// The later time at which a timer is really due, if it was started while the clock was in doubt
+  /// and the later time has turned out to be right.
+  std::optional<int64_t> postponement(const std::string& name, int64_t now_ms) const;
+
   /// Refuses changes that would exceed a limit. The timer `fired` no longer counts.
   std::optional<refusal> check(std::span<const timer_change> changes,
                                const std::optional<std::string>& fired) const;
 
 private:
-  using by_name = std::map<std::string, int64_t>;
+  using by_name = std::map<std::string, Timer>;
 
   by_name::const_iterator earliest() const;
 
-  by_name due_ms_;
+  by_name timers_;
   int64_t used_ms_ = 0;
 };
 

@@ -158,18 +158,21 @@ OpenTransfer transfer_of(const Message& message, const header& head) {
   if (message.has_fee())
     *details.mutable_fee() = message.fee();
   details.set_date(message.date().empty() ? day_of(head.time_ms) : message.date());
-  details.set_deadline_ms(head.deadline_ms != 0 ? head.deadline_ms
-                                                : head.time_ms + default_transfer_ms);
+  // Deadlines pass by the time that has certainly been reached.
+  const auto deadline_ms
+    = head.deadline_ms != 0 ? head.deadline_ms : head.time_ms + default_transfer_ms;
+  details.set_deadline_ms(deadline_ms - head.doubt.ahead_ms);
   return x;
 }
 
-std::optional<refusal> check_beginning(const state& now, const TransferDetails& details) {
+std::optional<refusal> check_beginning(const state& now, const TransferDetails& details,
+                                       int64_t time_ms) {
   if (find_open(now, details.transfer()) || find_closed(now, details.transfer()))
     return refusal{ALREADY_EXISTS, "A transfer with the ID \"" + excerpt(details.transfer())
                                      + "\" already exists. Use a new ID for each transfer."};
   if (auto wrong = check_window(now.rules(), details))
     return wrong;
-  if (details.deadline_ms() <= now.passed_ms())
+  if (details.deadline_ms() <= now.passed_ms() && !is_future_dated(now.passed_ms(), time_ms))
     return refusal{
       DEADLINE_EXCEEDED,
       phrase("transfer.expired",
@@ -184,7 +187,7 @@ std::optional<refusal> check_beginning(const state& now, const TransferDetails& 
 }
 
 decided<event> begun(const state& now, OpenTransfer x, const header& head) {
-  if (auto wrong = check_beginning(now, x.details()))
+  if (auto wrong = check_beginning(now, x.details(), x.flow().time_ms()))
     return tl::unexpected{*wrong};
   begin(x);
   decision<event> result;

@@ -38,6 +38,9 @@ struct application_parts {
 /// The runtime revision of Touchline 0.3, the first version that is a library.
 inline constexpr uint32_t touchline_0_3 = 3;
 
+/// The runtime revision of Touchline 0.4.
+inline constexpr uint32_t touchline_0_4 = 4;
+
 /// Describes an application. A process runs one.
 class application {
 public:
@@ -63,7 +66,8 @@ public:
   /// Declares that `first_version` introduced what the .proto files mark with `since: number`. A
   /// cluster uses a revision only after `upgrade finish`, so an upgrade can be rolled back.
   /// Revision 1 needs no declaration. `runtime_revision` is that of the Touchline release which
-  /// `first_version` was built with.
+  /// `first_version` was built with. If the last revision names an earlier release, the additions
+  /// of this release are used at once, without waiting for `upgrade finish`.
   application& revision(uint32_t number, std::string first_version,
                         uint32_t runtime_revision = touchline_0_3) {
     parts_.revisions.push_back({number, std::move(first_version), runtime_revision});

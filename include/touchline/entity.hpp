@@ -97,7 +97,8 @@ struct decision {
   }
 
   /// Starts a timer that fires at `due_ms`, in milliseconds since 1970, or soon after. It replaces
-  /// a timer of the same name, and survives restarts, failover and restores.
+  /// a timer of the same name, and survives restarts, failover and restores. A clock that is in
+  /// doubt does not make it fire early, and `time_ms` plus a delay runs for that delay.
   decision& start_timer(std::string name, int64_t due_ms) {
     timers.push_back({std::move(name), std::max(due_ms, int64_t{1})});
     return *this;

@@ -9,6 +9,7 @@
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/background_thread.hpp"
 #include "nodes/cluster/health/backup_age.hpp"
+#include "nodes/cluster/health/clock_watch.hpp"
 #include "nodes/cluster/health/compaction_watch.hpp"
 #include "nodes/cluster/health/stall_watch.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
@@ -326,6 +327,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   caf_config_ = setup.id == 0 && setup.has_door ? make_client_caf_config(config, {}, {}, {})
                                                 : make_caf_config(config, setup.id);
   system_ = std::make_unique<caf::actor_system>(*caf_config_);
+  clock_ = std::make_unique<cluster::clock_watch>(actors::system_clock(), *store_,
+                                                  config.runtime.clock_trust_delay_ms);
   storage::writer_options writer;
   writer.source_of = [](storage::commit_token token) {
     return static_cast<uint8_t>(cluster::write_token::partition(token));
@@ -356,7 +359,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   inside.options.partitions = partitions_;
   inside.node = setup.id == 0 ? config.node : config.cluster->find(setup.id)->name();
   inside.kinds = setup.seams.kinds;
-  inside.time = setup.seams.time;
+  inside.time = setup.seams.time == &actors::system_clock() ? &clock_->time() : setup.seams.time;
   inside.before_decision = setup.seams.before_decision;
   if (!config.tracing.endpoint.empty())
     spans_ = std::make_unique<span_exporter>(*system_, config.tracing, inside.node);
@@ -405,7 +408,9 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   env.store = store_.get();
   env.compaction = &store_->compaction();
   prepare_purges(setup);
-  env.time = x.time;
+  env.time = &clock_->time();
+  env.clock = clock_.get();
+  env.reports_clock = setup.id != 0 || setup.has_door;
   env.partitions = partitions_;
   if (setup.id != 0 && !config.sets_partitions && cluster::has_never_joined(*store_))
     env.adopt_partitions = std::bind_front(&cluster_node::adopt_partitions, this);

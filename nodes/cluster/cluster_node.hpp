@@ -24,6 +24,7 @@
 
 // Its parts are named only: their headers would cost everybody who starts a node seconds.
 namespace touchline::cluster {
+class clock_watch;
 class connector;
 class Life;
 class Node;
@@ -50,7 +51,7 @@ class span_exporter;
 
 /// What tests change in a node.
 struct node_seams {
-  /// The entities' time; connections and replicas keep to the system's.
+  /// The entities' time, which is never doubted. With the system's, they use the node's clock.
   const actors::clock* time = &actors::system_clock();
   actors::entity_kinds kinds = actors::installed_kinds();
   /// See entity_environment.
@@ -161,6 +162,7 @@ private:
   std::unique_ptr<span_exporter> spans_;
   storage::lmdb_options store_options_;
   std::unique_ptr<storage::lmdb_store> store_;
+  std::unique_ptr<cluster::clock_watch> clock_;
   std::shared_ptr<cluster::replica_table> replicas_;
   std::shared_ptr<cluster::proposal_queues> queues_;
   std::shared_ptr<cluster::peer_table> peers_;

@@ -23,6 +23,7 @@ class compactor;
 
 namespace touchline::cluster {
 
+class clock_watch;
 class file_purge;
 
 /// The connections of a process to nodes, by node. Thread safe.
@@ -75,6 +76,10 @@ struct node_environment {
   /// Null for the same.
   std::shared_ptr<file_purge> files;
   const actors::clock* time = nullptr;
+  /// Null on a simulated node that trusts every time.
+  clock_watch* clock = nullptr;
+  /// A command that only opens the data directory has no operator to tell about its clock.
+  bool reports_clock = true;
   std::string cluster;
   uint32_t partitions = 1;
   uint32_t replication = 1;

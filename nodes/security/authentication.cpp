@@ -83,7 +83,7 @@ tl::expected<Grant, refusal> read_token(const identity_key& key, std::string_vie
   Grant grant;
   if (!grant.ParseFromString(*content))
     return not_a_token();
-  if (now_ms >= grant.expires_ms())
+  if (now_ms != 0 && !actors::is_token_current(grant.issued_ms(), grant.expires_ms(), now_ms))
     return tl::unexpected{actors::token_expired()};
   return bare(grant);
 }

@@ -20,8 +20,9 @@ inline constexpr size_t max_credential_bytes = 512;
 /// rights: they are those of the account when the token is shown.
 std::string sign_token(const identity_key& key, const Grant& grant);
 
-/// Reads a token: UNAUTHENTICATED unless its signature fits and it is not expired at `now_ms`. The
-/// result has the account, the id and the times; whether it is revoked only token.check knows.
+/// Reads a token: UNAUTHENTICATED unless its signature fits and it is valid at `now_ms`, which is
+/// 0 for any time. The result has the account, the id and the times; whether it is revoked only
+/// token.check knows.
 tl::expected<Grant, refusal> read_token(const identity_key& key, std::string_view text,
                                         int64_t now_ms);
 

@@ -1,5 +1,7 @@
 #include "nodes/simulation/node_guard.hpp"
 
+#include "nodes/cluster/health/clock_watch.hpp"
+
 #include <chrono>
 #include <utility>
 
@@ -33,6 +35,8 @@ void node_guard::tick() {
   constexpr int64_t news_interval_ms = 1'000;
   delayed_send(caf::actor{this}, interval, cluster::node_tick{});
   directory_.look_around(map_, [this](uint32_t partition) { return leaders_[partition].node; });
+  if (environment_->clock)
+    environment_->clock->look(nodes_, *environment_->replicas_of->writer);
   if (environment_->wants_renewal->exchange(false))
     node_.renew();
   auto now = environment_->time->steady_ms();
@@ -48,6 +52,8 @@ void node_guard::tell(uint32_t node) const {
     return;
   cluster::News news;
   directory_.introduce(news);
+  if (environment_->clock)
+    environment_->clock->introduce(news);
   for (uint32_t i = 0; i < leaders_.size(); ++i)
     if (leaders_[i].node != 0) {
       auto* leader = news.add_leader();
@@ -61,6 +67,8 @@ void node_guard::tell(uint32_t node) const {
 void node_guard::hear(const cluster::news_input& x) {
   if (directory_.hear(x.who, x.news, true))
     node_.stand_apart();
+  if (environment_->clock)
+    environment_->clock->hear(x.who.node, x.news, nodes_);
   for (auto& leader : x.news.leader())
     learn_leader(leader.partition(), leader.term(), leader.node());
   // Whoever has just started wants to know who is there.

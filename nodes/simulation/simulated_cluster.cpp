@@ -51,6 +51,7 @@ simulated_cluster::simulated_cluster(const cluster_options& options)
   around_.kinds = options.kinds;
   around_.balanced = options.balanced;
   around_.guarded = options.guarded;
+  around_.doubts_clocks = options.doubts_clocks;
   around_.compares_histories = options.guarded && options.compares_histories;
   around_.uses_archive = options.archive_from_us == 0;
   for (uint32_t i = 1; i <= options.nodes && !around_.uses_archive; ++i)

@@ -39,6 +39,9 @@ struct cluster_options {
   bool compares_histories = true;
   /// When the upgrade to store format 7 is finished. The nodes learn of it one after another.
   int64_t archive_from_us = 0;
+  /// Nodes doubt a clock that jumps, as real ones do. Needs `guarded`. Otherwise a jump is how time
+  /// passes quickly.
+  bool doubts_clocks = false;
 };
 
 class simulated_cluster {

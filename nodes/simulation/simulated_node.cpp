@@ -133,6 +133,9 @@ bool simulated_node::start(bool accepts_loss) {
   life_ = std::make_shared<life>();
   life_->start = std::move(*start);
   ++lives_;
+  if (around_.doubts_clocks)
+    life_->clock = std::make_unique<cluster::clock_watch>(clock_, *disk_,
+                                                          around_.runtime.clock_trust_delay_ms);
   storage::writer_options options;
   options.own_thread = false;
   options.on_journaled
@@ -234,7 +237,7 @@ void simulated_node::make_runtime() {
   setup.options.partitions = around_.partitions;
   setup.kinds = around_.kinds;
   setup.node = "node-" + std::to_string(id_);
-  setup.time = &clock_;
+  setup.time = life_->clock ? &life_->clock->time() : &clock_;
   auto step_down = [replicas = life_->replicas](uint32_t partition) {
     auto replica = replicas->at(partition);
     if (replica)
@@ -295,6 +298,7 @@ void simulated_node::make_guard(bool accepts_loss) {
     environment->peers->set(peer, life_->links[peer]);
   environment->store = disk_.get();
   environment->time = &clock_;
+  environment->clock = life_->clock.get();
   environment->partitions = around_.partitions;
   environment->self = self();
   environment->life = life_->start;

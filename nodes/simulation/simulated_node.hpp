@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/runtime/runtime.hpp"
+#include "nodes/cluster/health/clock_watch.hpp"
 #include "nodes/cluster/replicas/replica_actor.hpp"
 #include "nodes/simulation/simulated_clock.hpp"
 #include "nodes/simulation/simulated_network.hpp"
@@ -45,6 +46,7 @@ struct surroundings {
   bool guarded = true;
   /// See cluster_options.
   bool compares_histories = true;
+  bool doubts_clocks = false;
   /// Whether the upgrade to store format 7 is finished.
   bool uses_archive = true;
   /// Names the starts of nodes.
@@ -167,6 +169,8 @@ private:
   struct life {
     std::shared_ptr<cluster::replica_table> replicas = std::make_shared<cluster::replica_table>();
     std::shared_ptr<cluster::proposal_queues> queues = std::make_shared<cluster::proposal_queues>();
+    /// Null if the node trusts every time.
+    std::unique_ptr<cluster::clock_watch> clock;
     std::unique_ptr<storage::writer> writer;
     std::unique_ptr<cluster::replicated_log> log;
     std::unique_ptr<actors::runtime> runtime;

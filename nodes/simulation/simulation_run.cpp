@@ -32,6 +32,20 @@ bool comes_to_rest(simulated_cluster& cluster) {
     calm_us);
 }
 
+/// The trial has a cluster of its own, in which command ids expire.
+void try_clocks(cluster_options options, run_outcome& outcome) {
+  constexpr int64_t day_ms = int64_t{24} * 60 * 60'000;
+  options.doubts_clocks = true;
+  options.archive_from_us = 0;
+  options.runtime.archive.keep_ids_ms = day_ms;
+  simulated_cluster cluster{options};
+  const auto& application = nodes::extension<workload_extension>();
+  try_wrong_clocks(cluster, application.create(cluster)->independent_command("clock"),
+                   application.clocks);
+  outcome.problems = cluster.problems();
+  outcome.trace ^= cluster.seen().value();
+}
+
 } // namespace
 
 cluster_options drawn_options(uint64_t seed, uint32_t nodes) {
@@ -101,13 +115,16 @@ run_outcome run_seed(uint64_t seed, uint32_t nodes, bool compares_histories) {
   hits.end();
   mend_and_check(cluster, *played);
   const auto had_conflict = cluster.problems().empty() && roll_back_to_image(cluster, *played);
-  return {cluster.problems(),
-          cluster.seen().value(),
-          cluster.now_us() / millisecond,
-          cluster.network().delivered(),
-          hits.crashes(),
-          hits.losses(),
-          had_conflict};
+  run_outcome outcome{cluster.problems(),
+                      cluster.seen().value(),
+                      cluster.now_us() / millisecond,
+                      cluster.network().delivered(),
+                      hits.crashes(),
+                      hits.losses(),
+                      had_conflict};
+  if (outcome.problems.empty())
+    try_clocks(options, outcome);
+  return outcome;
 }
 
 } // namespace touchline::simulated

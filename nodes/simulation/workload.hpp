@@ -1,6 +1,7 @@
 // What an application's clients do in `simulate-cluster`, and what must be true afterwards.
 #pragma once
 
+#include "nodes/simulation/clock_trial.hpp"
 #include "nodes/simulation/cluster_checks.hpp"
 #include "nodes/simulation/simulated_cluster.hpp"
 
@@ -48,6 +49,8 @@ struct workload_extension {
   std::string description;
   /// Empty if the application has no workload.
   std::function<std::unique_ptr<workload>(simulated_cluster&)> create;
+  /// What the application checks while the clocks are wrong.
+  clock_promises clocks = {};
 };
 
 } // namespace touchline::simulated

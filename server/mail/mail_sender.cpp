@@ -96,12 +96,12 @@ bool mail_sender::is_here(const std::string& address) const {
 
 void mail_sender::look(actors::client& client) {
   // Decided once, so that the first queue cannot take every attempt from the others.
-  const bool may_send = now_ms() >= quiet_until_ms_;
+  const bool sends = may_send();
   std::erase_if(seen_, [this](const auto& x) { return !is_here(x.first); });
   for (const auto& address : changes_.take())
     seen_[address].is_stale = true;
   for (auto& [address, queue] : seen_)
-    if (is_here(address) && has_due(address, queue, client) && may_send)
+    if (is_here(address) && has_due(address, queue, client) && sends)
       send_due(address.substr(manager_prefix.size()), client);
   std::erase_if(seen_, [](const auto& x) {
     const auto& queue = x.second;
@@ -111,9 +111,11 @@ void mail_sender::look(actors::client& client) {
   show_waiting();
 }
 
-/// Asks only a queue that has changed.
+/// Asks only a queue that has changed, or whose answer was for a time that the clock has taken
+/// back.
 bool mail_sender::has_due(const std::string& address, manager_view& seen, actors::client& client) {
-  if (seen.is_stale) {
+  if (seen.is_stale || is_future_dated(seen.asked_ms, now_ms())) {
+    const auto asked_ms = now_ms();
     MailGet get;
     get.set_pyramid(address.substr(manager_prefix.size()));
     const auto reply = client.ask("mail/look", get);
@@ -125,8 +127,12 @@ bool mail_sender::has_due(const std::string& address, manager_view& seen, actors
                    mail.pause().reason());
     else if (!mail.has_pause() && seen.paused)
       spdlog::info("the email queue of {} is no longer paused", get.pyramid());
-    seen = {false, mail.next_ms(), mail.waiting(), static_cast<uint32_t>(mail.failed_size()),
-            mail.has_pause()};
+    seen = {false,
+            mail.next_ms(),
+            mail.waiting(),
+            static_cast<uint32_t>(mail.failed_size()),
+            mail.has_pause(),
+            asked_ms};
   }
   return seen.next_ms != 0 && seen.next_ms <= now_ms();
 }
@@ -165,7 +171,7 @@ void mail_sender::send_due(const std::string& pyramid, actors::client& client) {
       return;
     if (!report(send_one(pyramid, what, writer, to), client))
       return;
-  } while (now_ms() >= quiet_until_ms_ && pause(minute_ms / settings_.letters_per_minute));
+  } while (may_send() && pause(minute_ms / settings_.letters_per_minute));
 }
 
 MailReport mail_sender::send_one(const std::string& pyramid, const MailLetter& what,

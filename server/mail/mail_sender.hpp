@@ -57,6 +57,8 @@ private:
     uint32_t waiting = 0;
     uint32_t failed = 0;
     bool paused = false;
+    /// When the queue was asked.
+    int64_t asked_ms = 0;
   };
 
   void run();
@@ -72,6 +74,7 @@ private:
   bool pause(int64_t ms);
   bool is_over();
   int64_t now_ms() const { return around_.time->now_ms(); }
+  bool may_send() const { return is_due_or_misdated(quiet_until_ms_, now_ms(), patience_ms_); }
 
   const sender_surroundings around_;
   const nodes::mail_settings settings_;

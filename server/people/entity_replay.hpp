@@ -21,7 +21,9 @@ storage::result<void> replay_entity(const storage::store& from, const std::strin
     for (const auto& stored : record.event())
       if (event.ParseFromString(stored))
         Entity::apply(state, event);
-    changed(state, record.cause().time_ms());
+    // A retention period must not start early because a clock was behind.
+    changed(state, record.behind_ms() == 0 ? record.cause().time_ms()
+                                           : record.handled_ms() + record.behind_ms());
     return true;
   });
 }

@@ -1,5 +1,6 @@
 #include "server/simulation/league_simulation.hpp"
 
+#include "server/simulation/league_clock_promises.hpp"
 #include "server/simulation/league_workload.hpp"
 
 namespace touchline {
@@ -13,6 +14,7 @@ void add_simulation(application& app) {
     work.pause_us = cluster.chance().chance(500) ? 0 : 500 * millisecond;
     return std::make_unique<league_workload>(cluster, work);
   };
+  extension->clocks = simulated::league_clock_promises();
   app.extend<workload_extension>(std::move(extension));
 }
 

@@ -6,6 +6,7 @@
 #include <array>
 #include <concepts>
 #include <functional>
+#include <map>
 #include <string_view>
 
 namespace touchline {
@@ -18,6 +19,12 @@ std::string stable_bytes(const google::protobuf::Message& x);
 
 namespace touchline::actors {
 
+/// A timer that was started with a delay while the clock was in doubt.
+struct timer_delay {
+  int64_t latest_due_ms = 0;
+  int64_t delay_ms = 0;
+};
+
 /// A decision with its events as bytes.
 struct encoded_decision {
   std::vector<std::string> events;
@@ -29,6 +36,8 @@ struct encoded_decision {
   std::vector<timer_change> timers = {};
   const google::protobuf::Descriptor* reply_type = nullptr;
   bool ends_entity = false;
+  /// By index in `timers`.
+  std::map<size_t, timer_delay> timer_delays = {};
 };
 
 /// State that decides and applies.

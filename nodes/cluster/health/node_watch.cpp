@@ -42,6 +42,8 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
     found.push_back(make_trouble(other_cluster_trouble, x.self, x.other_cluster));
   if (!x.purge.empty())
     found.push_back(make_trouble(purge_trouble, x.self, x.purge));
+  if (!x.clock.empty())
+    found.push_back(make_trouble(clock_doubt_trouble, x.self, x.clock));
   if (yields_)
     found.push_back(make_trouble(
       disk_trouble, x.self,

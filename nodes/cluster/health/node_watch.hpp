@@ -43,6 +43,8 @@ struct seen_cluster {
   std::string other_cluster = {};
   /// Why a purge needs attention; empty if none does.
   std::string purge = {};
+  /// Why the node doubts its clock; empty while it trusts it.
+  std::string clock = {};
 };
 
 /// How far clocks may differ.

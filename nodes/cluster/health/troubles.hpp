@@ -19,6 +19,7 @@ inline constexpr std::string_view behind_trouble = "behind";
 inline constexpr std::string_view disk_trouble = "slow-disk";
 inline constexpr std::string_view certificate_trouble = "certificate";
 inline constexpr std::string_view clock_trouble = "clocks-differ";
+inline constexpr std::string_view clock_doubt_trouble = "clock-in-doubt";
 inline constexpr std::string_view stalled_trouble = "stalled";
 inline constexpr std::string_view twin_trouble = "twin";
 inline constexpr std::string_view conflict_trouble = "conflict";
@@ -27,9 +28,9 @@ inline constexpr std::string_view purge_trouble = "purge";
 inline constexpr std::string_view zone_trouble = "zone";
 inline constexpr std::string_view leader_zone_trouble = "leader-zone";
 inline constexpr std::array trouble_kinds{
-  no_leader_trouble,     behind_trouble,  disk_trouble, certificate_trouble,
-  clock_trouble,         stalled_trouble, twin_trouble, conflict_trouble,
-  other_cluster_trouble, purge_trouble,   zone_trouble, leader_zone_trouble};
+  no_leader_trouble, behind_trouble, disk_trouble,       certificate_trouble, clock_trouble,
+  stalled_trouble,   twin_trouble,   conflict_trouble,   clock_doubt_trouble, other_cluster_trouble,
+  purge_trouble,     zone_trouble,   leader_zone_trouble};
 
 /// What a node finds, in a sentence without its full stop. `node`: whom it is about.
 Trouble make_trouble(std::string_view kind, uint32_t node, std::string text);

@@ -1,6 +1,8 @@
 // node_actor: exchanges leaders, maps and health with its peers.
 #include "nodes/cluster/membership/node_actor.hpp"
 
+#include "nodes/cluster/health/clock_watch.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -22,7 +24,8 @@ void node_actor::take_news(const news_input& x) {
   peer->mark = x.news.life().mark();
   environment_->peers->set_leaving(x.who.node, x.news.leaving());
   // What comes late makes a clock look slow, and never fast.
-  peer->ahead_ms = x.news.time_ms() - environment_->time->now_ms();
+  peer->ahead_ms
+    = environment_->clock->hear(x.who.node, x.news, static_cast<size_t>(map_.node_size()));
   peer->write_ms = x.news.write_ms();
   peer->leaderless.assign(x.news.leaderless().begin(), x.news.leaderless().end());
   if (!std::exchange(peer->is_known, true))
@@ -50,7 +53,7 @@ News node_actor::news_for(const known_peer& peer) const {
   for (uint32_t i = 0; i < environment_->partitions; ++i)
     if (!is_led(i))
       news.add_leaderless(i);
-  news.set_time_ms(environment_->time->now_ms());
+  environment_->clock->introduce(news);
   news.set_write_ms(watch_.write_ms());
   if (peer.map_version < map_.version())
     *news.mutable_map() = map_;

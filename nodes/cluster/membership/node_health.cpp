@@ -1,6 +1,7 @@
 // node_actor: reports problems, and hands over leadership when it is slow or stopping.
 #include "nodes/cluster/membership/node_actor.hpp"
 
+#include "nodes/cluster/health/clock_watch.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "storage/writer.hpp"
 
@@ -14,6 +15,8 @@ namespace touchline::cluster {
 void node_actor::watch() {
   constexpr int64_t interval_ms = 500;
   auto now = now_ms();
+  auto& clock = *environment_->clock;
+  clock.look(static_cast<size_t>(map_.node_size()), *environment_->replicas_of->writer);
   for (uint32_t i = 0; i < environment_->partitions; ++i)
     environment_->leaders->note(i, is_led(i), now);
   seen_cluster seen{environment_->self.id(),     map_, replica_states_,
@@ -24,6 +27,8 @@ void node_actor::watch() {
   split_.expire(now);
   seen.other_cluster = split_.trouble();
   seen.purge = purge_.trouble();
+  if (environment_->reports_clock)
+    seen.clock = clock.trouble(seen.self);
   auto why = split_.why_unready(static_cast<size_t>(map_.node_size()));
   if (why.empty() && purge_.is_late())
     why = "This node is not ready: " + seen.purge + '.';
@@ -40,6 +45,9 @@ void node_actor::watch() {
   const auto show_findings = [this] {
     for (auto kind : trouble_kinds)
       nodes::show_trouble(system(), kind, watch_.troubles().count(kind));
+    nodes::show_gauge(system(), "clock-doubt-seconds",
+                      "By how much this node's clock may be wrong. 0 while it is trusted.",
+                      static_cast<uint64_t>(environment_->clock->doubt_ms() / 1'000));
     nodes::show_gauge(system(), "zone-dependent-partitions",
                       "Partitions led by this node that the loss of one zone would stop.",
                       watch_.zone_dependent_partitions());

@@ -1,5 +1,7 @@
 #include "nodes/front/accounts/gatekeeper.hpp"
 
+#include "actors/identity/identity.hpp"
+
 #include <algorithm>
 #include <cctype>
 
@@ -28,7 +30,8 @@ tl::expected<Grant, refusal> gatekeeper::read(const std::string& token) {
   auto now = time_.now_ms();
   {
     std::lock_guard guard{mutex_};
-    if (auto* x = read_.find(token); x && now < x->expires_ms())
+    if (auto* x = read_.find(token);
+        x && actors::is_token_current(x->issued_ms(), x->expires_ms(), now))
       return *x;
   }
   auto shown = nodes::read_token(key_, token, now);
