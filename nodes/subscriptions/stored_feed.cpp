@@ -123,6 +123,10 @@ storage::result<std::vector<feed_entry>> read_feed(const storage::store& from,
       break;
     next = progress->next_position;
   }
+  // A record from before a restore is either there or lost, so nobody needs to wait for it.
+  if (const auto& spans = end.positions.spans(); !spans.empty())
+    for (size_t i = 0; i < out.size() && after + i < spans.back().after(); ++i)
+      out[i].added_ms = 0;
   return out;
 }
 

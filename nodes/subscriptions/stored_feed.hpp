@@ -38,7 +38,7 @@ struct feed_entry {
   std::string address;
   /// In the entity's stream.
   uint64_t position = 0;
-  /// When the feed took it, in milliseconds since 1970.
+  /// When the feed took it, in milliseconds since 1970; 0 if that was before a restore.
   int64_t added_ms = 0;
 };
 

@@ -2,6 +2,7 @@
 
 #include "actors/subscriptions/feed.hpp"
 #include "actors/subscriptions/replacements.hpp"
+#include "actors/subscriptions/subscription_list.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/entity_rebuild.hpp"
@@ -10,6 +11,7 @@
 #include "nodes/subscriptions/stored_feed.hpp"
 #include "nodes/tenants/tenant_writer.hpp"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -43,6 +45,33 @@ amendment_list amendments_of_feeds(const storage::store& from, const restore_cir
     change.mutable_spans()->Add(end->positions.spans().begin(), end->positions.spans().end());
     change.set_is_silent(!tenant.empty() || !how.replaced.empty());
     out.push_back({actors::replacements_address(tenant), {change.SerializeAsString()}});
+  }
+  return out;
+}
+
+/// An acknowledgement can survive although the feed's records that it refers to are lost. Its
+/// subscription would then pass over new events.
+amendment_list amendments_of_subscriptions(const storage::store& from) {
+  const auto prefix = std::string{actors::subscription_list::kind} + '/';
+  const auto addresses = addresses_with(from, prefix);
+  if (!addresses)
+    return tl::unexpected{addresses.error()};
+  std::vector<restore_amendment> out;
+  for (const auto& address : *addresses) {
+    const auto all = read_state_of<Subscriptions>(from, address);
+    const auto end = read_feed_end(from, address.substr(prefix.size()));
+    if (!all || !end)
+      return tl::unexpected{all ? end.error().text + '.' : all.error()};
+    auto& events = out.emplace_back(restore_amendment{address, {}}).events;
+    for (const auto& x : all->subscriptions()) {
+      if (std::max(x.position(), x.history_end()) <= end->length)
+        continue;
+      SubscriptionEvent change;
+      change.set_name(x.name());
+      change.mutable_moved()->set_position(std::min(x.position(), end->length));
+      change.mutable_moved()->set_history_end(std::min(x.history_end(), end->length));
+      events.push_back(change.SerializeAsString());
+    }
   }
   return out;
 }
@@ -90,7 +119,8 @@ tl::expected<std::vector<std::string>, std::string> amend_restored_state(
   storage::store& restored, const restore_circumstances& how) {
   std::vector<std::string> notes;
   for (const auto& list :
-       {amendments_of_feeds(restored, how), extension<tenant_rules>().amendments(restored, how)}) {
+       {amendments_of_feeds(restored, how), amendments_of_subscriptions(restored),
+        extension<tenant_rules>().amendments(restored, how)}) {
     if (!list)
       return tl::unexpected{list.error()};
     for (const auto& change : *list) {

@@ -9,8 +9,9 @@
 
 namespace touchline::nodes {
 
-/// Gives the feeds new positions (shown_positions.hpp), and adds the application's amendments.
-/// Returns their notes. Nothing else may use the store meanwhile.
+/// Gives the feeds new positions (shown_positions.hpp), takes subscriptions back to their feeds'
+/// ends, and adds the application's amendments. Returns their notes. Nothing else may use the store
+/// meanwhile.
 tl::expected<std::vector<std::string>, std::string> amend_restored_state(
   storage::store& restored, const restore_circumstances& how);
 
