@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <csignal>
 #include <filesystem>
+#include <sstream>
 
 using namespace touchline;
 using namespace touchline::testing;
@@ -160,7 +161,12 @@ BOOST_AUTO_TEST_CASE(one_league_comes_back_beside_the_others) {
   league.out({"season", "replay", bundled, "--data-dir", league.data});
   league.back_up();
   auto events = [&](const std::string& of, const std::string& which) {
-    return league.out({"export", "-", "--league", which, "--data-dir", of});
+    // A load gives the records new positions.
+    std::istringstream lines{league.out({"export", "-", "--league", which, "--data-dir", of})};
+    auto all = json::array();
+    for (std::string line; std::getline(lines, line);)
+      all.emplace_back(json::parse(line)).erase("position");
+    return all;
   };
   const auto before = events(league.data, premier);
   const auto other = league.events(league.data);

@@ -192,8 +192,9 @@ test('it continues after a restore with another number of partitions', async () 
   for (const who of ['op', admin]) await server.signIn(who);
   assert.equal(JSON.parse(await shell('partitions', '--format', 'json')).length, 5);
   await fine('fir', 'afterwards');
-  const events = await arrived('restored', 3);
-  assert.deepEqual(reasonsIn(events), ['waiting', 'offline', 'afterwards']);
+  const events = await arrived('restored', 4);
+  const fines = events.filter(x => x.type !== 'tenant.replaced');
+  assert.deepEqual(reasonsIn(fines), ['waiting', 'offline', 'afterwards']);
   assert.deepEqual(events[0], waiting);
 });
 
