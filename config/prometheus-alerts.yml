@@ -109,6 +109,13 @@ groups:
         annotations:
           summary: "The last successful backup known to {{ $labels.instance }} is {{ $value | humanizeDuration }} old."
           description: "The node's log shows why newer backups failed. Run `touchline backup verify` to check the existing backups. See docs/operator/monitoring.md#backuptooold"
+      - alert: JobFailing
+        expr: touchline_job_failing > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The background job {{ $labels.name }} keeps failing on {{ $labels.instance }}."
+          description: "Its work is retried, but is not getting done. Run `touchline nodes` to see why. See docs/operator/monitoring.md#jobfailing"
       - alert: CertificateExpires
         expr: touchline_troubles{trouble="certificate"} > 0
         labels: {severity: ticket}

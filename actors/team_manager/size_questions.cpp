@@ -14,6 +14,10 @@ decided<TeamManagerEvent> team_manager::decide(const state& now, const LeagueSiz
 
 decided<TeamManagerEvent> team_manager::decide(const state& now, const NeighbourList& message,
                                                const header&) {
+  return decision<event>{}.answer_with(league_neighbours(now, message));
+}
+
+Neighbours league_neighbours(const TeamManagerState& now, const NeighbourList& message) {
   std::set<std::string> keys;
   std::set<std::string> grounds{message.grounds().begin(), message.grounds().end()};
   std::set<std::string> teams{message.teams().begin(), message.teams().end()};
@@ -34,7 +38,7 @@ decided<TeamManagerEvent> team_manager::decide(const state& now, const Neighbour
       keys.insert(cup.league());
   Neighbours reply;
   reply.mutable_leagues()->Add(keys.begin(), keys.end());
-  return decision<event>{}.answer_with(reply);
+  return reply;
 }
 
 } // namespace touchline::actors

@@ -31,4 +31,7 @@ std::optional<phrase> check_alias_room(const std::string& team_name, size_t pres
 /// The answer to league.size.
 LeagueSize league_size(const TeamManagerState& state, const LeagueSizeGet& question, size_t limit);
 
+/// The answer to league.neighbours.
+Neighbours league_neighbours(const TeamManagerState& now, const NeighbourList& message);
+
 } // namespace touchline::actors

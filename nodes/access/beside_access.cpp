@@ -1,9 +1,9 @@
 #include "nodes/access/beside_access.hpp"
 
-#include "actors/runtime/clock.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
-#include "touchline/options.pb.h"
+#include "nodes/cluster/cluster_node.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace touchline::nodes {
@@ -22,21 +22,32 @@ connection nodes_of(const cluster_configuration& cluster, std::uint32_t node) {
   return out;
 }
 
+connection local_socket_of(const cluster_node& node) {
+  connection out;
+  out.nodes.push_back({"127.0.0.1", node.port()});
+  return out;
+}
+
 } // namespace
 
-tl::expected<std::unique_ptr<cluster_access>, refusal> connect_beside(const configuration& config,
-                                                                      std::uint32_t node,
-                                                                      const identity_key& key,
-                                                                      const std::string& holder,
+tl::expected<std::unique_ptr<cluster_access>, refusal> connect_beside(const cluster_node& node,
+                                                                      const configuration& config,
+                                                                      std::uint32_t id,
+                                                                      const std::string& role,
                                                                       std::function<bool()> stop) {
-  auto access = connect_access(nodes_of(*config.cluster, node), config);
+  const auto key = node.key();
+  if (!key)
+    return refuse(UNAVAILABLE, "The node has not joined its cluster yet.");
+  if (node.port() == 0)
+    return refuse(UNAVAILABLE, "The server could not open its local socket. Check that it may "
+                               "listen on 127.0.0.1, and restart it.");
+  auto access
+    = connect_access(id == 0 ? local_socket_of(node) : nodes_of(*config.cluster, id), config);
   if (!access)
     return access;
   (*access)->stop_waiting_when(std::move(stop));
-  auto mint = [key, who = certificate_holder{holder, OPERATOR}] {
-    auto now = actors::system_clock().now_ms();
-    return cluster::sign_session(key, who, now + cluster::session_ms).token();
-  };
+  const auto name = role + "-of-node-" + std::to_string(std::max(id, 1U));
+  auto mint = [token = cluster::sign_node_session(*key, name).token()] { return token; };
   if (auto known = (*access)->use_tokens_of(std::move(mint)); !known)
     return tl::unexpected{known.error()};
   return access;

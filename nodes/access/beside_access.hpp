@@ -1,8 +1,7 @@
-// The way to its cluster for what runs in the process of a node.
+// How a node's own gateway and background jobs connect to its cluster.
 #pragma once
 
 #include "nodes/access/connect_access.hpp"
-#include "nodes/security/identity_key.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -11,13 +10,15 @@
 
 namespace touchline::nodes {
 
-/// Connects to the cluster of a configuration, to `node` first and then to the others, as an
-/// operator whom the audit calls `holder`: `key` is what the nodes sign with. `stop` ends whatever
-/// waits; see league_access::stop_waiting_when.
-tl::expected<std::unique_ptr<cluster_access>, refusal> connect_beside(const configuration& config,
-                                                                      std::uint32_t node,
-                                                                      const identity_key& key,
-                                                                      const std::string& holder,
+class cluster_node;
+
+/// Connects with a node's rights: to `node` first and then to the others. `id` is its id in
+/// `config`, or 0 for a single server, which is reached through its local socket. The audit log
+/// calls the user ROLE-of-node-ID. `stop` ends all waits; see league_access::stop_waiting_when.
+tl::expected<std::unique_ptr<cluster_access>, refusal> connect_beside(const cluster_node& node,
+                                                                      const configuration& config,
+                                                                      std::uint32_t id,
+                                                                      const std::string& role,
                                                                       std::function<bool()> stop);
 
 } // namespace touchline::nodes

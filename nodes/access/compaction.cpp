@@ -6,6 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <chrono>
 #include <iomanip>
 #include <sstream>
@@ -22,6 +23,8 @@ constexpr std::chrono::milliseconds compaction_poll_interval{100};
 constexpr uint64_t bulk_log_bytes = uint64_t{8} << 20;
 constexpr uint64_t bulk_records = 8'192;
 
+constexpr std::chrono::seconds compaction_retry_delay{1};
+
 std::string file_size_text(uint64_t bytes) {
   constexpr double mebibyte = 1 << 20;
   std::ostringstream out;
@@ -29,23 +32,40 @@ std::string file_size_text(uint64_t bytes) {
   return out.str();
 }
 
-/// Returns whether a node is still at work.
-bool take_statuses(const cluster::AdminReply& reply, compaction_report& report) {
-  auto is_running = false;
+void note_error(compaction_report& report, uint32_t id, const std::string& error) {
+  if (auto& node = report.nodes[id]; node.error.empty())
+    node.error = error;
+}
+
+void note_sizes(const cluster::AdminReply& reply, compaction_report& report) {
   for (const auto& status : reply.compaction().node()) {
     auto& node = report.nodes[status.node()];
     if (node.bytes_before == 0)
       node.bytes_before = status.file_bytes();
     node.bytes_after = status.file_bytes();
-    is_running = is_running || status.running();
     report.has_archived = report.has_archived && status.uses_archive();
-    if (node.error.empty() && !status.running())
-      node.error = status.error();
   }
   for (const auto id : reply.unreached())
-    if (auto& node = report.nodes[id]; node.error.empty())
-      node.error = "The node did not respond, or runs an older version. Check it and try again.";
-  return is_running;
+    note_error(report, id,
+               "The node did not respond, or runs an older version. Check it and try again.");
+}
+
+/// Starts a step on all nodes, and returns their statuses once none is at work.
+tl::expected<cluster::NodeCompactions, refusal> run_compaction_step(league_access& access,
+                                                                    cluster::Request request,
+                                                                    compaction_report& report) {
+  for (;; request.mutable_admin()->set_compact(cluster::COMPACTION_STATUS)) {
+    const auto reply = ask_node(access, request);
+    if (!reply)
+      return tl::unexpected{reply.error()};
+    note_sizes(reply->admin(), report);
+    const auto& statuses = reply->admin().compaction();
+    if (std::ranges::none_of(statuses.node(), &cluster::NodeCompaction::running))
+      return statuses;
+    if (auto why = access.failure())
+      return tl::unexpected{std::move(*why)};
+    std::this_thread::sleep_for(compaction_poll_interval);
+  }
 }
 
 } // namespace
@@ -88,16 +108,18 @@ tl::expected<compaction_report, refusal> compact_nodes(league_access& access,
   *request.mutable_who() = who;
   // Every leader must have archived before any follower copies its file.
   for (const auto step : {cluster::ARCHIVE_RECORDS, cluster::COMPACT_FILE})
-    for (request.mutable_admin()->set_compact(step);;
-         request.mutable_admin()->set_compact(cluster::COMPACTION_STATUS)) {
-      const auto reply = ask_node(access, request);
-      if (!reply)
-        return tl::unexpected{reply.error()};
-      if (!take_statuses(reply->admin(), report))
+    for (int attempt = 1;; ++attempt) {
+      request.mutable_admin()->set_compact(step);
+      const auto statuses = run_compaction_step(access, request, report);
+      if (!statuses)
+        return tl::unexpected{statuses.error()};
+      if (attempt == max_compaction_attempts
+          || std::ranges::none_of(statuses->node(), &cluster::NodeCompaction::was_interrupted)) {
+        for (const auto& status : statuses->node())
+          note_error(report, status.node(), status.error());
         break;
-      if (auto why = access.failure())
-        return tl::unexpected{std::move(*why)};
-      std::this_thread::sleep_for(compaction_poll_interval);
+      }
+      std::this_thread::sleep_for(compaction_retry_delay);
     }
   return report;
 }

@@ -12,6 +12,9 @@
 
 namespace touchline::nodes {
 
+/// A step that a change of leader interrupts is started again, up to this many times in all.
+inline constexpr int max_compaction_attempts = 10;
+
 struct compacted_node {
   /// Of the data file; 0 if the node did not say.
   uint64_t bytes_before = 0;

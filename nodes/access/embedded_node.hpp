@@ -20,6 +20,7 @@ public:
   static tl::expected<std::unique_ptr<embedded_node>, refusal> start(const configuration& config,
                                                                      bool has_door = false);
 
+  cluster_node& host() noexcept { return *node_; }
   caf::actor_system& system() noexcept { return node_->system(); }
   actors::runtime& runtime() noexcept { return node_->runtime(); }
   span_exporter* spans() noexcept { return node_->spans(); }

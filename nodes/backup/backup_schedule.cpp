@@ -29,12 +29,18 @@ std::int64_t now_ms() {
 } // namespace
 
 backup_schedule::backup_schedule(caf::actor_system& system, actors::runtime& runtime,
-                                 backup_connector connect, backup_configuration what)
+                                 backup_connector connect, backup_configuration what,
+                                 cluster::job_board* jobs)
   : system_{system},
     runtime_{runtime},
     connect_{std::move(connect)},
     what_{std::move(what)},
     started_ms_{now_ms()},
+    attempts_{system,
+              jobs,
+              {.name = "backup",
+               .first_delay_ms = patience_ms,
+               .longest_delay_ms = std::min(patience_ms, what_.every_ms)}},
     thread_{[this] { run(); }} {}
 
 backup_schedule::~backup_schedule() {
@@ -59,17 +65,20 @@ void backup_schedule::run() {
 /// The folder is read when the backup that is known is too old: another node may have made one.
 void backup_schedule::look() {
   const auto mark = erasure_mark();
-  if ((is_due() || mark != seen_mark_) && now_ms() >= patient_until_ms_) {
+  if ((is_due() || mark != seen_mark_) && attempts_.may_try()) {
     const auto done = back_up_if_due();
-    if (done)
+    if (done) {
       seen_mark_ = mark;
+      attempts_.clear();
+    }
     // Another writer is no failure: the next look finds its backup.
     if (!done && done.error().cause != backup_error::kind::other_writer && !ending_) {
-      spdlog::error("the scheduled backup to {} failed: {}", what_.folder, done.error().text);
+      attempts_.fail({}, "the scheduled backup to " + what_.folder, done.error().text);
       ++failures_;
-      patient_until_ms_ = now_ms() + std::min(patience_ms, what_.every_ms);
     }
   }
+  if (!is_due() && mark == seen_mark_)
+    attempts_.clear();
   show_metrics();
 }
 

@@ -3,6 +3,7 @@
 
 #include "actors/runtime/runtime.hpp"
 #include "nodes/access/connect_access.hpp"
+#include "nodes/access/job_retries.hpp"
 #include "nodes/backup/backup_configuration.hpp"
 #include "nodes/backup/merge_old.hpp"
 
@@ -37,7 +38,7 @@ class backup_schedule {
 public:
   /// `system` and `runtime` are the node's, and outlive it. The clock is `runtime.time()`.
   backup_schedule(caf::actor_system& system, actors::runtime& runtime, backup_connector connect,
-                  backup_configuration what);
+                  backup_configuration what, cluster::job_board* jobs);
   backup_schedule(const backup_schedule&) = delete;
   backup_schedule& operator=(const backup_schedule&) = delete;
 
@@ -63,8 +64,7 @@ private:
   /// Of the newest backup of this cluster; 0 while none is known.
   std::int64_t newest_ms_ = 0;
   const std::int64_t started_ms_;
-  /// No other attempt is made before.
-  std::int64_t patient_until_ms_ = 0;
+  job_retries attempts_;
   std::int64_t next_check_ms_ = 0;
   /// The `erasure_mark` and the cluster's erasures when the folder was last brought up to date.
   std::uint64_t seen_mark_ = 0;

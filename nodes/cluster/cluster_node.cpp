@@ -605,6 +605,10 @@ cluster_node::cluster_node()
     self_{std::make_unique<cluster::Node>()},
     life_{std::make_unique<cluster::Life>()} {}
 
+cluster::job_board& cluster_node::jobs() noexcept {
+  return *environment_->jobs;
+}
+
 bool cluster_node::wants_renewal() const {
   return environment_->wants_renewal->load();
 }

@@ -26,6 +26,7 @@
 namespace touchline::cluster {
 class clock_watch;
 class connector;
+class job_board;
 class Life;
 class Node;
 class NodeStatus;
@@ -102,6 +103,12 @@ public:
   actors::runtime& runtime() noexcept { return *runtime_; }
   const actors::runtime& runtime() const noexcept { return *runtime_; }
   storage::writer_statistics writer_statistics() const { return writer_->statistics(); }
+
+  /// Where its background jobs report that they keep failing.
+  cluster::job_board& jobs() noexcept;
+
+  /// The port that it listens on. For a node that is alone, that of its local socket, or 0.
+  uint16_t port() const noexcept { return port_; }
 
   /// Where its traces go; null for nowhere.
   span_exporter* spans() noexcept { return spans_.get(); }

@@ -2,6 +2,7 @@
 // says.
 #pragma once
 
+#include "nodes/cluster/health/job_board.hpp"
 #include "nodes/cluster/peers/node_address.hpp"
 #include "nodes/cluster/peers/peer_actor.hpp"
 #include "nodes/cluster/replicas/leader_watch.hpp"
@@ -117,6 +118,8 @@ struct node_environment {
   std::vector<std::filesystem::path> certificates;
   /// Which partitions have no leader, as far as this node sees.
   std::shared_ptr<leader_watch> leaders;
+  /// The background jobs that keep failing.
+  std::shared_ptr<job_board> jobs = std::make_shared<job_board>();
   /// For the status.
   std::function<void(NodeStatus&)> describe;
   /// At every tick.

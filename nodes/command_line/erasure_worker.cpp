@@ -7,8 +7,6 @@
 #include <caf/actor_system.hpp>
 #include <caf/telemetry/metric_registry.hpp>
 
-#include <spdlog/spdlog.h>
-
 #include <chrono>
 #include <utility>
 
@@ -17,7 +15,6 @@ namespace touchline::nodes {
 namespace {
 
 constexpr std::chrono::milliseconds erasure_look_interval{250};
-constexpr int64_t erasure_retry_ms = 5'000;
 
 } // namespace
 
@@ -25,9 +22,12 @@ erasure_worker::erasure_worker(task_host host)
   : host_{std::move(host)},
     pending_{host_.system.metrics().gauge_singleton("touchline", "erasures-pending",
                                                     "Erasures that are not complete.")},
-    failures_{host_.system.metrics().counter_singleton(
-      "touchline", "erasure-failures", "Failed attempts to erase people, which will be retried.",
-      "1", true)},
+    retries_{host_.system,
+             host_.jobs,
+             {.name = "erasure",
+              .failures = host_.system.metrics().counter_singleton(
+                "touchline", "erasure-failures",
+                "Failed attempts to erase people, which will be retried.", "1", true)}},
     thread_{erasure_look_interval, [this] { look(); }} {}
 
 void erasure_worker::look() {
@@ -36,15 +36,17 @@ void erasure_worker::look() {
   const auto& store = host_.runtime.store();
   if (!routes.here(routes.index_of(address)) || !routes.suspension().empty()) {
     pending_->value(0);
+    retries_.clear();
     return;
   }
   const auto position = store.last_position(address).value_or(0);
-  if (position == idle_position_ || actors::system_clock().steady_ms() < retry_ms_)
+  if (position == idle_position_ || !retries_.may_try())
     return;
   const auto queue = read_state_of<Erasures>(store, address);
   pending_->value(queue ? queue->pending_size() : 0);
   if (queue && queue->pending().empty()) {
     idle_position_ = position;
+    retries_.clear();
     return;
   }
   const auto stop = [this] { return thread_.is_ending(); };
@@ -52,11 +54,8 @@ void erasure_worker::look() {
     = host_.connect(stop).and_then([&stop](const std::shared_ptr<league_access>& access) {
         return finish_erasures(*access, stop);
       });
-  if (done || thread_.is_ending())
-    return;
-  retry_ms_ = actors::system_clock().steady_ms() + erasure_retry_ms;
-  failures_->inc();
-  spdlog::warn("an erasure will be retried: {}", done.error().text);
+  if (!thread_.is_ending())
+    retries_.record({}, "an erasure", done);
 }
 
 } // namespace touchline::nodes

@@ -4,7 +4,6 @@
 #include "nodes/access/periodic_thread.hpp"
 #include "nodes/command_line/background_tasks.hpp"
 
-#include <caf/telemetry/counter.hpp>
 #include <caf/telemetry/int_gauge.hpp>
 
 #include <cstdint>
@@ -21,10 +20,9 @@ private:
 
   task_host host_;
   caf::telemetry::int_gauge* pending_;
-  caf::telemetry::int_counter* failures_;
+  job_retries retries_;
   /// The queue's position when it was last found empty.
   uint64_t idle_position_ = 0;
-  int64_t retry_ms_ = 0;
   periodic_thread thread_;
 };
 

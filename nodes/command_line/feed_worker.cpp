@@ -7,8 +7,6 @@
 #include <caf/actor_system.hpp>
 #include <caf/telemetry/metric_registry.hpp>
 
-#include <spdlog/spdlog.h>
-
 #include <algorithm>
 #include <chrono>
 
@@ -17,6 +15,7 @@ namespace touchline::nodes {
 namespace {
 
 constexpr std::chrono::milliseconds feed_look_interval{250};
+constexpr int64_t longest_feed_retry_ms = 2'000;
 
 } // namespace
 
@@ -24,29 +23,32 @@ feed_worker::feed_worker(task_host host)
   : host_{std::move(host)},
     scans_{host_.system.metrics().counter_singleton(
       "touchline", "feed-scans", "Scans of the store that brought feeds up to date.", "1", true)},
-    failures_{host_.system.metrics().counter_singleton(
-      "touchline", "feed-failures", "Failed attempts to extend feeds, which will be retried.", "1",
-      true)},
+    retries_{host_.system,
+             host_.jobs,
+             {.name = "feeds",
+              .first_delay_ms = feed_look_interval.count(),
+              .longest_delay_ms = longest_feed_retry_ms,
+              .failures = host_.system.metrics().counter_singleton(
+                "touchline", "feed-failures",
+                "Failed attempts to extend feeds, which will be retried.", "1", true)}},
     full_feeds_{host_.system.metrics().gauge_singleton(
       "touchline", "feeds-full", "Feeds that have reached their limit of entities.")},
     thread_{feed_look_interval, [this] { look(); }} {}
 
 void feed_worker::look() {
   if (!has_work()) {
+    retries_.clear();
     if (collector_) {
       collector_.reset();
       show_lags();
     }
     return;
   }
+  if (!retries_.may_try())
+    return;
   const auto done = collect();
-  if (done) {
-    last_failure_.clear();
-  } else if (!thread_.is_ending()) {
-    failures_->inc();
-    if (std::exchange(last_failure_, done.error().text) != done.error().text)
-      spdlog::warn("subscriptions are delayed: {}", done.error().text);
-  }
+  if (!thread_.is_ending())
+    retries_.record({}, "collecting events for subscriptions", done);
 }
 
 bool feed_worker::has_work() {

@@ -36,7 +36,7 @@ private:
 
   const task_host host_;
   caf::telemetry::int_counter* scans_;
-  caf::telemetry::int_counter* failures_;
+  job_retries retries_;
   caf::telemetry::int_gauge* full_feeds_;
   /// By feed and name.
   std::map<std::pair<std::string, std::string>, caf::telemetry::int_gauge*> lags_;
@@ -44,8 +44,6 @@ private:
   /// The position of its stream at which `wanted_` was read.
   uint64_t wanted_position_ = 0;
   std::optional<feed_collector> collector_;
-  /// Logged once, not at every attempt.
-  std::string last_failure_;
   periodic_thread thread_;
 };
 

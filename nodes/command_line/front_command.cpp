@@ -2,12 +2,10 @@
 
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/embedded_access.hpp"
-#include "nodes/application/installed_application.hpp"
-#include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/command_line/key_wait.hpp"
-#include "nodes/command_line/runtime_tasks.hpp"
+#include "nodes/command_line/node_tasks.hpp"
 #include "nodes/configuration/log_settings.hpp"
 #include "nodes/front/front.hpp"
 #include "nodes/telemetry/log_exporter.hpp"
@@ -33,15 +31,23 @@ struct front_arguments {
   bool public_reads = false;
 };
 
+/// The sections of the configuration that only a server reads.
+struct single_server_settings {
+  front_configuration gateway;
+  std::optional<nodes::backup_configuration> backups;
+};
+
 /// What the file says, and over it what the command line says.
-tl::expected<front_configuration, std::string> read_for(const front_arguments& args,
-                                                        const std::string& config_file) {
+tl::expected<single_server_settings, std::string> read_for(const front_arguments& args,
+                                                           const std::string& config_file) {
   front_configuration out;
+  std::optional<nodes::backup_configuration> backups;
   if (!config_file.empty()) {
     auto file = nodes::settings_file::read(config_file);
     if (!file)
       return tl::unexpected{"Cannot read the configuration file " + config_file + "."};
     out = read_front_or(*file, {});
+    backups = nodes::read_backup(*file);
     if (auto wrong = file->first_problem())
       return tl::unexpected{*wrong};
   }
@@ -59,10 +65,11 @@ tl::expected<front_configuration, std::string> read_for(const front_arguments& a
   out.public_reads |= args.public_reads;
   if (auto wrong = check_exposure(out))
     return tl::unexpected{*wrong};
-  return out;
+  return single_server_settings{std::move(out), std::move(backups)};
 }
 
-int serve(const nodes::common_options& options, const front_configuration& config) {
+int serve(const nodes::common_options& options, const single_server_settings& settings) {
+  const auto& config = settings.gateway;
   front* served = nullptr;
   const nodes::end_signals signals{[&served] {
     if (auto wrong = nodes::reopen_log(); !wrong.empty())
@@ -87,18 +94,13 @@ int serve(const nodes::common_options& options, const front_configuration& confi
   auto key = (*league)->key();
   if (!key)
     return nodes::fail(key.error().text);
-  auto running = front::start(
-    **league, *key, config, {.traces = {(*league)->node().spans(), options.config.tracing.ratio}});
+  auto& node = (*league)->node().host();
+  auto running
+    = front::start(**league, *key, config,
+                   {.traces = {node.spans(), options.config.tracing.ratio}, .jobs = &node.jobs()});
   if (!running)
     return nodes::fail(running.error().text);
-  const nodes::task_host host{
-    (*league)->system(), (*league)->node().runtime(), [key = *key] { return std::optional{key}; },
-    [&league](const std::function<bool()>&) {
-      // The pointer owns nothing: the node outlives its tasks.
-      return std::shared_ptr<nodes::league_access>{std::shared_ptr<void>{}, league->get()};
-    }};
-  auto tasks = nodes::extension<nodes::background_tasks>().start(options.config, host);
-  std::optional<nodes::runtime_tasks> own_tasks{host};
+  std::optional<nodes::node_tasks> tasks{std::in_place, node, options.config, 0, settings.backups};
   served = running->get();
   spdlog::info("serving http{}://{}", config.server.certificate.empty() ? "" : "s",
                to_string(config.server.listen));
@@ -121,7 +123,6 @@ int serve(const nodes::common_options& options, const front_configuration& confi
       return nodes::fail(why->text);
   }
   spdlog::info("shutting down after the requests in progress");
-  own_tasks.reset();
   tasks.reset();
   if (!(*running)->drain())
     spdlog::warn("exiting before some clients have received their responses");

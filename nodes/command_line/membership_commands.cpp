@@ -96,7 +96,11 @@ int confirm_finished_upgrade(league_access& access, const std::string& result) {
 } // namespace
 
 int print_nodes(const common_options& options) {
-  auto access = connect(options);
+  auto through = options;
+  // A single server reports its troubles through its local socket.
+  if (!through.connect)
+    through.connect = find_door(options.config);
+  auto access = connect(through);
   if (!access)
     return fail(access.error());
   auto found = read_statuses(**access);

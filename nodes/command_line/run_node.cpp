@@ -2,14 +2,11 @@
 
 #include "actors/runtime/clock.hpp"
 #include "nodes/access/beside_access.hpp"
-#include "nodes/application/installed_application.hpp"
-#include "nodes/backup/backup_schedule.hpp"
 #include "nodes/cluster/cluster_node.hpp"
-#include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/end_signals.hpp"
 #include "nodes/command_line/key_wait.hpp"
-#include "nodes/command_line/runtime_tasks.hpp"
+#include "nodes/command_line/node_tasks.hpp"
 #include "nodes/command_line/service_notice.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/configuration/log_settings.hpp"
@@ -53,27 +50,14 @@ void read_anew(const cluster_configuration& cluster, uint32_t id,
   spdlog::info("reopened the log file and reloaded the certificates");
 }
 
-/// A connection to the node's own cluster. The audit log calls its user ROLE-of-node-ID.
-tl::expected<std::shared_ptr<league_access>, refusal> connect_as(
-  const std::string& role, const cluster_node_options& options, cluster_node& node,
-  std::function<bool()> stop) {
-  const auto key = node.key();
-  if (!key)
-    return tl::unexpected{refusal{UNAVAILABLE, "The node has not joined its cluster yet."}};
-  auto opened = connect_beside(options.config, options.id, *key,
-                               role + "-of-node-" + std::to_string(options.id), std::move(stop));
-  if (!opened)
-    return tl::unexpected{opened.error()};
-  return std::shared_ptr<league_access>{std::move(*opened)};
-}
-
 /// What the whole cluster has stored, through a connection that lives as long as it is read.
 whole_store_opener::result_type connect_to_store(const cluster_node_options& options,
                                                  cluster_node& node, std::function<bool()> stop) {
-  const auto access = connect_as("reader", options, node, std::move(stop));
-  if (!access)
-    return tl::unexpected{access.error()};
-  return std::shared_ptr<const storage::store>{*access, &(*access)->store()};
+  auto opened = connect_beside(node, options.config, options.id, "reader", std::move(stop));
+  if (!opened)
+    return tl::unexpected{opened.error()};
+  const std::shared_ptr<league_access> access{std::move(*opened)};
+  return std::shared_ptr<const storage::store>{access, &access->store()};
 }
 
 /// A service is ready when its front serves, or after this time: without a majority of its cluster
@@ -114,24 +98,8 @@ std::variant<int, restart> run_once(const cluster_node_setup& setup,
     return 0;
   std::shared_ptr<companion> beside = options.beside ? options.beside(**node) : nullptr;
   served = beside;
-  const task_host host{(*node)->system(), (*node)->runtime(), [&node] { return (*node)->key(); },
-                       [&](std::function<bool()> stop) {
-                         return connect_as("tasks", options, **node, std::move(stop));
-                       }};
-  auto tasks = extension<background_tasks>().start(options.config, host);
-  std::optional<runtime_tasks> own_tasks{host};
-  std::optional<backup_schedule> backups;
-  if (options.backups)
-    backups.emplace(
-      (*node)->system(), (*node)->runtime(),
-      [&](std::function<bool()> stop) -> backup_connector::result_type {
-        const auto key = (*node)->key();
-        if (!key)
-          return nullptr;
-        return connect_beside(options.config, options.id, *key,
-                              "backups-of-node-" + std::to_string(options.id), std::move(stop));
-      },
-      *options.backups);
+  std::optional<node_tasks> tasks{std::in_place, **node, options.config, options.id,
+                                  options.backups};
   constexpr int step_ms = 200;
   const auto patient_until_ms = actors::system_clock().steady_ms() + front_patience_ms;
   while (!signals.wait(step_ms)) {
@@ -149,8 +117,6 @@ std::variant<int, restart> run_once(const cluster_node_setup& setup,
                  !(*node)->is_stalled());
   }
   manager.stopping();
-  backups.reset();
-  own_tasks.reset();
   tasks.reset();
   if (beside)
     beside->drain();

@@ -77,8 +77,7 @@ private:
     if (!key)
       return false;
     auto league
-      = nodes::connect_beside(config_, node_, *key, "front-of-node-" + std::to_string(node_),
-                              [this] { return ending_.load(); });
+      = nodes::connect_beside(beside_, config_, node_, "front", [this] { return ending_.load(); });
     if (!league) {
       spdlog::debug("the HTTP gateway cannot reach the cluster yet: {}", league.error().text);
       return false;
@@ -89,7 +88,8 @@ private:
                                {beside_.spans(), config_.tracing.ratio},
                                [&node = beside_] { return node.is_stalled(); },
                                [&node = beside_] { return node.may_serve(); },
-                               beside_.replica_reads()});
+                               beside_.replica_reads(),
+                               &beside_.jobs()});
     if (!front) {
       if (std::exchange(last_failure_, front.error().text) != front.error().text)
         spdlog::error("the HTTP gateway failed to start: {}", front.error().text);

@@ -10,6 +10,7 @@
 #include <memory>
 
 namespace touchline::cluster {
+class job_board;
 struct replica_reads;
 } // namespace touchline::cluster
 
@@ -30,6 +31,8 @@ struct front_surroundings {
   std::function<bool()> may_serve = {};
   /// Null without a node of a cluster.
   std::shared_ptr<const cluster::replica_reads> replicas = {};
+  /// Where the gateway reports that it cannot run webhooks; null without a node.
+  cluster::job_board* jobs = nullptr;
 
   bool is_held_back() const { return may_serve && !may_serve(); }
 };

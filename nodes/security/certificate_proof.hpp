@@ -28,6 +28,8 @@ struct certificate_holder {
   std::string name;
   /// Of the organisational unit, as the command line calls roles; ROLE_UNSPECIFIED without one.
   Role role = ROLE_UNSPECIFIED;
+  /// A node's own gateway or background jobs. No certificate confers this.
+  bool is_node = false;
 };
 
 /// Who signed the challenge: UNAUTHENTICATED unless `certificate` (PEM) is of the authority, of the

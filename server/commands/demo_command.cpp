@@ -2,7 +2,7 @@
 
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/command_line/end_signals.hpp"
-#include "nodes/command_line/runtime_tasks.hpp"
+#include "nodes/command_line/node_tasks.hpp"
 #include "nodes/front/front.hpp"
 #include "server/demo/demo_league.hpp"
 #include "server/demo/demo_teams.hpp"
@@ -35,7 +35,7 @@ int serve_demo(const std::filesystem::path& directory, front::front_configuratio
   spdlog::set_level(spdlog::level::warn);
   configuration config;
   config.data_directory = directory;
-  const auto league = embedded_access::start(config);
+  const auto league = embedded_access::start(config, true);
   if (!league)
     return fail(league.error().text);
   const auto key = (*league)->key();
@@ -44,15 +44,11 @@ int serve_demo(const std::filesystem::path& directory, front::front_configuratio
   const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
   if (const auto created = demo::create_league(**league, *key, today); !created)
     return fail("The demo league could not be created. " + created.error().text);
-  const auto served = front::front::start(**league, *key, page);
+  auto& node = (*league)->node().host();
+  const auto served = front::front::start(**league, *key, page, {.jobs = &node.jobs()});
   if (!served)
     return fail(served.error().text + " Choose another address with --listen HOST:PORT.");
-  const runtime_tasks own_tasks{task_host{
-    (*league)->system(), (*league)->node().runtime(), [key = *key] { return std::optional{key}; },
-    [&league](const std::function<bool()>&) {
-      // The pointer owns nothing: the node outlives the worker.
-      return std::shared_ptr<league_access>{std::shared_ptr<void>{}, league->get()};
-    }}};
+  const node_tasks tasks{node, config, 0, std::nullopt};
   page.server.listen.port = (*served)->port();
   print_demo_address(to_string(page.server.listen));
   constexpr int step_ms = 200;

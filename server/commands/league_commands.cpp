@@ -74,7 +74,8 @@ public:
     tasks->deleter.emplace(host);
     tasks->retention.emplace(host);
     if (const auto& settings = league_settings_of(config).mail)
-      tasks->sender.emplace(mail::sender_surroundings{host.system, host.runtime, host.key},
+      tasks->sender.emplace(mail::sender_surroundings{host.system, host.runtime, host.key,
+                                                      &host.runtime.time(), host.jobs},
                             *settings);
     return tasks;
   }

@@ -12,14 +12,15 @@
 #include <caf/telemetry/metric_registry.hpp>
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
 #include <chrono>
+#include <utility>
 
 namespace touchline::nodes {
 
 namespace {
 
 constexpr std::chrono::milliseconds deletion_look_interval{500};
-constexpr int64_t deletion_retry_ms = 5'000;
 constexpr int64_t deletion_command_timeout_ms = 5'000;
 
 tl::expected<League, refusal> league_described(actors::client& client, const std::string& pyramid) {
@@ -68,15 +69,18 @@ tl::expected<LeagueDeletion, refusal> end_grace_period(actors::client& client,
 
 } // namespace
 
-league_deleter::league_deleter(task_host host, const actors::clock& time)
+league_deleter::league_deleter(task_host host)
   : host_{std::move(host)},
-    time_{time},
+    time_{host_.runtime.time()},
     deleted_{host_.system.metrics().counter_singleton(
       "touchline", "leagues-deleted", "Leagues that were deleted after their grace period.", "1",
       true)},
-    failures_{host_.system.metrics().counter_singleton(
-      "touchline", "league-deletion-failures",
-      "Failed attempts to delete a league, which will be retried.", "1", true)},
+    retries_{host_.system,
+             host_.jobs,
+             {.name = "deletion",
+              .failures = host_.system.metrics().counter_singleton(
+                "touchline", "league-deletion-failures",
+                "Failed attempts to delete a league, which will be retried.", "1", true)}},
     client_{
       host_.system, host_.runtime.routes(), time_, {.deadline_ms = deletion_command_timeout_ms}},
     thread_{deletion_look_interval, [this] { look(); }} {}
@@ -91,41 +95,46 @@ void league_deleter::look() {
   if (!host_.runtime.routes().suspension().empty())
     return;
   std::erase_if(known_, [this](const auto& x) { return !is_here(x.first); });
+  retries_.clear_if([this](const auto& address) { return !address.empty() && !is_here(address); });
+  if (!retries_.may_try())
+    return;
   const auto addresses
     = addresses_with(host_.runtime.store(), std::string{actors::league_deletion::kind} + '/');
-  if (!addresses)
+  if (!addresses) {
+    retries_.fail({}, "listing the requests for deletion", addresses.error());
     return;
-  for (const auto& address : *addresses)
-    if (is_here(address) && !thread_.is_ending())
-      look_at(address);
+  }
+  retries_.clear_if([&addresses](const auto& x) { return std::ranges::count(*addresses, x) == 0; });
+  for (const auto& address : *addresses) {
+    if (!is_here(address) || !retries_.may_try(address))
+      continue;
+    const auto pyramid = address.substr(address.find('/') + 1);
+    const auto done = look_at(address, pyramid);
+    if (thread_.is_ending())
+      return;
+    retries_.record(address, "the deletion of " + pyramid, done);
+  }
 }
 
-void league_deleter::look_at(const std::string& address) {
-  const auto pyramid = address.substr(address.find('/') + 1);
+tl::expected<void, refusal> league_deleter::look_at(const std::string& address,
+                                                    const std::string& pyramid) {
   auto& known = known_[address];
   const auto position = host_.runtime.store().last_position(address).value_or(0);
   if (position != known.position) {
     DeletionGet question;
     question.set_pyramid(pyramid);
     auto request = ask_entity<LeagueDeletion>(client_, std::move(question));
-    if (!request)
-      return;
-    known.position = position;
-    known.request = std::move(*request);
+    if (!request && request.error().code != NOT_FOUND)
+      return tl::unexpected{std::move(request.error())};
+    known = {position, request.value_or(LeagueDeletion{})};
   }
   const auto is_due = known.request.stage() == GRACE_PERIOD
-                        ? time_.now_ms() >= known.request.due_ms()
+                        ? time_.read().earliest_ms() >= known.request.due_ms()
                         : known.request.stage() != NO_DELETION;
-  if (!is_due || time_.steady_ms() < known.retry_ms)
-    return;
-  const auto done = carry_out(pyramid, known.request);
-  // The store can lag behind the entity, so the entity is asked again.
-  known = {};
-  if (done || thread_.is_ending())
-    return;
-  known.retry_ms = time_.steady_ms() + deletion_retry_ms;
-  failures_->inc();
-  spdlog::warn("the deletion of {} will be retried: {}", pyramid, done.error().text);
+  if (!is_due)
+    return {};
+  // The store can lag behind the entity, so the entity is asked again afterwards.
+  return carry_out(pyramid, std::exchange(known, {}).request);
 }
 
 tl::expected<void, refusal> league_deleter::carry_out(const std::string& pyramid,

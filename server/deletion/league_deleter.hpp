@@ -17,19 +17,17 @@ namespace touchline::nodes {
 /// Works for as long as it lives, on a thread of its own, one league at a time.
 class league_deleter {
 public:
-  explicit league_deleter(task_host host, const actors::clock& time = actors::system_clock());
+  explicit league_deleter(task_host host);
 
 private:
   /// A request as of a position of its stream.
   struct known_request {
     uint64_t position = 0;
     LeagueDeletion request;
-    /// After a failure: when to try again.
-    int64_t retry_ms = 0;
   };
 
   void look();
-  void look_at(const std::string& address);
+  tl::expected<void, refusal> look_at(const std::string& address, const std::string& pyramid);
   tl::expected<void, refusal> carry_out(const std::string& pyramid, LeagueDeletion request);
   tl::expected<void, refusal> do_stage(const LeagueDeletion& request, league_access& access);
   bool is_here(const std::string& address) const;
@@ -37,7 +35,8 @@ private:
   const task_host host_;
   const actors::clock& time_;
   caf::telemetry::int_counter* deleted_;
-  caf::telemetry::int_counter* failures_;
+  /// Its subjects are the requests' addresses.
+  job_retries retries_;
   /// By address. Only the thread uses it.
   std::map<std::string, known_request> known_;
   actors::client client_;

@@ -14,6 +14,7 @@
 #include "nodes/records/stored_state.hpp"
 #include "server/seasons/optional_reads.hpp"
 #include "server/seasons/schedule_phrases.hpp"
+#include "server/seasons/team_manager_reads.hpp"
 
 #include <algorithm>
 #include <map>
@@ -100,21 +101,12 @@ struct league_additions {
   std::map<std::string, std::vector<const season_update*>> seasons;
 };
 
-/// A cluster does not take league.size until its upgrade is finished, or from an account. The same
-/// answer is then worked out from the store, at a cost that grows with the league.
 tl::expected<LeagueSize, refusal> ask_league_size(league_access& access,
                                                   const LeagueSizeGet& question) {
   auto size = season_client{access}.read<LeagueSize>(question);
   if (size || (size.error().code != UNSUPPORTED && size.error().code != FORBIDDEN))
     return size;
-  const auto address = "team-manager/" + question.league();
-  front::wait_for_records(access, address);
-  const auto state = read_state_of<actors::TeamManagerState>(access.store(), address);
-  if (!state)
-    return refuse(UNAVAILABLE, league_unreadable());
-  return actors::league_size(*state, question,
-                             size.error().code == UNSUPPORTED ? actors::max_unindexed_teams
-                                                              : actors::max_known_teams);
+  return stored_league_size(access, question);
 }
 
 tl::expected<LeagueSize, refusal> read_league_size(league_access& access,

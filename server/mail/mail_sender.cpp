@@ -46,6 +46,11 @@ mail_sender::mail_sender(sender_surroundings around, nodes::mail_settings settin
     put_off_{around_.system.metrics().counter_singleton(
       "touchline", "mail-put-off", "Failed attempts to send an email that will be retried.", "1",
       true)},
+    retries_{
+      around_.system,
+      around_.jobs,
+      {.name = "email", .first_delay_ms = first_quiet_ms, .longest_delay_ms = longest_quiet_ms},
+      *around_.time},
     thread_{[this] { run(); }} {}
 
 mail_sender::~mail_sender() {
@@ -96,17 +101,22 @@ bool mail_sender::is_here(const std::string& address) const {
 
 void mail_sender::look(actors::client& client) {
   // Decided once, so that the first queue cannot take every attempt from the others.
-  const bool sends = may_send();
+  const bool may_send = retries_.may_try();
   std::erase_if(seen_, [this](const auto& x) { return !is_here(x.first); });
   for (const auto& address : changes_.take())
     seen_[address].is_stale = true;
   for (auto& [address, queue] : seen_)
-    if (is_here(address) && has_due(address, queue, client) && sends)
+    if (is_here(address) && retries_.may_try(address) && has_due(address, queue, client)
+        && may_send)
       send_due(address.substr(manager_prefix.size()), client);
   std::erase_if(seen_, [](const auto& x) {
     const auto& queue = x.second;
     return !queue.is_stale && queue.next_ms == 0 && queue.waiting == 0 && queue.failed == 0
            && !queue.paused;
+  });
+  retries_.clear_if([this](const std::string& subject) {
+    const auto has_mail = [](const auto& x) { return x.second.is_stale || x.second.waiting > 0; };
+    return subject.empty() ? std::ranges::none_of(seen_, has_mail) : !seen_.contains(subject);
   });
   show_waiting();
 }
@@ -120,8 +130,11 @@ bool mail_sender::has_due(const std::string& address, manager_view& seen, actors
     get.set_pyramid(address.substr(manager_prefix.size()));
     const auto reply = client.ask("mail/look", get);
     Mail mail;
-    if (reply.code != NOT_FOUND && (!reply.ok() || !mail.ParseFromString(reply.body)))
+    if (reply.code != NOT_FOUND && (!reply.ok() || !mail.ParseFromString(reply.body))) {
+      retries_.fail(address, "reading the email queue of " + get.pyramid(), reply.text.text());
       return false;
+    }
+    retries_.clear(address);
     if (mail.has_pause() && !seen.paused)
       spdlog::warn("the email queue of {} is paused and its emails are kept: {}", get.pyramid(),
                    mail.pause().reason());
@@ -166,12 +179,18 @@ void mail_sender::send_due(const std::string& pyramid, actors::client& client) {
   take.set_lease_ms(settings_.timeout_ms + lease_margin_ms);
   do {
     const auto reply = client.ask(nodes::random_hex(id_bytes), take);
+    // NOT_FOUND means that no email is due.
+    if (const auto address = std::string{manager_prefix} + pyramid;
+        reply.ok() || reply.code == NOT_FOUND)
+      retries_.clear(address);
+    else
+      retries_.fail(address, "taking an email of " + pyramid, reply.text.text());
     MailLetter what;
     if (!reply.ok() || !what.ParseFromString(reply.body))
       return;
     if (!report(send_one(pyramid, what, writer, to), client))
       return;
-  } while (may_send() && pause(minute_ms / settings_.letters_per_minute));
+  } while (retries_.may_try() && pause(minute_ms / settings_.letters_per_minute));
 }
 
 MailReport mail_sender::send_one(const std::string& pyramid, const MailLetter& what,
@@ -208,7 +227,7 @@ MailReport mail_sender::send_one(const std::string& pyramid, const MailLetter& w
 void mail_sender::note(const MailLetter& what, const handover& outcome) {
   if (outcome.outcome == DELIVERED) {
     delivered_->inc();
-    if (std::exchange(patience_ms_, 0) != 0)
+    if (retries_.clear())
       spdlog::info("the mail server {} is accepting email again", settings_.server);
     return;
   }
@@ -225,10 +244,7 @@ void mail_sender::note(const MailLetter& what, const handover& outcome) {
                 excerpt(what.account()), outcome.reason);
     return;
   }
-  if (patience_ms_ == 0)
-    spdlog::warn("sending email failed and will be retried: {}", outcome.reason);
-  patience_ms_ = std::clamp(2 * patience_ms_, first_quiet_ms, longest_quiet_ms);
-  quiet_until_ms_ = now_ms() + patience_ms_;
+  retries_.fail({}, "sending email", outcome.reason);
 }
 
 /// Under one id until it is recorded: nobody else may send the letter again. False when the process

@@ -6,6 +6,7 @@
 #include "actors/runtime/client.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "messages/mail.hpp"
+#include "nodes/access/job_retries.hpp"
 #include "nodes/cluster/admin/changed_entities.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "server/mail/letter_writer.hpp"
@@ -35,6 +36,8 @@ struct sender_surroundings {
   std::function<std::optional<nodes::identity_key>()> key;
   /// What time it is for letters.
   const actors::clock* time = &actors::system_clock();
+  /// Where it reports that it keeps failing; null for nowhere.
+  cluster::job_board* jobs = nullptr;
 };
 
 /// Sends as long as it lives, on a thread of its own.
@@ -74,7 +77,6 @@ private:
   bool pause(int64_t ms);
   bool is_over();
   int64_t now_ms() const { return around_.time->now_ms(); }
-  bool may_send() const { return is_due_or_misdated(quiet_until_ms_, now_ms(), patience_ms_); }
 
   const sender_surroundings around_;
   const nodes::mail_settings settings_;
@@ -83,11 +85,10 @@ private:
   caf::telemetry::int_counter* refused_;
   caf::telemetry::int_counter* put_off_;
   std::optional<nodes::identity_key> key_;
-  /// The queues that are not empty, by address. The thread's alone, as are the next two.
+  /// The queues that are not empty, by address. Only the thread uses it.
   std::map<std::string, manager_view> seen_;
-  /// How long to leave a server alone that takes nothing, and until when; 0 while it takes letters.
-  int64_t patience_ms_ = 0;
-  int64_t quiet_until_ms_ = 0;
+  /// The empty subject is the mail server, and the others are the queues' addresses.
+  nodes::job_retries retries_;
   std::mutex mutex_;
   std::condition_variable ending_came_;
   bool ending_ = false;

@@ -57,8 +57,9 @@ private:
     const auto departed = departed_people(background_store_of(access_), directory_);
     if (!departed)
       return tl::unexpected{departed.error()};
+    const auto reached_ms = time_.read().earliest_ms();
     for (const auto* who : *departed) {
-      if (actors::retention_notice_ms(who->left_ms, review_.months()) > time_.now_ms())
+      if (actors::retention_notice_ms(who->left_ms, review_.months()) > reached_ms)
         continue;
       if (review_.people_size() == actors::max_reviewed_people) {
         review_.set_omitted(review_.omitted() + 1);

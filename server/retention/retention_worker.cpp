@@ -9,7 +9,6 @@
 #include <caf/telemetry/metric_registry.hpp>
 #include <spdlog/spdlog.h>
 
-#include <algorithm>
 #include <chrono>
 
 namespace touchline::nodes {
@@ -18,7 +17,6 @@ namespace {
 
 constexpr std::chrono::milliseconds retention_look_interval{250};
 constexpr int64_t retention_command_timeout_ms = 5'000;
-constexpr int64_t first_retention_retry_ms = 1'000;
 constexpr int64_t longest_retention_retry_ms = int64_t{60} * 60'000;
 
 } // namespace
@@ -29,10 +27,14 @@ retention_worker::retention_worker(task_host host, const actors::clock& time)
     erased_{host_.system.metrics().counter_singleton(
       "touchline", "retention-erasures", "People who were erased after their retention period.",
       "1", true)},
-    failures_{host_.system.metrics().counter_singleton(
-      "touchline", "retention-failures",
-      "Failed retention checks and releases of deleted accounts, which will be retried.", "1",
-      true)},
+    retries_{host_.system,
+             host_.jobs,
+             {.name = "retention",
+              .longest_delay_ms = longest_retention_retry_ms,
+              .failures = host_.system.metrics().counter_singleton(
+                "touchline", "retention-failures",
+                "Failed retention checks and releases of deleted accounts, which will be retried.",
+                "1", true)}},
     changes_{host_.runtime, std::string{actors::retention::kind}},
     client_{
       host_.system, host_.runtime.routes(), time_, {.deadline_ms = retention_command_timeout_ms}},
@@ -42,41 +44,42 @@ void retention_worker::look() {
   if (!host_.runtime.routes().suspension().empty())
     return;
   const auto& routes = host_.runtime.routes();
-  // A failed visit can have changed the entity itself, so a change does not end its backoff.
   for (const auto& address : changes_.take())
-    if (auto& next = visits_[address]; next.backoff_ms == 0)
-      next.due_ms = 0;
-  std::erase_if(visits_, [&](auto& entry) { return !routes.here(routes.index_of(entry.first)); });
-  for (auto at = visits_.begin(); at != visits_.end() && !thread_.is_ending();) {
-    auto& [address, next] = *at;
-    if (next.due_ms > time_.now_ms()) {
-      ++at;
+    visits_[address].is_stale = true;
+  std::erase_if(visits_, [&routes](const auto& entry) {
+    const auto& [address, next] = entry;
+    return !routes.here(routes.index_of(address)) || (!next.is_stale && next.check_ms == 0);
+  });
+  retries_.clear_if([this](const auto& address) { return !visits_.contains(address); });
+  for (auto& [address, next] : visits_) {
+    if (!(next.is_stale || is_check_due(next.check_ms)) || !retries_.may_try(address))
       continue;
-    }
     const auto pyramid = address.substr(address.find('/') + 1);
-    const auto due_ms = visit(pyramid);
-    if (due_ms) {
-      next = {*due_ms};
-    } else if (!thread_.is_ending()) {
-      next.backoff_ms
-        = std::clamp(2 * next.backoff_ms, first_retention_retry_ms, longest_retention_retry_ms);
-      next.due_ms = time_.now_ms() + next.backoff_ms;
-      failures_->inc();
-      spdlog::warn("the retention check of {} will be retried: {}", pyramid, due_ms.error().text);
-    }
-    at = due_ms == 0 ? visits_.erase(at) : std::next(at);
+    const auto visited = visit(pyramid);
+    if (thread_.is_ending())
+      return;
+    retries_.record(address, "the retention check of " + pyramid, visited);
+    next = visited.value_or(next_visit{});
   }
 }
 
-tl::expected<int64_t, refusal> retention_worker::visit(const std::string& pyramid) {
+/// A check gives notice and erases people, so it waits while the clock is in doubt.
+bool retention_worker::is_check_due(int64_t check_ms) const {
+  const auto time = time_.read();
+  return !time.doubt.is_doubted()
+         && is_due_or_misdated(check_ms, time.now_ms, actors::retention_day_ms);
+}
+
+tl::expected<retention_worker::next_visit, refusal> retention_worker::visit(
+  const std::string& pyramid) {
   RetentionGet question;
   question.set_pyramid(pyramid);
   const auto league = ask_entity<Retention>(client_, std::move(question));
   if (!league)
     return tl::unexpected{league.error()};
-  const auto is_due = league->months() > 0 && league->next_check_ms() <= time_.now_ms();
+  const auto is_due = league->months() > 0 && is_check_due(league->next_check_ms());
   if (!is_due && league->deleted_accounts().empty())
-    return league->next_check_ms();
+    return next_visit{false, league->next_check_ms()};
   const auto stop = [this] { return thread_.is_ending(); };
   const auto access = host_.connect(stop);
   if (!access)
@@ -92,7 +95,7 @@ tl::expected<int64_t, refusal> retention_worker::visit(const std::string& pyrami
   if (*erased > 0)
     spdlog::info("erased {} people of {} after their retention period", *erased, pyramid);
   // The next look asks the entity again.
-  return time_.now_ms();
+  return next_visit{};
 }
 
 } // namespace touchline::nodes

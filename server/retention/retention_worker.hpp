@@ -18,24 +18,27 @@ namespace touchline::nodes {
 /// Works for as long as it lives, on a thread of its own, one league at a time.
 class retention_worker {
 public:
-  explicit retention_worker(task_host host, const actors::clock& time = actors::system_clock());
+  explicit retention_worker(const task_host& host) : retention_worker{host, host.runtime.time()} {}
+  /// With another clock than the node's, for tests.
+  retention_worker(task_host host, const actors::clock& time);
 
 private:
-  /// Times of `time_`.
   struct next_visit {
-    int64_t due_ms = 0;
-    /// The delay after the last failure, which doubles. 0 after a success.
-    int64_t backoff_ms = 0;
+    /// The entity has changed since it was asked.
+    bool is_stale = true;
+    /// When the league's next check is due, or 0 for never.
+    int64_t check_ms = 0;
   };
 
   void look();
-  /// Returns when the league is next due, or 0 for never.
-  tl::expected<int64_t, refusal> visit(const std::string& pyramid);
+  bool is_check_due(int64_t check_ms) const;
+  tl::expected<next_visit, refusal> visit(const std::string& pyramid);
 
   const task_host host_;
   const actors::clock& time_;
   caf::telemetry::int_counter* erased_;
-  caf::telemetry::int_counter* failures_;
+  /// Its subjects are the entities' addresses.
+  job_retries retries_;
   /// Only the thread uses these two.
   cluster::changed_entities changes_;
   /// By address.

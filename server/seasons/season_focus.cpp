@@ -8,9 +8,11 @@
 #include "messages/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/teams.hpp"
+#include "server/seasons/team_manager_reads.hpp"
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace touchline::nodes {
 
@@ -78,8 +80,8 @@ teams_and_grounds read_focus(optional_reads& reads, const std::string& pyramid,
   return used;
 }
 
-Neighbours read_neighbours(optional_reads& reads, const std::string& pyramid,
-                           const std::string& season, teams_and_grounds used) {
+NeighbourList neighbour_question(optional_reads& reads, const std::string& pyramid,
+                                 const std::string& season, teams_and_grounds used) {
   const auto grounds = used.read_grounds(reads, pyramid);
   for (const auto& x : grounds.grounds()) {
     used.teams.insert(x.teams().begin(), x.teams().end());
@@ -90,7 +92,7 @@ Neighbours read_neighbours(optional_reads& reads, const std::string& pyramid,
   question.set_season(season);
   question.mutable_teams()->Add(used.teams.begin(), used.teams.end());
   question.mutable_grounds()->Add(used.grounds.begin(), used.grounds.end());
-  return reads.read<Neighbours>(std::move(question));
+  return question;
 }
 
 /// The described divisions in their order, then the others by tier, then the cups.
@@ -119,7 +121,13 @@ std::optional<league_part> choose_part(optional_reads& reads, const League& desc
   const auto& pyramid = described.pyramid();
   LeagueSizeGet question;
   question.set_league(pyramid);
-  const auto all = all_competitions(described, reads.read<LeagueSize>(std::move(question)));
+  auto size = reads.read<LeagueSize>(question);
+  // The question was refused, and the league is too large to be read whole.
+  const auto uses_store = size.max_teams() == 0 && !reads.failure()
+                          && std::cmp_greater(described.divisions_size(), max_read_competitions);
+  if (uses_store)
+    size = stored_league_size(reads.access(), question).value_or(size);
+  const auto all = all_competitions(described, std::move(size));
   if (all.size() <= max_read_competitions)
     return std::nullopt;
   league_part part{.keys = {}, .total = all.size()};
@@ -146,9 +154,14 @@ std::optional<league_part> choose_part(optional_reads& reads, const League& desc
   std::ranges::for_each(focus.competitions, add_own);
   for (const auto& x : focus.matches)
     add_own(x.league());
+  const auto nearby = neighbour_question(reads, pyramid, season,
+                                         read_focus(reads, pyramid, season, focus, part.keys));
   const auto related
-    = read_neighbours(reads, pyramid, season, read_focus(reads, pyramid, season, focus, part.keys));
-  std::ranges::for_each(related.leagues(), add);
+    = uses_store ? stored_neighbours(reads.access(), nearby) : reads.read<Neighbours>(nearby);
+  if (related)
+    std::ranges::for_each(related->leagues(), add);
+  else
+    part.is_cut = true;
   // The league's team manager does not know the teams of joined divisions.
   for (const auto& x : described.divisions())
     if (actors::is_joined(described, x))

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { realCup } from './cup_files.mjs';
+import { RealNode } from '../page/real_node.mjs';
 import { startServer, sunday, teamsOf, year } from './town_league.mjs';
 
 let front;
@@ -11,7 +12,7 @@ let headers;
 let copies = 0;
 
 before(async () => {
-  ({ front, server } = await startServer('cup-export'));
+  ({ front, server } = await startServer('cup-export', RealNode));
   headers = { Authorization: `Bearer ${server.tokens.op}` };
 });
 

@@ -18,9 +18,9 @@ export const teamsOf = keys =>
   keys.split(' ').map(team => ({ team, name: team[0].toUpperCase() + team.slice(1) }));
 export const divisionTeams = ['ash bay cove dale', 'elm fir glen holt'];
 
-/** Starts a server with public reads, and signs the operator `op` in. */
-export async function startServer(name) {
-  const front = new RealFront(name);
+/** Starts a server with public reads, and signs the operator `op` in. `Kind` may be RealNode. */
+export async function startServer(name, Kind = RealFront) {
+  const front = new Kind(name);
   const config = front.folder + '/front.conf';
   writeFileSync(
     config,

@@ -4,8 +4,9 @@ import { after, before, test } from 'node:test';
 import { enter, Secretary, sees, tap } from '../new_league/secretary.mjs';
 import { checkPage } from '../page/real_browser.mjs';
 import { eventually } from '../page/real_cluster.mjs';
+import { RealNode } from '../page/real_node.mjs';
 
-const secretary = new Secretary();
+const secretary = new Secretary(new RealNode('deletion'));
 const deletion = '/v1/pyramids/millbrook/deletion';
 const stage = async () => (await secretary.api('GET', deletion)).stage;
 

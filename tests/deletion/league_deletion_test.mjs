@@ -5,9 +5,9 @@ import { after, before, test } from 'node:test';
 import { Server } from '../api/privacy_league.mjs';
 import { accountPath, addAccount, password } from '../joining/old_leagues.mjs';
 import { eventually } from '../page/real_cluster.mjs';
-import { RealFront } from '../page/real_front.mjs';
+import { RealNode } from '../page/real_node.mjs';
 
-const front = new RealFront('deletion');
+const front = new RealNode('deletion');
 let server;
 
 const dayMs = 86400000;

@@ -221,6 +221,24 @@ tests:
               summary: "one cannot purge erased data from its files."
               description: "Run `touchline nodes` to see why. See docs/operator/monitoring.md#purgestuck"
 
+  - name: a job that fails for five minutes makes a ticket, and one that recovers does not
+    interval: 15s
+    input_series:
+      - series: 'touchline_job_failing{instance="one", name="retention"}'
+        values: 1x30
+      - series: 'touchline_job_failing{instance="one", name="feeds"}'
+        values: 1x8 0x22
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: JobFailing
+      - eval_time: 6m
+        alertname: JobFailing
+        exp_alerts:
+          - exp_labels: {instance: one, name: retention, severity: ticket}
+            exp_annotations:
+              summary: "The background job retention keeps failing on one."
+              description: "Its work is retried, but is not getting done. Run `touchline nodes` to see why. See docs/operator/monitoring.md#jobfailing"
+
   - name: a lasting dependence on one zone makes a ticket
     interval: 15s
     input_series:

@@ -7,9 +7,13 @@ import { RealFront } from '../page/real_front.mjs';
 const password = 'a whole sentence';
 
 export class Secretary {
-  front = new RealFront('new-league');
   browser = new RealBrowser();
   pages = [];
+
+  /** @param {RealFront} front The server, which may be a RealNode. */
+  constructor(front = new RealFront('new-league')) {
+    this.front = front;
+  }
 
   async start() {
     await Promise.all([this.front.start(), this.browser.start()]);

@@ -9,6 +9,7 @@
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/peers/program_rights.hpp"
 
+#include <array>
 #include <string>
 #include <utility>
 
@@ -121,23 +122,55 @@ wire_message message_with(const std::string& id) {
 // -- what no program sends ------------------------------------------------------------------------
 
 BOOST_AUTO_TEST_CASE(every_text_in_a_programs_header_is_bounded) {
-  const auto& info = *catalogue_data::find(number_of<TeamUpdate>);
   for (auto field : {&header::to, &header::id, &header::correlation, &header::causation,
                      &header::traceparent, &header::dead_letter}) {
     header head;
     head.*field = std::string(1'024, 'x');
-    BOOST_TEST(!check_sender(head, info).has_value());
+    BOOST_TEST(!check_program_header(head).has_value());
     head.*field += 'x';
-    auto wrong = check_sender(head, info);
+    auto wrong = check_program_header(head);
     BOOST_TEST_REQUIRE(wrong.has_value());
     BOOST_TEST(wrong->code == INVALID_ARGUMENT);
   }
 }
 
-BOOST_AUTO_TEST_CASE(what_nodes_send_for_their_operators_no_program_sends) {
-  auto wrong = check_sender({}, *catalogue_data::find(number_of<AuditRecord>));
-  BOOST_TEST_REQUIRE(wrong.has_value());
-  BOOST_TEST(wrong->code == UNSUPPORTED);
+BOOST_AUTO_TEST_CASE(a_node_may_send_every_message_and_no_other_program_an_internal_one) {
+  auto of_node = is_account("certificate:tasks-of-node-1", OPERATOR);
+  of_node.mutable_admin()->mutable_authority()->set_is_node(true);
+  const auto node = told(of_node);
+  const std::array others{told(is_account("certificate:tasks-of-node-1", OPERATOR)),
+                          told(is_unguarded(), {}), told(is_nobody(), {})};
+  size_t internal = 0;
+  for (const auto& info : catalogue_data::messages()) {
+    const auto& body
+      = *google::protobuf::MessageFactory::generated_factory()->GetPrototype(info.descriptor);
+    BOOST_TEST(!node.check_message({}, info, body).has_value(), info.name);
+    if (!info.is_sent_by("operations"))
+      continue;
+    ++internal;
+    for (const auto& other : others)
+      BOOST_TEST(other.check_message({}, info, body).value_or(refusal{OK, {}}).code == UNSUPPORTED,
+                 info.name);
+  }
+  BOOST_TEST(internal > 0U);
+}
+
+BOOST_AUTO_TEST_CASE(only_the_session_that_a_node_signed_for_itself_is_a_nodes) {
+  const auto key = nodes::identity_key::of_bytes(std::string(32, 'k')).value();
+  const auto own = sign_node_session(key, "tasks-of-node-1").token();
+  constexpr int64_t in_centuries = int64_t{1} << 45;
+  BOOST_TEST(read_session(key, own, in_centuries).value().is_node);
+  const auto namesake = sign_session(key, {"tasks-of-node-1", OPERATOR}, now).token();
+  BOOST_TEST(!read_session(key, namesake, 0).value().is_node);
+}
+
+BOOST_AUTO_TEST_CASE(a_connection_loses_a_nodes_rights_with_its_token) {
+  auto of_node = is_account("certificate:tasks-of-node-1", OPERATOR);
+  of_node.mutable_admin()->mutable_authority()->set_is_node(true);
+  auto rights = told(of_node);
+  BOOST_TEST(rights.is_node());
+  rights.introduce(shows("another"));
+  BOOST_TEST(!rights.is_node());
 }
 
 // -- what waits -----------------------------------------------------------------------------------

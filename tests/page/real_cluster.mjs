@@ -19,8 +19,19 @@ export async function eventually(isTrue, what, patienceMs = 30000) {
 }
 
 export class RealCluster {
-  /** `front` is what its section says beside the address; `program` is in the build folder. */
-  constructor({ name = 'page', front = 'public-reads = true', program = 'touchline' } = {}) {
+  /**
+   * `front` is what its section says beside the address; `program` is in the build folder. `edit`
+   * changes the text of the configuration, and `environmentOf` adds variables for a node's id.
+   */
+  constructor({
+    name = 'page',
+    front = 'public-reads = true',
+    program = 'touchline',
+    edit = text => text,
+    environmentOf = () => ({})
+  } = {}) {
+    this.edit = edit;
+    this.environmentOf = environmentOf;
     this.program = path.join(process.env.TOUCHLINE_BINARY_DIR, program);
     this.name = name;
     this.front = front;
@@ -46,7 +57,7 @@ export class RealCluster {
     this.configuration = path.join(this.folder, 'cluster.conf');
     writeFileSync(
       this.configuration,
-      `cluster {
+      this.edit(`cluster {
   name = "${this.name}"
   replicas = ${count}
   nodes = [
@@ -61,7 +72,7 @@ front {
   listen = "127.0.0.1:${prefix}{id}"
   ${this.front}
 }
-`
+`)
     );
     for (let id = 1; id <= count; ++id) this.startNode(id);
     for (let id = 1; id <= count; ++id)
@@ -71,7 +82,10 @@ front {
   startNode(id) {
     const log = openSync(path.join(this.folder, `node-${id}.log`), 'a');
     const words = ['node', '--config', this.configuration, '--id', String(id)];
-    const child = spawn(this.program, words, { stdio: ['ignore', log, log] });
+    const child = spawn(this.program, words, {
+      stdio: ['ignore', log, log],
+      env: { ...process.env, ...this.environmentOf(id) }
+    });
     this.nodes.set(id, child);
   }
 

@@ -22,7 +22,7 @@ export class RealFront {
     this.base = `http://127.0.0.1:${this.port}`;
     this.child = spawn(
       this.program,
-      ['front', '--data-dir', this.data, '--listen', `127.0.0.1:${this.port}`, ...more],
+      await this.serverWords(more),
       { stdio: ['ignore', 'ignore', 'pipe'], cwd: this.folder }
     );
     this.child.stderr.on('data', x => (this.said += x));
@@ -32,6 +32,15 @@ export class RealFront {
     );
   }
 
+  serverWords(more) {
+    return ['front', '--data-dir', this.data, '--listen', `127.0.0.1:${this.port}`, ...more];
+  }
+
+  /** The options with which a command reaches the server. */
+  commandOptions() {
+    return ['--data-dir', this.data];
+  }
+
   /** Where the first account is made, as the start says it. */
   firstLink() {
     return eventually(() => /http:\S+\/#\/first\/\S+/.exec(this.said)?.[0], 'the first code');
@@ -39,7 +48,7 @@ export class RealFront {
 
   /** Runs a command about the same data directory, while the front runs. */
   run(input, ...words) {
-    const child = spawn(this.program, [...words, '--data-dir', this.data], {
+    const child = spawn(this.program, [...words, ...this.commandOptions()], {
       stdio: ['pipe', 'pipe', 'pipe'],
       cwd: this.folder
     });

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { accountPath, password, Server } from '../api/privacy_league.mjs';
 import { eventually } from '../page/real_cluster.mjs';
-import { RealFront } from '../page/real_front.mjs';
+import { RealNode } from '../page/real_node.mjs';
 
-const front = new RealFront('account-deletion');
+const front = new RealNode('account-deletion');
 let server;
 
 const season = '/v1/leagues/u14/seasons/2026-27';

@@ -4,9 +4,9 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { accountPath, fillLeague, league, password, season, Server } from '../api/privacy_league.mjs';
-import { RealFront } from '../page/real_front.mjs';
+import { RealNode } from '../page/real_node.mjs';
 
-const front = new RealFront('erasure-caches');
+const front = new RealNode('erasure-caches');
 let server;
 
 const readers = [undefined, 'u12/ash', 'u12/admin', 'op'];

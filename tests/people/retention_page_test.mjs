@@ -7,8 +7,9 @@ import { fileURLToPath } from 'node:url';
 import { accountPath, Server } from '../api/privacy_league.mjs';
 import { enter, Secretary, sees, tap } from '../new_league/secretary.mjs';
 import { checkPage } from '../page/real_browser.mjs';
+import { RealNode } from '../page/real_node.mjs';
 
-const secretary = new Secretary();
+const secretary = new Secretary(new RealNode('retention'));
 const { front } = secretary;
 let server;
 

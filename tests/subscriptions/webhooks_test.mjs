@@ -9,12 +9,12 @@ import { fetched, folder as packages } from '../api/packages.mjs';
 import { accountPath } from '../api/privacy_league.mjs';
 import { freePorts } from '../free_ports.mjs';
 import { eventually } from '../page/real_cluster.mjs';
-import { RealFront } from '../page/real_front.mjs';
+import { RealNode } from '../page/real_node.mjs';
 import { filter, Receiver, renameStadium, stadiumOf, startLeague } from './webhook_receiver.mjs';
 
 const { Webhook } = await fetched('standardwebhooks').then(x => (x.Webhook ? x : x.default));
 const source = process.env.TOUCHLINE_SOURCE_DIR;
-const front = new RealFront('webhooks');
+const front = new RealNode('webhooks');
 const file = name => path.join(front.folder, name);
 const admin = 'en/admin';
 const [listed, unlisted, trusted, untrusted] = Array.from({ length: 4 }, () => new Receiver());

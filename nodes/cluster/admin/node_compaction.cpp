@@ -7,15 +7,6 @@
 
 namespace touchline::cluster {
 
-namespace {
-
-refusal partition_stopped(uint32_t partition) {
-  return {UNAVAILABLE,
-          "Partition " + std::to_string(partition) + " stopped or changed its leader. Try again."};
-}
-
-} // namespace
-
 node_compaction::node_compaction(caf::event_based_actor* self,
                                  std::shared_ptr<node_environment> environment)
   : self_{self},
@@ -24,6 +15,7 @@ node_compaction::node_compaction(caf::event_based_actor* self,
 NodeCompaction node_compaction::take(CompactionStep step) {
   if (step != COMPACTION_STATUS) {
     error_.clear();
+    was_interrupted_ = false;
     has_started_copy_ = false;
   }
   const auto uses_archive = environment_->runtime->routes().uses_archive();
@@ -39,6 +31,7 @@ NodeCompaction node_compaction::take(CompactionStep step) {
   out.set_file_bytes(file.file_bytes);
   out.set_uses_archive(uses_archive);
   out.set_error(has_started_copy_ && !file.last_error.empty() ? file.last_error + '.' : error_);
+  out.set_was_interrupted(was_interrupted_ && out.error() == error_);
   return out;
 }
 
@@ -50,13 +43,13 @@ void node_compaction::archive() {
     ++archiving_;
     self_->request(led, caf::infinite, actors::archive_all{})
       .then(
-        [this](const answer& x) {
+        [this, i](const answer& x) {
           --archiving_;
-          note({x.code, x.text});
+          note(i, {x.code, x.text});
         },
         [this, i](const caf::error&) {
           --archiving_;
-          note(partition_stopped(i));
+          note(i, {UNAVAILABLE, {}});
         });
   }
 }
@@ -67,12 +60,12 @@ void node_compaction::cut_logs() {
     ++cutting_;
     self_->request(replica, caf::infinite, shrink_log{})
       .then(
-        [this](const refusal& outcome) {
-          note(outcome);
+        [this, i = partition](const refusal& outcome) {
+          note(i, outcome);
           log_was_cut();
         },
         [this, i = partition](const caf::error&) {
-          note(partition_stopped(i));
+          note(i, {UNAVAILABLE, {}});
           log_was_cut();
         });
   }
@@ -86,9 +79,15 @@ void node_compaction::log_was_cut() {
   has_started_copy_ = true;
 }
 
-void node_compaction::note(const refusal& outcome) {
-  if (outcome.code != OK && error_.empty())
-    error_ = outcome.text.text();
+/// A partition words UNAVAILABLE for the sender of a command, so its text is not passed on.
+void node_compaction::note(uint32_t partition, const refusal& outcome) {
+  if (outcome.code == OK || (!error_.empty() && !was_interrupted_))
+    return;
+  was_interrupted_ = outcome.code == UNAVAILABLE;
+  error_ = was_interrupted_ ? "Partition " + std::to_string(partition)
+                                + " stopped, changed its leader or is being compacted already. "
+                                  "Run the command again."
+                            : outcome.text.text();
 }
 
 } // namespace touchline::cluster

@@ -25,7 +25,7 @@ private:
   void archive();
   void cut_logs();
   void log_was_cut();
-  void note(const refusal& outcome);
+  void note(uint32_t partition, const refusal& outcome);
 
   caf::event_based_actor* self_;
   std::shared_ptr<node_environment> environment_;
@@ -35,6 +35,8 @@ private:
   /// Whether the store's last compaction belongs to the current step.
   bool has_started_copy_ = false;
   std::string error_;
+  /// `error_` is about a change of leader or the like, which may be over by the next attempt.
+  bool was_interrupted_ = false;
 };
 
 } // namespace touchline::cluster

@@ -190,6 +190,7 @@ void operator_desk::admit_holder(const task_ptr& x) {
   grant.set_role(holder->role);
   x->authority = authority_of(grant);
   x->authority.set_name(holder->name);
+  x->authority.set_is_node(holder->is_node);
   if (holder->role == ROLE_UNSPECIFIED)
     admit_nobody(x);
   else

@@ -6,6 +6,7 @@
 #include "nodes/security/base64.hpp"
 
 #include <array>
+#include <limits>
 #include <utility>
 
 #include <sodium.h>
@@ -170,12 +171,17 @@ Session sign_session(const nodes::identity_key& key, const nodes::certificate_ho
   content.set_name(holder.name);
   content.set_role(static_cast<uint32_t>(holder.role));
   content.set_expires_ms(expires_ms);
+  content.set_is_node(holder.is_node);
   auto bytes = content.SerializeAsString();
   Session out;
   out.set_token(std::string{session_prefix} + nodes::to_base64(bytes) + '.'
                 + nodes::to_base64(key.sign(session_purpose, bytes)));
   out.set_expires_ms(expires_ms);
   return out;
+}
+
+Session sign_node_session(const nodes::identity_key& key, const std::string& name) {
+  return sign_session(key, {name, OPERATOR, true}, std::numeric_limits<int64_t>::max());
 }
 
 bool is_session(std::string_view token) {
@@ -198,7 +204,8 @@ tl::expected<nodes::certificate_holder, refusal> read_session(const nodes::ident
     return none();
   if (now_ms >= content.expires_ms())
     return unauthenticated("The session has expired. Present the certificate again.");
-  return nodes::certificate_holder{content.name(), static_cast<Role>(content.role())};
+  return nodes::certificate_holder{content.name(), static_cast<Role>(content.role()),
+                                   content.is_node()};
 }
 
 operator_gate::operator_gate(std::filesystem::path authority, std::string cluster)

@@ -56,6 +56,10 @@ std::optional<refusal> check_authority(const Authority& who, need what);
 Session sign_session(const nodes::identity_key& key, const nodes::certificate_holder& holder,
                      int64_t expires_ms);
 
+/// The session of a node's own gateway or background jobs, which the audit log calls `name`. It
+/// does not expire, so a wrong clock cannot lock a node out; its holder has the key anyway.
+Session sign_node_session(const nodes::identity_key& key, const std::string& name);
+
 /// Whether a token is that of a session.
 bool is_session(std::string_view token);
 

@@ -5,6 +5,8 @@
 #include "nodes/security/certificate_check.hpp"
 #include "text/counted.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 namespace touchline::cluster {
@@ -44,6 +46,12 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
     found.push_back(make_trouble(purge_trouble, x.self, x.purge));
   if (!x.clock.empty())
     found.push_back(make_trouble(clock_doubt_trouble, x.self, x.clock));
+  for (const auto& [job, problem] : x.failing_jobs) {
+    found.push_back(make_trouble(
+      job_trouble, x.self,
+      fmt::format("the job {} keeps failing on {}: {}", job, node_text(x.self), problem)));
+    found.back().set_subject(job);
+  }
   if (yields_)
     found.push_back(make_trouble(
       disk_trouble, x.self,

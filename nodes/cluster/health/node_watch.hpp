@@ -45,6 +45,8 @@ struct seen_cluster {
   std::string purge = {};
   /// Why the node doubts its clock; empty while it trusts it.
   std::string clock = {};
+  /// Why background jobs keep failing, by job.
+  std::map<std::string, std::string> failing_jobs = {};
 };
 
 /// How far clocks may differ.

@@ -8,7 +8,8 @@ namespace {
 
 /// A trouble stays the same while its numbers change.
 bool is_same_trouble(const Trouble& left, const Trouble& right) {
-  return left.kind() == right.kind() && left.node() == right.node();
+  return left.kind() == right.kind() && left.node() == right.node()
+         && left.subject() == right.subject();
 }
 
 bool has_trouble(const std::vector<Trouble>& all, const Trouble& x) {

@@ -27,10 +27,13 @@ inline constexpr std::string_view other_cluster_trouble = "other-cluster";
 inline constexpr std::string_view purge_trouble = "purge";
 inline constexpr std::string_view zone_trouble = "zone";
 inline constexpr std::string_view leader_zone_trouble = "leader-zone";
+inline constexpr std::string_view job_trouble = "job-failing";
 inline constexpr std::array trouble_kinds{
-  no_leader_trouble, behind_trouble, disk_trouble,       certificate_trouble, clock_trouble,
-  stalled_trouble,   twin_trouble,   conflict_trouble,   clock_doubt_trouble, other_cluster_trouble,
-  purge_trouble,     zone_trouble,   leader_zone_trouble};
+  no_leader_trouble,     behind_trouble,   disk_trouble,
+  certificate_trouble,   clock_trouble,    stalled_trouble,
+  twin_trouble,          conflict_trouble, clock_doubt_trouble,
+  other_cluster_trouble, purge_trouble,    zone_trouble,
+  leader_zone_trouble,   job_trouble};
 
 /// What a node finds, in a sentence without its full stop. `node`: whom it is about.
 Trouble make_trouble(std::string_view kind, uint32_t node, std::string text);

@@ -61,6 +61,7 @@ void node_actor::watch() {
   if (map_.version() == 0 || now - watched_ms_ < interval_ms)
     return;
   watched_ms_ = now;
+  seen.failing_jobs = environment_->jobs->failing();
   for (auto& [begins, text] : watch_.look(seen))
     spdlog::log(begins ? spdlog::level::warn : spdlog::level::info, "{}", text);
   show_findings();

@@ -478,7 +478,7 @@ void peer_actor::take_message(wire_message& x) {
     return;
   }
   auto& body = parsed->body();
-  if (auto wrong = is_program ? check_sender(x.head, *info) : std::nullopt) {
+  if (auto wrong = is_program ? check_program_header(x.head) : std::nullopt) {
     refuse_other_end(x.head, *wrong);
     return;
   }
@@ -495,7 +495,7 @@ void peer_actor::take_message(wire_message& x) {
   }
   x.head.is_linearizable = take_linearizable(body);
   x.head.by = take_origin(body);
-  if (is_program)
+  if (is_program && !rights_.is_node())
     x.head.by = origin_of_program(x.head.by, rights_.grant(), rights_.may_do_all());
   auto* routes = environment_->routes;
   auto partition = routes ? routes->index_of(x.head.to) : 0;

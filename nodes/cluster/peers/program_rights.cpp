@@ -25,16 +25,13 @@ bool hold_in(std::vector<T>& held, T& x, size_t most) {
 
 /// What a program puts into a header is bounded before it goes on to another node; the receiver
 /// looks at the rest.
-std::optional<refusal> check_sender(const header& head, const message_info& info) {
+std::optional<refusal> check_program_header(const header& head) {
   constexpr size_t max_field_bytes = 1'024;
   for (auto* text : {&head.to, &head.id, &head.correlation, &head.causation, &head.traceparent,
                      &head.dead_letter})
     if (text->size() > max_field_bytes)
       return refusal{INVALID_ARGUMENT, "A field in the message header is longer than "
                                          + std::to_string(max_field_bytes) + " bytes."};
-  // Nodes send for their operators, and programs do not.
-  if (info.is_sent_by("operations"))
-    return refusal{UNSUPPORTED, "Clients cannot send this message."};
   return std::nullopt;
 }
 
@@ -125,6 +122,7 @@ held_work program_rights::learn(const std::string& token, const Reply& reply, in
     rights_.known = true;
     rights_.all = authority.may_act() || authority.unguarded();
     rights_.look = rights_.all || authority.may_look();
+    rights_.is_node = authority.is_node();
     rights_.grant.ParseFromString(authority.grant());
     rights_.learned_ms = now_ms;
   } else if (!rights_.known && token.empty() && unguarded_ms != 0) {
@@ -141,6 +139,10 @@ held_work program_rights::learn(const std::string& token, const Reply& reply, in
 
 std::optional<refusal> program_rights::check_message(const header& head, const message_info& info,
                                                      const google::protobuf::Message& body) const {
+  if (rights_.is_node)
+    return std::nullopt;
+  if (info.is_sent_by("operations"))
+    return refusal{UNSUPPORTED, "Clients cannot send this message."};
   // Rights are about what the body names: it goes there and nowhere else. A dead letter goes to
   // the entity that it is of, which looks whether it is the letter's own message.
   // From outside a message goes to its first receiver. Only operators may choose another one.

@@ -36,8 +36,8 @@ struct held_work {
   std::optional<std::string> refused;
 };
 
-/// Why no program sends this message, whatever its rights, if so.
-std::optional<refusal> check_sender(const header& head, const message_info& info);
+/// Why no program may send this header, whatever its rights, if so.
+std::optional<refusal> check_program_header(const header& head);
 
 /// The rights of the program at the other end of one connection. `unguarded_ms` is when the process
 /// last heard that the cluster has no operators, and therefore asks nobody for rights; 0 for never,
@@ -54,6 +54,10 @@ public:
   /// operator, or there are none.
   const Grant& grant() const { return rights_.grant; }
   bool may_do_all() const { return rights_.all; }
+
+  /// Whether it is a node's own gateway or background job. Its messages are treated like those that
+  /// a node sends through its router.
+  bool is_node() const { return rights_.is_node; }
 
   /// From here on it does so on behalf of this one.
   void introduce(const Credential& who);
@@ -100,6 +104,7 @@ private:
     /// Everything: it acts for an operator, or there are none.
     bool all = false;
     bool look = false;
+    bool is_node = false;
     Grant grant;
     /// When it was certain, and when it was asked for last.
     int64_t learned_ms = 0;

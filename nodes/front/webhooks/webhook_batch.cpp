@@ -19,8 +19,6 @@ namespace {
 
 /// After a batch that found no work: time for the watch to learn that too.
 constexpr int64_t webhook_idle_rest_ms = 300;
-/// After a batch that could not read or write the cluster's data.
-constexpr int64_t webhook_error_rest_ms = 1'000;
 /// How long a gateway that is closing waits for an answer.
 constexpr int64_t webhook_closing_timeout_ms = 1'000;
 
@@ -51,7 +49,7 @@ public:
     question.set_name(id_.name);
     const auto found = ask<Subscription>(std::move(question));
     if (!found)
-      return webhook_error_rest_ms;
+      return webhook_idle_rest_ms;
     const auto& status = found->webhook().status();
     if (!found->has_webhook() || !actors::is_webhook_ready(status, time_.now_ms()))
       return webhook_idle_rest_ms;
@@ -59,7 +57,7 @@ public:
     report_.set_position(found->position());
     const auto owner = current_rights(found->owner());
     if (!owner && owner.error() != NOT_FOUND)
-      return webhook_error_rest_ms;
+      return webhook_idle_rest_ms;
     if (!owner || !policy().sees_all(*owner, actors::tenant_of_feed(id_.feed))) {
       report_.set_lacks_rights(true);
       report_.set_lacks_owner(!owner);
@@ -69,8 +67,10 @@ public:
     const auto page
       = read_events(services_.base, services_.hooks, *owner, id_.feed, *found, found->position(),
                     status.failures() > 0 ? 1 : max_webhook_batch_events);
-    if (!page)
-      return webhook_error_rest_ms;
+    if (!page) {
+      failure_ = page.error().detail.text();
+      return webhook_idle_rest_ms;
+    }
     if (page->position == found->position())
       return webhook_idle_rest_ms;
     if (page->events.empty())
@@ -91,6 +91,9 @@ public:
     return out;
   }
 
+  /// Why the cluster's data could not be read or written, if so.
+  const std::optional<std::string>& failure() const noexcept { return failure_; }
+
 private:
   template <class Reply, class Message>
   tl::expected<Reply, ErrorCode> ask(Message message) {
@@ -98,6 +101,9 @@ private:
     const auto reply = client_->ask_until(random_webhook_id(), std::move(message), [&] {
       return services_.is_closing && time_.steady_ms() > until_ms;
     });
+    // The webhook may have been changed or deleted, or claimed by another gateway.
+    if (reply && !reply->ok() && reply->code != NOT_FOUND && reply->code != CONFLICT)
+      failure_ = reply->text.text();
     if (!reply || !reply->ok())
       return tl::unexpected{reply ? reply->code : UNAVAILABLE};
     Reply out;
@@ -124,7 +130,10 @@ private:
     services_.hooks.complete_grant(std::move(stored), [completed](tl::expected<Grant, problem> x) {
       completed->set_value(std::move(x));
     });
-    return result.get().map_error([](const problem&) { return UNAVAILABLE; });
+    return result.get().map_error([this](const problem& why) {
+      failure_ = why.detail.text();
+      return UNAVAILABLE;
+    });
   }
 
   /// Claims the webhook and calls it until a call fails. False if the claim was refused.
@@ -183,13 +192,21 @@ private:
   webhook_connection connection_;
   const webhook_id id_;
   WebhookReport report_;
+  std::optional<std::string> failure_;
 };
 
 } // namespace
 
 int64_t send_webhook_batch(webhook_services& services, const webhook_watch& watch,
                            const webhook_id& id) {
-  return webhook_batch{services, id}.run(watch);
+  webhook_batch batch{services, id};
+  const auto rest_ms = batch.run(watch);
+  const auto subject = retry_subject(id);
+  if (const auto& failure = batch.failure(); failure && !services.is_closing)
+    services.retries.fail(subject, "running the webhook " + subject, *failure);
+  else
+    services.retries.clear(subject);
+  return rest_ms;
 }
 
 std::optional<WebhookDelivery> send_webhook_test(webhook_services& services,

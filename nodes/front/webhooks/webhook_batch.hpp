@@ -1,6 +1,7 @@
 // Sends one page of a webhook's events under a lease, and records the outcome.
 #pragma once
 
+#include "nodes/access/job_retries.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/dispatch/gateway_hooks.hpp"
 #include "nodes/front/webhooks/webhook_watch.hpp"
@@ -28,7 +29,17 @@ struct webhook_services {
   /// Calls that succeeded and that failed, for the metrics.
   std::atomic<uint64_t> deliveries = 0;
   std::atomic<uint64_t> failures = 0;
+  /// Batches that could not read or write the cluster's data. A receiver's failures are the
+  /// webhook's own, and do not count here.
+  nodes::job_retries retries{base.around.node ? *base.around.node : base.access.system(),
+                             base.around.jobs,
+                             {.name = "webhooks"}};
 };
+
+/// A webhook's subject in `webhook_services::retries`.
+inline std::string retry_subject(const webhook_id& id) {
+  return id.name + " of " + id.feed;
+}
 
 /// Does nothing if the webhook has no work, or if another gateway has claimed it. Returns how long
 /// to leave it alone afterwards, in milliseconds. Blocks.

@@ -44,12 +44,16 @@ void webhook_sender::start_batches() {
       ++running_by_feed[id.feed];
     }
   }
-  std::erase_if(batches_, [&due](const auto& x) {
-    return !x.second.running.valid() && !std::ranges::binary_search(due, x.first);
+  std::erase_if(batches_, [this, &due](const auto& x) {
+    if (x.second.running.valid() || std::ranges::binary_search(due, x.first))
+      return false;
+    shared_.retries.clear(retry_subject(x.first));
+    return true;
   });
   std::erase_if(due, [this, now_ms](const webhook_id& id) {
     const auto& x = batches_[id];
-    return x.running.valid() || x.rests_until_ms > now_ms;
+    return x.running.valid() || x.rests_until_ms > now_ms
+           || !shared_.retries.may_try(retry_subject(id));
   });
   std::ranges::stable_sort(due, {}, [this](const auto& id) { return batches_[id].rests_until_ms; });
   size_t waiting = 0;

@@ -1,0 +1,19 @@
+// The team manager's internal reads. A cluster takes them only from its own nodes, and only once
+// its upgrade is finished. For a command such as `season import --connect`, the same answers are
+// worked out from the store, at a cost that grows with the league.
+#pragma once
+
+#include "messages/league_size.hpp"
+#include "nodes/access/league_access.hpp"
+
+namespace touchline::nodes {
+
+/// The answer to league.size, from the store.
+tl::expected<LeagueSize, refusal> stored_league_size(league_access& access,
+                                                     const LeagueSizeGet& question);
+
+/// The answer to league.neighbours, from the store.
+tl::expected<Neighbours, refusal> stored_neighbours(league_access& access,
+                                                    const NeighbourList& question);
+
+} // namespace touchline::nodes
