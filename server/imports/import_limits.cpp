@@ -10,8 +10,6 @@
 #include "league/season_label.hpp"
 #include "messages/pyramid.hpp"
 #include "messages/runtime/header.hpp"
-#include "nodes/front/client/written_records.hpp"
-#include "nodes/records/stored_state.hpp"
 #include "server/seasons/optional_reads.hpp"
 #include "server/seasons/schedule_phrases.hpp"
 #include "server/seasons/team_manager_reads.hpp"
