@@ -6,13 +6,12 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
-import { shiftedClock } from '../clock/shifted_clock.mjs';
+import { ShiftedClock, year } from '../clock/shifted_clock.mjs';
 import { tracesIn } from '../erasure/file_traces.mjs';
 import { eventually, RealCluster } from '../page/real_cluster.mjs';
 import { Receiver, startLeague } from '../subscriptions/webhook_receiver.mjs';
 import { finesIn, Ledger, withoutRepeats } from './ledger.mjs';
 
-const yearSeconds = 365 * 86400;
 const erased = 'Zofia Quillfeather';
 const kept = 'Marta Longbarrow';
 const filter = { message: 'team.fine,entity.delete' };
@@ -83,7 +82,7 @@ function assertMatchesLedger(exported) {
 
 before(
   async () => {
-    clock = shiftedClock(cluster.folder);
+    clock = new ShiftedClock(cluster.folder);
     mkdirSync(inFolder('backups'));
     mkdirSync(inFolder('by-hand'));
     runAlone('key', 'create', 'storage.key');
@@ -125,7 +124,7 @@ test('a person is erased after a backup', async () => {
 });
 
 test('one clock jumps a year ahead, and its node is killed and starts with it', async () => {
-  clock.shift(yearSeconds);
+  clock.shift(year);
   await eventually(async () => /clock-in-doubt/.test(await run('nodes')), 'the clock is in doubt');
   await moreCommands();
   await killAndRestart(2);
