@@ -35,6 +35,11 @@ decided<LeagueDeletion> league_deletion::decide(const state& present, const Dele
 decided<LeagueDeletion> league_deletion::decide(const state& present,
                                                 const DeletionAdvance& message,
                                                 const header& head) {
+  if (message.completed() == GRACE_PERIOD && is_deletion_misdated(present, head.latest_ms())) {
+    auto restarted = present;
+    restarted.set_due_ms(head.latest_ms() + deletion_grace_ms);
+    return decision<event>{}.answer_with(restarted).record(restarted);
+  }
   if (present.stage() == NO_DELETION || message.completed() != present.stage()
       || (present.stage() == GRACE_PERIOD && head.earliest_ms() < present.due_ms()))
     return refuse(CONFLICT, "The deletion of " + message.pyramid() + " has changed meanwhile.");

@@ -10,6 +10,13 @@ namespace touchline::actors {
 
 /// Days from the request to delete a league until its deletion, unless an operator chooses fewer.
 inline constexpr uint32_t deletion_grace_days = 30;
+inline constexpr int64_t deletion_grace_ms = int64_t{deletion_grace_days} * 24 * 60 * 60'000;
+
+/// Whether a wrong clock has made a grace period end too late. `deletion.advance` then restarts it.
+inline bool is_deletion_misdated(const LeagueDeletion& request, int64_t latest_ms) {
+  return request.stage() == GRACE_PERIOD
+         && is_future_dated(request.due_ms() - deletion_grace_ms, latest_ms);
+}
 
 /// The context "league-deletion". server/deletion/ does the deleting.
 struct league_deletion {

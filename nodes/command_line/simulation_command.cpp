@@ -68,7 +68,8 @@ void add_simulate_cluster(CLI::App& app, std::function<int()>& chosen) {
   auto* command = app.add_subcommand("simulate-cluster", extension.description);
   command->footer("Each seed runs one simulated cluster with network, disk and clock faults, and "
                   "checks that no acknowledged write is lost. Every run ends with a power cut and "
-                  "a node restored from a disk image. The exit status is 1 if any seed fails.");
+                  "a node restored from a disk image. A second cluster then has its clocks set "
+                  "wrong by minutes to years. The exit status is 1 if any seed fails.");
   command->add_option("--seeds", what->seeds, "Number of seeds to run (default: 100)")
     ->check(CLI::Range(1, 1'000'000'000));
   command->add_option("--first-seed", what->first_seed,

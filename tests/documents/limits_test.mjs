@@ -72,13 +72,14 @@ const units = {
   ms: 1n,
   s: 1000n,
   min: 60_000n,
+  hours: 3_600_000n,
   days: 86_400_000n
 };
 
 /** Numbers of a text as people write them: 4 * 10^18, 64 MiB, 30 s. */
 const writtenIn = text =>
   [
-    ...text.matchAll(/(?:(\d+) \* )?(\d[\d,]*)(?:\^(\d+))?(?: (KiB|MiB|GiB|TiB|ms|s|min|days)\b)?/g)
+    ...text.matchAll(/(?:(\d+) \* )?(\d[\d,]*)(?:\^(\d+))?(?: (KiB|MiB|GiB|TiB|ms|s|min|hours|days)\b)?/g)
   ].map(
     ([, factor = '1', number, power = '1', unit]) =>
       BigInt(factor) * BigInt(number.replaceAll(',', '')) ** BigInt(power) * (units[unit] ?? 1n)

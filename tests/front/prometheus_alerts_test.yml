@@ -122,6 +122,8 @@ tests:
         values: 0x40
       - series: 'touchline_troubles{instance="two", trouble="clocks-differ"}'
         values: 1x40
+      - series: 'touchline_troubles{instance="two", trouble="clock-in-doubt"}'
+        values: 1x40
       - series: 'touchline_troubles{instance="one", trouble="certificate"}'
         values: 1x40
     alert_rule_test:
@@ -140,6 +142,13 @@ tests:
             exp_annotations:
               summary: "Another node's clock is more than a second ahead of the clock of two."
               description: "Deadlines and tokens may expire too early or too late. Run `touchline nodes` to see which clocks differ. See docs/operator/monitoring.md#clocksdiffer"
+      - eval_time: 4m
+        alertname: ClockInDoubt
+        exp_alerts:
+          - exp_labels: {instance: two, trouble: clock-in-doubt, severity: ticket}
+            exp_annotations:
+              summary: "two does not trust its clock."
+              description: "Deletion, expiry and timers may be waiting. Run `touchline nodes`, and correct the clock if it is wrong. See docs/operator/monitoring.md#clockindoubt"
       - eval_time: 4m
         alertname: CertificateExpires
         exp_alerts:
