@@ -618,6 +618,7 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
   timers_.apply(x);
   const auto now = environment_->time->read();
   x.set_handled_ms(now.now_ms);
+  x.set_ahead_ms(now.doubt.ahead_ms);
   x.set_behind_ms(now.doubt.behind_ms);
   x.set_node(environment_->node);
   if (!head.dead_letter.empty() && outcome.dead_letter.empty())

@@ -77,11 +77,14 @@ BackupEntity& backup_file::begin_part(const std::string& address, std::uint64_t 
 }
 
 tl::expected<void, std::string> backup_file::add(const std::string& address, std::uint64_t position,
-                                                 const std::string& record) {
+                                                 const std::string& record,
+                                                 const std::optional<BackupPeriod>& written) {
   head_.set_records(head_.records() + 1);
   const auto continues = address == address_ && !piece_.entity().empty()
-                         && !piece_.entity().rbegin()->has_deleted_ms();
+                         && !piece_.entity().rbegin()->has_deleted_ms()
+                         && is_written_in(*piece_.entity().rbegin(), written);
   auto& entity = continues ? *piece_.mutable_entity()->rbegin() : begin_part(address, position);
+  set_written(entity, written);
   entity.add_record(record);
   entity.set_last(position);
   entity.set_last_sum(record_sum(record));
@@ -89,12 +92,14 @@ tl::expected<void, std::string> backup_file::add(const std::string& address, std
   return write_piece(backup_piece_bytes);
 }
 
-tl::expected<void, std::string> backup_file::add_tombstone(const storage::tombstone& x) {
+tl::expected<void, std::string> backup_file::add_tombstone(
+  const storage::tombstone& x, const std::optional<BackupPeriod>& written) {
   auto& part = begin_part(x.address, x.position);
   part.set_last(x.position);
   part.set_last_sum(record_sum(x.bytes));
   part.set_deleted_ms(storage::facts_of(x.bytes).handled_ms);
   part.set_tombstone(x.bytes);
+  set_written(part, written);
   piece_bytes_ += x.bytes.size();
   return write_piece(backup_piece_bytes);
 }

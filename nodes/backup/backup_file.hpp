@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -32,11 +33,14 @@ public:
   /// What it will say of itself; it counts entities and records by itself.
   BackupHead& head() noexcept { return head_; }
 
-  /// Adds a record, which follows the one before or is of another entity.
+  /// Adds a record, which follows the one before or is of another entity. `written` is for one
+  /// whose date is wrong.
   tl::expected<void, std::string> add(const std::string& address, std::uint64_t position,
-                                      const std::string& record);
+                                      const std::string& record,
+                                      const std::optional<BackupPeriod>& written = {});
   /// Adds a tombstone, which is not before the entity's last record. Only in layout 2.
-  tl::expected<void, std::string> add_tombstone(const storage::tombstone& x);
+  tl::expected<void, std::string> add_tombstone(const storage::tombstone& x,
+                                                const std::optional<BackupPeriod>& written = {});
   tl::expected<void, std::string> add_letter(BackupLetter letter);
 
   /// Reads the file back and publishes it in its place.

@@ -29,6 +29,35 @@ std::string time_label(std::string time) {
 
 } // namespace
 
+std::int64_t date_of(const BackupHead& head) {
+  return head.has_date_ms() ? head.date_ms() : head.moment_ms();
+}
+
+BackupPeriod period_of(std::int64_t from_ms, std::int64_t until_ms) {
+  BackupPeriod out;
+  out.set_from_ms(from_ms);
+  out.set_until_ms(until_ms);
+  return out;
+}
+
+BackupPeriod written_period(const BackupEntity& part, std::int64_t date_ms) {
+  return part.has_written() ? part.written() : period_of(date_ms, date_ms);
+}
+
+void set_written(BackupEntity& part, const std::optional<BackupPeriod>& period) {
+  if (period)
+    *part.mutable_written() = *period;
+  else
+    part.clear_written();
+}
+
+bool is_written_in(const BackupEntity& part, const std::optional<BackupPeriod>& period) {
+  if (!period || !part.has_written())
+    return !period && !part.has_written();
+  return part.written().from_ms() == period->from_ms()
+         && part.written().until_ms() == period->until_ms();
+}
+
 tl::expected<void, std::string> read_backup_head(stored_backup& x, const optional_key& key) {
   auto index = piece_reader::open(x.file, x.name, backup_section::index, key);
   if (!index)
@@ -49,7 +78,7 @@ tl::expected<void, std::string> read_backup_head(stored_backup& x, const optiona
 
 std::string dated_backup_name(const BackupHead& head) {
   constexpr auto with_seconds = std::string_view{"2026-12-23 14:30:00"}.size();
-  return numbered_name(head, time_label(time_text(head.moment_ms()).substr(0, with_seconds)));
+  return numbered_name(head, time_label(time_text(date_of(head)).substr(0, with_seconds)));
 }
 
 std::string fixed_backup_name(const BackupHead& head) {
@@ -59,14 +88,6 @@ std::string fixed_backup_name(const BackupHead& head) {
     return numbered_name(head, "merged");
   // Also if it is full again, so that two writers cannot choose different names.
   return numbered_name(head, head.number() == 1 ? "full" : "incremental");
-}
-
-std::vector<stored_backup> backups_until(std::vector<stored_backup> all, std::int64_t moment_ms) {
-  auto covers = std::ranges::find_if(
-    all, [moment_ms](const stored_backup& x) { return x.head.moment_ms() >= moment_ms; });
-  if (covers != all.end())
-    all.erase(std::next(covers), all.end());
-  return all;
 }
 
 } // namespace touchline::nodes

@@ -8,6 +8,8 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <limits>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,7 +31,25 @@ struct stored_backup {
   /// Of the whole backup.
   std::uint64_t file_bytes = 0;
   BackupHead head = {};
+  /// When it was really made; nothing if its date is wrong and cannot be corrected. This and the
+  /// next two come from `judge_dates`.
+  std::optional<std::int64_t> time_ms = {};
+  /// Its records were written after the first of these times, and no later than the second.
+  std::int64_t after_ms = 0;
+  std::int64_t until_ms = std::numeric_limits<std::int64_t>::max();
 };
+
+/// What the clock showed when a backup was made.
+std::int64_t date_of(const BackupHead& head);
+
+BackupPeriod period_of(std::int64_t from_ms, std::int64_t until_ms);
+
+/// When a record or tombstone of `part`, which is dated `date_ms`, was really written.
+BackupPeriod written_period(const BackupEntity& part, std::int64_t date_ms);
+
+/// Without a period, the part's own dates are right.
+void set_written(BackupEntity& part, const std::optional<BackupPeriod>& period);
+bool is_written_in(const BackupEntity& part, const std::optional<BackupPeriod>& period);
 
 /// Reads `x.head` from the index in `x.file`.
 tl::expected<void, std::string> read_backup_head(stored_backup& x, const optional_key& key);
@@ -42,9 +62,5 @@ std::string dated_backup_name(const BackupHead& head);
 /// backup is named "0031-since-2026-12-23T143000.000Z.backup": of those with one number, the name
 /// that sorts last replaces the others. After a purge, "v0002-" and so on follow the number.
 std::string fixed_backup_name(const BackupHead& head);
-
-/// Of `all` those that are needed for a moment: up to the first that covers it. All of them when
-/// none does.
-std::vector<stored_backup> backups_until(std::vector<stored_backup> all, std::int64_t moment_ms);
 
 } // namespace touchline::nodes

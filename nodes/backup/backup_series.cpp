@@ -1,6 +1,8 @@
 #include "nodes/backup/backup_series.hpp"
 
+#include "actors/runtime/clock.hpp"
 #include "nodes/application/application_name.hpp"
+#include "nodes/backup/backup_dates.hpp"
 #include "nodes/records/flow_text.hpp"
 
 #include <algorithm>
@@ -90,9 +92,12 @@ backup_result<backup_series> series_of(backup_place& place, const std::vector<li
     }
     out.usable.push_back(std::move(x));
   }
-  if (!out.problem.empty() && !out.usable.empty())
-    out.problem += " To restore up to backup " + std::to_string(out.usable.back().head.number())
-                   + ", use --at \"" + time_text(out.usable.back().head.moment_ms()) + "\".";
+  judge_dates(out.usable, actors::system_clock().now_ms());
+  const auto known = std::ranges::find_if(out.usable.rbegin(), out.usable.rend(),
+                                          [](const auto& x) { return x.time_ms.has_value(); });
+  if (!out.problem.empty() && known != out.usable.rend())
+    out.problem += " To restore up to backup " + std::to_string(known->head.number())
+                   + ", use --at \"" + time_text(known->until_ms) + "\".";
   return out;
 }
 

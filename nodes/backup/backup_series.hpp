@@ -18,7 +18,8 @@ struct backup_series {
   std::vector<listed_backup> leftovers;
 };
 
-/// Reads the indexes. Fails only if the place itself cannot be read.
+/// Reads the indexes, and judges their dates by the system's clock. Fails only if the place itself
+/// cannot be read.
 backup_result<backup_series> read_series(backup_place& place, const optional_key& key);
 
 /// The same, but a broken series is an error.

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <optional>
 #include <random>
 #include <thread>
 #include <utility>
@@ -70,6 +71,13 @@ std::string as_one_line(std::string text) {
   return text;
 }
 
+/// The rest of a header's line, if it begins with `name` in any case.
+std::optional<std::string_view> header_value(std::string_view line, const std::string& name) {
+  if (::strcasecmp(std::string{line.substr(0, name.size())}.c_str(), name.c_str()) != 0)
+    return std::nullopt;
+  return line.substr(name.size());
+}
+
 } // namespace
 
 /// How one attempt ended.
@@ -81,6 +89,7 @@ struct bucket_connection::outcome {
   std::string code;
   std::string message;
   std::string region;
+  bool is_delete_marker = false;
 
   bool succeeded() const { return result == CURLE_OK && status < 300; }
 
@@ -117,6 +126,12 @@ struct bucket_connection::outcome {
   }
 };
 
+std::string delete_marker_warning(const std::string& place) {
+  return "The bucket of " + place
+         + " keeps old versions, so deleted backups still take up space and still contain deleted "
+           "data. Add a lifecycle rule with NoncurrentVersionExpiration, unless it has one.";
+}
+
 std::string url_encoded(const std::string& text) {
   const std::unique_ptr<char, decltype(&curl_free)> out{
     curl_easy_escape(nullptr, text.c_str(), static_cast<int>(text.size())), curl_free};
@@ -131,8 +146,11 @@ bucket_connection::bucket_connection(bucket_settings settings, bucket_hooks hook
 tl::expected<void, bucket_failure> bucket_connection::perform(const bucket_request& what) {
   for (int attempts = 1;; ++attempts) {
     auto x = attempt(what);
-    if (x.succeeded())
+    if (x.succeeded()) {
+      if (x.is_delete_marker)
+        hooks_.on_delete_marker();
       return {};
+    }
     if (x.is_temporary() && attempts < max_bucket_attempts) {
       hooks_.on_retry();
       if (wait_before_retry(attempts, x.retry_after_ms))
@@ -165,10 +183,10 @@ bucket_connection::outcome bucket_connection::attempt(const bucket_request& what
     return true;
   };
   const byte_sink on_header = [&out](std::string_view line) {
-    constexpr std::string_view name = "x-amz-bucket-region:";
-    if (::strcasecmp(std::string{line.substr(0, name.size())}.c_str(), std::string{name}.c_str())
-        == 0)
-      out.region = line.substr(name.size());
+    if (const auto value = header_value(line, "x-amz-bucket-region:"))
+      out.region = *value;
+    if (const auto value = header_value(line, "x-amz-delete-marker:"))
+      out.is_delete_marker = value->find("true") != std::string_view::npos;
     return true;
   };
   curl_easy_setopt(curl, CURLOPT_URL, url_of(settings_, what).c_str());

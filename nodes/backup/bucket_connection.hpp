@@ -55,7 +55,12 @@ struct bucket_hooks {
   /// Asked at least once a second; true ends the request.
   std::function<bool()> stop = [] { return false; };
   std::function<void()> on_retry = [] {};
+  /// A deletion has only hidden an object, because the bucket keeps old versions.
+  std::function<void()> on_delete_marker = [] {};
 };
+
+/// What to tell the operator after `on_delete_marker`.
+std::string delete_marker_warning(const std::string& place);
 
 /// Percent-encodes everything but letters, digits and "-._~".
 std::string url_encoded(const std::string& text);

@@ -65,12 +65,14 @@ public:
       return found;
     auto position = out.first();
     for (auto& bytes : *out.mutable_record()) {
-      if (auto* editor = scope_.editor_for(position, storage::facts_of(bytes).handled_ms))
+      if (auto* editor = scope_.editor_for(
+            position, written_period(out, storage::facts_of(bytes).handled_ms).from_ms()))
         replace(bytes, editor->edit_record(position, bytes));
       ++position;
     }
     if (out.has_deleted_ms())
-      if (auto* editor = scope_.editor_for(any_position, out.deleted_ms()))
+      if (auto* editor
+          = scope_.editor_for(any_position, written_period(out, out.deleted_ms()).from_ms()))
         replace(*out.mutable_tombstone(), editor->edit_tombstone(out.tombstone()));
     return true;
   }

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/pseudonym.hpp"
+#include "nodes/backup/backup_folder.hpp"
 #include "nodes/erasure/subject.hpp"
 #include "storage/record_facts.hpp"
 
@@ -134,10 +135,10 @@ tl::expected<void, std::string> erasure_scope::learn_from_entity(
     const auto more = from.next_records(part);
     if (!more || !*more)
       return more.map([](bool) {});
-    sighted_ms_ = part.deleted_ms();
+    sighted_ms_ = written_period(part, part.deleted_ms()).from_ms();
     auto position = part.first();
     for (const auto& bytes : part.record()) {
-      sighted_ms_ = storage::facts_of(bytes).handled_ms;
+      sighted_ms_ = written_period(part, storage::facts_of(bytes).handled_ms).from_ms();
       if (!erasures_for(position, sighted_ms_).empty() && record.ParseFromString(bytes)) {
         parts.visit(record);
         note_user_names(record.cause());

@@ -2,6 +2,7 @@
 
 #include "actors/runtime/client.hpp"
 #include "messages/runtime/access_policy.hpp"
+#include "nodes/backup/backup_folder.hpp"
 #include "nodes/backup/entity_rebuild.hpp"
 #include "storage/layout.hpp"
 #include "storage/record_facts.hpp"
@@ -127,7 +128,7 @@ private:
       if (!record.ParseFromString(bytes) || record.position() != state.position() + 1)
         return tl::unexpected{"Record " + std::to_string(state.position() + 1) + " of "
                               + state.address() + " is damaged."};
-      if (record.handled_ms() > what_.until_ms)
+      if (written_period(part, record.handled_ms()).from_ms() > what_.until_ms)
         return false;
       if (auto done = copy_record(entity, record, bytes); !done)
         return tl::unexpected{done.error()};
@@ -164,7 +165,7 @@ private:
     // The ending record is there, and its messages may still have to be sent.
     if (part.first() == state.position())
       return true;
-    const auto is_past = part.deleted_ms() <= what_.until_ms;
+    const auto is_past = written_period(part, part.deleted_ms()).from_ms() <= what_.until_ms;
     if (is_past || state.is_deleted())
       return bury(entity, {state.address(), part.first(), part.tombstone()}).map([is_past] {
         return is_past;

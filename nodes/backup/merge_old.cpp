@@ -1,6 +1,7 @@
 #include "nodes/backup/merge_old.hpp"
 
 #include "nodes/backup/backup_check.hpp"
+#include "nodes/backup/backup_dates.hpp"
 #include "nodes/backup/backup_file.hpp"
 #include "nodes/backup/erased_records.hpp"
 #include "nodes/backup/merged_backups.hpp"
@@ -23,7 +24,8 @@ tl::expected<std::uint64_t, std::string> next_deleted_position(merged_backups& i
   std::uint64_t out = 0;
   for (BackupEntity part; more && *more;) {
     more = index.next_records(part);
-    if (more && *more && part.has_deleted_ms() && part.deleted_ms() <= moment_ms)
+    if (more && *more && part.has_deleted_ms()
+        && written_period(part, part.deleted_ms()).until_ms() <= moment_ms)
       out = part.first();
   }
   return more.map([out](bool) { return out; });
@@ -40,14 +42,16 @@ tl::expected<void, std::string> merge_entity(league_records& from, std::uint64_t
       return tl::unexpected{more.error()};
     if (!*more)
       return {};
+    const auto written = part.has_written() ? std::optional{part.written()} : std::nullopt;
     if (part.has_deleted_ms() && part.first() >= deleted)
-      if (auto added = out.add_tombstone({part.address(), part.first(), part.tombstone()}); !added)
+      if (auto added = out.add_tombstone({part.address(), part.first(), part.tombstone()}, written);
+          !added)
         return added;
     if (part.last() <= deleted)
       continue;
     auto position = part.first();
     for (const auto& record : part.record())
-      if (auto added = out.add(part.address(), position++, record); !added)
+      if (auto added = out.add(part.address(), position++, record, written); !added)
         return added;
   }
 }
@@ -79,17 +83,45 @@ tl::expected<void, std::string> copy_all(league_records& from, merged_backups& i
   }
 }
 
+/// The merged backup has the number of the newest of `old` but its own name, so nothing is
+/// overwritten. It keeps what their dates show, because it is judged without them later.
+BackupHead merged_head(const std::vector<stored_backup>& old, const merge_plan& plan) {
+  const auto& first = old.front().head;
+  auto head = old.back().head;
+  head.set_since(1);
+  head.clear_is_full_again();
+  head.clear_late_from_ms();
+  head.set_purges(first.purges() + (plan.erasures.empty() ? 0 : 1));
+  head.set_earliest_ms(std::max(plan.earliest_ms, earliest_restorable_ms(old)));
+  const auto date_ms
+    = old.back().time_ms.value_or(std::max(date_of(head), reached_ms(old).value_or(0)));
+  if (date_ms != date_of(head)) {
+    head.set_date_ms(date_ms);
+    head.clear_ahead_ms();
+    head.clear_behind_ms();
+  }
+  head.clear_longest_gap();
+  const auto length = [](const BackupPeriod& x) { return x.until_ms() - x.from_ms(); };
+  for (const auto& gap : gaps_between(old))
+    if (gap.until_ms() > head.earliest_ms() && length(gap) > length(head.longest_gap()))
+      *head.mutable_longest_gap() = gap;
+  return head;
+}
+
 } // namespace
 
 std::optional<merge_plan> plan_expiry(const std::vector<stored_backup>& series,
                                       std::int64_t before_ms, std::int64_t slack_ms) {
   if (series.empty() || series.back().head.format() == first_backup_layout)
     return std::nullopt;
-  const auto& first = series.front().head;
-  const auto earliest_ms = std::min<std::int64_t>(before_ms, series.back().head.moment_ms());
+  const auto known = std::ranges::find_if(series, [](auto& x) { return x.time_ms.has_value(); });
+  if (known == series.end())
+    return std::nullopt;
+  const auto earliest_ms = std::min(before_ms, reached_ms(series).value_or(0));
   // A merged backup does not say when the oldest of its backups was made.
-  const auto is_due = first.since() == 0 ? earliest_ms >= first.moment_ms()
-                                         : earliest_ms >= first.earliest_ms() + slack_ms;
+  const auto is_merged = series.front().head.since() != 0;
+  const auto is_due = (!is_merged || earliest_ms >= earliest_restorable_ms(series) + slack_ms)
+                      && ((is_merged && known == series.begin()) || earliest_ms >= known->until_ms);
   if (!is_due)
     return std::nullopt;
   // The first backup after that time has the tombstones of the last deletions before it.
@@ -107,12 +139,7 @@ backup_result<void> merge_old_backups(backup_place& place, const std::vector<sto
   auto index = merged_backups::open(old, backup_section::index, key);
   if (!from || !index)
     return backup_failure(!from ? from.error() : index.error());
-  // It has the number of the newest of them but its own name, so nothing is overwritten.
-  auto head = old.back().head;
-  head.set_since(1);
-  head.clear_is_full_again();
-  head.set_purges(old.front().head.purges() + (plan.erasures.empty() ? 0 : 1));
-  head.set_earliest_ms(std::max<std::int64_t>(plan.earliest_ms, old.front().head.earliest_ms()));
+  auto head = merged_head(old, plan);
   for (const auto& x : series)
     head.set_format(std::max(head.format(), x.head.format()));
   auto out = backup_file::create(place, std::move(head), key);

@@ -28,8 +28,8 @@ struct merge_plan {
 };
 
 /// The merge after which no moment before `before_ms` can be restored, except that of the newest
-/// backup. Nothing if the series goes back less than `slack_ms` further, or if its newest backup
-/// has the first layout, which cannot expire.
+/// backup whose time is known. Nothing if the series goes back less than `slack_ms` further, or if
+/// its newest backup has the first layout, which cannot expire.
 std::optional<merge_plan> plan_expiry(const std::vector<stored_backup>& series,
                                       std::int64_t before_ms, std::int64_t slack_ms = 1);
 

@@ -17,7 +17,7 @@ tl::expected<std::unique_ptr<merged_backups>, std::string> merged_backups::open(
     auto reader = piece_reader::open(backup.file, backup.name, which, key);
     if (!reader)
       return tl::unexpected{reader.error()};
-    out->sources_.push_back({std::move(*reader), backup.head.is_full_again()});
+    out->sources_.push_back({std::move(*reader), backup});
   }
   return out;
 }
@@ -63,6 +63,8 @@ tl::expected<bool, std::string> merged_backups::next_address(std::string& addres
     return false;
   address = address_ = std::string{*first};
   position_ = 1;
+  dates_ = {};
+  parts_.clear();
   return true;
 }
 
@@ -75,7 +77,7 @@ bool merged_backups::find_replaced_parts() {
     x.valid_until = until;
     const auto has_it = x.has_entity() && x.entity().address() == address_;
     is_left = is_left || (has_it && until > 0);
-    if (x.is_full_again)
+    if (x.backup.head.is_full_again())
       until = std::min<std::uint64_t>(
         until, has_it && x.entity().has_deleted_ms() ? x.entity().first() : 0);
   }
@@ -92,13 +94,23 @@ tl::expected<bool, std::string> merged_backups::has_valid_part(source& x) {
 }
 
 tl::expected<bool, std::string> merged_backups::next_records(BackupEntity& out) {
-  for (auto& x : sources_) {
+  if (parts_.empty())
+    if (auto found = read_part(); !found || !*found)
+      return found;
+  out = std::move(parts_.front());
+  parts_.pop_front();
+  return true;
+}
+
+tl::expected<bool, std::string> merged_backups::read_part() {
+  for (std::size_t i = 0; i < sources_.size(); ++i) {
+    auto& x = sources_[i];
     const auto is_there = has_valid_part(x);
     if (!is_there)
       return tl::unexpected{is_there.error()};
     if (!*is_there)
       continue;
-    out = std::move(*x.piece.mutable_entity(x.next++));
+    auto out = std::move(*x.piece.mutable_entity(x.next++));
     // A tombstone has the position of the last record, which may never have been copied.
     const auto follows
       = out.has_deleted_ms() ? out.first() + 1 >= position_ : out.first() == position_;
@@ -106,6 +118,8 @@ tl::expected<bool, std::string> merged_backups::next_records(BackupEntity& out) 
       return tl::unexpected{"Records " + std::to_string(position_) + " onwards of " + address_
                             + " are missing from the backups."};
     position_ = out.last() + 1;
+    dates_.add(std::move(out), x.backup,
+               i + 1 < sources_.size() ? &sources_[i + 1].backup : nullptr, parts_);
     return true;
   }
   return false;

@@ -3,8 +3,10 @@
 
 #include "nodes/backup/backup_folder.hpp"
 #include "nodes/backup/league_records.hpp"
+#include "nodes/backup/record_dates.hpp"
 
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <string>
 #include <vector>
@@ -13,7 +15,8 @@ namespace touchline::nodes {
 
 /// Has one piece of each backup in memory. A backup that is full again replaces the records of the
 /// earlier ones, except those of deleted entities, which it cannot have. An entity of which it has
-/// not even a tombstone is left out: that is an erased account, which now has a pseudonym.
+/// not even a tombstone is left out: that is an erased account, which now has a pseudonym. Parts
+/// whose dates are wrong have `written`, and may lack `last_sum` unless they are from an index.
 class merged_backups final : public league_records {
 public:
   /// `which` of their sections; an index has positions and no records. `backups` is a series from
@@ -34,7 +37,7 @@ private:
   /// One backup, and how far it was read.
   struct source {
     piece_reader reader;
-    bool is_full_again = false;
+    stored_backup backup;
     /// A later backup replaces the present entity's records after this position.
     std::uint64_t valid_until = 0;
     BackupPiece piece = {};
@@ -55,6 +58,7 @@ private:
   bool find_replaced_parts();
   tl::expected<bool, std::string> has_valid_part(source& x);
   tl::expected<bool, std::string> next_letter_of(source& x, BackupLetter& out);
+  tl::expected<bool, std::string> read_part();
   bool is_before(const std::string& a, const std::string& b) const;
 
   std::uint32_t partitions_;
@@ -63,6 +67,9 @@ private:
   std::string address_;
   /// Of the next record of the entity.
   std::uint64_t position_ = 1;
+  record_dates dates_;
+  /// What is left of the part that was read last.
+  std::deque<BackupEntity> parts_;
 };
 
 } // namespace touchline::nodes

@@ -2,12 +2,14 @@
 
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/placement.hpp"
+#include "actors/runtime/tenant_loader.hpp"
 #include "messages/runtime/pseudonym.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/access/remote_store.hpp"
 #include "nodes/backup/backup_file.hpp"
 #include "nodes/backup/erasure_file.hpp"
 #include "nodes/backup/known_entities.hpp"
+#include "nodes/backup/listed_ends.hpp"
 #include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
@@ -30,6 +32,7 @@ namespace {
 /// The most that one query asks for.
 constexpr std::uint64_t page_bytes = std::uint64_t{1} << 20;
 constexpr std::uint64_t records_at_a_time = 4'096;
+constexpr std::uint64_t ends_at_a_time = 4'096;
 constexpr std::uint64_t tombstones_at_a_time = 512;
 
 /// How long a league is left alone after an answer, at most.
@@ -71,6 +74,98 @@ private:
   read_channel& channel_;
 };
 
+tl::expected<StoreReply, std::string> ask_source(const backup_source& from, std::uint32_t partition,
+                                                 const StoreQuery& query,
+                                                 StoreReply::AnswerCase expected,
+                                                 const std::function<bool()>& stop) {
+  if (stop())
+    return stopped();
+  const auto begun = std::chrono::steady_clock::now();
+  auto reply = from.reads->ask(partition, query);
+  if (!reply)
+    return tl::unexpected{reply.error().text};
+  if (reply->has_failure())
+    return tl::unexpected{reply->failure().text() + '.'};
+  if (reply->answer_case() != expected)
+    return tl::unexpected{"Partition " + std::to_string(partition) + " sent an unexpected reply."};
+  if (from.is_in_use)
+    std::this_thread::sleep_for(std::min<std::chrono::steady_clock::duration>(
+      std::chrono::steady_clock::now() - begun, longest_pause));
+  return std::move(*reply);
+}
+
+tl::unexpected<std::string> no_progress(std::uint32_t partition) {
+  return tl::unexpected{"Partition " + std::to_string(partition)
+                        + " stopped making progress while listing its entities."};
+}
+
+// -- the start ------------------------------------------------------------------------------------
+
+/// The positions define what a backup must have. Partitions cannot be listed at one instant, so it
+/// also takes the records up to a time just after the listing: with right clocks, that makes it the
+/// state of one moment.
+struct backup_start {
+  listed_ends ends;
+  actors::clock_reading date;
+};
+
+tl::expected<void, std::string> list_ends(const backup_source& from, std::uint32_t partition,
+                                          listed_ends& out, const std::function<bool()>& stop) {
+  for (std::string after; !out.is_full();) {
+    StoreQuery query;
+    query.mutable_addresses()->set_after(after);
+    query.mutable_addresses()->set_limit(ends_at_a_time);
+    const auto reply = ask_source(from, partition, query, StoreReply::kList, stop);
+    if (!reply)
+      return tl::unexpected{reply.error()};
+    const auto& page = reply->list();
+    for (const auto& x : page.entries())
+      out.add(x.key(), x.number());
+    if (page.at_end())
+      break;
+    if (page.looked_to() <= after)
+      return no_progress(partition);
+    after = page.looked_to();
+  }
+  return {};
+}
+
+/// The latest of the leaders' clocks that agree with their median.
+tl::expected<actors::clock_reading, std::string> read_leaders_clocks(
+  const backup_source& from, const std::function<bool()>& stop) {
+  StoreQuery query;
+  query.mutable_entities()->set_after(last_address);
+  std::vector<actors::clock_reading> clocks;
+  for (std::uint32_t i = 0; i < from.partitions; ++i) {
+    const auto reply = ask_source(from, i, query, StoreReply::kEntities, stop);
+    if (!reply)
+      return tl::unexpected{reply.error()};
+    const auto& x = reply->entities();
+    clocks.push_back({x.time_ms(), {x.ahead_ms(), x.behind_ms()}});
+  }
+  std::ranges::sort(clocks, {}, &actors::clock_reading::now_ms);
+  const auto median_ms = clocks[(clocks.size() - 1) / 2].now_ms;
+  std::erase_if(clocks,
+                [median_ms](const auto& x) { return is_future_dated(x.now_ms, median_ms); });
+  return clocks.back();
+}
+
+tl::expected<backup_start, std::string> find_start(const backup_source& from,
+                                                   const std::function<bool()>& stop) {
+  backup_start out{{}, from.time->read()};
+  if (!from.is_in_use)
+    return out;
+  for (std::uint32_t i = 0; i < from.partitions; ++i)
+    if (auto listed = list_ends(from, i, out.ends, stop); !listed)
+      return tl::unexpected{listed.error()};
+  out.ends.sort();
+  const auto date = read_leaders_clocks(from, stop);
+  if (!date)
+    return tl::unexpected{date.error()};
+  out.date = *date;
+  return out;
+}
+
 // -- copying --------------------------------------------------------------------------------------
 
 using optional_tombstone = std::optional<storage::tombstone>;
@@ -78,16 +173,17 @@ using optional_tombstone = std::optional<storage::tombstone>;
 /// Writes the section with the records.
 class league_copy {
 public:
-  league_copy(const backup_source& from, known_entities known, backup_file& out,
-              const std::function<bool()>& stop)
+  /// `previous_ms` is the date of the backup before this one, or 0.
+  league_copy(const backup_source& from, const listed_ends& ends, std::int64_t previous_ms,
+              known_entities known, backup_file& out, const std::function<bool()>& stop)
     : from_{from},
+      ends_{ends},
+      previous_ms_{previous_ms},
       known_{std::move(known)},
       out_{out},
       stop_{stop} {}
 
   tl::expected<void, std::string> run() {
-    if (auto begun = begin(); !begun)
-      return begun;
     for (std::uint32_t i = 0; i < from_.partitions; ++i)
       if (auto done = copy_partition(i); !done)
         return done;
@@ -98,37 +194,9 @@ public:
   }
 
 private:
-  /// What was acknowledged before has an earlier time: by the clocks of those who gave it.
-  tl::expected<void, std::string> begin() {
-    extend_moment(actors::system_clock().now_ms());
-    StoreQuery query;
-    query.mutable_entities()->set_after(last_address);
-    for (std::uint32_t i = 0; i < from_.partitions && from_.is_in_use; ++i) {
-      auto reply = ask(i, query, StoreReply::kEntities);
-      if (!reply)
-        return tl::unexpected{reply.error()};
-      extend_moment(reply->entities().time_ms());
-    }
-    return {};
-  }
-
   tl::expected<StoreReply, std::string> ask(std::uint32_t partition, const StoreQuery& query,
                                             StoreReply::AnswerCase expected) {
-    if (stop_())
-      return stopped();
-    const auto begun = std::chrono::steady_clock::now();
-    auto reply = from_.reads->ask(partition, query);
-    if (!reply)
-      return tl::unexpected{reply.error().text};
-    if (reply->has_failure())
-      return tl::unexpected{reply->failure().text() + '.'};
-    if (reply->answer_case() != expected)
-      return tl::unexpected{"Partition " + std::to_string(partition)
-                            + " sent an unexpected reply."};
-    if (from_.is_in_use)
-      std::this_thread::sleep_for(std::min<std::chrono::steady_clock::duration>(
-        std::chrono::steady_clock::now() - begun, longest_pause));
-    return std::move(*reply);
+    return ask_source(from_, partition, query, expected, stop_);
   }
 
   tl::expected<void, std::string> copy_partition(std::uint32_t partition) {
@@ -162,11 +230,6 @@ private:
         return {};
       after = std::move(end);
     }
-  }
-
-  static tl::unexpected<std::string> no_progress(std::uint32_t partition) {
-    return tl::unexpected{"Partition " + std::to_string(partition)
-                          + " stopped making progress while listing its entities."};
   }
 
   /// Merges a page with the tombstones in its range. They are listed after the page was read, so
@@ -210,6 +273,9 @@ private:
   /// How far an entity is copied.
   struct progress {
     known_entity last;
+    /// The last position in the earlier backups, and the last when this one began.
+    std::uint64_t known = 0;
+    std::uint64_t end = 0;
     /// The stream is known to continue the one in the earlier backups.
     bool is_recognised = false;
     /// The rest belongs to the next backup.
@@ -222,7 +288,8 @@ private:
                                               const StoreReply::Stream* page,
                                               optional_tombstone tombstone) {
     const auto known = known_.take(address);
-    progress at{out_.head().is_full_again() ? known_entity{address} : known};
+    progress at{out_.head().is_full_again() ? known_entity{address} : known, known.position,
+                from_.is_in_use ? ends_.end_of(address) : listed_ends::unknown};
     at.is_recognised = at.last.position == 0;
     if (page && !page->records().empty()) {
       if (tombstone && page->first() > std::min(tombstone->position, at.last.position + 1))
@@ -271,12 +338,12 @@ private:
       return {};
     at.last.position = x.position;
     at.last.is_tombstone = true;
-    if (!from_.is_in_use)
+    if (at.end == 0 || x.position <= at.end)
       extend_moment(storage::facts_of(x.bytes).handled_ms);
     return out_.add_tombstone(x);
   }
 
-  /// Copies the records from `first_page` on, up to the moment of the backup.
+  /// Copies the records from `first_page` on, as far as `backup_start` says.
   tl::expected<void, std::string> copy_stream(std::uint32_t partition,
                                               const StoreReply::Stream& first_page, progress& at) {
     const auto& address = at.last.address;
@@ -318,14 +385,25 @@ private:
     if (!record.ParseFromString(bytes) || record.position() != position)
       return tl::unexpected{"Record " + std::to_string(position) + " of " + at.last.address
                             + " is damaged and cannot be backed up."};
-    at.is_at_moment = from_.is_in_use && record.handled_ms() > out_.head().moment_ms();
+    at.is_at_moment = position > at.end && record.handled_ms() > out_.head().date_ms();
     if (at.is_at_moment)
       return {};
     extend_moment(record.handled_ms());
+    if (position > at.known)
+      note_if_late(record);
     at.last.position = position;
     at.last.is_tombstone = false;
     at.has_ended = record.ends_entity();
     return out_.add(at.last.address, position, bytes);
+  }
+
+  /// A restore to the record's date will need this backup, although an earlier one seems enough.
+  /// Loaded records and those of a clock that was behind are newer than their dates.
+  void note_if_late(const Record& x) {
+    auto& head = out_.head();
+    if (x.handled_ms() < (head.has_late_from_ms() ? head.late_from_ms() : previous_ms_)
+        && x.behind_ms() == 0 && x.node() != actors::loaded_record_node)
+      head.set_late_from_ms(x.handled_ms());
   }
 
   void extend_moment(std::int64_t time_ms) {
@@ -356,6 +434,8 @@ private:
   }
 
   const backup_source& from_;
+  const listed_ends& ends_;
+  std::int64_t previous_ms_;
   known_entities known_;
   backup_file& out_;
   const std::function<bool()>& stop_;
@@ -368,13 +448,15 @@ std::uint32_t layout_for(const cluster::ClusterMap& map) {
 
 /// What the next backup of a folder says of itself.
 BackupHead next_head(const backup_source& from, const std::vector<stored_backup>& earlier,
-                     const erasure_list& erasures) {
+                     const erasure_list& erasures, const actors::clock_reading& date) {
   BackupHead head;
   const auto erased = rewritten_hashes(erasures);
   head.mutable_erased()->Add(erased.begin(), erased.end());
-  // After the last backup, even if the clock was set back: a restore ends at the newest moment.
-  head.set_moment_ms(std::max<std::int64_t>(
-    actors::system_clock().now_ms(), earlier.empty() ? 0 : earlier.back().head.moment_ms() + 1));
+  head.set_date_ms(date.now_ms);
+  head.set_ahead_ms(date.doubt.ahead_ms);
+  head.set_behind_ms(date.doubt.behind_ms);
+  head.set_moment_ms(
+    std::max<std::int64_t>(date.now_ms, earlier.empty() ? 0 : earlier.back().head.moment_ms() + 1));
   head.set_format(from.layout);
   head.set_number(earlier.empty() ? 1 : earlier.back().head.number() + 1);
   head.set_birth(from.birth);
@@ -479,14 +561,19 @@ backup_result<stored_backup> make_backup(const backup_source& from, backup_place
     return tl::unexpected{erasures.error()};
   if (auto kept = keep_erasures(place, from.birth, *erasures, key); !kept)
     return tl::unexpected{kept.error()};
+  const auto previous_ms = earlier.empty() ? 0 : date_of(earlier.back().head);
   for (int attempt = 1;; ++attempt) {
     auto known = known_entities::open(earlier, key);
     if (!known)
       return backup_failure(known.error());
-    auto out = backup_file::create(place, next_head(from, earlier, *erasures), key);
+    const auto start = find_start(from, stop);
+    if (!start)
+      return backup_failure(start.error());
+    auto out = backup_file::create(place, next_head(from, earlier, *erasures, start->date), key);
     if (!out)
       return backup_failure(out.error());
-    const auto copied = league_copy{from, std::move(*known), **out, stop}.run();
+    const auto copied
+      = league_copy{from, start->ends, previous_ms, std::move(*known), **out, stop}.run();
     const auto later = erasures_of(from);
     if (!later)
       return backup_failure(copied ? later.error().text : copied.error());

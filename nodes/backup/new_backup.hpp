@@ -1,6 +1,7 @@
 // Makes a backup: copies what a league has recorded since the one before, while it goes on.
 #pragma once
 
+#include "actors/runtime/clock.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/read_channel.hpp"
 #include "nodes/backup/backup_place.hpp"
@@ -32,6 +33,8 @@ struct backup_source {
   bool is_in_use = false;
   /// The first layout until the cluster has finished its upgrade.
   std::uint32_t layout = first_backup_layout;
+  /// Dates the backup unless it `is_in_use`: a running cluster's own clocks do that.
+  const actors::clock* time = &actors::system_clock();
 };
 
 /// What a running cluster has; `access` outlives it.
@@ -51,7 +54,8 @@ backup_result<void> check_same_cluster(const backup_place& place,
                                        const std::vector<stored_backup>& backups,
                                        std::uint64_t birth);
 
-/// Adds a backup to `earlier`, the complete series that was read after `begin_writing`. It is in
+/// Adds a backup to `earlier`, the complete series that was read after `begin_writing`. It has
+/// every record that was committed before it began, whatever the record's date. It is in
 /// its place when it is complete, on disk, and was read back. Fails when the series is that of
 /// another cluster, or has more than this one. After or during an erasure it copies all records
 /// again. It also updates the folder's list of erasures. `stop` is asked often, and ends it.

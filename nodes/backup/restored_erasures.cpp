@@ -5,6 +5,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/deletion.hpp"
 #include "messages/runtime/record.pb.h"
+#include "nodes/backup/backup_folder.hpp"
 #include "nodes/erasure/stored_erasures.hpp"
 #include "nodes/erasure/stored_tenant.hpp"
 #include "storage/layout.hpp"
@@ -60,7 +61,9 @@ erasure_list erasures_after(const erasure_list& all, const BackupHead& newest,
                             std::int64_t moment_ms) {
   auto out = all;
   std::erase_if(out, [&](const auto& x) {
-    return x.second.rewritten_ms <= moment_ms
+    // The backup has the erasure, so it came first, even if a wrong clock dated it later.
+    return std::min<std::int64_t>(x.second.rewritten_ms, date_of(newest) + newest.behind_ms())
+             <= moment_ms
            && std::ranges::binary_search(newest.erased(), erasure_hash(x.first));
   });
   return out;

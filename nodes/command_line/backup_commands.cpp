@@ -8,6 +8,7 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/backup_check.hpp"
+#include "nodes/backup/backup_dates.hpp"
 #include "nodes/backup/backup_purge.hpp"
 #include "nodes/backup/backup_series.hpp"
 #include "nodes/backup/erased_records.hpp"
@@ -15,6 +16,7 @@
 #include "nodes/backup/merge_old.hpp"
 #include "nodes/backup/moment.hpp"
 #include "nodes/backup/new_backup.hpp"
+#include "nodes/backup/restore_point.hpp"
 #include "nodes/backup/restored_directory.hpp"
 #include "nodes/backup/restored_erasures.hpp"
 #include "nodes/backup/survivors.hpp"
@@ -36,6 +38,7 @@
 #include <iomanip>
 #include <iostream>
 #include <memory>
+#include <utility>
 
 #include <nlohmann/json.hpp>
 
@@ -80,7 +83,12 @@ struct some_backups {
 tl::expected<some_backups, std::string> find_some(const backup_arguments& args,
                                                   const optional_key& key,
                                                   const end_signals& signals) {
-  auto place = backup_place::open(args.folder, {.stop = [&signals] { return signals.wait(0); }});
+  const auto warn_once = [folder = args.folder, has_warned = false]() mutable {
+    if (!std::exchange(has_warned, true))
+      std::cerr << "Warning: " << delete_marker_warning(folder) << '\n';
+  };
+  auto place = backup_place::open(
+    args.folder, {.stop = [&signals] { return signals.wait(0); }, .on_delete_marker = warn_once});
   if (!place)
     return tl::unexpected{place.error().text};
   auto series = read_series(**place, key);
@@ -94,19 +102,15 @@ tl::expected<some_backups, std::string> find_some(const backup_arguments& args,
   return some_backups{std::move(*place), std::move(series->usable), std::move(series->problem)};
 }
 
-tl::expected<std::int64_t, std::string> read_moment(const std::string& option,
-                                                    const std::string& text) {
+tl::expected<std::optional<std::int64_t>, std::string> read_moment(const std::string& option,
+                                                                   const std::string& text,
+                                                                   bool is_given) {
+  if (!is_given)
+    return std::nullopt;
   if (const auto moment = parse_moment(text))
-    return *moment;
+    return moment;
   return tl::unexpected{option + " needs a UTC time such as \"2026-12-23 14:30\", not \""
                         + excerpt(text) + "\"."};
-}
-
-std::string restorable_times(const std::vector<stored_backup>& series) {
-  const auto earliest_ms = series.front().head.earliest_ms();
-  return "You can restore to any time "
-         + (earliest_ms == 0 ? "" : "from " + time_text(earliest_ms) + ' ') + "up to "
-         + time_text(series.back().head.moment_ms()) + " UTC.";
 }
 
 int end_backup_output() {
@@ -181,10 +185,16 @@ int back_up(const common_options& options, const backup_arguments& args) {
     return fail(made.error().text);
   const auto& head = made->head;
   const auto is_full = head.number() == 1 || head.is_full_again();
-  std::cout << "Backup " << head.number() << " covers everything up to "
-            << time_text(head.moment_ms())
+  std::cout << "Backup " << head.number() << " covers everything up to " << time_text(date_of(head))
             << " UTC: " << counted(head.records(), is_full ? "record" : "new record") << ", "
             << (made->file_bytes >> 10U) << " KiB in " << made->name << ".\n";
+  if (head.ahead_ms() != 0 || head.behind_ms() != 0)
+    std::cout << "The cluster doubts its clock, so this date may be wrong. The backup is complete "
+                 "all the same.\n";
+  else if (!earlier->usable.empty()
+           && is_future_dated(date_of(earlier->usable.back().head), date_of(head)))
+    std::cout << "The backup before it has a later date, so a clock is or was wrong. Both backups "
+                 "can be restored.\n";
   if (head.is_full_again())
     std::cout << "This is a full backup, because of an erasure. To remove erased people from the "
                  "older backups, run `"
@@ -207,7 +217,8 @@ int list_backups(const backup_arguments& args, output_format format) {
     auto out = nlohmann::json::array();
     for (auto& x : found->all)
       out.push_back({{"number", x.head.number()},
-                     {"moment_ms", x.head.moment_ms()},
+                     {"moment_ms", x.time_ms.value_or(date_of(x.head))},
+                     {"wrong_date", !x.time_ms},
                      {"earliest_ms", x.head.earliest_ms()},
                      {"layout", x.head.format()},
                      {"cluster", x.head.cluster()},
@@ -219,9 +230,10 @@ int list_backups(const backup_arguments& args, output_format format) {
   } else {
     std::cout << "Backup  Up to (UTC)                 Records        KiB  File\n";
     for (auto& x : found->all)
-      std::cout << std::setw(6) << x.head.number() << "  " << time_text(x.head.moment_ms())
-                << std::setw(12) << x.head.records() << std::setw(11) << (x.file_bytes >> 10U)
-                << "  " << x.file.filename().string() << '\n';
+      std::cout << std::setw(6) << x.head.number() << "  "
+                << time_text(x.time_ms.value_or(date_of(x.head))) << std::setw(12)
+                << x.head.records() << std::setw(11) << (x.file_bytes >> 10U) << "  "
+                << x.file.filename().string() << (x.time_ms ? "\n" : "  (wrong date)\n");
     if (found->all.front().head.earliest_ms() != 0)
       std::cout << "Older backups have expired. " << restorable_times(found->all) << '\n';
   }
@@ -250,18 +262,26 @@ int verify_backups(const backup_arguments& args) {
     return fail(found.error());
   if (const auto erasures = erasures_of_folder(*some->place, all, *key); !erasures)
     return fail(erasures.error().text);
+  if (const auto wrong = wrong_date_text(all); !wrong.empty())
+    return fail("The backups in " + args.folder + " are not damaged. " + wrong);
   std::cout << "Verified " << counted(found->records, "record") << " of "
             << counted(found->entities, "entity", "entities") << " in "
             << counted(all.size(), "backup") << ". " << restorable_times(all) << '\n';
   return end_backup_output();
 }
 
-/// Also deletes the files that an interrupted run left.
-backup_result<backup_series> expire_series(backup_place& place, std::int64_t before_ms,
+/// Without `before_ms` it keeps `days`, which the backups' own dates measure: the command has no
+/// node's clock to tell it that this machine's is wrong. It also deletes the files that an
+/// interrupted run left.
+backup_result<backup_series> expire_series(backup_place& place,
+                                           std::optional<std::int64_t> before_ms, std::int64_t days,
                                            const optional_key& key,
                                            const std::function<bool()>& stop) {
   auto series = begin_next_backup(place, key);
-  if (const auto plan = series ? plan_expiry(series->usable, before_ms) : std::nullopt)
+  if (series && !before_ms)
+    before_ms = time_of_age(series->usable, days * backup_day_ms);
+  if (const auto plan
+      = series && before_ms ? plan_expiry(series->usable, *before_ms) : std::nullopt)
     series = merge_old_backups(place, series->usable, *plan, key, stop).and_then([&] {
       return read_complete_series(place, key);
     });
@@ -276,8 +296,7 @@ backup_result<backup_series> expire_series(backup_place& place, std::int64_t bef
 
 int expire_backups(const backup_arguments& args) {
   const end_signals signals;
-  const auto before_ms = args.days > 0 ? actors::system_clock().now_ms() - args.days * backup_day_ms
-                                       : read_moment("--before", args.moment);
+  const auto before_ms = read_moment("--before", args.moment, args.days == 0);
   if (!before_ms)
     return fail(before_ms.error());
   auto key = find_key(args);
@@ -291,8 +310,8 @@ int expire_backups(const backup_arguments& args) {
                 + " have the layout of version 0.2.0, which cannot "
                   "expire. Run `"
                 + program_name() + " upgrade finish` and make a new backup first.");
-  const auto series
-    = expire_series(*some->place, *before_ms, *key, [&signals] { return signals.wait(0); });
+  const auto series = expire_series(*some->place, *before_ms, args.days, *key,
+                                    [&signals] { return signals.wait(0); });
   if (!series)
     return fail(series.error().text);
   if (series->usable.empty())
@@ -302,6 +321,11 @@ int expire_backups(const backup_arguments& args) {
                   ? "No further backups have expired. "
                   : "Older backups have expired. ")
             << restorable_times(series->usable) << '\n';
+  // Only if this machine's clock would have let more expire.
+  if (args.days > 0 && earliest_ms == some->all.front().head.earliest_ms()
+      && plan_expiry(series->usable, actors::system_clock().now_ms() - args.days * backup_day_ms))
+    std::cout << "Age is counted up to the newest backup, without the longest gap between two "
+                 "backups, in case a clock was wrong. To choose the time yourself, use --before.\n";
   return end_backup_output();
 }
 
@@ -391,25 +415,6 @@ void print_next_steps(const directory_request& where, const restored_league& res
                  "signed links must be sent again.\n";
 }
 
-/// The moment that is asked for, if the backups have it.
-tl::expected<std::int64_t, std::string> find_moment(const backup_arguments& args,
-                                                    const some_backups& some) {
-  const auto newest = some.all.back().head.moment_ms();
-  const auto moment = args.moment.empty() ? newest : read_moment("--at", args.moment);
-  if (!moment)
-    return tl::unexpected{moment.error()};
-  if (*moment < some.all.front().head.earliest_ms() && some.all.front().head.earliest_ms() != 0)
-    return tl::unexpected{"The backups of " + time_text(*moment) + " UTC in " + args.folder
-                          + " have expired. " + restorable_times(some.all)};
-  // An older state is never restored in place of the one that was asked for.
-  if (!some.problem.empty() && (args.moment.empty() || *moment > newest))
-    return tl::unexpected{some.problem};
-  if (*moment > newest)
-    return tl::unexpected{"The backups in " + args.folder + " end at " + time_text(newest)
-                          + " UTC, so they cannot be restored to " + time_text(*moment) + "."};
-  return *moment;
-}
-
 /// Selects the entities of the tenant that the option names; empty without the option.
 std::function<bool(std::string_view)> only_tenant(const std::string& named) {
   if (named.empty())
@@ -418,6 +423,32 @@ std::function<bool(std::string_view)> only_tenant(const std::string& named) {
     const auto* context = catalogue_data::context_of_kind(kind_of(address));
     return !(context && context->is_built_in) && policy().tenant_of(address) == tenant;
   };
+}
+
+/// The moment that is asked for, if the backups have it. It downloads those that are needed.
+tl::expected<restore_point, std::string> find_moment(const backup_arguments& args,
+                                                     const some_backups& some,
+                                                     const optional_key& key,
+                                                     const end_signals& signals) {
+  auto point = read_moment("--at", args.moment, !args.moment.empty()).and_then([&](auto moment_ms) {
+    return find_restore_point({some.all, some.problem, {}}, args.folder, moment_ms);
+  });
+  if (!point)
+    return point;
+  if (auto there = some.place->download(point->used); !there)
+    return tl::unexpected{there.error().text};
+  const auto unclear = find_unclear_dates(*point, some.all, key, only_tenant(args.tenant),
+                                          [&signals] { return signals.wait(0); });
+  if (!unclear)
+    return tl::unexpected{unclear.error()};
+  if (unclear->empty())
+    return point;
+  if (!args.accept_problems)
+    return tl::unexpected{
+      *unclear + " Nothing was restored. Choose another time, such as one that `" + program_name()
+      + " backup list " + args.folder + "` shows, or add --accept-problems."};
+  std::cout << "Warning: " << *unclear << '\n';
+  return point;
 }
 
 std::uint32_t configured_node_id(const configuration& config) {
@@ -429,18 +460,18 @@ std::uint32_t configured_node_id(const configuration& config) {
 }
 
 /// Prints what is wrong with rebuilt data, and returns 0 if the restore can go on.
-int report_rebuild(const restored_league& restored, std::int64_t moment_ms,
+int report_rebuild(const restored_league& restored, const restore_point& point,
                    const backup_arguments& args) {
   if (restored.is_empty && restored.league.deleted > 0)
     return fail("The " + extension<tenant_option>().name + ' ' + excerpt(args.tenant)
-                + " had been deleted by " + time_text(moment_ms)
-                + " UTC. Use --at to restore it as it was earlier.");
+                + " had been deleted by " + point.text
+                + ". Use --at to restore it as it was earlier.");
   if (restored.is_empty)
     return fail("The backups in " + args.folder + " contain no records "
                 + (args.tenant.empty() ? ""
                                        : "for the " + extension<tenant_option>().name + ' '
                                            + excerpt(args.tenant) + ' ')
-                + "at or before " + time_text(moment_ms) + " UTC.");
+                + "at or before " + point.text + '.');
   if (const auto count = restored.league.incomplete; count > 0)
     std::cout << "Warning: recent records of " << counted(count, "entity", "entities")
               << " may be missing, because a later deletion erased them before they were backed "
@@ -456,12 +487,9 @@ void keep_only_tenant(erasure_list& erasures, const std::string& named) {
     });
 }
 
-/// A moment between two backups may have had the dead letters of either.
-opened_records open_moment(const std::vector<stored_backup>& used, std::int64_t moment_ms,
-                           const optional_key& key, const erasure_list& erasures,
-                           const std::function<bool()>& stop) {
-  return open_erased_backups(used, key, used.back().head.moment_ms() > moment_ms ? 2 : 1, erasures,
-                             stop);
+opened_records open_moment(const restore_point& point, const optional_key& key,
+                           const erasure_list& erasures, const std::function<bool()>& stop) {
+  return open_erased_backups(point.used, key, point.letters_of, erasures, stop);
 }
 
 opened_records open_survivors(const survivors& left, const erasure_list& erasures,
@@ -469,10 +497,10 @@ opened_records open_survivors(const survivors& left, const erasure_list& erasure
   return open_erased([&left]() -> opened_records { return left.records(); }, erasures, stop);
 }
 
-/// Sets `moment_ms` to the time that is restored, `applied` to the tenant's later erasures, and
+/// Sets `point` to the time that is restored, `applied` to the tenant's later erasures, and
 /// `listed` to all that the folder lists.
 tl::expected<backed_up_tenant, std::string> rebuild_tenant(const backup_arguments& args,
-                                                           std::int64_t& moment_ms,
+                                                           restore_point& point,
                                                            erasure_list& applied,
                                                            erasure_list& listed) {
   const end_signals signals;
@@ -480,23 +508,19 @@ tl::expected<backed_up_tenant, std::string> rebuild_tenant(const backup_argument
   if (!key)
     return tl::unexpected{key.error()};
   const auto some = find_some(args, *key, signals);
-  const auto moment = some.and_then([&args](const auto& x) { return find_moment(args, x); });
+  auto moment = some.and_then([&](const auto& x) { return find_moment(args, x, *key, signals); });
   if (!moment)
     return tl::unexpected{moment.error()};
-  moment_ms = *moment;
-  const auto used = backups_until(some->all, moment_ms);
-  if (auto there = some->place->download(used); !there)
-    return tl::unexpected{there.error().text};
+  point = std::move(*moment);
   const auto erasures = erasures_of_folder(*some->place, some->all, *key);
   if (!erasures)
     return tl::unexpected{erasures.error().text};
   const std::function<bool()> stop = [&signals] { return signals.wait(0); };
   listed = *erasures;
-  applied = erasures_after(*erasures, used.back().head, moment_ms);
-  auto out
-    = read_backed_up_tenant([&] { return open_moment(used, moment_ms, *key, *erasures, stop); },
-                            {.until_ms = moment_ms, .stop = stop},
-                            extension<tenant_option>().tenant_of(args.tenant), applied);
+  applied = erasures_after(*erasures, point.used.back().head, point.moment_ms);
+  auto out = read_backed_up_tenant([&] { return open_moment(point, *key, *erasures, stop); },
+                                   {.until_ms = point.moment_ms, .stop = stop},
+                                   extension<tenant_option>().tenant_of(args.tenant), applied);
   keep_only_tenant(applied, args.tenant);
   return out;
 }
@@ -507,13 +531,13 @@ int restore_into_running(const arguments& common, const backup_arguments& args) 
     return 1;
   if (const auto stored = check_stored(options->config); !options->connect && !stored)
     return fail(options->why_not_local.empty() ? stored.error() : options->why_not_local);
-  std::int64_t moment_ms = 0;
+  restore_point point;
   erasure_list applied;
   erasure_list listed;
-  const auto tenant = rebuild_tenant(args, moment_ms, applied, listed);
+  const auto tenant = rebuild_tenant(args, point, applied, listed);
   if (!tenant)
     return fail(tenant.error());
-  if (const auto status = report_rebuild(tenant->restored, moment_ms, args); status != 0)
+  if (const auto status = report_rebuild(tenant->restored, point, args); status != 0)
     return status;
   if (!applied.empty())
     std::cout << "Applied " << counted(applied.size(), "later erasure")
@@ -547,11 +571,11 @@ auto amendment_of(bool is_from_backup) {
   };
 }
 
-void print_restored(const restored_league& restored, std::int64_t moment_ms,
+void print_restored(const restored_league& restored, const restore_point& point,
                     const directory_request& where) {
   std::cout << "Restored " << counted(restored.league.records, "record") << " of "
-            << counted(restored.league.entities, "entity", "entities") << ", as of "
-            << time_text(moment_ms) << " UTC, into " << where.directory.string()
+            << counted(restored.league.entities, "entity", "entities") << ", as of " << point.text
+            << ", into " << where.directory.string()
             << (restored.problems.empty() ? ". The consistency check passed.\n" : ".\n");
 }
 
@@ -562,12 +586,12 @@ int restore_beside(const common_options& options, directory_request where,
   const auto known = others.and_then([](const auto& x) { return x->erasures(); });
   if (!known)
     return fail(known.error());
-  std::int64_t moment_ms = 0;
+  restore_point point;
   erasure_list later;
-  const auto tenant = rebuild_tenant(args, moment_ms, later, where.erasures);
+  const auto tenant = rebuild_tenant(args, point, later, where.erasures);
   if (!tenant)
     return fail(tenant.error());
-  if (const auto status = report_rebuild(tenant->restored, moment_ms, args); status != 0)
+  if (const auto status = report_rebuild(tenant->restored, point, args); status != 0)
     return status;
   add_erasures(where.erasures, *known);
   // The other directories may be older than any of the erasures.
@@ -579,9 +603,9 @@ int restore_beside(const common_options& options, directory_request where,
                                               [&signals] { return signals.wait(0); });
   if (!restored)
     return fail(restored.error());
-  if (const auto status = report_rebuild(*restored, moment_ms, args); status != 0)
+  if (const auto status = report_rebuild(*restored, point, args); status != 0)
     return status;
-  print_restored(*restored, moment_ms, where);
+  print_restored(*restored, point, where);
   if (!where.applied.empty())
     std::cout << "Applied " << counted(where.applied.size(), "erasure") << ".\n";
   std::cout << "The users of the restored " << extension<tenant_option>().name
@@ -612,26 +636,24 @@ int restore(const common_options& options, const arguments& common, const backup
   auto some = find_some(args, *key, signals);
   if (!some)
     return fail(some.error());
-  auto moment = find_moment(args, *some);
+  const auto moment = find_moment(args, *some, *key, signals);
   if (!moment)
     return fail(moment.error());
-  const auto used = backups_until(some->all, *moment);
+  const auto& used = moment->used;
   where.partitions = options.config.sets_partitions ? options.config.runtime.partitions
                                                     : used.back().head.partitions();
   where.amend = amendment_of(true);
-  if (auto there = some->place->download(used); !there)
-    return fail(there.error().text);
   auto erasures = erasures_of_folder(*some->place, some->all, *key);
   if (!erasures)
     return fail(erasures.error().text);
   where.erasures = std::move(*erasures);
   rebuild_request what;
-  what.until_ms = *moment;
+  what.until_ms = moment->moment_ms;
   what.stop = [&signals] { return signals.wait(0); };
   what.wanted = only_tenant(args.tenant);
   keep_only_tenant(where.erasures, args.tenant);
-  where.applied = erasures_after(where.erasures, used.back().head, *moment);
-  const auto records = open_moment(used, *moment, *key, where.erasures, what.stop);
+  where.applied = erasures_after(where.erasures, used.back().head, moment->moment_ms);
+  const auto records = open_moment(*moment, *key, where.erasures, what.stop);
   if (!records)
     return fail(records.error());
   std::error_code ignored;
@@ -782,7 +804,8 @@ void add_backup(CLI::App& app, arguments& common, chosen_command& chosen,
   auto* expire = backup->add_subcommand("expire", "Let the old backups in a folder expire");
   expire->footer("Merges the old backups into one, without the records of entities that were "
                  "deleted by then. Earlier times can never be restored again. The newest backup "
-                 "can always be restored.");
+                 "can always be restored. Days are counted up to the newest backup, without the "
+                 "longest gap between two backups.");
   auto* purge
     = backup->add_subcommand("purge", "Remove erased people from the backups in a folder");
   purge->footer("Merges all backups into one, without the people who have been erased. It uses the "

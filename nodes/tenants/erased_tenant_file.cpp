@@ -1,5 +1,6 @@
 #include "nodes/tenants/erased_tenant_file.hpp"
 
+#include "actors/runtime/clock.hpp"
 #include "actors/runtime/storage_refusal.hpp"
 #include "messages/runtime/pseudonym.hpp"
 #include "nodes/backup/erased_records.hpp"
@@ -106,8 +107,10 @@ tl::expected<erasure_list, refusal> erasures_since(const tenant_file& file,
   auto erasures = read_dated_erasures(cluster);
   if (!erasures)
     return tl::unexpected{actors::to_refusal(erasures.error())};
-  std::erase_if(*erasures, [&file](const auto& x) {
-    return x.second.rewritten_ms < file.head().time_ms()
+  // A file that is dated in the future may be older than any erasure.
+  const auto is_misdated = is_future_dated(file.head().time_ms(), actors::system_clock().now_ms());
+  std::erase_if(*erasures, [&](const auto& x) {
+    return (!is_misdated && x.second.rewritten_ms < file.head().time_ms())
            || std::ranges::count(file.tenants(), x.second.erasure.tenant()) == 0;
   });
   return std::move(*erasures);

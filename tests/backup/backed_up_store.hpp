@@ -8,6 +8,7 @@
 #include "messages/runtime/record.pb.h"
 #include "nodes/backup/archived_copy.hpp"
 #include "nodes/backup/backup_check.hpp"
+#include "nodes/backup/backup_dates.hpp"
 #include "nodes/backup/entity_rebuild.hpp"
 #include "nodes/backup/league_rebuild.hpp"
 #include "nodes/backup/merge_old.hpp"
@@ -83,11 +84,22 @@ inline void ending(Record& x) {
   x.set_ends_entity(true);
 }
 
+/// Shows whatever a test sets.
+struct set_clock final : actors::clock {
+  int64_t now_ms() const override { return reading.now_ms; }
+  int64_t steady_ms() const override { return 0; }
+  actors::clock_reading read() const override { return reading; }
+
+  actors::clock_reading reading;
+};
+
+/// A backup has the date of the latest record, unless a test sets `time`.
 struct backed_up_store {
   static constexpr uint32_t partitions = 2;
 
   void write(const std::string& address, int64_t handled_ms,
              const std::function<void(Record&)>& change = {}) {
+    time.reading.now_ms = std::max(time.reading.now_ms, handled_ms);
     write_record(store, address, handled_ms, change);
   }
 
@@ -106,7 +118,9 @@ struct backed_up_store {
                                       .partitions = partitions,
                                       .birth = 1,
                                       .cluster = "trial",
-                                      .layout = nodes::backup_layout};
+                                      .is_in_use = is_in_use,
+                                      .layout = nodes::backup_layout,
+                                      .time = &time};
     return nodes::make_backup(source, *place, earlier.usable, {}, never_stop);
   }
 
@@ -115,7 +129,10 @@ struct backed_up_store {
   }
 
   nodes::StoreReply ask(uint32_t partition, const nodes::StoreQuery& query) const {
-    return nodes::answer_query(store, query, partition, partitions);
+    auto reply = nodes::answer_query(store, query, partition, partitions);
+    if (reply.has_entities())
+      reply.mutable_entities()->set_time_ms(time.now_ms());
+    return reply;
   }
 
   std::vector<nodes::stored_backup> series() const {
@@ -145,6 +162,8 @@ struct backed_up_store {
   work_folder folder;
   std::string backups = folder / "backups";
   storage::memory_store store;
+  set_clock time;
+  bool is_in_use = false;
   nodes::rebuilt_league restored;
 };
 

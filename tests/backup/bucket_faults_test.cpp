@@ -177,6 +177,31 @@ BOOST_AUTO_TEST_CASE(an_expiry_that_may_not_delete_says_so_and_is_completed_late
   BOOST_TEST(restored_events() == events_in(league.data));
 }
 
+BOOST_AUTO_TEST_CASE(an_expiry_in_a_versioned_bucket_warns_once) {
+  const faulty_bucket bucket;
+  const small_league league;
+  const auto warnings_of_expiry = [&league] {
+    out(league.backup());
+    out(league.backup());
+    const auto x = run(work_folder{}, {"backup", "expire", place, "--before", "2999-01-01 00:00"});
+    BOOST_TEST(x.status == 0);
+    return x.err;
+  };
+  BOOST_TEST(warnings_of_expiry() == "");
+  bucket.fail(R"([{"method": "DELETE", "headers": {"X-Amz-Delete-Marker": "true"}}])");
+  const auto warnings = warnings_of_expiry();
+  BOOST_TEST(std::ranges::count(warnings, '\n') == 1, warnings);
+  BOOST_TEST(warnings.find("NoncurrentVersionExpiration") != std::string::npos, warnings);
+
+  real_cluster cluster{one_node};
+  for (const auto& object : bucket.objects())
+    fs::remove(object);
+  schedule_backups(cluster, place);
+  cluster.start_all();
+  wait_for_backup(cluster, 6);
+  BOOST_TEST(times_logged(cluster, "NoncurrentVersionExpiration") == 1u, cluster.log(1));
+}
+
 BOOST_AUTO_TEST_CASE(a_merged_backup_that_was_stored_damaged_replaces_nothing) {
   const faulty_bucket store;
   store.fail(R"([{"method": "PUT", "name": "merged", "action": "corrupt"}])");

@@ -176,23 +176,27 @@ BOOST_AUTO_TEST_CASE(a_schedule_lets_old_backups_expire_once_a_day) {
   cluster.stop(1);
   const auto now_ms = actors::system_clock().now_ms();
   {
-    // An empty backup of this cluster, made three days ago.
+    // Empty backups of this cluster, made on each of the last four days.
     const auto recent = succeeded(backup_place::open(folder / "new", {}));
     auto head = succeeded(read_complete_series(*recent, {})).usable.front().head;
-    head.set_moment_ms(now_ms - 3 * backup_day_ms);
     const auto place = succeeded(backup_place::open(folder / "backups", {}));
     succeeded(place->begin_writing());
-    succeeded(succeeded(backup_file::create(*place, head, {}))->finish());
+    for (uint32_t number = 1; number <= 4; ++number) {
+      head.set_number(number);
+      head.set_moment_ms(now_ms - (5 - number) * backup_day_ms);
+      head.set_date_ms(head.moment_ms());
+      succeeded(succeeded(backup_file::create(*place, head, {}))->finish());
+    }
   }
   schedule_backups(cluster, folder / "backups", "every = 1s\nexpire-after-days = 2");
   cluster.start(1);
-  wait_for_backup(cluster, 4);
+  wait_for_backup(cluster, 7);
   cluster.stop(1);
   check_no_failure_was_logged(cluster);
   const auto first = listed(folder / "backups")[0];
   BOOST_TEST(first["number"] == 2);
-  BOOST_TEST(first["earliest_ms"].get<int64_t>() >= now_ms - 2 * backup_day_ms);
-  BOOST_TEST(first["earliest_ms"].get<int64_t>() < now_ms - backup_day_ms);
+  // The longest gap does not count, and that is the one since the fourth backup.
+  BOOST_TEST(first["earliest_ms"] == now_ms - 3 * backup_day_ms);
   BOOST_TEST(times_logged(cluster, "old backups into one") == 1u);
   BOOST_TEST((restored_events(folder / "backups") == events_in(cluster.data_directory(1))));
 }
