@@ -3,10 +3,12 @@
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/erasure_ledger.hpp"
 #include "nodes/backup/backup_check.hpp"
+#include "nodes/backup/backup_dates.hpp"
 #include "nodes/backup/erasure_file.hpp"
 #include "nodes/backup/new_backup.hpp"
 #include "nodes/cluster/health/backup_age.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
+#include "nodes/records/flow_text.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -22,10 +24,6 @@ constexpr std::chrono::milliseconds between_looks{1'000};
 /// After a failure.
 constexpr std::int64_t patience_ms = 60'000;
 
-std::int64_t now_ms() {
-  return actors::system_clock().now_ms();
-}
-
 } // namespace
 
 backup_schedule::backup_schedule(caf::actor_system& system, actors::runtime& runtime,
@@ -35,7 +33,8 @@ backup_schedule::backup_schedule(caf::actor_system& system, actors::runtime& run
     runtime_{runtime},
     connect_{std::move(connect)},
     what_{std::move(what)},
-    started_ms_{now_ms()},
+    time_{runtime.time()},
+    started_ms_{time_.steady_ms()},
     attempts_{system,
               jobs,
               {.name = "backup",
@@ -83,17 +82,57 @@ void backup_schedule::look() {
 }
 
 bool backup_schedule::is_due() const {
-  return now_ms() - newest_ms_ >= what_.every_ms;
+  return !newest_ || time_.steady_ms() - newest_->seen_ms >= what_.every_ms
+         || is_due_or_misdated(newest_->date_ms + what_.every_ms, time_.now_ms(), what_.every_ms);
+}
+
+/// A date in the future says nothing, so the age is then that of the last backup with a known time.
+std::int64_t backup_schedule::age_ms() const {
+  const auto now_ms = time_.now_ms();
+  if (newest_ && !is_future_dated(newest_->date_ms, now_ms))
+    return std::max(now_ms - newest_->date_ms, time_.steady_ms() - newest_->seen_ms);
+  return reached_ms_ && *reached_ms_ <= now_ms ? now_ms - *reached_ms_
+                                               : time_.steady_ms() - started_ms_;
+}
+
+/// The node's clock follows its cluster, so it is better than the machine's.
+backup_result<backup_series> backup_schedule::judged(backup_result<backup_series> series) const {
+  if (series)
+    judge_dates(series->usable, time_.now_ms());
+  return series;
+}
+
+void backup_schedule::note_newest(const std::vector<stored_backup>& series) {
+  if (series.empty())
+    return;
+  reached_ms_ = reached_ms(series);
+  const auto& head = series.back().head;
+  if (!newest_ || newest_->number != head.number())
+    newest_ = {head.number(), date_of(head), time_.steady_ms()};
+  if (is_future_dated(date_of(head), time_.now_ms())
+      && std::exchange(reported_number_, head.number()) != head.number())
+    spdlog::warn(
+      "backup {} in {} is dated in the future, at {} UTC, so a clock is or was wrong; it "
+      "does not count as fresh",
+      head.number(), what_.folder, time_text(date_of(head)));
+}
+
+/// If the leaders' clocks keep disagreeing with this one, every backup would be due again at once.
+void backup_schedule::note_own(const BackupHead& head, std::int64_t began_ms) {
+  const auto own_ms = time_.now_ms() - (time_.steady_ms() - began_ms);
+  const auto disagrees
+    = is_future_dated(own_ms, date_of(head)) || is_future_dated(date_of(head), time_.now_ms());
+  const auto keeps_disagreeing = std::exchange(has_disagreed_, disagrees) && disagrees;
+  newest_ = {head.number(), keeps_disagreeing || !disagrees ? own_ms : date_of(head), began_ms};
 }
 
 /// Changes whenever the list of erasures may have changed.
 std::uint64_t backup_schedule::erasure_mark() const {
-  auto& runtime = runtime_;
-  const auto group = cluster::group_of(runtime.routes().index_of(actors::erasure_ledger_address));
-  if (const auto groups = runtime.store().groups();
+  const auto group = cluster::group_of(runtime_.routes().index_of(actors::erasure_ledger_address));
+  if (const auto groups = runtime_.store().groups();
       groups && std::ranges::count(*groups, group) > 0)
-    return runtime.store().last_position(actors::erasure_ledger_address).value_or(0);
-  return static_cast<std::uint64_t>(now_ms() / erasure_poll_interval_ms);
+    return runtime_.store().last_position(actors::erasure_ledger_address).value_or(0);
+  return static_cast<std::uint64_t>(time_.steady_ms() / erasure_poll_interval_ms);
 }
 
 backup_result<void> backup_schedule::back_up_if_due() {
@@ -117,32 +156,38 @@ backup_result<void> backup_schedule::back_up_if_due() {
     return tl::unexpected{erasures.error()};
   if (auto seen = seen_erasures_; !is_due() && !add_erasures(seen, *erasures))
     return {};
-  const auto opened = backup_place::open(what_.folder, {stop_, [this] { ++retries_; }}, &indexes_);
+  const auto warn_of_versions = [this] {
+    if (!std::exchange(has_reported_versions_, true))
+      spdlog::warn("{}", delete_marker_warning(what_.folder));
+  };
+  const auto opened = backup_place::open(
+    what_.folder, {stop_, [this] { ++retries_; }, warn_of_versions}, &indexes_);
   if (!opened)
     return tl::unexpected{opened.error()};
   auto& place = **opened;
-  auto series = begin_next_backup(place, key);
+  auto series = judged(begin_next_backup(place, key));
   if (!series)
     return tl::unexpected{series.error()};
   if (auto same = check_same_cluster(place, series->usable, source->birth); !same)
     return same;
   if (auto sound = check_now_and_then(place, *series, key); !sound)
     return sound;
-  if (!series->usable.empty())
-    newest_ms_ = series->usable.back().head.moment_ms();
+  note_newest(series->usable);
   if (!is_due() && !series->usable.empty()
       && !has_missed_erasure(series->usable.back().head, *erasures))
     return keep_erasures(place, source->birth, *erasures, key).map([&] {
       seen_erasures_ = *erasures;
     });
+  const auto began_ms = time_.steady_ms();
   const auto made = make_backup(*source, place, series->usable, key, stop_);
   if (!made)
     return tl::unexpected{made.error()};
-  newest_ms_ = made->head.moment_ms();
+  note_own(made->head, began_ms);
   seen_erasures_ = *erasures;
   spdlog::info("backup {} has {} new records: {}", made->head.number(), made->head.records(),
                made->file.filename().string());
   series->usable.push_back(*made);
+  judge_dates(series->usable, time_.now_ms());
   if (!plan_merge(series->usable) && series->leftovers.empty())
     return {};
   if (const auto merged = merge_and_clean(place, key);
@@ -156,22 +201,27 @@ backup_result<void> backup_schedule::check_now_and_then(const backup_place& plac
                                                         const backup_series& series,
                                                         const optional_key& key) {
   // In a folder, this also guards the leftovers that a merged backup replaces.
-  if (!place.is_local() || (now_ms() < next_check_ms_ && series.leftovers.empty()))
+  if (!place.is_local() || (time_.steady_ms() < next_check_ms_ && series.leftovers.empty()))
     return {};
   next_check_ms_ = 0;
   if (auto sound = check_checksums(series.usable, key, stop_); !sound)
     return backup_failure(sound.error());
   if (!series.usable.empty())
-    next_check_ms_ = now_ms() + backup_check_interval_ms;
+    next_check_ms_ = time_.steady_ms() + backup_check_interval_ms;
   return {};
 }
 
 std::optional<merge_plan> backup_schedule::plan_merge(
   const std::vector<stored_backup>& series) const {
+  const auto now = time_.read();
+  // A clock that is behind takes right dates for future ones, and a merge would store that mistake.
+  if (now.doubt.behind_ms != 0 && series.size() < max_unmerged_backups)
+    return std::nullopt;
   std::optional<merge_plan> out;
+  const auto kept_ms = what_.expire_after_days * backup_day_ms;
   // An expiry rewrites the whole first backup, so it is done once a day at most.
-  if (what_.expire_after_days > 0)
-    out = plan_expiry(series, now_ms() - what_.expire_after_days * backup_day_ms, backup_day_ms);
+  if (const auto old_ms = kept_ms > 0 ? time_of_age(series, kept_ms) : std::nullopt)
+    out = plan_expiry(series, std::min(*old_ms, now.earliest_ms() - kept_ms), backup_day_ms);
   if (series.size() <= 2 * std::size_t{what_.keep})
     return out;
   const auto expiry = out.value_or(merge_plan{});
@@ -179,7 +229,7 @@ std::optional<merge_plan> backup_schedule::plan_merge(
 }
 
 backup_result<void> backup_schedule::merge_and_clean(backup_place& place, const optional_key& key) {
-  auto series = read_complete_series(place, key);
+  auto series = judged(read_complete_series(place, key));
   if (const auto plan = series ? plan_merge(series->usable) : std::nullopt) {
     const auto first = series->usable.front().name;
     auto merged = merge_old_backups(place, series->usable, *plan, key, stop_);
@@ -213,10 +263,9 @@ backup_result<void> backup_schedule::merge_and_clean(backup_place& place, const 
 
 void backup_schedule::show_metrics() const {
   constexpr std::int64_t second_ms = 1'000;
-  const auto age_ms = now_ms() - (newest_ms_ > 0 ? newest_ms_ : started_ms_);
-  cluster::show_backup_age(
-    system_, static_cast<std::uint64_t>(std::max<std::int64_t>(age_ms, 0) / second_ms),
-    static_cast<std::uint64_t>(what_.every_ms / second_ms), failures_, retries_);
+  cluster::show_backup_age(system_, static_cast<std::uint64_t>(age_ms() / second_ms),
+                           static_cast<std::uint64_t>(what_.every_ms / second_ms), failures_,
+                           retries_);
 }
 
 } // namespace touchline::nodes
