@@ -95,9 +95,10 @@ int serve(const nodes::common_options& options, const single_server_settings& se
   if (!key)
     return nodes::fail(key.error().text);
   auto& node = (*league)->node().host();
-  auto running
-    = front::start(**league, *key, config,
-                   {.traces = {node.spans(), options.config.tracing.ratio}, .jobs = &node.jobs()});
+  auto running = front::start(**league, *key, config,
+                              {.traces = {node.spans(), options.config.tracing.ratio},
+                               .jobs = &node.jobs(),
+                               .time = &node.runtime().time()});
   if (!running)
     return nodes::fail(running.error().text);
   std::optional<nodes::node_tasks> tasks{std::in_place, node, options.config, 0, settings.backups};

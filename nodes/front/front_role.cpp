@@ -89,7 +89,8 @@ private:
                                [&node = beside_] { return node.is_stalled(); },
                                [&node = beside_] { return node.may_serve(); },
                                beside_.replica_reads(),
-                               &beside_.jobs()});
+                               &beside_.jobs(),
+                               &beside_.runtime().time()});
     if (!front) {
       if (std::exchange(last_failure_, front.error().text) != front.error().text)
         spdlog::error("the HTTP gateway failed to start: {}", front.error().text);

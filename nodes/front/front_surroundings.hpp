@@ -1,6 +1,7 @@
 // The node that a front runs beside, if any.
 #pragma once
 
+#include "actors/runtime/clock.hpp"
 #include "actors/runtime/router.hpp"
 #include "nodes/front/operations/request_trace.hpp"
 
@@ -33,6 +34,8 @@ struct front_surroundings {
   std::shared_ptr<const cluster::replica_reads> replicas = {};
   /// Where the gateway reports that it cannot run webhooks; null without a node.
   cluster::job_board* jobs = nullptr;
+  /// The node's clock, which follows the majority of its cluster.
+  const actors::clock* time = &actors::system_clock();
 
   bool is_held_back() const { return may_serve && !may_serve(); }
 };

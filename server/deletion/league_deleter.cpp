@@ -128,8 +128,18 @@ tl::expected<void, refusal> league_deleter::look_at(const std::string& address,
       return tl::unexpected{std::move(request.error())};
     known = {position, request.value_or(LeagueDeletion{})};
   }
+  const auto now = time_.read();
+  if (actors::is_deletion_misdated(known.request, now.latest_ms())) {
+    spdlog::warn("a wrong clock dated the deletion of {}, so its grace period starts again",
+                 pyramid);
+    known = {};
+    DeletionAdvance restart;
+    restart.set_pyramid(pyramid);
+    restart.set_completed(GRACE_PERIOD);
+    return ask_entity<LeagueDeletion>(client_, std::move(restart)).map([](const auto&) {});
+  }
   const auto is_due = known.request.stage() == GRACE_PERIOD
-                        ? time_.read().earliest_ms() >= known.request.due_ms()
+                        ? now.earliest_ms() >= known.request.due_ms()
                         : known.request.stage() != NO_DELETION;
   if (!is_due)
     return {};

@@ -63,10 +63,10 @@ void retention_worker::look() {
   }
 }
 
-/// A check gives notice and erases people, so it waits while the clock is in doubt.
+/// A clock that is behind would withdraw the notices that have been given, so the check waits.
 bool retention_worker::is_check_due(int64_t check_ms) const {
   const auto time = time_.read();
-  return !time.doubt.is_doubted()
+  return time.doubt.behind_ms == 0
          && is_due_or_misdated(check_ms, time.now_ms, actors::retention_day_ms);
 }
 

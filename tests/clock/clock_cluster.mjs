@@ -1,8 +1,8 @@
 // Real nodes, each with a clock of its own that a test can set wrong.
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { eventually, RealCluster } from '../page/real_cluster.mjs';
 import { ShiftedClock } from './shifted_clock.mjs';
@@ -12,8 +12,8 @@ const password = 'a whole sentence here';
 export class ClockCluster extends RealCluster {
   /** `sections` are added to the configuration. `error` is that of every clock at the first start. */
   constructor({ program, sections = '', error = 0 } = {}) {
-    super({ name: 'clock', program, front: '' });
-    this.sections = sections;
+    super({ name: 'clock', program, front: '', edit: text => text + sections });
+    this.environmentOf = id => this.clocks[id - 1].env;
     this.clocks = [1, 2, 3].map(() => new ShiftedClock(this.folder));
     this.shift(error);
   }
@@ -22,19 +22,8 @@ export class ClockCluster extends RealCluster {
     for (const id of ids) this.clocks[id - 1].shift(seconds);
   }
 
-  logFile(id) {
-    return path.join(this.folder, `node-${id}.log`);
-  }
-
   log(id = 1) {
-    return readFileSync(this.logFile(id), 'utf8');
-  }
-
-  startNode(id) {
-    if (this.nodes.size === 0) appendFileSync(this.configuration, this.sections);
-    const log = openSync(this.logFile(id), 'a');
-    const words = ['node', '--config', this.configuration, '--id', String(id)];
-    this.nodes.set(id, spawn(this.program, words, { stdio: ['ignore', log, log], env: this.clocks[id - 1].env }));
+    return readFileSync(path.join(this.folder, `node-${id}.log`), 'utf8');
   }
 
   /** Restarts node 1. `setting` is added to the section `touchline`. */

@@ -8,7 +8,7 @@ gateway::gateway(nodes::league_access& cluster, const nodes::identity_key& clust
                  const front_configuration& settings, const front_surroundings& surroundings)
   : access{cluster},
     key{cluster_key},
-    time{actors::system_clock()},
+    time{*surroundings.time},
     config{settings},
     around{surroundings},
     routes{[&settings](const message_info& info) {
