@@ -133,10 +133,7 @@ tl::expected<void, refusal> league_deleter::look_at(const std::string& address,
     spdlog::warn("a wrong clock dated the deletion of {}, so its grace period starts again",
                  pyramid);
     known = {};
-    DeletionAdvance restart;
-    restart.set_pyramid(pyramid);
-    restart.set_completed(GRACE_PERIOD);
-    return ask_entity<LeagueDeletion>(client_, std::move(restart)).map([](const auto&) {});
+    return end_grace_period(client_, pyramid).map([](const auto&) {});
   }
   const auto is_due = known.request.stage() == GRACE_PERIOD
                         ? now.earliest_ms() >= known.request.due_ms()
