@@ -31,9 +31,10 @@ uint32_t revision_for(uint32_t declared, const google::protobuf::FileDescriptor&
     return first_revision;
   if (std::ranges::none_of(of_runtime, [&](auto path) { return file.name().starts_with(path); }))
     return declared;
-  const auto older = std::ranges::count_if(
-    revisions(), [declared](const auto& x) { return x.runtime_revision < declared; });
-  return first_revision + static_cast<uint32_t>(older);
+  auto revision = first_revision;
+  while (revision <= current_revision() && runtime_revision_of(revision) < declared)
+    ++revision;
+  return revision;
 }
 
 /// Major, minor and patch number; 0 for those that are missing.
@@ -98,6 +99,13 @@ uint32_t current_revision() {
 }
 
 uint32_t runtime_revision_of(uint32_t revision) {
+  const auto declared = declared_runtime_revision_of(revision);
+  return revision >= current_revision() && declared >= touchline_0_3
+           ? std::max(declared, current_runtime_revision)
+           : declared;
+}
+
+uint32_t declared_runtime_revision_of(uint32_t revision) {
   return revisions()
     .at(std::clamp(revision, first_revision, current_revision()) - first_revision)
     .runtime_revision;

@@ -31,8 +31,12 @@ inline constexpr uint32_t first_revision = 1;
 /// The newest revision that this program knows.
 uint32_t current_revision();
 
-/// The runtime revision that a revision of the application includes.
+/// The runtime revision that a revision of the application includes. The last one includes the
+/// current runtime's, even if the application was written for an earlier release of the library.
 uint32_t runtime_revision_of(uint32_t revision);
+
+/// The runtime revision that every program of this revision is known to have.
+uint32_t declared_runtime_revision_of(uint32_t revision);
 
 /// Sets the application's revisions, from the first on, before any thread starts. `install` in
 /// nodes/application/ calls this.

@@ -46,7 +46,7 @@ mistake check_revisions(const detail::application_parts& app) {
   if (revision_of_version(app.version) != current_revision())
     return fmt::format("The version {} is older than the last revision, which began with {}.",
                        app.version, app.revisions.back().first_version);
-  if (app.revisions.back().runtime_revision != current_runtime_revision)
+  if (runtime_revision_of(current_revision()) != current_runtime_revision)
     return fmt::format("This Touchline release has runtime revision {0}. Raise the application's "
                        "version and declare .revision({1}, VERSION, {0}).",
                        current_runtime_revision, expected);

@@ -52,9 +52,6 @@ void complete(detail::application_parts& app) {
   if (std::ranges::find(app.revisions, first_revision, number) == app.revisions.end())
     app.revisions.push_back({first_revision, "0.0.0", touchline_0_3});
   std::ranges::stable_sort(app.revisions, {}, number);
-  // An application that was written for an earlier release must still start.
-  if (auto& last = app.revisions.back().runtime_revision; last >= touchline_0_3)
-    last = std::max(last, current_runtime_revision);
   if (app.version.empty())
     app.version = app.revisions.back().first_version;
   if (app.version == "0.0.0")

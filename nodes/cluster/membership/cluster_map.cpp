@@ -349,7 +349,7 @@ uint32_t revision_in_use(const ClusterMap& map) {
 
 bool needs_directory_revision(uint32_t revision) {
   constexpr uint32_t revision_with_format_9 = 4;
-  return runtime_revision_of(revision) >= revision_with_format_9;
+  return declared_runtime_revision_of(revision) >= revision_with_format_9;
 }
 
 uint32_t standalone_revision(const ClusterMap& map) {
