@@ -6,6 +6,7 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/entity_rebuild.hpp"
 #include "nodes/records/tenant_addresses.hpp"
+#include "nodes/tenants/file_revision.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
 #include "nodes/tenants/tenant_rules.hpp"
 
@@ -63,6 +64,7 @@ public:
     for (const auto& [address, position] : deleted_)
       if (!streams_.contains(address))
         head.add_deleted(address);
+    head.set_revision(revision_);
     return make_tenant_file(std::move(head), std::move(frames), source_);
   }
 
@@ -149,6 +151,7 @@ private:
       if (!record.dead_letter().empty())
         to.letters.insert(record.dead_letter());
       note_cause(record.cause());
+      revision_ = revision_with_record(revision_, address, record);
     }
     const auto before = to.frames.size();
     add_tenant_block(to.frames, block);
@@ -192,6 +195,7 @@ private:
   std::map<std::string, uint64_t> needed_;
   uint64_t file_bytes_ = 0;
   uint64_t record_bytes_ = 0;
+  uint32_t revision_ = oldest_file_revision();
 };
 
 tenant_outcome check_unlocked(league_access& access, const std::vector<std::string>& tenants) {

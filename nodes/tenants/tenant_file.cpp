@@ -198,7 +198,8 @@ tl::expected<std::string, refusal> make_tenant_file(TenantFileHead head,
                                                     file_source source) {
   head.set_application(installed_application().name);
   head.set_version(installed_application().version);
-  head.set_revision(current_revision());
+  if (head.revision() == 0)
+    head.set_revision(current_revision());
   std::string file{tenant_file_signature};
   storage::add_number(file, tenant_file_format);
   add_tenant_frame(file, head);

@@ -86,7 +86,7 @@ bool parse_tenant_block(std::string_view frame, TenantFileBlock& out);
 void add_tenant_block(std::string& frames, const TenantFileBlock& block);
 
 /// The file with this head and the frames of its entities, which are consumed. Sets the head's
-/// application, version and revision.
+/// application and version, and its revision if it has none.
 tl::expected<std::string, refusal> make_tenant_file(TenantFileHead head,
                                                     std::vector<std::string> frames,
                                                     file_source source = file_source::anybody);
