@@ -4,9 +4,9 @@ import { after, before, test } from 'node:test';
 import { tracesIn } from '../erasure/file_traces.mjs';
 import { accountPath, addAccount, claimAccount, serveOldLeagues } from '../joining/old_leagues.mjs';
 import { eventually } from '../page/real_cluster.mjs';
-import { RealNode } from '../page/real_node.mjs';
+import { RealFront } from '../page/real_front.mjs';
 
-const front = new RealNode('people');
+const front = new RealFront('people');
 const admin = 'u14/admin';
 const people = '/v1/pyramids/u14/people';
 const season = '/v1/leagues/u14/seasons/2026-27';
