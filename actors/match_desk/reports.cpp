@@ -453,9 +453,11 @@ decided<event> match_desk::decide(const state& now, const DeadlinePassed& messag
       continue;
     const auto& report = only_report(match);
     const auto latest_due_ms = due + report.doubt_ms();
-    if (report.doubt_ms() != 0
-        && !is_due_or_misdated(latest_due_ms, head.time_ms,
-                               latest_due_ms - report.report().reported_ms())) {
+    const auto is_over_at = [&](int64_t time_ms) {
+      return is_due_or_misdated(latest_due_ms, time_ms,
+                                latest_due_ms - report.report().reported_ms());
+    };
+    if (report.doubt_ms() != 0 && !(is_over_at(head.earliest_ms()) && is_over_at(head.time_ms))) {
       result.events.emplace_back().set_report_time_confirmed(match.fixture().number());
       continue;
     }

@@ -301,12 +301,15 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
   // The timer was cancelled or moved while its deadline was on the way.
   if (passed && !fired)
     return encoded_decision{};
-  if (const auto later_ms
-      = fired && !passed->has_timer() ? timers_.postponement(*fired, head.time_ms) : std::nullopt) {
-    encoded_decision postponed;
-    postponed.timers.push_back({*fired, *later_ms});
-    return postponed;
-  }
+  const auto doubt = environment_->time->doubt_about(head.time_ms, head.from_outside());
+  // A delay must be over by the trusted time, and by the one that the clock shows.
+  if (fired && !passed->has_timer())
+    for (const auto time_ms : {head.time_ms - doubt.ahead_ms, head.time_ms})
+      if (const auto later_ms = timers_.postponement(*fired, time_ms)) {
+        encoded_decision postponed;
+        postponed.timers.push_back({*fired, *later_ms});
+        return postponed;
+      }
   const auto handle = [&](const header& with) {
     if (number == number_of<EntityDelete>)
       return decide_deletion(with, body);
@@ -318,7 +321,6 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
              ? decide_at_revision(*entity_, revision, with, number, body, handle)
              : handle(with);
   };
-  const auto doubt = environment_->time->doubt_about(head.time_ms, head.from_outside());
   auto decided = doubt.is_doubted() ? decide_with_doubt(head, doubt, handle_at_revision)
                                     : handle_at_revision(head);
   if (auto mistake = decided ? check_reply_types(*decided, number) : std::nullopt)

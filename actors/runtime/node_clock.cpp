@@ -26,11 +26,9 @@ node_clock::node_clock(const clock& source, const std::optional<clock_state>& sa
   : source_{source},
     trust_delay_ms_{trust_delay_ms},
     is_unconfirmed_{!saved || saved->is_unconfirmed},
+    lacks_downtime_{saved.has_value()},
     adjusted_ms_{source.steady_ms()} {
-  const auto system_ms = source_.now_ms();
-  const auto gap_ms = saved ? system_ms - saved->trusted_ms : 0;
-  const auto is_short_gap = gap_ms >= 0 && gap_ms <= trusted_downtime_ms;
-  trusted_offset_ = system_ms - (is_short_gap ? 0 : gap_ms) - adjusted_ms_;
+  trusted_offset_ = (saved ? saved->trusted_ms : source_.now_ms()) - adjusted_ms_;
   if (saved && saved->candidate_ms != 0)
     candidate_ = {saved->candidate_ms - adjusted_ms_, adjusted_ms_ - saved->waited_ms};
   update(1);
@@ -166,7 +164,11 @@ void node_clock::compare_trusted_times(size_t quorum) {
 void node_clock::follow(int64_t offset, int64_t steady_now_ms) {
   const auto slew_ms = (steady_now_ms - adjusted_ms_) / slew_interval_ms;
   adjusted_ms_ += slew_ms * slew_interval_ms;
+  if (lacks_downtime_ && offset >= trusted_offset_
+      && offset - trusted_offset_ <= trusted_downtime_ms)
+    trusted_offset_ = offset;
   if (clocks_agree(offset, trusted_offset_)) {
+    lacks_downtime_ = false;
     trusted_offset_ += std::clamp(offset - trusted_offset_, -slew_ms, slew_ms);
     candidate_.reset();
     return;

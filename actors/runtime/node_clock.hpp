@@ -97,6 +97,8 @@ private:
   int64_t trusted_offset_ = 0;
   std::optional<candidate> candidate_;
   bool is_unconfirmed_ = false;
+  /// The trusted time does not include the downtime before this start yet.
+  bool lacks_downtime_ = false;
   int64_t adjusted_ms_ = 0;
   std::map<uint32_t, heard_clock> peers_;
 };

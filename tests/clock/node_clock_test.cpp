@@ -122,6 +122,12 @@ BOOST_FIXTURE_TEST_CASE(a_start_is_compared_with_the_saved_time, machine) {
   run(4 * hour);
   BOOST_TEST(!doubts());
 
+  error_ms = year;
+  restart(3 * minute);
+  error_ms = 0;
+  run(0);
+  BOOST_TEST(!doubts());
+
   error_ms = -year;
   restart(0);
   BOOST_TEST(node->read().latest_ms() == true_ms);
