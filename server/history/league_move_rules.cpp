@@ -66,7 +66,6 @@ std::string deletion_cancelled_text(const std::string& key) {
 /// The league may have cancelled its request after the backup, so it gets the time to do so again.
 nodes::restore_amendment amend_deletion(const std::string& address, LeagueDeletion request,
                                         const nodes::restore_circumstances& how) {
-  constexpr int64_t grace_ms = int64_t{actors::deletion_grace_days} * 86'400'000;
   const auto key = address.substr(address.find('/') + 1);
   if (std::ranges::count(how.replaced, key) > 0)
     return {address, {LeagueDeletion{}.SerializeAsString()}, deletion_cancelled_text(key)};
@@ -76,7 +75,7 @@ nodes::restore_amendment amend_deletion(const std::string& address, LeagueDeleti
             "Warning: the league " + key
               + " was already being deleted, and its deletion will be completed. To keep it, "
                 "restore it from an earlier time with --at."};
-  request.set_due_ms(std::max(request.due_ms(), how.now_ms + grace_ms));
+  request.set_due_ms(std::max(request.due_ms(), how.now_ms + actors::deletion_grace_ms));
   return {address,
           {request.SerializeAsString()},
           "Warning: the league " + key
