@@ -476,6 +476,12 @@ int report_rebuild(const restored_league& restored, const restore_point& point,
     std::cout << "Warning: recent records of " << counted(count, "entity", "entities")
               << " may be missing, because a later deletion erased them before they were backed "
                  "up.\n";
+  if (const auto count = restored.league.without_cause;
+      count > 0 && !point.used.back().head.has_date_ms())
+    std::cout << "Warning: skipped " << counted(count, "record")
+              << " whose cause is not in the backups. Versions up to 0.3.0 left records out after "
+                 "a clock was wrong. If the cluster still exists, make a new backup and restore "
+                 "again.\n";
   return restored.problems.empty() ? 0 : print_problems(restored.problems, args.accept_problems);
 }
 

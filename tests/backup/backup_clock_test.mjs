@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { after, describe, test } from 'node:test';
-import { ShiftedClock, hour, year } from '../clock/shifted_clock.mjs';
+import { ShiftedClock, day, hour, year } from '../clock/shifted_clock.mjs';
 import { freePorts } from '../free_ports.mjs';
 import { eventually } from '../page/real_cluster.mjs';
 
@@ -35,7 +35,9 @@ class Nodes {
   static async start(count, schedule) {
     const out = new Nodes();
     const ports = await freePorts(count, 0);
-    const nodes = ports.map((port, i) => `{id = ${i + 1}, host = "127.0.0.1", port = ${port}, data-directory = "n${i + 1}"}`);
+    const nodes = ports.map(
+      (port, i) => `{id = ${i + 1}, host = "127.0.0.1", port = ${port}, data-directory = "n${i + 1}"}`
+    );
     fs.writeFileSync(
       path.join(out.folder, 'nodes.conf'),
       `cluster {\nname = "trial"\nnodes = [${nodes.join(',\n')}]\n}\ntouchline {\npartitions = 3\n}\n` +
@@ -53,7 +55,7 @@ class Nodes {
       return spawn(program, words, { cwd: this.folder, env: clock.env, stdio: ['ignore', log, log] });
     });
     started.push(...this.processes);
-    const isReady = async () => (await this.attempt('send team.list league=town.1 --config nodes.conf')).status === 0;
+    const isReady = async () => (await this.attempt('audit --config nodes.conf')).status === 0;
     await eventually(isReady, 'the nodes answer', timeoutMs);
   }
 
@@ -202,6 +204,33 @@ describe('backups under a wrong clock', { concurrency: 2 }, () => {
     assert.deepEqual((await nodes.list()).map(x => x.earliest_ms), [0, 0, 0, 0, 0, 0, 0]);
     assert.equal(await nodes.restored(before), 'ash');
     assert.equal(await nodes.restored(), 'ash elm');
+  });
+
+  test('a backup from the future is not fresh while new backups fail', async () => {
+    const nodes = await Nodes.start(1);
+    const at = (/** @type {string} */ name) => path.join(nodes.folder, name);
+    await nodes.stop();
+    // A node refuses to continue backups that have more than its data.
+    fs.cpSync(at('n1'), at('older'), { recursive: true });
+    await nodes.resume();
+    await nodes.add('ash');
+    await nodes.stop();
+    for (const seconds of [-3 * day, year]) {
+      nodes.clock.shift(seconds);
+      await nodes.run('backup backups --data-dir n1');
+    }
+    fs.rmSync(at('n1'), { recursive: true });
+    fs.renameSync(at('older'), at('n1'));
+    nodes.clock.shift(0);
+    const [port] = await freePorts(1, 5);
+    fs.appendFileSync(at('nodes.conf'), `backup {\nfolder = "backups"\n}\nfront {\nlisten = "127.0.0.1:${port}"\n}\n`);
+    await nodes.resume();
+    const isStale = async () => {
+      const metrics = await fetch(`http://127.0.0.1:${port}/metrics`).then(x => x.text(), String);
+      return Number(/^touchline_backup_age_seconds (\d+)/m.exec(metrics)?.[1]) >= 3 * day;
+    };
+    await eventually(isStale, 'the age is that of the first backup', timeoutMs);
+    await nodes.stop();
   });
 
   test('three nodes that share a folder go on while one of their clocks is wrong', async () => {
