@@ -46,7 +46,7 @@ mail {\nserver = "127.0.0.1"\nport = ${mailPort}\ntls = "none"\nfrom = "office@l
   const restore = new RealFront('restored-jobs');
   try {
     assert.equal((await restore.run('', 'restore', backups)).status, 0);
-    assert.match((await restore.run('', 'history', 'team/en/ash')).output, /team\.create/);
+    assert.match((await restore.run('', 'history', 'team/en/ash')).output, /"name":"Ash"/);
   } finally {
     await restore.stop();
   }
