@@ -30,7 +30,8 @@ ${withGateway.replace(section, `front {\nlisten = "127.0.0.1:${this.port}"\n`)}
     return ['node', '--config', this.configuration];
   }
 
+  /** Until its first start, the directory is a standalone one, which the node then adopts. */
   commandOptions() {
-    return ['--config', this.configuration];
+    return this.child ? ['--config', this.configuration] : super.commandOptions();
   }
 }
