@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { accountPath, Server } from '../api/privacy_league.mjs';
 import { enter, Secretary, sees, tap } from '../new_league/secretary.mjs';
 import { checkPage } from '../page/real_browser.mjs';
+import { eventually } from '../page/real_cluster.mjs';
 import { RealNode } from '../page/real_node.mjs';
 
 const secretary = new Secretary(new RealNode('retention'));
@@ -36,6 +37,7 @@ after(() => secretary.stop());
 
 test('the administrator is told who is due, and keeps one of them', async () => {
   await admin('PUT', '/v1/pyramids/u12/retention', { months: 1 });
+  await eventually(async () => (await retention()).people.length > 0, 'the first check');
   const page = await phone('u12/admin', `${pages}/weekend`);
   await sees(page, 'due to be erased');
   await checkPage(page, 'retention-notice');
