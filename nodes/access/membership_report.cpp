@@ -95,6 +95,9 @@ std::string zone_notes(const std::vector<cluster::NodeStatus>& nodes,
 }
 
 std::string address_of(const cluster::Node& node) {
+  // A single server has no address for other nodes.
+  if (node.host().empty())
+    return "local";
   return to_string(host_port{node.host(), static_cast<uint16_t>(node.port())});
 }
 

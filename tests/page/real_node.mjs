@@ -7,6 +7,8 @@ import { RealFront } from './real_front.mjs';
 
 export class RealNode extends RealFront {
   configuration = path.join(this.folder, 'node.conf');
+  /** More lines for the section `touchline`. */
+  settings = '';
 
   /** Understands `--config FILE`, for a file without the sections `cluster` and `touchline`. */
   async serverWords([option, file]) {
@@ -23,6 +25,7 @@ export class RealNode extends RealFront {
 }
 touchline {
   partitions = 2
+  ${this.settings}
 }
 ${withGateway.replace(section, `front {\nlisten = "127.0.0.1:${this.port}"\n`)}
 `

@@ -12,6 +12,8 @@ import { RealNode } from '../page/real_node.mjs';
 
 const secretary = new Secretary(new RealNode('retention'));
 const { front } = secretary;
+// The stored league is old, so the node would doubt its clock and hold the notices back.
+front.settings = 'clock-trust-delay = 0s';
 let server;
 
 const admin = (...request) => server.must('u12/admin', ...request);
