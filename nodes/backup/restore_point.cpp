@@ -240,7 +240,7 @@ tl::expected<std::string, std::string> find_unclear_dates(
     if (const auto read = found.read_entity(**from, address, !wanted || wanted(address)); !read)
       return tl::unexpected{read.error()};
   }
-  const auto example = found.example();
+  auto example = found.example();
   if (example.empty())
     return example;
   return "A wrong clock dated some records, for example of " + example
