@@ -185,7 +185,7 @@ BOOST_AUTO_TEST_CASE(an_encrypted_store_has_the_same_content_and_sum_but_shows_n
   BOOST_TEST(exposed_in(plain.path()) == "data.mdb journal ");
   BOOST_TEST(fill(encrypted.path(), {key_a()}) == sum);
   BOOST_TEST(exposed_in(encrypted.path()) == "");
-  BOOST_TEST(format_of(encrypted.path()) == encrypted_format);
+  BOOST_TEST(format_of(encrypted.path()) == first_encrypted_format);
   const auto store = open_node(encrypted.path(), {key_a()});
   check_content(*store, sum);
   BOOST_TEST(store->key_id() == key_a().id());
@@ -302,6 +302,22 @@ BOOST_AUTO_TEST_CASE(encryption_is_switched_on_rotated_and_switched_off) {
   check_content(*open_node(folder.path(), {{}, {key_b()}}), sum);
   check_content(*open_node(folder.path(), {}), sum);
   BOOST_TEST(format_of(folder.path()) == ring_format);
+}
+
+BOOST_AUTO_TEST_CASE(the_revision_row_raises_the_format_for_good) {
+  const temporary_folder folder;
+  const auto sum = fill(folder.path(), {key_a()});
+  const auto put = [&folder](std::string_view row, const store_keys& keys) {
+    write_batch batch;
+    batch.put_meta(row, "4");
+    value_of(open_node(folder.path(), keys)->commit({&batch, 1}));
+  };
+  put(revision_row, {key_a()});
+  BOOST_TEST(format_of(folder.path()) == encrypted_format);
+  put(archive_row, {{}, {key_a()}});
+  BOOST_TEST(format_of(folder.path()) == store_format);
+  check_content(*open_node(folder.path(), {key_b()}), sum);
+  BOOST_TEST(format_of(folder.path()) == encrypted_format);
 }
 
 BOOST_AUTO_TEST_CASE(a_key_change_survives_a_kill_at_every_step) {

@@ -131,6 +131,38 @@ test('a league of release 0.2.0 is encrypted when its server starts', async () =
   assert.deepEqual(tracesIn(at('office/data'), child), []);
 });
 
+test('a server waits for its key command, and can be stopped meanwhile', async t => {
+  const [http, port] = await freePorts(2, 0);
+  const nodes = `nodes = [{id = 1, host = "127.0.0.1", port = ${port}, data-directory = "waiting-node"}]`;
+  const rest = `cluster {\nname = "waiting"\n${nodes}\n}\nfront {\nlisten = "127.0.0.1:${http}"\n}\n`;
+  const start = (words, command) => {
+    fs.writeFileSync(at('waiting.conf'), `touchline {\nencryption {\nkey-command = "${command}"\n}\n}\n${rest}`);
+    const server = spawn(program, [...words, '--config', 'waiting.conf'], { cwd: folder });
+    t.after(() => server.kill('SIGKILL'));
+    let log = '';
+    server.stderr.on('data', x => (log += x));
+    const stop = async () => {
+      server.kill('SIGTERM');
+      assert.deepEqual(await once(server, 'close'), [0, null], log);
+    };
+    return { stop, logs: text => eventually(() => log.includes(text), text) };
+  };
+  for (const words of [['front', '--data-dir', 'waiting-front'], ['node', '--id', '1']]) {
+    fs.rmSync(at('late.key'), { force: true });
+    const late = start(words, 'cat late.key');
+    await late.logs('failed with exit status 1');
+    fs.copyFileSync(at('a.key'), at('late.key'));
+    await late.logs(`encrypted with the key ${idA}`);
+    await late.stop();
+
+    for (const [command, sign] of [['true', 'does not give a valid encryption key'], ['echo hanging >&2; sleep 600', 'hanging']]) {
+      const waiting = start(words, command);
+      await waiting.logs(sign);
+      await waiting.stop();
+    }
+  }
+});
+
 test('a wrong or missing key stops every command, and changes nothing', async () => {
   const [port] = await freePorts(1, 0);
   const before = filesOf(at('office/data'));

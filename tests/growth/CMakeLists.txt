@@ -10,6 +10,7 @@ touchline_node_test(zones_page_test growth/zones_page_test.mjs
 
 # Replicas that move.
 touchline_node_test(former_member_test growth/former_member_test.mjs LABELS cluster)
+touchline_node_test(node_removal_test growth/node_removal_test.mjs LABELS cluster)
 
 # The number of partitions.
 touchline_node_test(partition_count_test growth/partition_count_test.mjs LABELS cluster)

@@ -11,7 +11,8 @@ async function addAndRepair(site, page) {
   await fill(page, {
     'Webhook address': `${receiver.base}/old`,
     'What to send': 'Results',
-    Competition: 'Division One'
+    Competition: 'Division One',
+    Format: 'JSON'
   });
   await press(page, 'Add webhook');
   assert.match(await copied(page, 'Copy secret'), /^whsec_/u);
@@ -44,6 +45,11 @@ test('a webhook is added, repaired and deleted', async t => {
   await press(page, 'Send again from here');
   const [first, again] = await site.receiver.waitFor('/new', 2);
   assert.equal(again.event.id, first.event.id);
+
+  await press(page, 'Change format');
+  await fill(page, { Format: 'CloudEvents' });
+  await press(page, 'Save');
+  await sees(page, 'Format: CloudEvents');
 
   await press(page, 'New secret', 'Replace secret', 'Done', 'Delete webhook', 'Delete permanently');
   await read(page, 'Add webhook');

@@ -111,6 +111,19 @@ BOOST_AUTO_TEST_CASE(a_node_that_takes_part_is_removed_only_when_it_is_gone) {
   BOOST_TEST(with_wish(*drained, wish, everybody_is_there).has_value());
 }
 
+BOOST_AUTO_TEST_CASE(a_removal_must_leave_every_partition_a_reachable_majority) {
+  const auto without_2 = [](const Node& x) { return x.id() != 2; };
+  const auto remove = [&without_2](uint32_t nodes, uint32_t id) {
+    const auto drained = with_wish(map_of(nodes), wish_of(id, ChangeNode::DRAIN), without_2);
+    return with_wish(drained.value(), wish_of(id, ChangeNode::REMOVE), without_2);
+  };
+  const auto refused = remove(3, 3);
+  BOOST_TEST_REQUIRE(!refused.has_value());
+  BOOST_TEST(refused.error().text.find("Start or remove node 2 first") != std::string::npos);
+  BOOST_TEST(remove(3, 2).has_value());
+  BOOST_TEST(remove(4, 3).has_value());
+}
+
 BOOST_AUTO_TEST_CASE(a_node_that_was_removed_comes_back_only_without_what_it_had) {
   auto map = *with_wish(map_of(4), wish_of(3, ChangeNode::REMOVE), nobody_is_there);
   BOOST_TEST(!find_node(map, 3));
@@ -177,6 +190,18 @@ BOOST_AUTO_TEST_CASE(a_new_revision_waits_for_the_last_node_and_for_the_operator
     BOOST_TEST(revision_in_use(map) == 3U);
     BOOST_TEST(required_revision(map) == 3U);
     BOOST_TEST(with_finished_upgrade(map, upgraded)->version() == map.version());
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_standalone_directory_waits_for_the_operator_from_revision_4_on) {
+  for (const auto* version : {"0.2.0", "0.3.0"}) {
+    auto self = node_of(1);
+    self.set_version(version);
+    auto map = newborn_map({}, 1, partitions, self, "key");
+    self.set_version("0.4.0");
+    map = with_node(map, self, false).value();
+    BOOST_TEST(standalone_revision(map) == 3U);
+    BOOST_TEST(standalone_revision(with_finished_upgrade(map, self).value()) == 4U);
   }
 }
 

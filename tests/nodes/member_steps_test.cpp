@@ -105,6 +105,29 @@ BOOST_AUTO_TEST_CASE(a_standby_that_is_away_holds_up_no_other) {
   BOOST_TEST(x.next() == "1 2- 3");
 }
 
+BOOST_AUTO_TEST_CASE(a_voter_stays_until_a_majority_of_the_others_responds) {
+  small_group x{{voter(1), voter(2), voter(3)}, {on(1), on(2)}, {on(2)}, {}, {}};
+  BOOST_TEST(x.next() == "none");
+  x.away.clear();
+  BOOST_TEST(x.next() == "1 2");
+  auto lagging = x.view();
+  lagging.behind = {2};
+  BOOST_TEST((next_member_step(lagging).move == member_move::none));
+  x.away = {on(3)};
+  BOOST_TEST(x.next() == "1 2");
+}
+
+BOOST_AUTO_TEST_CASE(a_voter_that_is_down_or_replaced_leaves_first) {
+  small_group x{{voter(1), voter(2), voter(3)}, {on(1)}, {on(3)}, {}, {}};
+  BOOST_TEST(x.next() == "1 2");
+  // Node 3 is connected again with an empty directory, and node 4 is down.
+  const auto renewed = server_id_of(3, 2);
+  x.members = {voter(1), voter(2), voter(3), {renewed, server_role::voter}, voter(4)};
+  x.wanted = {on(1), renewed, on(4)};
+  x.away = {on(4)};
+  BOOST_TEST(x.next() == "1 2 3 4");
+}
+
 BOOST_AUTO_TEST_CASE(a_leader_that_is_not_wanted_hands_over) {
   small_group x{{voter(1), voter(2), voter(3)}, {on(2), on(3)}, {}, {}, {}};
   BOOST_TEST(x.next() == "hand over");

@@ -139,7 +139,7 @@ void check_upgrade(const opened& store) {
   BOOST_TEST(eventually([&] { return store.out({"nodes"}).find(advice) == std::string::npos; }));
 }
 
-// -- the migration to store format 7 --------------------------------------------------------------
+// -- the migration to the current store format ----------------------------------------------------
 
 /// The format in the seal of a data file that no process has open.
 uint64_t format_of(const std::filesystem::path& data) {
@@ -198,7 +198,7 @@ void check_migration_of_one(const std::string& archive, const std::string& insid
       break;
     BOOST_TEST_REQUIRE(ended.status == 128 + SIGKILL, ended.err);
   }
-  BOOST_TEST(format_of(data) == 7u);
+  BOOST_TEST(format_of(data) == touchline::storage::store_format);
   BOOST_TEST(unarchived_in(data) <= 1u);
   BOOST_TEST(std::filesystem::file_size(data / "data.mdb") < bytes);
   BOOST_TEST((past_of(store) == past));
@@ -237,7 +237,7 @@ void check_migration_of_three(const std::string& archive) {
   check_replay(store);
   nodes.clear();
   for (int id = 1; id <= 3; ++id) {
-    BOOST_TEST(format_of(data_of(id)) == 7u);
+    BOOST_TEST(format_of(data_of(id)) == touchline::storage::store_format);
     BOOST_TEST(unarchived_in(data_of(id)) < past.size() / 10);
     check_audit(data_of(id).string());
   }
@@ -245,19 +245,19 @@ void check_migration_of_three(const std::string& archive) {
 
 } // namespace
 
-BOOST_AUTO_TEST_CASE(one_node_of_29d063c_is_migrated_to_format_7_through_kills) {
+BOOST_AUTO_TEST_CASE(one_node_of_29d063c_is_migrated_to_the_current_format_through_kills) {
   check_migration_of_one("29d063c-one.tar.xz", ".");
 }
 
-BOOST_AUTO_TEST_CASE(one_node_of_2c41290_is_migrated_to_format_7_through_kills) {
+BOOST_AUTO_TEST_CASE(one_node_of_2c41290_is_migrated_to_the_current_format_through_kills) {
   check_migration_of_one("2c41290-office.tar.xz", "data");
 }
 
-BOOST_AUTO_TEST_CASE(three_nodes_of_29d063c_are_migrated_to_format_7) {
+BOOST_AUTO_TEST_CASE(three_nodes_of_29d063c_are_migrated_to_the_current_format) {
   check_migration_of_three("29d063c-three.tar.xz");
 }
 
-BOOST_AUTO_TEST_CASE(three_nodes_of_2c41290_are_migrated_to_format_7) {
+BOOST_AUTO_TEST_CASE(three_nodes_of_2c41290_are_migrated_to_the_current_format) {
   check_migration_of_three("2c41290-three.tar.xz");
 }
 

@@ -110,7 +110,7 @@ void drop_table(const fs::path& path, table which) {
     MDB_dbi dbi = 0;
     BOOST_REQUIRE(mdb_dbi_open(txn, std::string{name_of(which)}.c_str(), 0, &dbi) == 0);
     BOOST_REQUIRE(mdb_drop(txn, dbi, 1) == 0);
-    put_seal(txn, root, store_format);
+    put_seal(txn, root, archive_format);
   });
 }
 

@@ -11,6 +11,9 @@ foreach(suite webhooks webhook_cluster)
   touchline_node_test(${suite}_test subscriptions/${suite}_test.mjs NEEDS api-test/node_modules/standardwebhooks LABELS cluster)
 endforeach()
 
+touchline_node_test(webhook_receivers_test subscriptions/webhook_receivers_test.mjs
+  NEEDS api-test/node_modules/express LABELS cluster)
+
 # The page for webhooks.
 touchline_node_test(webhooks_page_test subscriptions/webhooks_page_test.mjs
   NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell

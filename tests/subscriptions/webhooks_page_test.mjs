@@ -89,6 +89,22 @@ test('a refused address can be corrected, and the secret that is shown signs the
   assert.equal(await page.getByRole('button', { name: 'Send again' }).count(), 0);
 });
 
+test('a new webhook sends plain JSON, and its format can be changed', async () => {
+  const page = await site.adminPhone(list);
+  await add(page, '/format');
+  await sees(page, 'Format: JSON');
+  await tap(page, 'Send test');
+  await sees(page, 'The website received the test.');
+  await tap(page, 'Change format');
+  await enter(page, { content_type: 'CloudEvents' });
+  await checkPage(page, 'webhook-format', { whole: true });
+  await tap(page, 'Save');
+  await sees(page, 'Format: CloudEvents');
+  await tap(page, 'Send test');
+  const types = (await receiver.waitFor('/format', 2)).map(x => x.headers['content-type']);
+  assert.deepEqual(types, ['application/json', 'application/cloudevents+json']);
+});
+
 /** One change of each kind, ending with a result in each division. */
 async function changeEverything() {
   const league = '/v1/leagues/en.1';
