@@ -7,7 +7,9 @@ import { RestartableCluster } from '../growth/restartable_cluster.mjs';
 import { eventually } from '../page/real_cluster.mjs';
 import { unpack } from './stored_files.mjs';
 
-const edit = text => text.replace('replicas =', 'limits { journal-bytes = 1048576 }\n replicas =');
+// The stored empty node has two partitions. A short journal is quicker to copy.
+const edit = text =>
+  text.replace('partitions = 6', 'partitions = 2').replace('replicas =', 'limits { journal-bytes = 1048576 }\n replicas =');
 const cluster = new RestartableCluster({ name: 'rollback', edit });
 const ids = [1, 2, 3];
 const files = ['data.mdb', 'journal'];
