@@ -572,7 +572,8 @@ decided<event> identity::decide(const state& now, const TokenIssue& message, con
   auto& open = *fact.mutable_granted();
   open.set_token(message.token());
   open.set_issued_ms(head.time_ms);
-  open.set_ahead_ms(head.doubt.ahead_ms);
+  if (runtime_revision_of(head.revision) >= touchline_0_4)
+    open.set_ahead_ms(head.doubt.ahead_ms);
   open.set_from(head.by.from);
   open.set_expires_ms(
     head.time_ms + (message.lifetime_ms() > 0 ? message.lifetime_ms() : default_token_lifetime_ms));

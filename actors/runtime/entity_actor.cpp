@@ -65,6 +65,11 @@ answer refused(const refusal& why, uint64_t position) {
   return {{}, why.code, why.text, {}, position, false};
 }
 
+/// Release 0.3.0 would report the fields about a doubted time as unreadable.
+bool stores_doubt(uint32_t revision) {
+  return runtime_revision_of(revision) >= touchline_0_4;
+}
+
 /// Protobuf would read the bytes of another type without complaint, as wrong values.
 std::optional<refusal> check_reply_type(const google::protobuf::Descriptor* type, uint32_t number) {
   const auto& info = *catalogue_data::find(number);
@@ -485,6 +490,10 @@ void entity_actor::record(const header& head, uint32_t number,
   for (const auto& [index, delay] : decided.timer_delays) {
     auto& timer
       = *x.mutable_timer(x.timer_size() - static_cast<int>(decided.timers.size() - index));
+    if (!stores_doubt(environment_->routes->revision())) {
+      timer.set_due_ms(delay.latest_due_ms);
+      continue;
+    }
     timer.set_latest_due_ms(delay.latest_due_ms);
     timer.set_delay_ms(delay.delay_ms);
   }
@@ -620,8 +629,10 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
   timers_.apply(x);
   const auto now = environment_->time->read();
   x.set_handled_ms(now.now_ms);
-  x.set_ahead_ms(now.doubt.ahead_ms);
-  x.set_behind_ms(now.doubt.behind_ms);
+  if (now.doubt.is_doubted() && stores_doubt(environment_->routes->revision())) {
+    x.set_ahead_ms(now.doubt.ahead_ms);
+    x.set_behind_ms(now.doubt.behind_ms);
+  }
   x.set_node(environment_->node);
   if (!head.dead_letter.empty() && outcome.dead_letter.empty())
     outcome.batch.erase_dead_letter(head.dead_letter);
