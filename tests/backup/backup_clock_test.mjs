@@ -104,7 +104,7 @@ class Nodes {
   /** Waits for a backup that begins after this call and is dated `seconds` ahead of the real time. */
   nextBackup(seconds = 0, sinceMs = Date.now()) {
     const isMade = async () => {
-      const dateMs = ((await this.list()).at(-1)?.moment_ms ?? 0) - seconds * 1000;
+      const dateMs = ((await this.list()).at(-1)?.moment_ms ?? NaN) - seconds * 1000;
       return dateMs >= sinceMs && dateMs <= Date.now();
     };
     return eventually(isMade, `a backup with a clock error of ${seconds} s`, timeoutMs);

@@ -251,11 +251,11 @@ BOOST_FIXTURE_TEST_CASE(an_expiry_drops_the_records_of_entities_that_were_delete
   BOOST_TEST(series().front().head.records() == 3u);
   BOOST_TEST(extent(*restore(25), ash) == "2/3");
   BOOST_TEST(extent(*restore(25), elm) == "0/1");
-  merge({.count = 1, .earliest_ms = 35});
+  merge({.count = 1, .earliest_ms = 30});
   BOOST_TEST(back_up().entities() == 0u);
   merge({.count = 2});
   BOOST_TEST(series().front().head.records() == 2u);
-  BOOST_TEST(series().front().head.earliest_ms() == 35);
+  BOOST_TEST(series().front().head.earliest_ms() == 30);
   for (const auto& address : {ash, elm, oak})
     BOOST_TEST(extent(*restore(), address) == extent(store, address));
 }
