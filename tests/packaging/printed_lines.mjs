@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { blocksOf, lineAt, proseOf, read } from '../documents/pages.mjs';
 
-/** Lines of a fenced block: none of a configuration or a message, and of a transcript those behind "$ ". */
+/** Lines of a fenced block: none of a configuration, of JSON or of a message, and of a transcript those behind "$ ". */
 function linesOfBlock({ line, content }) {
-  if (/^\w+ \{\n|^[A-Z]/.test(content)) return [];
+  if (/^\w+ \{\n|^[A-Z{]/.test(content)) return [];
   const isTranscript = content.startsWith('$ ');
   return [...content.matchAll(/^(?:.*\\\n)*.+$/gm)]
     .filter(x => !isTranscript || x[0].startsWith('$ '))
