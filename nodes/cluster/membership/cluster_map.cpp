@@ -4,6 +4,8 @@
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/membership/zone_placement.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -187,11 +189,10 @@ std::optional<refusal> check_majorities(const ClusterMap& map, uint32_t removed,
     if (away.empty() || 2 * away.size() < static_cast<size_t>(nodes.size()))
       continue;
     std::ranges::sort(away);
-    const auto names = enumerate("node", away);
-    return refusal{CONFLICT, "Removing node " + std::to_string(removed) + " would leave partition "
-                               + std::to_string(i) + " without a reachable majority, because "
-                               + names + " cannot be reached. Start or remove " + names
-                               + " first."};
+    return refusal{
+      CONFLICT, fmt::format("Removing node {0} would leave partition {1} without a reachable "
+                            "majority, because {2} cannot be reached. Start or remove {2} first.",
+                            removed, i, enumerate("node", away))};
   }
   return std::nullopt;
 }

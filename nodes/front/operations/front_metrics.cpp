@@ -25,6 +25,12 @@ std::string without_wrong_ends(std::string text) {
   return text;
 }
 
+/// The collector repeats its last text if the time of day has gone back since.
+caf::string_view scrape(caf::telemetry::collector::prometheus& collector, caf::actor_system& of) {
+  return collector.collect_from(of.metrics(),
+                                std::max(caf::make_timestamp(), collector.last_scrape()));
+}
+
 } // namespace
 
 front_metrics::counted& front_metrics::counted_of(std::string_view operation) {
@@ -145,10 +151,10 @@ std::string front_metrics::text(const guarded_client& client, const server_stati
   std::lock_guard guard{mutex_};
   set_gauges(client, server, events);
   show_more(system_);
-  auto own = collector_.collect_from(system_.metrics());
+  auto own = scrape(collector_, system_);
   if (!node_)
     return without_wrong_ends(without_times({own.data(), own.size()}));
-  auto nodes = node_collector_.collect_from(node_->metrics());
+  auto nodes = scrape(node_collector_, *node_);
   return without_times(std::string{nodes.data(), nodes.size()}
                        + families_with({own.data(), own.size()}, "touchline_front_"));
 }
