@@ -150,6 +150,7 @@ answer clock_client::ask(const std::string& id, const outgoing_message& message)
           *reply = x;
       });
     }
+    // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its target
     if (cluster_.run_until([&reply] { return reply->has_value(); }, timeout_us))
       return reply->value_or(answer{});
   }
