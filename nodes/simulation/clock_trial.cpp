@@ -133,6 +133,7 @@ private:
 
 } // namespace
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 answer clock_client::ask(const std::string& id, const outgoing_message& message) {
   constexpr int attempts = 200;
   constexpr int64_t timeout_us = 300 * millisecond;
@@ -150,13 +151,13 @@ answer clock_client::ask(const std::string& id, const outgoing_message& message)
           *reply = x;
       });
     }
-    // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its target
     if (cluster_.run_until([&reply] { return reply->has_value(); }, timeout_us))
       return reply->value_or(answer{});
   }
   cluster_.report("The message " + id + " to " + head.to + " was never answered.");
   return {id, UNAVAILABLE, {}, {}};
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 void try_wrong_clocks(simulated_cluster& cluster, const outgoing_message& command,
                       const clock_promises& promises) {
