@@ -78,6 +78,7 @@ BOOST_FIXTURE_TEST_CASE(a_jump_is_doubted_at_once_and_until_it_is_corrected, mac
     BOOST_TEST(doubts());
     error_ms = 0;
     BOOST_TEST(!doubts());
+    run(minute);
   }
 }
 

@@ -58,6 +58,8 @@ struct small_league {
     nodes::configuration config;
     config.data_directory = folder.path() / "data";
     config.runtime = test_node::quick_options();
+    // The clients' clock runs ahead of the node's.
+    config.runtime.clock_trust_delay_ms = 0;
     access = std::move(nodes::embedded_access::start(config).value());
   }
 
