@@ -4,7 +4,7 @@
 //   bench_commit_path [COMMANDS] [WINDOW]
 #include "actors/runtime/client.hpp"
 #include "bench/bench_node.hpp"
-#include "messages/sponsors.hpp"
+#include "messages/league/clubs/sponsors.hpp"
 
 #include <algorithm>
 #include <array>

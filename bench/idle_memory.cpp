@@ -3,7 +3,7 @@
 //   bench_idle_memory [TEAMS [PARTITIONS]]
 #include "actors/runtime/client.hpp"
 #include "bench/bench_node.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "nodes/telemetry/resident_memory.hpp"
 
 #include <thread>

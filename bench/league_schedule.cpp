@@ -9,7 +9,7 @@
 #include <ctime>
 #include <map>
 
-#include "league/counter_draw.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 namespace {
 

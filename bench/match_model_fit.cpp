@@ -1,5 +1,5 @@
 // Fits the match model's parameters to real seasons, and checks that the defaults of
-// league/match_model.hpp and league/generator.hpp are the fitted ones. Usage: match_model_fit
+// league/simulation/match_model.hpp and league/simulation/generator.hpp are the fitted ones. Usage: match_model_fit
 // SEASON.json... with the season files that the defaults were fitted to: those of a top division in
 // tests/data/seasons but 2020-21's, played in empty stadiums. Prints a line for each season and one
 // for all; ends with 1 when the defaults are off, and with 2 without a complete season.
@@ -23,9 +23,9 @@
 #include <string>
 #include <vector>
 
-#include "league/generator.hpp"
-#include "league/match_model.hpp"
-#include "league/season_file.hpp"
+#include "league/files/season_file.hpp"
+#include "league/simulation/generator.hpp"
+#include "league/simulation/match_model.hpp"
 
 namespace league = touchline::league;
 

@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
-#include "league/fixture_list.hpp"
 #include "league/forecast/forecaster.hpp"
 #include "league/forecast/season_forecast.hpp"
-#include "league/generator.hpp"
+#include "league/rules/fixture_list.hpp"
+#include "league/simulation/generator.hpp"
 
 namespace forecast = touchline::forecast;
 namespace league = touchline::league;

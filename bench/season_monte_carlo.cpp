@@ -14,12 +14,12 @@
 #include <utility>
 #include <vector>
 
-#include "league/counter_draw.hpp"
-#include "league/fixture_list.hpp"
-#include "league/generator.hpp"
-#include "league/match_model.hpp"
-#include "league/rules.hpp"
-#include "league/table.hpp"
+#include "league/rules/fixture_list.hpp"
+#include "league/rules/rules.hpp"
+#include "league/rules/table.hpp"
+#include "league/simulation/counter_draw.hpp"
+#include "league/simulation/generator.hpp"
+#include "league/simulation/match_model.hpp"
 
 namespace league = touchline::league;
 

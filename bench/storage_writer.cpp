@@ -7,8 +7,8 @@
 // The writer: one producer submits batches of one record (300 bytes) and its command-index entry,
 // with at most `window` of them unacknowledged. The bare loop: the same keys and values, encoded
 // beforehand, go to LMDB with mdb_put in transactions of the average size that the writer had.
-#include "storage/lmdb_store.hpp"
-#include "storage/page_check.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
+#include "storage/lmdb/page_check.hpp"
 #include "storage/writer.hpp"
 
 #include <lmdb.h>

@@ -1,7 +1,7 @@
 // Removes overwritten and erased data from a store's files. See docs/adr/0073-purging.md.
 #pragma once
 
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 
 #include <functional>
 

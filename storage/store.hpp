@@ -1,7 +1,7 @@
 // The disk, as the rest of Touchline sees it.
 #pragma once
 
-#include "storage/archive_step.hpp"
+#include "storage/archive/archive_step.hpp"
 #include "storage/error.hpp"
 #include "storage/limits.hpp"
 #include "storage/write_batch.hpp"

@@ -1,7 +1,7 @@
 #include "storage/write_batch.hpp"
 
-#include "storage/archive_layout.hpp"
-#include "storage/compression.hpp"
+#include "storage/archive/archive_layout.hpp"
+#include "storage/archive/compression.hpp"
 #include "storage/limits.hpp"
 #include "storage/little_endian.hpp"
 

@@ -1,4 +1,4 @@
-// What a match's state and score mean. messages/match_rules.hpp is the server's version;
+// What a match's state and score mean. messages/league/matches/match_rules.hpp is the server's version;
 // tests/data/match_rules.json holds the cases on which both must agree.
 
 /** @typedef {{home: number, away: number, award?: string, shootout_home?: number, shootout_away?: number, extra_time?: boolean}} Score */

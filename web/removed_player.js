@@ -1,4 +1,4 @@
-// The name that the server gives to every erased player (messages/removed_person.hpp).
+// The name that the server gives to every erased player (messages/league/privacy/removed_person.hpp).
 
 /**
  * Several people can have this name, so it has no page, no position and no goals of its own.

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "actors/runtime/end_of_turn.hpp"
-#include "actors/runtime/timer_queue.hpp"
+#include "actors/runtime/time/timer_queue.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/scheduler/abstract_coordinator.hpp>

@@ -2,10 +2,10 @@
 // ids. None of it can be serialized: it never leaves the process.
 #pragma once
 
-#include "actors/runtime/commit_log.hpp"
-#include "actors/runtime/inspection.hpp"
-#include "actors/runtime/outbox.hpp"
-#include "actors/runtime/side_reads.hpp"
+#include "actors/runtime/entities/side_reads.hpp"
+#include "actors/runtime/partitions/commit_log.hpp"
+#include "actors/runtime/partitions/inspection.hpp"
+#include "actors/runtime/partitions/outbox.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/header.hpp"
 #include "storage/write_batch.hpp"

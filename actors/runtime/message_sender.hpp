@@ -4,8 +4,8 @@
 // way to wait.
 #pragma once
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/router.hpp"
+#include "actors/runtime/partitions/router.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/header.hpp"
 
 #include <caf/message.hpp>

@@ -1,5 +1,5 @@
-#include "actors/runtime/archive_messages.hpp"
 #include "actors/runtime/local_messages.hpp"
+#include "actors/runtime/partitions/archive_messages.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/type_id_block.hpp"

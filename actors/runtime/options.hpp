@@ -2,8 +2,8 @@
 // config/default.conf repeats.
 #pragma once
 
-#include "actors/runtime/restart_policy.hpp"
-#include "storage/archive_step.hpp"
+#include "actors/runtime/supervision/restart_policy.hpp"
+#include "storage/archive/archive_step.hpp"
 
 #include <cstdint>
 

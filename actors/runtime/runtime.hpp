@@ -1,10 +1,10 @@
 // A node's runtime: the partitions that live here, and the way in.
 #pragma once
 
-#include "actors/runtime/entity_actor.hpp"
-#include "actors/runtime/router.hpp"
+#include "actors/runtime/entities/entity_actor.hpp"
+#include "actors/runtime/partitions/router.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
-#include "actors/runtime/supervisor_actor.hpp"
+#include "actors/runtime/supervision/supervisor_actor.hpp"
 #include "storage/store.hpp"
 
 #include <caf/actor_system_config.hpp>

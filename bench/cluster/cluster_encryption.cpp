@@ -5,7 +5,7 @@
 #include "actors/runtime/client.hpp"
 #include "bench/bench_node.hpp"
 #include "bench/cluster/trial_cluster.hpp"
-#include "storage/directory_key.hpp"
+#include "storage/encryption/directory_key.hpp"
 
 #include <fmt/format.h>
 

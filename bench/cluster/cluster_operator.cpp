@@ -4,8 +4,8 @@
 //   bench_cluster_operator [TEAMS] [SECONDS]    100,000 teams, 2 s for each measurement
 #include "bench/cluster/trial_cluster.hpp"
 #include "bench/scratch_folder.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
 
 #include "actors/runtime/client.hpp"
 #include "messages/runtime/catalogue.hpp"

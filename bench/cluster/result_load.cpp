@@ -1,8 +1,8 @@
 #include "bench/cluster/result_load.hpp"
 
 #include "actors/runtime/client.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/matches/fixtures.hpp"
 
 namespace touchline::bench {
 

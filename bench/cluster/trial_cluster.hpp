@@ -5,7 +5,7 @@
 #include "bench/cluster/child_process.hpp"
 #include "bench/cluster/figures.hpp"
 #include "bench/cluster/load.hpp"
-#include "messages/sponsors.hpp"
+#include "messages/league/clubs/sponsors.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/configuration/configuration.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "league/cups/bracket.hpp"
-#include "league/season_file.hpp"
+#include "league/files/season_file.hpp"
 
 #include <tl/expected.hpp>
 

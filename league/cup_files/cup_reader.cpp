@@ -3,7 +3,7 @@
 #include "league/cup_files/cup_layout.hpp"
 #include "league/cup_files/group_order.hpp"
 #include "league/cup_files/tie_reading.hpp"
-#include "league/file_errors.hpp"
+#include "league/files/file_errors.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "league/cup_files/cup_stages.hpp"
-#include "league/season_file.hpp"
+#include "league/files/season_file.hpp"
 
 #include <tl/expected.hpp>
 

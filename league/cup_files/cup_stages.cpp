@@ -1,8 +1,8 @@
 #include "league/cup_files/cup_stages.hpp"
 
-#include "league/files/stage_roles.hpp"
-#include "league/files/stage_words.hpp"
-#include "league/listed_words.hpp"
+#include "league/files/seasons/stage_roles.hpp"
+#include "league/files/seasons/stage_words.hpp"
+#include "league/names/listed_words.hpp"
 
 #include <algorithm>
 #include <limits>

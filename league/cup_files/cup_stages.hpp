@@ -2,9 +2,9 @@
 // a cup. The pairings decide; names are used where they agree with them.
 #pragma once
 
-#include "league/files/pairings.hpp"
-#include "league/files/round_label.hpp"
-#include "league/season_file.hpp"
+#include "league/files/season_file.hpp"
+#include "league/files/seasons/pairings.hpp"
+#include "league/files/seasons/round_label.hpp"
 
 #include <cstddef>
 #include <set>

@@ -1,6 +1,6 @@
 #include "league/cup_files/group_order.hpp"
 
-#include "league/listed_words.hpp"
+#include "league/names/listed_words.hpp"
 
 #include <algorithm>
 #include <map>

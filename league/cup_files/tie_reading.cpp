@@ -1,7 +1,7 @@
 #include "league/cup_files/tie_reading.hpp"
 
 #include "league/cup_files/cup_layout.hpp"
-#include "league/file_errors.hpp"
+#include "league/files/file_errors.hpp"
 
 #include <algorithm>
 #include <utility>

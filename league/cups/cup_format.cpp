@@ -1,6 +1,6 @@
 #include "league/cups/cup_format.hpp"
 
-#include "league/fixture_list.hpp"
+#include "league/rules/fixture_list.hpp"
 
 #include <algorithm>
 #include <bit>

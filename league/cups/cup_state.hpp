@@ -2,8 +2,8 @@
 #pragma once
 
 #include "league/cups/cup_format.hpp"
-#include "league/rules.hpp"
-#include "league/table.hpp"
+#include "league/rules/rules.hpp"
+#include "league/rules/table.hpp"
 
 #include <cstddef>
 #include <cstdint>

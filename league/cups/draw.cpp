@@ -1,7 +1,7 @@
 #include "league/cups/draw.hpp"
 
-#include "league/counter_draw.hpp"
 #include "league/cups/groups.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -1,7 +1,7 @@
 #include "league/cups/groups.hpp"
 
-#include "league/counter_draw.hpp"
-#include "league/fixture_list.hpp"
+#include "league/rules/fixture_list.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 #include <algorithm>
 #include <array>

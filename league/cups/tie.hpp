@@ -1,7 +1,7 @@
 // Who wins a knock-out tie. Cups and promotion play-offs both use this.
 #pragma once
 
-#include "league/table.hpp"
+#include "league/rules/table.hpp"
 
 #include <cstddef>
 #include <cstdint>

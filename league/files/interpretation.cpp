@@ -1,8 +1,8 @@
 #include "league/files/interpretation.hpp"
 
-#include "league/file_errors.hpp"
-#include "league/file_text.hpp"
-#include "league/team_names.hpp"
+#include "league/files/file_errors.hpp"
+#include "league/files/file_text.hpp"
+#include "league/names/team_names.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // How a file was read: every choice that the readers made, and what became of each row.
 #pragma once
 
-#include "league/season_match.hpp"
+#include "league/files/season_match.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -2,8 +2,8 @@
 
 // Whatever file somebody has: what it is follows from what is in it, not from its name.
 
-#include "league/files/point_decisions.hpp"
-#include "league/season_file.hpp"
+#include "league/files/season_file.hpp"
+#include "league/files/tables/point_decisions.hpp"
 
 #include <string>
 #include <string_view>

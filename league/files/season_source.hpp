@@ -3,10 +3,10 @@
 // The matches that a file holds, before anything is concluded from them: what every format comes
 // to.
 
-#include "league/file_text.hpp"
+#include "league/files/file_text.hpp"
 #include "league/files/interpretation.hpp"
-#include "league/files/point_decisions.hpp"
-#include "league/season_match.hpp"
+#include "league/files/season_match.hpp"
+#include "league/files/tables/point_decisions.hpp"
 
 #include <cstddef>
 #include <set>

@@ -1,6 +1,6 @@
 #include "league/forecast/club_strengths.hpp"
 
-#include "league/exact_functions.hpp"
+#include "league/simulation/exact_functions.hpp"
 
 #include <algorithm>
 #include <cmath>

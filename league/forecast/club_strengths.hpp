@@ -3,7 +3,7 @@
 // What the results of one league say about its clubs, followed from match to match.
 
 #include "league/forecast/dated_season.hpp"
-#include "league/match_model.hpp"
+#include "league/simulation/match_model.hpp"
 
 #include <array>
 #include <cstddef>

@@ -1,11 +1,11 @@
 #include "league/forecast/cup_outlook.hpp"
 
-#include "league/counter_draw.hpp"
 #include "league/cups/extra_time.hpp"
 #include "league/cups/playing.hpp"
-#include "league/exact_functions.hpp"
 #include "league/forecast/goal_draws.hpp"
 #include "league/forecast/match_odds.hpp"
+#include "league/simulation/counter_draw.hpp"
+#include "league/simulation/exact_functions.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,8 +1,8 @@
 #include "league/forecast/cup_strengths.hpp"
 
 #include "league/cups/extra_time.hpp"
-#include "league/exact_functions.hpp"
 #include "league/forecast/forecaster.hpp"
+#include "league/simulation/exact_functions.hpp"
 
 #include <algorithm>
 #include <optional>

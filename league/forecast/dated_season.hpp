@@ -2,7 +2,7 @@
 
 // A season as a forecast looks at it: who met or will meet whom, on which day, and how it ended.
 
-#include "league/season_file.hpp"
+#include "league/files/season_file.hpp"
 
 #include <chrono>
 #include <cstdint>

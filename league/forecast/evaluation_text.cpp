@@ -2,7 +2,7 @@
 
 #include "league/forecast/evaluation.hpp"
 
-#include "league/text_columns.hpp"
+#include "league/names/text_columns.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "league/forecast/goal_draws.hpp"
 
-#include "league/exact_functions.hpp"
+#include "league/simulation/exact_functions.hpp"
 
 #include <algorithm>
 #include <cassert>

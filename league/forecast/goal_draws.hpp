@@ -3,7 +3,7 @@
 // Draws results for expected goals that are others in every draw, faster than a distribution could
 // be made for each.
 
-#include "league/match_model.hpp"
+#include "league/simulation/match_model.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "league/forecast/match_odds.hpp"
 
-#include "league/exact_functions.hpp"
+#include "league/simulation/exact_functions.hpp"
 
 #include <algorithm>
 

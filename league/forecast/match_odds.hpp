@@ -2,9 +2,9 @@
 
 // The chances of the three ways in which a match can end, and how good they were.
 
-#include "league/match_model.hpp"
-#include "league/scoreline_probabilities.hpp"
-#include "league/table.hpp"
+#include "league/rules/table.hpp"
+#include "league/simulation/match_model.hpp"
+#include "league/simulation/scoreline_probabilities.hpp"
 
 namespace touchline::forecast {
 

@@ -1,6 +1,6 @@
 #include "league/forecast/plain_fit.hpp"
 
-#include "league/exact_functions.hpp"
+#include "league/simulation/exact_functions.hpp"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 // than.
 
 #include "league/forecast/dated_season.hpp"
-#include "league/match_model.hpp"
+#include "league/simulation/match_model.hpp"
 
 #include <cstddef>
 #include <span>

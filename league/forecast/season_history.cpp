@@ -1,6 +1,6 @@
 #include "league/forecast/season_history.hpp"
 
-#include "league/files/team_matching.hpp"
+#include "league/files/seasons/team_matching.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -1,10 +1,10 @@
 #include "league/forecast/season_outlook.hpp"
 
-#include "league/counter_draw.hpp"
 #include "league/cups/playing.hpp"
 #include "league/forecast/match_odds.hpp"
 #include "league/forecast/possible_places.hpp"
 #include "league/forecast/strength_sampler.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -3,8 +3,8 @@
 // A season in the middle of it, as it stands for whoever asks how it will end.
 
 #include "league/cups/tie.hpp"
-#include "league/rules.hpp"
-#include "league/table.hpp"
+#include "league/rules/rules.hpp"
+#include "league/rules/table.hpp"
 
 #include <cstddef>
 #include <vector>

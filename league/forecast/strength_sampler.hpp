@@ -3,9 +3,9 @@
 // How good the clubs may really be: nobody knows it exactly, and a season forecast that took the
 // likeliest strengths for the truth would be too sure of itself.
 
-#include "league/counter_draw.hpp"
 #include "league/forecast/club_strengths.hpp"
 #include "league/forecast/goal_draws.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 #include <cstdint>
 #include <vector>

@@ -5,8 +5,8 @@
 #include <limits>
 #include <utility>
 
-#include "league/counter_draw.hpp"
-#include "league/fixture_list.hpp"
+#include "league/rules/fixture_list.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 namespace touchline::scheduling {
 

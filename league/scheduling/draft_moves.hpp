@@ -1,8 +1,8 @@
 // The changes that a search tries on a draft.
 #pragma once
 
-#include "league/counter_draw.hpp"
 #include "league/scheduling/draft_board.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 namespace touchline::scheduling {
 

@@ -2,8 +2,8 @@
 
 #include <array>
 
-#include "league/exact_functions.hpp"
 #include "league/scheduling/draft_moves.hpp"
+#include "league/simulation/exact_functions.hpp"
 
 namespace touchline::scheduling {
 

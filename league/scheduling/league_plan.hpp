@@ -63,7 +63,7 @@ struct division {
   std::vector<match_day> days;
 };
 
-/// The kinds of SchedulingRule in messages/calendars.proto.
+/// The kinds of SchedulingRule in messages/league/matches/calendars.proto.
 enum class constraint_kind : std::uint8_t {
   team_unavailable,
   not_at_home,

@@ -5,7 +5,7 @@
 #include <set>
 #include <tuple>
 
-#include "league/fixture_list.hpp"
+#include "league/rules/fixture_list.hpp"
 
 namespace touchline::scheduling {
 

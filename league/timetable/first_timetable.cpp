@@ -1,6 +1,6 @@
 #include "league/timetable/first_timetable.hpp"
 
-#include "league/counter_draw.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 namespace touchline::timetable {
 

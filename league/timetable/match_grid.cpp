@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string_view>
 
-#include "league/short_codes.hpp"
-#include "league/team_names.hpp"
+#include "league/names/short_codes.hpp"
+#include "league/names/team_names.hpp"
 
 namespace touchline::timetable {
 

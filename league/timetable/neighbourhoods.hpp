@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "league/counter_draw.hpp"
+#include "league/simulation/counter_draw.hpp"
 #include "league/timetable/board.hpp"
 
 namespace touchline::timetable {

@@ -4,7 +4,7 @@
 #include <array>
 #include <span>
 
-#include "league/file_text.hpp"
+#include "league/files/file_text.hpp"
 #include "league/timetable/spoken_dates.hpp"
 
 namespace touchline::timetable {

@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-#include "league/exact_functions.hpp"
+#include "league/simulation/exact_functions.hpp"
 #include "league/timetable/hard_weights.hpp"
 #include "league/timetable/missing_meetings.hpp"
 #include "league/timetable/tolerances.hpp"

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "league/fixture_list.hpp"
+#include "league/rules/fixture_list.hpp"
 #include "league/timetable/spoken_dates.hpp"
 
 namespace touchline::timetable {

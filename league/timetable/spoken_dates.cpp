@@ -5,8 +5,8 @@
 #include <charconv>
 #include <utility>
 
-#include "league/file_text.hpp"
-#include "league/short_year.hpp"
+#include "league/files/file_text.hpp"
+#include "league/names/short_year.hpp"
 #include "league/timetable/holidays.hpp"
 
 namespace touchline::timetable {

@@ -4,8 +4,8 @@
 #include <array>
 #include <utility>
 
-#include "league/file_text.hpp"
-#include "league/listed_words.hpp"
+#include "league/files/file_text.hpp"
+#include "league/names/listed_words.hpp"
 #include "league/timetable/spoken_dates.hpp"
 
 namespace touchline::timetable {

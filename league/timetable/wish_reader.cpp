@@ -7,9 +7,9 @@
 #include <map>
 #include <utility>
 
-#include "league/file_text.hpp"
-#include "league/fixture_list.hpp"
-#include "league/team_names.hpp"
+#include "league/files/file_text.hpp"
+#include "league/names/team_names.hpp"
+#include "league/rules/fixture_list.hpp"
 #include "league/timetable/home_days.hpp"
 #include "league/timetable/recurring_days.hpp"
 #include "league/timetable/season_calendar.hpp"
@@ -619,7 +619,7 @@ private:
     add_usual(wish_kind::return_match,
               "at least " + std::to_string(rounds / 2) + " rounds before the return match",
               rounds / 2, 5);
-    // As many as a season has that repeats its first half (de Werra, see league/fixture_list.hpp).
+    // As many as a season has that repeats its first half (de Werra, see league/rules/fixture_list.hpp).
     const auto few = std::max(teams * 3, 6U) * found_.meetings / 2 - 3;
     add_usual(wish_kind::breaks,
               "at most " + std::to_string(few)

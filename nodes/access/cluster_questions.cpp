@@ -1,6 +1,6 @@
 #include "nodes/access/cluster_questions.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/security/authentication.hpp"

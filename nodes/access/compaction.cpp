@@ -1,7 +1,7 @@
 #include "nodes/access/compaction.hpp"
 
 #include "nodes/access/node_request.hpp"
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 #include "text/program_name.hpp"
 
 #include <nlohmann/json.hpp>

@@ -1,6 +1,6 @@
 #include "nodes/access/connect_access.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/access/remote_store.hpp"

@@ -2,7 +2,7 @@
 // this, so that all of them show in `nodes`, the metrics and the alerts in the same way.
 #pragma once
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/error.hpp"
 
 #include <caf/fwd.hpp>

@@ -1,7 +1,7 @@
 #include "nodes/access/last_administrator.hpp"
 
-#include "actors/identity/identity.hpp"
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/identity/identity.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/records/stored_state.hpp"
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
-#include "actors/runtime/router.hpp"
+#include "actors/runtime/partitions/router.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/header.hpp"
 #include "nodes/security/authentication.hpp"

@@ -1,7 +1,7 @@
 #include "nodes/access/league_event.hpp"
 
-#include "actors/runtime/tenant_loader.hpp"
-#include "actors/subscriptions/replacements.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
+#include "actors/runtime/subscriptions/replacements.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 

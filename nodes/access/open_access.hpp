@@ -3,7 +3,7 @@
 
 #include "nodes/access/common_options.hpp"
 #include "nodes/access/league_access.hpp"
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 
 #include <cstdint>
 #include <memory>

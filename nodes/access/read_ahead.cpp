@@ -1,6 +1,6 @@
 #include "nodes/access/read_ahead.hpp"
 
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "nodes/access/remote_store.hpp"
 
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "nodes/cluster/admin/store_query.hpp"
 
 #include <algorithm>

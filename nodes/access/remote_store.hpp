@@ -7,8 +7,8 @@
 #include "nodes/access/read_channel.hpp"
 #include "nodes/cluster/store_query.pb.h"
 #include "nodes/records/stream_ends.hpp"
-#include "storage/flow_survey.hpp"
 #include "storage/store.hpp"
+#include "storage/streams/flow_survey.hpp"
 
 #include <tl/expected.hpp>
 

@@ -1,9 +1,9 @@
 #include "nodes/access/tenant_deletion.hpp"
 
-#include "actors/identity/identity.hpp"
-#include "actors/runtime/storage_refusal.hpp"
-#include "actors/runtime/tenant_loader.hpp"
-#include "actors/runtime/tenant_marker.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
+#include "actors/runtime/entities/tenant_marker.hpp"
+#include "actors/runtime/identity/identity.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/security/password.hpp"

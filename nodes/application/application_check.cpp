@@ -1,7 +1,7 @@
 #include "nodes/application/application_check.hpp"
 
-#include "actors/runtime/entity.hpp"
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/deletion.hpp"

@@ -1,7 +1,7 @@
 #include "nodes/backup/backup_check.hpp"
 
-#include "nodes/backup/entity_rebuild.hpp"
 #include "nodes/backup/merged_backups.hpp"
+#include "nodes/backup/restore/entity_rebuild.hpp"
 
 namespace touchline::nodes {
 

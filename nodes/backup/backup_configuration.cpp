@@ -1,8 +1,8 @@
 #include "nodes/backup/backup_configuration.hpp"
 
 #include "nodes/backup/backup_folder.hpp"
-#include "nodes/backup/bucket_settings.hpp"
 #include "nodes/backup/merge_old.hpp"
+#include "nodes/backup/places/bucket_settings.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/configuration/settings_section.hpp"
 

@@ -1,7 +1,7 @@
 #include "nodes/backup/backup_file.hpp"
 
 #include "storage/private_files.hpp"
-#include "storage/record_facts.hpp"
+#include "storage/streams/record_facts.hpp"
 #include "text/program_name.hpp"
 
 #include <xxhash.h>

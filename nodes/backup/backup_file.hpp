@@ -1,7 +1,7 @@
 // One backup while it is written: in its place when it is complete, on disk, and was read back.
 #pragma once
 
-#include "nodes/backup/backup_place.hpp"
+#include "nodes/backup/places/backup_place.hpp"
 #include "storage/store.hpp"
 
 #include <tl/expected.hpp>

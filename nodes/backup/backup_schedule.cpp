@@ -1,10 +1,10 @@
 #include "nodes/backup/backup_schedule.hpp"
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/erasure_ledger.hpp"
+#include "actors/runtime/entities/erasure_ledger.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/backup_dates.hpp"
-#include "nodes/backup/erasure_file.hpp"
+#include "nodes/backup/erasure/erasure_file.hpp"
 #include "nodes/backup/new_backup.hpp"
 #include "nodes/cluster/health/backup_age.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/backup/backup_series.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/application/application_name.hpp"
 #include "nodes/backup/backup_dates.hpp"
 #include "nodes/records/flow_text.hpp"

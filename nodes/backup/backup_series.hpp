@@ -1,7 +1,7 @@
 // Which files in a folder or bucket form the series, in which each backup continues the one before.
 #pragma once
 
-#include "nodes/backup/backup_place.hpp"
+#include "nodes/backup/places/backup_place.hpp"
 
 #include <functional>
 #include <string>

@@ -1,6 +1,6 @@
 #include "nodes/backup/known_entities.hpp"
 
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 
 #include <utility>
 

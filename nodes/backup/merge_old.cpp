@@ -3,7 +3,7 @@
 #include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/backup_dates.hpp"
 #include "nodes/backup/backup_file.hpp"
-#include "nodes/backup/erased_records.hpp"
+#include "nodes/backup/erasure/erased_records.hpp"
 #include "nodes/backup/merged_backups.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "nodes/backup/backup_series.hpp"
-#include "nodes/backup/erasure_list.hpp"
+#include "nodes/backup/erasure/erasure_list.hpp"
 
 #include <cstddef>
 #include <cstdint>

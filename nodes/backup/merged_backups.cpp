@@ -1,6 +1,6 @@
 #include "nodes/backup/merged_backups.hpp"
 
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 
 #include <algorithm>
 #include <limits>

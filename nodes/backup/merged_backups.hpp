@@ -2,8 +2,8 @@
 #pragma once
 
 #include "nodes/backup/backup_folder.hpp"
-#include "nodes/backup/league_records.hpp"
 #include "nodes/backup/record_dates.hpp"
+#include "nodes/backup/restore/league_records.hpp"
 
 #include <cstdint>
 #include <deque>

@@ -1,13 +1,13 @@
 #include "nodes/backup/new_backup.hpp"
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/placement.hpp"
-#include "actors/runtime/tenant_loader.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
+#include "actors/runtime/partitions/placement.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/pseudonym.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/access/remote_store.hpp"
 #include "nodes/backup/backup_file.hpp"
-#include "nodes/backup/erasure_file.hpp"
+#include "nodes/backup/erasure/erasure_file.hpp"
 #include "nodes/backup/known_entities.hpp"
 #include "nodes/backup/listed_ends.hpp"
 #include "nodes/cluster/admin/query_answer.hpp"
@@ -15,7 +15,7 @@
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "nodes/telemetry/program_version.hpp"
-#include "storage/record_facts.hpp"
+#include "storage/streams/record_facts.hpp"
 
 #include <sodium.h>
 

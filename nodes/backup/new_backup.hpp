@@ -1,11 +1,11 @@
 // Makes a backup: copies what a league has recorded since the one before, while it goes on.
 #pragma once
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/read_channel.hpp"
-#include "nodes/backup/backup_place.hpp"
-#include "nodes/backup/erasure_list.hpp"
+#include "nodes/backup/erasure/erasure_list.hpp"
+#include "nodes/backup/places/backup_place.hpp"
 
 #include <tl/expected.hpp>
 

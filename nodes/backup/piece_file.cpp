@@ -1,6 +1,6 @@
 #include "nodes/backup/piece_file.hpp"
 
-#include "storage/compression.hpp"
+#include "storage/archive/compression.hpp"
 #include "storage/layout.hpp"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodes/backup/backup_folder.hpp"
-#include "storage/record_facts.hpp"
+#include "storage/streams/record_facts.hpp"
 
 #include <cstdint>
 #include <deque>

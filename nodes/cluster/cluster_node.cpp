@@ -2,7 +2,7 @@
 
 #include "actors/runtime/end_of_turn.hpp"
 #include "actors/runtime/local_messages.hpp"
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/installed_application.hpp"

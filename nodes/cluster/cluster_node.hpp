@@ -3,14 +3,14 @@
 // network.
 #pragma once
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "nodes/cluster/peers/node_address.hpp"
 #include "nodes/cluster/whole_store_opener.hpp"
 #include "nodes/configuration/configuration.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/telemetry/processor_load.hpp"
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 #include "storage/writer.hpp"
 
 #include <caf/actor_system.hpp>

@@ -1,7 +1,7 @@
-// The extension for reads that the catalogue marks `aside`; see actors/runtime/side_reads.hpp.
+// The extension for reads that the catalogue marks `aside`; see actors/runtime/entities/side_reads.hpp.
 #pragma once
 
-#include "actors/runtime/side_reads.hpp"
+#include "actors/runtime/entities/side_reads.hpp"
 #include "nodes/cluster/whole_store_opener.hpp"
 
 #include <caf/fwd.hpp>

@@ -2,7 +2,7 @@
 
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/local_cluster.hpp"
-#include "nodes/command_line/installed_file.hpp"
+#include "nodes/command_line/setup/installed_file.hpp"
 #include "nodes/security/readable_file.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "nodes/erasure/closed_directory.hpp"
 
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "nodes/cluster/replicas/content_transfer.hpp"
@@ -8,7 +8,7 @@
 #include "nodes/cluster/replicas/stored_content.hpp"
 #include "nodes/consensus/membership_encoding.hpp"
 #include "nodes/erasure/stored_erasures.hpp"
-#include "storage/page_check.hpp"
+#include "storage/lmdb/page_check.hpp"
 #include "storage/purge.hpp"
 
 #include <algorithm>

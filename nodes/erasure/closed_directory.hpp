@@ -3,7 +3,7 @@
 #pragma once
 
 #include "messages/runtime/erasure.hpp"
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 
 #include <span>
 

@@ -1,6 +1,6 @@
 #include "nodes/erasure/erased_accounts.hpp"
 
-#include "actors/runtime/erasure_ledger.hpp"
+#include "actors/runtime/entities/erasure_ledger.hpp"
 #include "messages/runtime/person_matcher.hpp"
 
 #include <algorithm>

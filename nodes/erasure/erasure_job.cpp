@@ -1,7 +1,7 @@
 #include "nodes/erasure/erasure_job.hpp"
 
-#include "actors/runtime/record_parts.hpp"
-#include "actors/runtime/tenant_loader.hpp"
+#include "actors/runtime/entities/record_parts.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/erasure/erasure_steps.hpp"

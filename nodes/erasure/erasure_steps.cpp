@@ -1,8 +1,8 @@
 #include "nodes/erasure/erasure_steps.hpp"
 
-#include "actors/runtime/erasure_ledger.hpp"
-#include "actors/runtime/redaction_editor.hpp"
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/entities/erasure_ledger.hpp"
+#include "actors/runtime/entities/redaction_editor.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "nodes/erasure/erased_accounts.hpp"
 #include "nodes/erasure/subject.hpp"
 

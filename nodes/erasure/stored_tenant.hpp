@@ -1,7 +1,7 @@
 // Everything that is stored for one tenant and can mention a person.
 #pragma once
 
-#include "actors/runtime/record_parts.hpp"
+#include "actors/runtime/entities/record_parts.hpp"
 #include "storage/store.hpp"
 
 #include <compare>

@@ -1,8 +1,8 @@
 // The node that a front runs beside, if any.
 #pragma once
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/router.hpp"
+#include "actors/runtime/partitions/router.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/front/operations/request_trace.hpp"
 
 #include <caf/fwd.hpp>

@@ -1,6 +1,6 @@
 #include "nodes/records/directory_copy.hpp"
 
-#include "storage/directory_key.hpp"
+#include "storage/encryption/directory_key.hpp"
 #include "storage/private_files.hpp"
 
 #include <system_error>

@@ -1,7 +1,7 @@
 // A data directory to read without touching the one that it is of.
 #pragma once
 
-#include "storage/encryption_key.hpp"
+#include "storage/encryption/encryption_key.hpp"
 
 #include <tl/expected.hpp>
 

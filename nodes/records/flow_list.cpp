@@ -2,8 +2,8 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "storage/record_facts.hpp"
-#include "storage/survey_flows.hpp"
+#include "storage/streams/record_facts.hpp"
+#include "storage/streams/survey_flows.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,6 @@
 #include "nodes/records/open_steps.hpp"
 
-#include "actors/runtime/outbox.hpp"
+#include "actors/runtime/partitions/outbox.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/header.hpp"
 #include "nodes/records/whole_stream.hpp"

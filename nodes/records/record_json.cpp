@@ -1,6 +1,6 @@
 #include "nodes/records/record_json.hpp"
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "nodes/records/message_json.hpp"

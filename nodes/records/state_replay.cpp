@@ -1,6 +1,6 @@
 #include "nodes/records/state_replay.hpp"
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 #include "text/counted.hpp"

@@ -2,8 +2,8 @@
 // others is kept from it by a long stream.
 #pragma once
 
-#include "actors/runtime/entity.hpp"
-#include "actors/runtime/timer_table.hpp"
+#include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/time/timer_table.hpp"
 #include "messages/runtime/error.hpp"
 #include "storage/store.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "messages/runtime/error.hpp"
 #include "nodes/configuration/configuration.hpp"
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 
 #include <tl/expected.hpp>
 

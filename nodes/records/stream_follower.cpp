@@ -1,6 +1,6 @@
 #include "nodes/records/stream_follower.hpp"
 
-#include "actors/runtime/redaction_editor.hpp"
+#include "actors/runtime/entities/redaction_editor.hpp"
 #include "nodes/records/whole_stream.hpp"
 
 namespace touchline::nodes {

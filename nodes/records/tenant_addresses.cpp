@@ -1,6 +1,6 @@
 #include "nodes/records/tenant_addresses.hpp"
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/access_policy.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "nodes/security/authentication.hpp"
 
-#include "actors/identity/identity.hpp"
+#include "actors/runtime/identity/identity.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/security/base64.hpp"
 

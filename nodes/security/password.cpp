@@ -1,6 +1,6 @@
 #include "nodes/security/password.hpp"
 
-#include "actors/identity/identity.hpp"
+#include "actors/runtime/identity/identity.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <sodium.h>

@@ -1,7 +1,7 @@
 // What a password may be, and what is sent in its place.
 #pragma once
 
-#include "actors/identity/password_costs.hpp"
+#include "actors/runtime/identity/password_costs.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/error.hpp"
 

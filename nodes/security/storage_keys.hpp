@@ -2,7 +2,7 @@
 #pragma once
 
 #include "nodes/configuration/encryption_settings.hpp"
-#include "storage/encryption_key.hpp"
+#include "storage/encryption/encryption_key.hpp"
 
 #include <tl/expected.hpp>
 

@@ -1,5 +1,5 @@
 // history, flows, flow, dead-letters.
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/records/flow_json.hpp"
 #include "nodes/records/flow_text.hpp"

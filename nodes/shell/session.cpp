@@ -1,7 +1,7 @@
 #include "nodes/shell/session.hpp"
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/security/authentication.hpp"

@@ -1,5 +1,5 @@
 // The commands about durable subscriptions.
-#include "actors/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
 #include "messages/runtime/subscriptions.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/simulation/image_rollback.hpp"
 
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/cluster/replicas/log_conflicts.hpp"
 #include "nodes/simulation/cluster_checks.hpp"

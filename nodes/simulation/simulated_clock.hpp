@@ -1,7 +1,7 @@
 // The clocks of one node: virtual time as that node sees it.
 #pragma once
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/simulation/timeline.hpp"
 
 #include <cstdlib>

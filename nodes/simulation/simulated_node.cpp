@@ -1,6 +1,6 @@
 #include "nodes/simulation/simulated_node.hpp"
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "messages/runtime/codec.hpp"
 #include "nodes/simulation/node_guard.hpp"

@@ -8,7 +8,7 @@
 #include "nodes/cluster/replicas/replica_actor.hpp"
 #include "nodes/simulation/simulated_clock.hpp"
 #include "nodes/simulation/simulated_network.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 
 #include <caf/actor_system.hpp>
 

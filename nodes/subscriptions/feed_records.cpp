@@ -1,9 +1,9 @@
 #include "nodes/subscriptions/feed_records.hpp"
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/storage_refusal.hpp"
-#include "actors/runtime/tenant_loader.hpp"
-#include "storage/record_facts.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+#include "actors/runtime/time/clock.hpp"
+#include "storage/streams/record_facts.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,9 +1,9 @@
 #include "nodes/subscriptions/feed_scan.hpp"
 
-#include "actors/runtime/entity.hpp"
-#include "actors/runtime/storage_refusal.hpp"
-#include "actors/subscriptions/feed.hpp"
-#include "actors/subscriptions/replacements.hpp"
+#include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/replacements.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/records/stream_ends.hpp"

@@ -1,7 +1,7 @@
 #include "nodes/subscriptions/shown_positions.hpp"
 
-#include "actors/subscriptions/feed.hpp"
-#include "actors/subscriptions/replacements.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/replacements.hpp"
 #include "nodes/records/stored_state.hpp"
 
 #include <algorithm>

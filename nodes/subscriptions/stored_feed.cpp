@@ -1,6 +1,6 @@
 #include "nodes/subscriptions/stored_feed.hpp"
 
-#include "actors/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
 #include "messages/runtime/record.pb.h"
 
 #include <algorithm>

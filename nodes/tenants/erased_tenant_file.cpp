@@ -1,9 +1,9 @@
 #include "nodes/tenants/erased_tenant_file.hpp"
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/pseudonym.hpp"
-#include "nodes/backup/erased_records.hpp"
+#include "nodes/backup/erasure/erased_records.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 // Applies a cluster's erasures to a tenant's file that was downloaded before them.
 #pragma once
 
-#include "nodes/backup/erasure_list.hpp"
+#include "nodes/backup/erasure/erasure_list.hpp"
 #include "nodes/tenants/tenant_file.hpp"
 
 #include <functional>

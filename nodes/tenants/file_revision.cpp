@@ -1,6 +1,6 @@
 #include "nodes/tenants/file_revision.hpp"
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/revision.hpp"

@@ -1,8 +1,8 @@
 #include "nodes/tenants/record_renumbering.hpp"
 
 #include "actors/runtime/client.hpp"
-#include "actors/runtime/tenant_loader.hpp"
-#include "nodes/backup/entity_rebuild.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
+#include "nodes/backup/restore/entity_rebuild.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,8 +1,8 @@
 // Makes a tenant's file from backups, so that it can be loaded into a running cluster.
 #pragma once
 
-#include "nodes/backup/erased_records.hpp"
-#include "nodes/backup/restored_directory.hpp"
+#include "nodes/backup/erasure/erased_records.hpp"
+#include "nodes/backup/restore/restored_directory.hpp"
 #include "nodes/tenants/tenant_webhooks.hpp"
 
 #include <functional>

@@ -2,7 +2,7 @@
 // copy of that cluster which runs within this process.
 #pragma once
 
-#include "nodes/backup/survivors.hpp"
+#include "nodes/backup/restore/survivors.hpp"
 #include "nodes/configuration/configuration.hpp"
 #include "nodes/tenants/tenant_backup.hpp"
 

@@ -1,7 +1,7 @@
 #include "nodes/tenants/tenant_check.hpp"
 
-#include "actors/identity/identity.hpp"
-#include "actors/runtime/tenant_loader.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
+#include "actors/runtime/identity/identity.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
@@ -9,7 +9,7 @@
 #include "messages/runtime/operations.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "nodes/backup/entity_rebuild.hpp"
+#include "nodes/backup/restore/entity_rebuild.hpp"
 #include "nodes/tenants/tenant_rules.hpp"
 #include "storage/limits.hpp"
 

@@ -1,10 +1,10 @@
 #include "nodes/tenants/tenant_download.hpp"
 
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "nodes/backup/entity_rebuild.hpp"
+#include "nodes/backup/restore/entity_rebuild.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/tenants/file_revision.hpp"
 #include "nodes/tenants/tenant_locks.hpp"

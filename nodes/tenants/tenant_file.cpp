@@ -1,12 +1,12 @@
 #include "nodes/tenants/tenant_file.hpp"
 
-#include "actors/runtime/entity.hpp"
-#include "actors/runtime/tenant_loader.hpp"
+#include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "storage/compression.hpp"
+#include "storage/archive/compression.hpp"
 #include "storage/limits.hpp"
 #include "storage/little_endian.hpp"
 

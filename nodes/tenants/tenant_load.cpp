@@ -1,8 +1,8 @@
 #include "nodes/tenants/tenant_load.hpp"
 
-#include "actors/identity/email_index.hpp"
-#include "actors/runtime/storage_refusal.hpp"
-#include "actors/runtime/tenant_marker.hpp"
+#include "actors/runtime/entities/tenant_marker.hpp"
+#include "actors/runtime/identity/email_index.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/pseudonym.hpp"
 #include "nodes/access/tenant_deletion.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/tenants/tenant_locks.hpp"
 
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "nodes/security/password.hpp"
 
 namespace touchline::nodes {

@@ -1,7 +1,7 @@
-// Locks tenants in every partition while they are loaded; see actors/runtime/tenant_loader.hpp.
+// Locks tenants in every partition while they are loaded; see actors/runtime/entities/tenant_loader.hpp.
 #pragma once
 
-#include "actors/runtime/tenant_loader.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/tenants/tenant_file.hpp"
 

@@ -1,7 +1,7 @@
 #include "nodes/tenants/tenant_webhooks.hpp"
 
-#include "actors/subscriptions/feed.hpp"
-#include "actors/subscriptions/subscription_list.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/subscription_list.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/subscriptions/feed_scan.hpp"

@@ -1,10 +1,10 @@
 #include "nodes/tenants/tenant_writer.hpp"
 
-#include "actors/identity/identity.hpp"
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/identity/identity.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "nodes/backup/entity_rebuild.hpp"
+#include "nodes/backup/restore/entity_rebuild.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/tenants/record_renumbering.hpp"
 #include "nodes/tenants/tenant_locks.hpp"

@@ -1,8 +1,8 @@
 #include "server/commands/demo_command.hpp"
 
 #include "nodes/access/embedded_access.hpp"
-#include "nodes/command_line/end_signals.hpp"
-#include "nodes/command_line/node_tasks.hpp"
+#include "nodes/command_line/serving/end_signals.hpp"
+#include "nodes/command_line/serving/node_tasks.hpp"
 #include "nodes/front/front.hpp"
 #include "server/demo/demo_league.hpp"
 #include "server/demo/demo_teams.hpp"

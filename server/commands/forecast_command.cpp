@@ -1,8 +1,8 @@
 #include "server/commands/forecast_command.hpp"
 #include "server/imports/season_files.hpp"
 
+#include "league/files/season_label.hpp"
 #include "league/forecast/evaluation.hpp"
-#include "league/season_label.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "server/commands/reading_options.hpp"

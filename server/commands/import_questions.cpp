@@ -1,6 +1,6 @@
 #include "server/commands/import_questions.hpp"
 
-#include "league/file_text.hpp"
+#include "league/files/file_text.hpp"
 #include "server/imports/import_options.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "server/commands/league_commands.hpp"
 
 #include "nodes/command_line/application_commands.hpp"
-#include "nodes/command_line/background_tasks.hpp"
 #include "nodes/command_line/help_layout.hpp"
+#include "nodes/command_line/serving/background_tasks.hpp"
 #include "server/commands/demo_command.hpp"
 #include "server/commands/fixtures_command.hpp"
 #include "server/commands/forecast_command.hpp"

@@ -1,6 +1,6 @@
 #include "server/commands/person_commands.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/shell/text_table.hpp"

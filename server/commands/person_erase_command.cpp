@@ -1,5 +1,5 @@
 // person erase.
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/person_matcher.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/league_session.hpp"

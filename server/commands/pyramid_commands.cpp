@@ -6,7 +6,7 @@
 #include "server/seasons/progress.hpp"
 #include "server/simulation/pyramid_player.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 
 #include <algorithm>
 #include <cstdio>

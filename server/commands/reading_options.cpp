@@ -1,7 +1,7 @@
 #include "server/commands/reading_options.hpp"
 
+#include "messages/league/competitions/seasons.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/seasons.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "server/imports/import_options.hpp"
 

@@ -1,5 +1,5 @@
 // run and season.
-#include "nodes/command_line/installed_file.hpp"
+#include "nodes/command_line/setup/installed_file.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "server/commands/league_command_line.hpp"
 #include "server/commands/reading_options.hpp"

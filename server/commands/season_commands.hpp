@@ -2,7 +2,7 @@
 #pragma once
 
 #include "nodes/access/common_options.hpp"
-#include "server/imports/season_update.hpp"
+#include "server/imports/divisions/season_update.hpp"
 #include "server/seasons/season_guest.hpp"
 #include "server/seasons/season_plan.hpp"
 #include "server/settings/pyramid_configuration.hpp"

@@ -2,7 +2,7 @@
 // afterwards.
 #pragma once
 
-#include "nodes/command_line/end_signals.hpp"
+#include "nodes/command_line/serving/end_signals.hpp"
 #include "server/commands/season_commands.hpp"
 #include "server/seasons/season_guest.hpp"
 

@@ -1,7 +1,7 @@
 #include "server/deletion/league_deleter.hpp"
 
-#include "actors/league_deletion/league_deletion.hpp"
-#include "actors/pyramid/league_description.hpp"
+#include "actors/league/league_deletion/league_deletion.hpp"
+#include "actors/league/pyramid/league_description.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/access/tenant_deletion.hpp"

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
-#include "messages/league_deletion.hpp"
+#include "messages/league/administration/league_deletion.hpp"
 #include "nodes/access/periodic_thread.hpp"
-#include "nodes/command_line/background_tasks.hpp"
+#include "nodes/command_line/serving/background_tasks.hpp"
 
 #include <caf/telemetry/counter.hpp>
 

@@ -1,7 +1,7 @@
 #include "server/demo/demo_cup.hpp"
 
-#include "actors/calendar.hpp"
-#include "league/team_names.hpp"
+#include "actors/league/calendar.hpp"
+#include "league/names/team_names.hpp"
 #include "server/demo/demo_season.hpp"
 #include "server/demo/demo_teams.hpp"
 

@@ -1,7 +1,7 @@
 // The demo league's cup, which has reached the quarter-finals.
 #pragma once
 
-#include "messages/cups.hpp"
+#include "messages/league/competitions/cups.hpp"
 #include "server/seasons/season_client.hpp"
 
 #include <chrono>

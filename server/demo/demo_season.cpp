@@ -1,11 +1,11 @@
 #include "server/demo/demo_season.hpp"
 
-#include "league/counter_draw.hpp"
-#include "league/match_model.hpp"
-#include "league/team_names.hpp"
-#include "messages/match_desk.hpp"
-#include "messages/match_sheets.hpp"
-#include "messages/tables.hpp"
+#include "league/names/team_names.hpp"
+#include "league/simulation/counter_draw.hpp"
+#include "league/simulation/match_model.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/match_desk.hpp"
+#include "messages/league/matches/match_sheets.hpp"
 #include "server/demo/demo_teams.hpp"
 
 #include <algorithm>

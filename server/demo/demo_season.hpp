@@ -1,7 +1,7 @@
 // What has happened in the demo league's season so far.
 #pragma once
 
-#include "messages/fixtures.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "server/seasons/season_client.hpp"
 
 #include <string>

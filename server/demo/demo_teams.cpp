@@ -1,6 +1,6 @@
 #include "server/demo/demo_teams.hpp"
 
-#include "league/counter_draw.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 namespace touchline::demo {
 

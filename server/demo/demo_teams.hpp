@@ -1,7 +1,7 @@
 // The made-up accounts, teams, grounds and players of the demo league.
 #pragma once
 
-#include "messages/values.hpp"
+#include "messages/league/values.hpp"
 
 #include <array>
 #include <string>

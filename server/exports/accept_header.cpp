@@ -1,6 +1,6 @@
 #include "server/exports/accept_header.hpp"
 
-#include "league/file_text.hpp"
+#include "league/files/file_text.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -1,9 +1,9 @@
 // Tables and fixtures as CSV.
 #pragma once
 
-#include "league/files/csv_style.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/tables.hpp"
+#include "league/files/formats/csv_style.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
 
 #include <optional>
 #include <string>

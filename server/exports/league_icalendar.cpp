@@ -1,8 +1,8 @@
 #include "server/exports/league_icalendar.hpp"
 
-#include "league/files/calendar_file.hpp"
-#include "messages/match_rules.hpp"
-#include "messages/values.hpp"
+#include "league/files/formats/calendar_file.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/values.hpp"
 #include "server/exports/league_rows.hpp"
 #include "server/history/kick_off.hpp"
 

@@ -1,7 +1,7 @@
 // Fixtures as an iCalendar file.
 #pragma once
 
-#include "messages/fixtures.hpp"
+#include "messages/league/matches/fixtures.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,10 +1,10 @@
 #include "server/exports/league_rows.hpp"
 
-#include "actors/cups/cup_model.hpp"
-#include "league/files/point_decisions.hpp"
+#include "actors/league/cups/cup_model.hpp"
 #include "league/files/season_source.hpp"
-#include "messages/match_rules.hpp"
-#include "messages/values.hpp"
+#include "league/files/tables/point_decisions.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/values.hpp"
 
 #include <google/protobuf/util/json_util.h>
 

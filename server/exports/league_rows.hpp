@@ -1,9 +1,9 @@
 // Tables and fixtures as rows of cells, which the exports share.
 #pragma once
 
-#include "league/files/workbook.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/tables.hpp"
+#include "league/files/formats/workbook.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
 
 #include <map>
 #include <string>

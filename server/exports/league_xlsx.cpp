@@ -1,6 +1,6 @@
 #include "server/exports/league_xlsx.hpp"
 
-#include "league/files/workbook.hpp"
+#include "league/files/formats/workbook.hpp"
 #include "server/exports/league_rows.hpp"
 
 #include <utility>

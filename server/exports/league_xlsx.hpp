@@ -1,8 +1,8 @@
 // Tables and fixtures as XLSX workbooks.
 #pragma once
 
-#include "messages/fixtures.hpp"
-#include "messages/tables.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
 
 #include <string>
 

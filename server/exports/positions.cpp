@@ -1,7 +1,7 @@
 #include "server/exports/positions.hpp"
 
-#include "actors/season_rules.hpp"
-#include "league/table.hpp"
+#include "actors/league/season_rules.hpp"
+#include "league/rules/table.hpp"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 // regulations of five countries.
 #pragma once
 
-#include "messages/fixtures.hpp"
+#include "messages/league/matches/fixtures.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 

@@ -1,8 +1,8 @@
 #include "server/exports/renderings.hpp"
 
-#include "league/files/csv_style.hpp"
+#include "league/files/formats/csv_style.hpp"
+#include "messages/league/competitions/tables.hpp"
 #include "messages/runtime/text.hpp"
-#include "messages/tables.hpp"
 #include "server/exports/league_csv.hpp"
 #include "server/exports/league_xlsx.hpp"
 #include "server/exports/positions.hpp"

@@ -1,7 +1,7 @@
 // Tables and fixtures in the forms that have addresses of their own.
 #pragma once
 
-#include "messages/fixtures.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "nodes/front/api/operation_response.hpp"
 #include "server/exports/league_icalendar.hpp"
 

@@ -1,10 +1,10 @@
 #include "server/forecasts/cup_forecast.hpp"
 
-#include "actors/cups/cup_model.hpp"
-#include "actors/cups/cup_schedule.hpp"
-#include "actors/season_rules.hpp"
-#include "league/exact_functions.hpp"
+#include "actors/league/cups/cup_model.hpp"
+#include "actors/league/cups/cup_schedule.hpp"
+#include "actors/league/season_rules.hpp"
 #include "league/forecast/cup_outlook.hpp"
+#include "league/simulation/exact_functions.hpp"
 
 #include <algorithm>
 #include <vector>

@@ -1,7 +1,7 @@
 // A stored cup's forecast, as cup.forecast answers it.
 #pragma once
 
-#include "messages/forecasts.hpp"
+#include "messages/league/competitions/forecasts.hpp"
 #include "server/forecasts/forecast_material.hpp"
 #include "touchline/phrase.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "league/forecast/evaluation.hpp"
-#include "messages/forecasts.hpp"
+#include "messages/league/competitions/forecasts.hpp"
 #include "server/forecasts/forecast_material.hpp"
 
 #include <tl/expected.hpp>

@@ -1,6 +1,6 @@
 #include "server/forecasts/forecast_format.hpp"
 
-#include "league/text_columns.hpp"
+#include "league/names/text_columns.hpp"
 #include "nodes/records/message_json.hpp"
 #include "server/forecasts/forecast_answer.hpp"
 

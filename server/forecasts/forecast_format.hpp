@@ -3,7 +3,7 @@
 
 #include "league/forecast/evaluation.hpp"
 #include "league/forecast/season_forecast.hpp"
-#include "messages/forecasts.hpp"
+#include "messages/league/competitions/forecasts.hpp"
 #include "nodes/configuration/output_format.hpp"
 
 #include <string>

@@ -1,10 +1,10 @@
 #include "server/forecasts/forecast_material.hpp"
 
-#include "actors/cups/cup_model.hpp"
-#include "actors/season_rules.hpp"
-#include "league/files/written_day.hpp"
-#include "league/files/written_score.hpp"
-#include "messages/pyramid.hpp"
+#include "actors/league/cups/cup_model.hpp"
+#include "actors/league/season_rules.hpp"
+#include "league/files/dates/written_day.hpp"
+#include "league/files/tables/written_score.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "league/forecast/season_forecast.hpp"
-#include "messages/fixtures.hpp"
+#include "messages/league/matches/fixtures.hpp"
 
 #include <tl/expected.hpp>
 

@@ -1,10 +1,10 @@
 #include "server/forecasts/league_material.hpp"
 
-#include "actors/runtime/storage_refusal.hpp"
-#include "messages/leagues.hpp"
-#include "messages/pyramid.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+#include "messages/league/administration/leagues.hpp"
+#include "messages/league/pyramid.hpp"
+#include "messages/league/site/site.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/site.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 #include "server/history/cup_audit.hpp"
 
-#include "actors/cups/cup_model.hpp"
+#include "actors/league/cups/cup_model.hpp"
 
 #include <fmt/format.h>
 

@@ -1,7 +1,7 @@
 // Checks a stored cup against its bracket.
 #pragma once
 
-#include "actors/fixture_manager/fixture_manager.pb.h"
+#include "actors/league/fixture_manager/fixture_manager.pb.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 #include "server/history/cup_entries.hpp"
 
-#include "actors/fixture_manager/fixture_manager.hpp"
-#include "messages/cups.hpp"
+#include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "messages/league/competitions/cups.hpp"
 #include "server/history/change_stream.hpp"
 
 #include <google/protobuf/util/message_differencer.h>

@@ -1,8 +1,8 @@
 // What is particular to cups in the history: their sentences, and the commands that undo entries.
 #pragma once
 
-#include "actors/fixture_manager/fixture_manager.pb.h"
-#include "messages/undo.hpp"
+#include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "messages/league/administration/undo.hpp"
 #include "server/history/history_entry.hpp"
 
 namespace touchline::nodes {

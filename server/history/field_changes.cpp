@@ -1,10 +1,10 @@
 #include "server/history/field_changes.hpp"
 
-#include "actors/age_limits.hpp"
-#include "actors/calendar.hpp"
-#include "actors/referee_manager/referee_manager.hpp"
-#include "messages/amount_text.hpp"
-#include "messages/cup_values.hpp"
+#include "actors/league/age_limits.hpp"
+#include "actors/league/calendar.hpp"
+#include "actors/league/referee_manager/referee_manager.hpp"
+#include "messages/league/amount_text.hpp"
+#include "messages/league/competitions/cup_values.hpp"
 #include "server/history/field_labels.hpp"
 
 #include <google/protobuf/text_format.h>

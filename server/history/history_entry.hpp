@@ -1,7 +1,7 @@
 // What was done in a league, as the history reader finds it in the stored records.
 #pragma once
 
-#include "messages/history.pb.h"
+#include "messages/league/administration/history.pb.h"
 #include "messages/runtime/record.pb.h"
 #include "touchline/phrase.hpp"
 

@@ -1,7 +1,7 @@
 // History entries in words.
 #pragma once
 
-#include "messages/leagues.pb.h"
+#include "messages/league/administration/leagues.pb.h"
 #include "server/history/history_entry.hpp"
 
 namespace touchline::nodes {

@@ -1,6 +1,6 @@
 #include "server/history/kick_off.hpp"
 
-#include "actors/calendar.hpp"
+#include "actors/league/calendar.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <date/tz.h>

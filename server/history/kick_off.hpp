@@ -2,7 +2,7 @@
 // local; decisions never need more.
 #pragma once
 
-#include "messages/values.pb.h"
+#include "messages/league/values.pb.h"
 #include "touchline/phrase.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "server/history/known_seasons.hpp"
 
-#include "actors/fixture_manager/fixture_manager.pb.h"
+#include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "messages/runtime/record.pb.h"
 
 namespace touchline::nodes {

@@ -1,7 +1,7 @@
 #include "server/history/league_history.hpp"
 
-#include "messages/field_names.hpp"
-#include "messages/pyramid.hpp"
+#include "messages/league/field_names.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/history/history_text.hpp"

@@ -1,8 +1,8 @@
 // The history of a whole league's season, as its administrators read it.
 #pragma once
 
-#include "messages/history.pb.h"
-#include "messages/leagues.pb.h"
+#include "messages/league/administration/history.pb.h"
+#include "messages/league/administration/leagues.pb.h"
 #include "messages/runtime/error.hpp"
 #include "server/history/history_reader.hpp"
 

@@ -1,9 +1,9 @@
 #include "server/history/league_record_rules.hpp"
 
-#include "messages/fixtures.hpp"
-#include "messages/pyramid.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "nodes/backup/tenant_option.hpp"
+#include "nodes/backup/restore/tenant_option.hpp"
 #include "nodes/records/store_check.hpp"
 #include "nodes/records/stored_flows.hpp"
 #include "server/history/audit.hpp"

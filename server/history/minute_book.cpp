@@ -1,10 +1,10 @@
 #include "server/history/minute_book.hpp"
 
-#include "actors/fixture_manager/fixture_manager.pb.h"
-#include "actors/season_rules.hpp"
-#include "messages/match_rules.hpp"
+#include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "actors/league/season_rules.hpp"
+#include "messages/league/administration/undo.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/undo.hpp"
 #include "server/history/cup_entries.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "server/history/notice_entries.hpp"
 
-#include "actors/site/site.hpp"
+#include "actors/league/site/site.hpp"
 #include "messages/runtime/seen_revision.hpp"
 
 namespace touchline::nodes {

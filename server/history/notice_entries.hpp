@@ -1,7 +1,7 @@
 // The history entries about a league's notices, its privacy notice and its legal notice.
 #pragma once
 
-#include "actors/site/site.pb.h"
+#include "actors/league/site/site.pb.h"
 #include "server/history/change_stream.hpp"
 
 namespace touchline::nodes {

@@ -1,7 +1,7 @@
 // The history entries about merging people, and about marking them as different.
 #pragma once
 
-#include "actors/people/people.hpp"
+#include "actors/league/people/people.hpp"
 #include "server/history/change_stream.hpp"
 
 #include <array>

@@ -2,11 +2,11 @@
 // the stored records, so they also hold for data that earlier releases wrote.
 #pragma once
 
-#include "actors/people/people.pb.h"
+#include "actors/league/people/people.pb.h"
 #include "actors/runtime/recent_table.hpp"
+#include "messages/league/privacy/shown_people.hpp"
+#include "messages/league/privacy/visibility.hpp"
 #include "messages/runtime/record.pb.h"
-#include "messages/shown_people.hpp"
-#include "messages/visibility.hpp"
 #include "nodes/records/stream_follower.hpp"
 #include "storage/store.hpp"
 

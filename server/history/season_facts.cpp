@@ -1,9 +1,9 @@
 #include "server/history/season_facts.hpp"
 
-#include "actors/cups/cup_view.hpp"
-#include "actors/fixture_manager/fixture_manager.hpp"
-#include "actors/fixture_manager/season_course.hpp"
-#include "messages/match_rules.hpp"
+#include "actors/league/cups/cup_view.hpp"
+#include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/season_course.hpp"
+#include "messages/league/matches/match_rules.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 // Turns the events of a season into typed facts.
 #pragma once
 
-#include "actors/fixture_manager/fixture_manager.pb.h"
+#include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "server/history/history_entry.hpp"
 
 #include <vector>

@@ -1,11 +1,11 @@
 // The entries about a league's settings, divisions, clubs, grounds and calendar, and the commands
 // that undo them.
-#include "actors/club_manager/club_manager.hpp"
-#include "actors/ground_manager/ground_manager.hpp"
-#include "actors/pyramid/league_description.hpp"
-#include "actors/season_calendar/season_calendar.hpp"
-#include "messages/pyramid.hpp"
-#include "messages/seasons.hpp"
+#include "actors/league/club_manager/club_manager.hpp"
+#include "actors/league/ground_manager/ground_manager.hpp"
+#include "actors/league/pyramid/league_description.hpp"
+#include "actors/league/season_calendar/season_calendar.hpp"
+#include "messages/league/competitions/seasons.hpp"
+#include "messages/league/pyramid.hpp"
 #include "server/history/change_stream.hpp"
 
 #include <algorithm>

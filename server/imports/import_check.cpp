@@ -1,9 +1,9 @@
 #include "server/imports/import_check.hpp"
 
-#include "league/files/continued_season.hpp"
-#include "league/files/plan_check.hpp"
+#include "league/files/checks/continued_season.hpp"
+#include "league/files/checks/plan_check.hpp"
 #include "nodes/front/client/written_records.hpp"
-#include "server/imports/season_update.hpp"
+#include "server/imports/divisions/season_update.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,15 +1,15 @@
 #include "server/imports/import_job.hpp"
 
-#include "league/file_errors.hpp"
-#include "league/file_text.hpp"
-#include "league/files/season_naming.hpp"
-#include "messages/field_names.hpp"
+#include "league/files/file_errors.hpp"
+#include "league/files/file_text.hpp"
+#include "league/files/seasons/season_naming.hpp"
+#include "messages/league/field_names.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/imports/import_check.hpp"
-#include "server/imports/import_clashes.hpp"
 #include "server/imports/import_limits.hpp"
 #include "server/imports/remembered_choices.hpp"
-#include "server/imports/report_phrases.hpp"
+#include "server/imports/reports/import_clashes.hpp"
+#include "server/imports/reports/report_phrases.hpp"
 
 #include <algorithm>
 #include <map>

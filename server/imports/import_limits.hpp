@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodes/access/league_access.hpp"
-#include "server/imports/cup_import_plan.hpp"
+#include "server/imports/cups/cup_import_plan.hpp"
 #include "server/imports/imported_season.hpp"
 
 #include <optional>

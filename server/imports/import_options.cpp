@@ -1,8 +1,8 @@
 #include "server/imports/import_options.hpp"
 
-#include "league/file_text.hpp"
-#include "league/files/sheet_layout.hpp"
-#include "league/listed_words.hpp"
+#include "league/files/file_text.hpp"
+#include "league/files/tables/sheet_layout.hpp"
+#include "league/names/listed_words.hpp"
 #include "server/history/kick_off.hpp"
 
 #include <algorithm>

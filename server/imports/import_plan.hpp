@@ -1,18 +1,18 @@
 // What an import is given, what it says to the actors, and what it reports.
 #pragma once
 
-#include "league/files/planned_season.hpp"
+#include "league/files/checks/planned_season.hpp"
 #include "league/files/season_reader.hpp"
-#include "league/files/team_matching.hpp"
-#include "messages/cups.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/imports.hpp"
+#include "league/files/seasons/team_matching.hpp"
+#include "messages/league/administration/imports.hpp"
+#include "messages/league/administration/undo.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/cups.hpp"
+#include "messages/league/competitions/seasons.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "messages/runtime/error.hpp"
-#include "messages/seasons.hpp"
-#include "messages/tables.hpp"
-#include "messages/teams.hpp"
-#include "messages/undo.hpp"
-#include "messages/values.hpp"
 
 #include <map>
 #include <optional>

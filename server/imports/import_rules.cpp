@@ -1,10 +1,10 @@
 #include "server/imports/import_rules.hpp"
 
-#include "actors/old_records.hpp"
-#include "actors/season_rules.hpp"
-#include "league/file_errors.hpp"
-#include "league/file_text.hpp"
-#include "league/files/plan_check.hpp"
+#include "actors/league/old_records.hpp"
+#include "actors/league/season_rules.hpp"
+#include "league/files/checks/plan_check.hpp"
+#include "league/files/file_errors.hpp"
+#include "league/files/file_text.hpp"
 #include "server/history/kick_off.hpp"
 
 #include <google/protobuf/util/json_util.h>

@@ -1,10 +1,10 @@
 // The rules that an import brings: written out by the caller, or in Touchline's own exports.
 #pragma once
 
-#include "league/season_file.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/match_rules.hpp"
-#include "messages/values.hpp"
+#include "league/files/season_file.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/values.hpp"
 
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
 #include "server/imports/import_teams.hpp"
 
-#include "server/imports/report_phrases.hpp"
+#include "server/imports/reports/report_phrases.hpp"
 
 #include <algorithm>
 #include <map>

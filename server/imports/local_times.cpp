@@ -1,6 +1,6 @@
 #include "server/imports/local_times.hpp"
 
-#include "league/files/written_day.hpp"
+#include "league/files/dates/written_day.hpp"
 
 #include <date/tz.h>
 

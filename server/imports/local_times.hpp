@@ -1,7 +1,7 @@
 // Converts a file's kick-off times to the season's time zone.
 #pragma once
 
-#include "league/season_match.hpp"
+#include "league/files/season_match.hpp"
 
 #include <span>
 #include <string_view>

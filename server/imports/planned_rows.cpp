@@ -1,10 +1,10 @@
 #include "server/imports/planned_rows.hpp"
 
-#include "actors/calendar.hpp"
-#include "actors/cups/cup_model.hpp"
-#include "actors/season_rules.hpp"
-#include "league/file_errors.hpp"
-#include "messages/match_rules.hpp"
+#include "actors/league/calendar.hpp"
+#include "actors/league/cups/cup_model.hpp"
+#include "actors/league/season_rules.hpp"
+#include "league/files/file_errors.hpp"
+#include "messages/league/matches/match_rules.hpp"
 
 namespace touchline::nodes {
 

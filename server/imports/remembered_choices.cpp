@@ -1,8 +1,8 @@
 #include "server/imports/remembered_choices.hpp"
 
-#include "actors/import_settings/import_settings.hpp"
-#include "league/file_text.hpp"
-#include "messages/interpretations.hpp"
+#include "actors/league/import_settings/import_settings.hpp"
+#include "league/files/file_text.hpp"
+#include "messages/league/administration/interpretations.hpp"
 
 #include <algorithm>
 

@@ -1,13 +1,13 @@
 #include "server/imports/season_importer.hpp"
 
-#include "actors/season_rules.hpp"
+#include "actors/league/season_rules.hpp"
 #include "league/cup_files/cup_layout.hpp"
-#include "league/season_label.hpp"
-#include "messages/pyramid.hpp"
-#include "server/imports/cup_import_planner.hpp"
-#include "server/imports/cup_sender.hpp"
-#include "server/imports/import_clashes.hpp"
+#include "league/files/season_label.hpp"
+#include "messages/league/pyramid.hpp"
+#include "server/imports/cups/cup_import_planner.hpp"
+#include "server/imports/cups/cup_sender.hpp"
 #include "server/imports/import_limits.hpp"
+#include "server/imports/reports/import_clashes.hpp"
 #include "server/seasons/league_season.hpp"
 
 #include <algorithm>

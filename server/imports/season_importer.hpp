@@ -4,8 +4,8 @@
 
 #include "messages/runtime/header.hpp"
 #include "nodes/access/league_access.hpp"
+#include "server/imports/divisions/season_update.hpp"
 #include "server/imports/season_player.hpp"
-#include "server/imports/season_update.hpp"
 #include "server/seasons/pace.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/seasons/season_client.hpp"

@@ -1,9 +1,9 @@
 #include "server/imports/season_player.hpp"
 
-#include "actors/season_rules.hpp"
-#include "league/season_label.hpp"
-#include "messages/teams.hpp"
-#include "messages/values.hpp"
+#include "actors/league/season_rules.hpp"
+#include "league/files/season_label.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/values.hpp"
 
 #include <map>
 #include <set>

@@ -2,11 +2,11 @@
 // of it came to rest.
 #pragma once
 
-#include "messages/cups.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/tables.hpp"
-#include "server/imports/season_update.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/competitions/cups.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "server/imports/divisions/season_update.hpp"
 #include "server/seasons/pace.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/seasons/season_client.hpp"

@@ -1,11 +1,11 @@
 // Plans the undo of an import as season.restore commands. Declared in season_update.hpp.
-#include "actors/fixture_manager/imported_rules.hpp"
-#include "actors/fixture_manager/meetings.hpp"
-#include "actors/season_phrases.hpp"
-#include "actors/season_rules.hpp"
+#include "actors/league/fixture_manager/imported_rules.hpp"
+#include "actors/league/fixture_manager/meetings.hpp"
+#include "actors/league/season_phrases.hpp"
+#include "actors/league/season_rules.hpp"
+#include "server/imports/divisions/season_update.hpp"
 #include "server/imports/import_rules.hpp"
-#include "server/imports/report_phrases.hpp"
-#include "server/imports/season_update.hpp"
+#include "server/imports/reports/report_phrases.hpp"
 
 #include <algorithm>
 #include <map>

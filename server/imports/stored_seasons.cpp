@@ -1,7 +1,7 @@
 #include "server/imports/stored_seasons.hpp"
 
-#include "actors/season_rules.hpp"
-#include "league/season_label.hpp"
+#include "actors/league/season_rules.hpp"
+#include "league/files/season_label.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "server/history/known_seasons.hpp"
 #include "server/imports/import_teams.hpp"

@@ -1,6 +1,6 @@
 #include "server/mail/email_section.hpp"
 
-#include "messages/match_rules.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/mail/match_text.hpp"
 
 #include <algorithm>

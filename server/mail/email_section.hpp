@@ -1,7 +1,7 @@
 // The content of an email before it is translated, and what its writers need.
 #pragma once
 
-#include "messages/mail.hpp"
+#include "messages/league/administration/mail.hpp"
 #include "server/mail/league_news.hpp"
 #include "touchline/phrase.hpp"
 

@@ -1,7 +1,7 @@
 #include "server/mail/fixture_sections.hpp"
 
-#include "messages/match_rules.hpp"
-#include "messages/pyramid.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "server/mail/item_sections.hpp"
 #include "server/mail/match_text.hpp"

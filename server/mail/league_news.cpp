@@ -1,11 +1,11 @@
 #include "server/mail/league_news.hpp"
 
-#include "actors/league_accounts/account_mail.hpp"
-#include "actors/subscriptions/feed.hpp"
-#include "messages/cup_links.hpp"
-#include "messages/match_rules.hpp"
-#include "messages/notices.hpp"
-#include "messages/pyramid.hpp"
+#include "actors/league/league_accounts/account_mail.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
+#include "messages/league/competitions/cup_links.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/pyramid.hpp"
+#include "messages/league/site/notices.hpp"
 
 #include <algorithm>
 

@@ -1,18 +1,18 @@
 // What emails say about leagues and accounts, read from the league when an email is written.
 #pragma once
 
-#include "actors/cups/cup_model.hpp"
+#include "actors/league/cups/cup_model.hpp"
 #include "actors/runtime/client.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/grounds.hpp"
-#include "messages/leagues.hpp"
-#include "messages/match_desk.hpp"
-#include "messages/retention.hpp"
+#include "messages/league/administration/leagues.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/matches/grounds.hpp"
+#include "messages/league/matches/match_desk.hpp"
+#include "messages/league/privacy/retention.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/subscriptions.hpp"
-#include "messages/tables.hpp"
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
 
 #include <cstdint>
 #include <map>

@@ -1,7 +1,7 @@
 // Who a league's emails come from.
 #pragma once
 
-#include "messages/leagues.hpp"
+#include "messages/league/administration/leagues.hpp"
 #include "server/mail/letter.hpp"
 #include "server/settings/mail_settings.hpp"
 

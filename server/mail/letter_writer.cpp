@@ -1,7 +1,7 @@
 #include "server/mail/letter_writer.hpp"
 
-#include "actors/league_accounts/account_mail.hpp"
-#include "messages/pyramid.hpp"
+#include "actors/league/league_accounts/account_mail.hpp"
+#include "messages/league/pyramid.hpp"
 #include "nodes/security/authentication.hpp"
 #include "server/mail/email_language.hpp"
 #include "server/mail/fixture_sections.hpp"

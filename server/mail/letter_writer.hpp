@@ -2,7 +2,7 @@
 // Nothing of it is stored.
 #pragma once
 
-#include "messages/mail.hpp"
+#include "messages/league/administration/mail.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "server/mail/email_section.hpp"
 #include "server/mail/league_news.hpp"

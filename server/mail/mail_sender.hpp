@@ -5,7 +5,7 @@
 
 #include "actors/runtime/client.hpp"
 #include "actors/runtime/runtime.hpp"
-#include "messages/mail.hpp"
+#include "messages/league/administration/mail.hpp"
 #include "nodes/access/job_retries.hpp"
 #include "nodes/cluster/admin/changed_entities.hpp"
 #include "nodes/security/identity_key.hpp"

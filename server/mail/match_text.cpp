@@ -1,8 +1,8 @@
 #include "server/mail/match_text.hpp"
 
-#include "actors/calendar.hpp"
-#include "actors/cups/cup_view.hpp"
-#include "messages/match_rules.hpp"
+#include "actors/league/calendar.hpp"
+#include "actors/league/cups/cup_view.hpp"
+#include "messages/league/matches/match_rules.hpp"
 
 #include <date/tz.h>
 

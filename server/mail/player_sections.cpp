@@ -1,6 +1,6 @@
 // Emails about players: registrations, transfer offers and suspensions.
-#include "messages/amount_text.hpp"
-#include "messages/match_rules.hpp"
+#include "messages/league/amount_text.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/mail/item_sections.hpp"
 #include "server/mail/match_text.hpp"
 

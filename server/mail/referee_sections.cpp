@@ -1,5 +1,5 @@
 // Emails to referees, and to the league about them.
-#include "messages/match_rules.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/mail/item_sections.hpp"
 #include "server/mail/match_text.hpp"
 

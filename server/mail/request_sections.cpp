@@ -1,6 +1,6 @@
 // Emails about a request to rearrange. Its reasons are for the two clubs and the league, which are
 // the only recipients.
-#include "messages/match_rules.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/mail/item_sections.hpp"
 #include "server/mail/match_text.hpp"
 

@@ -1,6 +1,6 @@
 // Emails about scores that are unconfirmed, disputed or missing.
-#include "messages/match_rules.hpp"
-#include "messages/pyramid.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/pyramid.hpp"
 #include "server/mail/item_sections.hpp"
 #include "server/mail/match_text.hpp"
 

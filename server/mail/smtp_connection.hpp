@@ -1,7 +1,7 @@
 // Hands letters to a mail server: SMTP through libcurl.
 #pragma once
 
-#include "messages/mail.hpp"
+#include "messages/league/administration/mail.hpp"
 #include "server/mail/letter.hpp"
 #include "server/mail/smtp_reply.hpp"
 #include "server/settings/mail_settings.hpp"

@@ -1,5 +1,5 @@
 // The notice that a webhook has been paused. It leaves out the URL, which may contain a key.
-#include "actors/subscriptions/webhook_rules.hpp"
+#include "actors/runtime/subscriptions/webhook_rules.hpp"
 #include "server/mail/item_sections.hpp"
 
 namespace touchline::mail {

@@ -1,6 +1,6 @@
 // The weekly summary.
-#include "actors/calendar.hpp"
-#include "messages/match_rules.hpp"
+#include "actors/league/calendar.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/mail/fixture_sections.hpp"
 #include "server/mail/match_text.hpp"
 #include "server/seasons/table_format.hpp"

@@ -1,9 +1,9 @@
 #include "server/pages/competition_pages.hpp"
 
-#include "actors/cups/cup_view.hpp"
-#include "league/season_label.hpp"
-#include "messages/match_rules.hpp"
-#include "messages/pyramid.hpp"
+#include "actors/league/cups/cup_view.hpp"
+#include "league/files/season_label.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/pyramid.hpp"
 #include "server/mail/match_text.hpp"
 #include "server/pages/match_html.hpp"
 #include "server/pages/table_html.hpp"

@@ -1,9 +1,9 @@
 // The pages of a division or a cup.
 #pragma once
 
-#include "messages/fixtures.hpp"
-#include "messages/grounds.hpp"
-#include "messages/tables.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/matches/grounds.hpp"
 #include "server/pages/page.hpp"
 #include "server/pages/page_address.hpp"
 

@@ -1,7 +1,7 @@
 #include "server/pages/league_pages.hpp"
 
-#include "messages/match_rules.hpp"
-#include "messages/pyramid.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/pyramid.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "server/pages/match_html.hpp"
 #include "server/pages/table_html.hpp"

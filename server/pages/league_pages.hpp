@@ -1,8 +1,8 @@
 // The pages about a whole league, and the search.
 #pragma once
 
-#include "messages/home.pb.h"
-#include "messages/notices.hpp"
+#include "messages/league/site/home.pb.h"
+#include "messages/league/site/notices.hpp"
 #include "server/pages/page.hpp"
 #include "server/pages/page_address.hpp"
 

@@ -1,6 +1,6 @@
 #include "server/pages/match_html.hpp"
 
-#include "messages/match_rules.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/history/kick_off.hpp"
 #include "server/mail/match_text.hpp"
 

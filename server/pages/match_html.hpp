@@ -1,7 +1,7 @@
 // Matches as text and as HTML, with the classes of web/match_list.js.
 #pragma once
 
-#include "messages/values.hpp"
+#include "messages/league/values.hpp"
 #include "server/pages/page.hpp"
 
 #include <string>

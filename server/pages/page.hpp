@@ -2,7 +2,7 @@
 // link previews. It holds only what every visitor may see.
 #pragma once
 
-#include "messages/site.hpp"
+#include "messages/league/site/site.hpp"
 #include "server/mail/email_language.hpp"
 #include "server/pages/html.hpp"
 

@@ -1,6 +1,6 @@
 #include "server/pages/page_address.hpp"
 
-#include "messages/pyramid.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 

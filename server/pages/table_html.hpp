@@ -1,7 +1,7 @@
 // A table as HTML, with the classes of web/league_table.js.
 #pragma once
 
-#include "messages/tables.hpp"
+#include "messages/league/competitions/tables.hpp"
 #include "server/pages/page.hpp"
 
 namespace touchline::pages {

@@ -1,8 +1,8 @@
 #include "server/people/account_holders.hpp"
 
-#include "actors/identity/identity.hpp"
-#include "actors/league_accounts/league_accounts.hpp"
-#include "messages/removed_person.hpp"
+#include "actors/league/league_accounts/league_accounts.hpp"
+#include "actors/runtime/identity/identity.hpp"
+#include "messages/league/privacy/removed_person.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "server/people/entity_replay.hpp"
 #include "text/words.hpp"

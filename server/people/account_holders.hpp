@@ -1,7 +1,7 @@
 // Who has held an account. A club's account can pass from one person to the next.
 #pragma once
 
-#include "actors/identity/identity.pb.h"
+#include "actors/runtime/identity/identity.pb.h"
 #include "server/people/person.hpp"
 #include "storage/store.hpp"
 

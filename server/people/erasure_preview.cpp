@@ -1,6 +1,6 @@
 #include "server/people/erasure_preview.hpp"
 
-#include "actors/league_accounts/league_accounts.hpp"
+#include "actors/league/league_accounts/league_accounts.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/people/person_erasure.hpp"
 

@@ -1,7 +1,7 @@
 // The stored states of a league's entities.
 #pragma once
 
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 

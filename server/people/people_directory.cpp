@@ -1,8 +1,8 @@
 #include "server/people/people_directory.hpp"
 
-#include "actors/runtime/storage_refusal.hpp"
-#include "messages/field_names.hpp"
-#include "messages/pyramid.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+#include "messages/league/field_names.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/tenant_addresses.hpp"

@@ -1,8 +1,8 @@
 #include "server/people/person_erasure.hpp"
 
-#include "actors/league_accounts/league_accounts.hpp"
-#include "actors/runtime/storage_refusal.hpp"
-#include "messages/removed_person.hpp"
+#include "actors/league/league_accounts/league_accounts.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+#include "messages/league/privacy/removed_person.hpp"
 #include "messages/runtime/person_matcher.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/node_request.hpp"

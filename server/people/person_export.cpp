@@ -1,6 +1,6 @@
 #include "server/people/person_export.hpp"
 
-#include "messages/removed_person.hpp"
+#include "messages/league/privacy/removed_person.hpp"
 #include "server/people/person_erasure.hpp"
 #include "server/people/person_summary.hpp"
 #include "server/people/word_mask.hpp"

@@ -1,6 +1,6 @@
 #include "server/people/recorded_links.hpp"
 
-#include "actors/people/people.hpp"
+#include "actors/league/people/people.hpp"
 #include "server/people/league_states.hpp"
 
 namespace touchline::people {

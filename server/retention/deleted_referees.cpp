@@ -1,8 +1,8 @@
 #include "server/retention/deleted_referees.hpp"
 
-#include "actors/match_desk/match_desk.pb.h"
-#include "messages/match_rules.hpp"
-#include "messages/match_sheets.hpp"
+#include "actors/league/match_desk/match_desk.pb.h"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/matches/match_sheets.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/application/installed_application.hpp"

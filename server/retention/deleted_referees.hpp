@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
-#include "messages/retention.hpp"
+#include "messages/league/privacy/retention.hpp"
 #include "nodes/access/league_access.hpp"
 
 #include <string>

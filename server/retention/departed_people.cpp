@@ -1,8 +1,8 @@
 #include "server/retention/departed_people.hpp"
 
-#include "actors/match_desk/suspensions.hpp"
-#include "actors/transfer_manager/transfer_manager.pb.h"
-#include "messages/match_rules.hpp"
+#include "actors/league/match_desk/suspensions.hpp"
+#include "actors/league/transfer_manager/transfer_manager.pb.h"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/people/league_states.hpp"
 
 #include <algorithm>

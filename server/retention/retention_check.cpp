@@ -1,6 +1,6 @@
 #include "server/retention/retention_check.hpp"
 
-#include "actors/retention/retention.hpp"
+#include "actors/league/retention/retention.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"

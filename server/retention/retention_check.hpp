@@ -1,7 +1,7 @@
 // One check of a league's people against its retention period.
 #pragma once
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/access/league_access.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "server/retention/retention_worker.hpp"
 
-#include "actors/retention/retention.hpp"
+#include "actors/league/retention/retention.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "server/retention/deleted_referees.hpp"
 #include "server/retention/retention_check.hpp"

@@ -5,7 +5,7 @@
 #include "actors/runtime/client.hpp"
 #include "nodes/access/periodic_thread.hpp"
 #include "nodes/cluster/admin/changed_entities.hpp"
-#include "nodes/command_line/background_tasks.hpp"
+#include "nodes/command_line/serving/background_tasks.hpp"
 
 #include <caf/telemetry/counter.hpp>
 

@@ -1,7 +1,7 @@
 // Downloading all data of a league as one file, and loading such a file.
-#include "messages/field_names.hpp"
-#include "messages/leagues.hpp"
-#include "messages/pyramid.hpp"
+#include "messages/league/administration/leagues.hpp"
+#include "messages/league/field_names.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "messages/runtime/text.hpp"

@@ -1,7 +1,7 @@
 #include "server/routes/league_route.hpp"
 
-#include "messages/field_names.hpp"
-#include "messages/leagues.hpp"
+#include "messages/league/administration/leagues.hpp"
+#include "messages/league/field_names.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/json_schema.hpp"

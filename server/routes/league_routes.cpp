@@ -1,8 +1,8 @@
 #include "server/routes/league_routes.hpp"
 
-#include "messages/fixtures.hpp"
-#include "messages/privacy_options.pb.h"
-#include "messages/tables.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/privacy/privacy_options.pb.h"
 #include "nodes/front/api/gateway_extension.hpp"
 #include "server/routes/league_field_texts.hpp"
 #include "server/routes/league_hooks.hpp"
@@ -22,7 +22,7 @@ public:
   }
 
   bool serves(const message_info& info, const front_configuration& config) const override {
-    return config.sends_mail || info.descriptor->file()->name() != "messages/mail.proto";
+    return config.sends_mail || info.descriptor->file()->name() != "messages/league/administration/mail.proto";
   }
 
   std::span<const event_parameter> event_parameters() const override {

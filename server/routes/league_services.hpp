@@ -2,17 +2,17 @@
 #pragma once
 
 #include "nodes/front/dispatch/gateway.hpp"
-#include "server/routes/duplicate_index.hpp"
-#include "server/routes/history_services.hpp"
-#include "server/routes/joined_leagues.hpp"
-#include "server/routes/league_directory.hpp"
-#include "server/routes/league_home.hpp"
-#include "server/routes/league_list.hpp"
-#include "server/routes/league_problems.hpp"
-#include "server/routes/league_sources.hpp"
-#include "server/routes/public_leagues.hpp"
-#include "server/routes/publications.hpp"
-#include "server/routes/shown_leagues.hpp"
+#include "server/routes/access/joined_leagues.hpp"
+#include "server/routes/access/league_problems.hpp"
+#include "server/routes/access/league_sources.hpp"
+#include "server/routes/access/public_leagues.hpp"
+#include "server/routes/access/publications.hpp"
+#include "server/routes/access/shown_leagues.hpp"
+#include "server/routes/history/history_services.hpp"
+#include "server/routes/people/duplicate_index.hpp"
+#include "server/routes/site/league_directory.hpp"
+#include "server/routes/site/league_home.hpp"
+#include "server/routes/site/league_list.hpp"
 
 #include <atomic>
 #include <functional>

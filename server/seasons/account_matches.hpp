@@ -1,8 +1,8 @@
 // Reads everything that one account's home screen needs, from all competitions of its league.
 #pragma once
 
-#include "messages/account_matches.hpp"
-#include "messages/publication.hpp"
+#include "messages/league/matches/account_matches.hpp"
+#include "messages/league/privacy/publication.hpp"
 #include "nodes/access/league_access.hpp"
 
 #include <tl/expected.hpp>

@@ -1,8 +1,8 @@
 // A calendar for a season that has none stored: from its fixtures, or from the season before.
 #pragma once
 
+#include "messages/league/matches/schedules.hpp"
 #include "messages/runtime/error.hpp"
-#include "messages/schedules.hpp"
 #include "nodes/access/league_access.hpp"
 
 #include <tl/expected.hpp>

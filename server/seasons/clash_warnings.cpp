@@ -1,8 +1,8 @@
 #include "server/seasons/clash_warnings.hpp"
 
-#include "messages/fixtures.hpp"
-#include "messages/match_rules.hpp"
-#include "messages/pyramid.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/pyramid.hpp"
 #include "server/seasons/clashes.hpp"
 #include "server/seasons/league_season.hpp"
 #include "server/seasons/schedule_phrases.hpp"

@@ -1,7 +1,7 @@
 // Warnings about the double bookings that a command causes, or would cause.
 #pragma once
 
-#include "messages/schedules.hpp"
+#include "messages/league/matches/schedules.hpp"
 #include "nodes/access/answer_review.hpp"
 #include "server/seasons/commanded_matches.hpp"
 #include "server/seasons/season_focus.hpp"

@@ -1,12 +1,12 @@
 #include "server/seasons/clashes.hpp"
 
-#include "actors/calendar.hpp"
-#include "actors/league_values.hpp"
-#include "actors/referee_manager/referee_manager.hpp"
-#include "league/file_errors.hpp"
-#include "league/team_names.hpp"
-#include "messages/match_rules.hpp"
-#include "messages/pyramid.hpp"
+#include "actors/league/calendar.hpp"
+#include "actors/league/league_values.hpp"
+#include "actors/league/referee_manager/referee_manager.hpp"
+#include "league/files/file_errors.hpp"
+#include "league/names/team_names.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/pyramid.hpp"
 #include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // The one definition of a double booking. Pure functions of a league's season.
 #pragma once
 
-#include "messages/schedules.hpp"
+#include "messages/league/matches/schedules.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -1,13 +1,13 @@
 #include "server/seasons/commanded_matches.hpp"
 
-#include "messages/calendars.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/leagues.hpp"
-#include "messages/match_rules.hpp"
-#include "messages/match_sheets.hpp"
-#include "messages/pyramid.hpp"
-#include "messages/seasons.hpp"
-#include "messages/undo.hpp"
+#include "messages/league/administration/leagues.hpp"
+#include "messages/league/administration/undo.hpp"
+#include "messages/league/competitions/seasons.hpp"
+#include "messages/league/matches/calendars.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/matches/match_sheets.hpp"
+#include "messages/league/pyramid.hpp"
 #include "server/seasons/optional_reads.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // Which matches a command gives a date, a ground or a referee.
 #pragma once
 
-#include "messages/calendars.hpp"
-#include "messages/cups.hpp"
+#include "messages/league/competitions/cups.hpp"
+#include "messages/league/matches/calendars.hpp"
 #include "nodes/access/league_access.hpp"
 
 #include <optional>

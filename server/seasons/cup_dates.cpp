@@ -1,8 +1,8 @@
 #include "server/seasons/cup_dates.hpp"
 
-#include "actors/calendar.hpp"
-#include "actors/cups/cup_model.hpp"
-#include "messages/match_rules.hpp"
+#include "actors/league/calendar.hpp"
+#include "actors/league/cups/cup_model.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/seasons/clashes.hpp"
 
 #include <algorithm>

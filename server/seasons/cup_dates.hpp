@@ -1,7 +1,7 @@
 // The dates that a season's cups need, and which teams have to keep them free.
 #pragma once
 
-#include "messages/schedules.hpp"
+#include "messages/league/matches/schedules.hpp"
 
 #include <map>
 #include <set>

@@ -1,7 +1,7 @@
 #include "server/seasons/cup_output.hpp"
 
-#include "league/season_label.hpp"
-#include "messages/match_rules.hpp"
+#include "league/files/season_label.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/seasons/table_format.hpp"
 
 #include <nlohmann/json.hpp>

@@ -1,7 +1,7 @@
 // A cup's tables, ties and winner, as the command line prints them.
 #pragma once
 
-#include "messages/cups.hpp"
+#include "messages/league/competitions/cups.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 

@@ -1,7 +1,7 @@
 #include "server/seasons/intended_changes.hpp"
 
-#include "messages/calendars.hpp"
-#include "messages/cups.hpp"
+#include "messages/league/competitions/cups.hpp"
+#include "messages/league/matches/calendars.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/security/password.hpp"
 #include "server/seasons/season_client.hpp"

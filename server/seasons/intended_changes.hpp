@@ -1,8 +1,8 @@
 // What the `changes` and `draw` of a rearrangement would do to a season's matches.
 #pragma once
 
+#include "messages/league/matches/schedules.hpp"
 #include "messages/runtime/error.hpp"
-#include "messages/schedules.hpp"
 #include "nodes/access/league_access.hpp"
 
 #include <tl/expected.hpp>

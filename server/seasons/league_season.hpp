@@ -1,8 +1,8 @@
 // Reads a whole league: its divisions, and one season of all of them with clubs and grounds.
 #pragma once
 
+#include "messages/league/matches/schedules.hpp"
 #include "messages/runtime/error.hpp"
-#include "messages/schedules.hpp"
 #include "nodes/access/league_access.hpp"
 #include "server/seasons/season_focus.hpp"
 

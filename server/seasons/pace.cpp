@@ -1,6 +1,6 @@
 #include "server/seasons/pace.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 
 #include <algorithm>
 #include <chrono>

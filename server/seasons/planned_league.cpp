@@ -1,9 +1,9 @@
 #include "server/seasons/planned_league.hpp"
 
-#include "actors/calendar.hpp"
+#include "actors/league/calendar.hpp"
 #include "league/timetable/spoken_dates.hpp"
-#include "messages/match_rules.hpp"
-#include "messages/pyramid.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/history/kick_off.hpp"
 #include "server/seasons/clashes.hpp"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "league/scheduling/match_diary.hpp"
-#include "messages/schedules.hpp"
+#include "messages/league/matches/schedules.hpp"
 #include "touchline/phrase.hpp"
 
 #include <map>

@@ -1,6 +1,6 @@
 #include "server/seasons/progress.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 
 #include <algorithm>
 

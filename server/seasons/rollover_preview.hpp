@@ -1,7 +1,7 @@
 // The plan that rollover.confirm would carry out now.
 #pragma once
 
-#include "messages/leagues.hpp"
+#include "messages/league/administration/leagues.hpp"
 #include "messages/runtime/error.hpp"
 #include "nodes/access/league_access.hpp"
 

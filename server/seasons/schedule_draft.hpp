@@ -1,8 +1,8 @@
 // Drafts the fixtures of a league's divisions together. Nothing is stored.
 #pragma once
 
+#include "messages/league/matches/schedules.hpp"
 #include "messages/runtime/error.hpp"
-#include "messages/schedules.hpp"
 
 #include <tl/expected.hpp>
 

@@ -1,10 +1,10 @@
 #include "server/seasons/schedule_rearrangement.hpp"
 
-#include "actors/fixture_manager/match_moves.hpp"
-#include "actors/fixture_manager/season_course.hpp"
+#include "actors/league/fixture_manager/match_moves.hpp"
+#include "actors/league/fixture_manager/season_course.hpp"
 #include "league/scheduling/cup_priority.hpp"
 #include "league/timetable/spoken_dates.hpp"
-#include "messages/match_rules.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/seasons/calendar_proposal.hpp"
 #include "server/seasons/clashes.hpp"

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "league/scheduling/league_plan.hpp"
+#include "messages/league/matches/schedules.hpp"
 #include "messages/runtime/error.hpp"
-#include "messages/schedules.hpp"
 #include "server/seasons/intended_changes.hpp"
 
 #include <tl/expected.hpp>

@@ -1,13 +1,13 @@
 #include "server/seasons/season_focus.hpp"
 
-#include "actors/pyramid/league_description.hpp"
-#include "messages/field_names.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/grounds.hpp"
-#include "messages/league_size.hpp"
-#include "messages/pyramid.hpp"
+#include "actors/league/pyramid/league_description.hpp"
+#include "messages/league/administration/league_size.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/field_names.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/matches/grounds.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "messages/teams.hpp"
 #include "server/seasons/team_manager_reads.hpp"
 
 #include <algorithm>

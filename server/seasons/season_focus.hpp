@@ -1,8 +1,8 @@
 // Chooses the competitions to read when a league is too large to read a whole season of it.
 #pragma once
 
-#include "messages/calendars.hpp"
-#include "messages/schedules.hpp"
+#include "messages/league/matches/calendars.hpp"
+#include "messages/league/matches/schedules.hpp"
 #include "server/seasons/optional_reads.hpp"
 
 #include <optional>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "league/files/season_reader.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/values.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 
 #include <tl/expected.hpp>
 

@@ -1,6 +1,6 @@
 #include "server/seasons/season_plan.hpp"
 
-#include "actors/season_rules.hpp"
+#include "actors/league/season_rules.hpp"
 
 namespace touchline::nodes {
 

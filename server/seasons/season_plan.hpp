@@ -2,13 +2,13 @@
 // played and for one that is drawn.
 #pragma once
 
-#include "league/club_fortunes.hpp"
-#include "messages/fixtures.hpp"
+#include "league/simulation/club_fortunes.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "messages/runtime/error.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/tables.hpp"
-#include "messages/teams.hpp"
-#include "messages/values.hpp"
 #include "server/settings/league_settings.hpp"
 
 #include <tl/expected.hpp>

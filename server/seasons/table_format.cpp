@@ -1,7 +1,7 @@
 #include "server/seasons/table_format.hpp"
 
-#include "league/rules.hpp"
-#include "league/season_label.hpp"
+#include "league/files/season_label.hpp"
+#include "league/rules/rules.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // A league table for people and for programs.
 #pragma once
 
-#include "messages/tables.hpp"
-#include "messages/values.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/values.hpp"
 #include "nodes/configuration/output_format.hpp"
 
 #include <string>

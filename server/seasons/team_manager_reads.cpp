@@ -1,6 +1,6 @@
 #include "server/seasons/team_manager_reads.hpp"
 
-#include "actors/team_manager/team_room.hpp"
+#include "actors/league/team_manager/team_room.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/front/client/written_records.hpp"

@@ -3,7 +3,7 @@
 // worked out from the store, at a cost that grows with the league.
 #pragma once
 
-#include "messages/league_size.hpp"
+#include "messages/league/administration/league_size.hpp"
 #include "nodes/access/league_access.hpp"
 
 namespace touchline::nodes {

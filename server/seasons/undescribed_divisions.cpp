@@ -1,8 +1,8 @@
 #include "server/seasons/undescribed_divisions.hpp"
 
-#include "actors/pyramid/league_description.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/pyramid.hpp"
+#include "actors/league/pyramid/league_description.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/pyramid.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "server/history/known_seasons.hpp"
 #include "server/seasons/schedule_phrases.hpp"

@@ -2,7 +2,7 @@
 // that an import or fixturelist.generate made. Cups are found in the same way.
 #pragma once
 
-#include "messages/leagues.hpp"
+#include "messages/league/administration/leagues.hpp"
 #include "server/seasons/optional_reads.hpp"
 
 namespace touchline::nodes {

@@ -1,10 +1,10 @@
 #include "server/seasons/wished_list.hpp"
 
-#include "actors/calendar.hpp"
-#include "league/team_names.hpp"
+#include "actors/league/calendar.hpp"
+#include "league/names/team_names.hpp"
 #include "league/timetable/spoken_dates.hpp"
-#include "messages/match_rules.hpp"
-#include "messages/values.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/values.hpp"
 
 #include <algorithm>
 #include <array>

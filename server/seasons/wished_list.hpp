@@ -2,10 +2,10 @@
 // made of wishes.
 #pragma once
 
-#include "league/season_file.hpp"
+#include "league/files/season_file.hpp"
 #include "league/timetable/kept_list.hpp"
 #include "league/timetable/wishes.hpp"
-#include "messages/fixtures.hpp"
+#include "messages/league/matches/fixtures.hpp"
 
 #include <tl/expected.hpp>
 

@@ -2,8 +2,8 @@
 // season. The keys are those of config/england.conf.
 #pragma once
 
-#include "messages/cup_values.hpp"
-#include "messages/fixtures.hpp"
+#include "messages/league/competitions/cup_values.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
 #include <tl/expected.hpp>

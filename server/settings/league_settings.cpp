@@ -1,6 +1,6 @@
 #include "server/settings/league_settings.hpp"
 
-#include "actors/team_manager/squad_rules.hpp"
+#include "actors/league/team_manager/squad_rules.hpp"
 #include "nodes/configuration/application_settings.hpp"
 #include "server/settings/pyramid_configuration.hpp"
 #include "server/settings/windows_section.hpp"

@@ -1,7 +1,7 @@
 // The league's part of a configuration file. The keys are those of config/default.conf.
 #pragma once
 
-#include "messages/values.hpp"
+#include "messages/league/values.hpp"
 #include "nodes/configuration/configuration.hpp"
 #include "server/settings/mail_settings.hpp"
 #include "touchline/application.hpp"

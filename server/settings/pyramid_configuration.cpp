@@ -1,11 +1,11 @@
 #include "server/settings/pyramid_configuration.hpp"
 
-#include "actors/calendar.hpp"
-#include "actors/pyramid/pyramid_plan.hpp"
-#include "actors/sponsor_manager/sponsor_manager.hpp"
-#include "league/rules.hpp"
-#include "league/squad_life.hpp"
-#include "league/team_names.hpp"
+#include "actors/league/calendar.hpp"
+#include "actors/league/pyramid/pyramid_plan.hpp"
+#include "actors/league/sponsor_manager/sponsor_manager.hpp"
+#include "league/names/team_names.hpp"
+#include "league/rules/rules.hpp"
+#include "league/simulation/squad_life.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/settings/windows_section.hpp"
 

@@ -3,9 +3,9 @@
 // config/england.conf.
 #pragma once
 
-#include "messages/fixtures.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/values.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "nodes/configuration/settings_file.hpp"
 #include "server/settings/cup_section.hpp"
 

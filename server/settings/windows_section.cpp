@@ -1,6 +1,6 @@
 #include "server/settings/windows_section.hpp"
 
-#include "actors/calendar.hpp"
+#include "actors/league/calendar.hpp"
 #include "messages/runtime/text.hpp"
 
 namespace touchline::nodes {

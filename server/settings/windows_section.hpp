@@ -1,7 +1,7 @@
 // Transfer windows in a configuration file.
 #pragma once
 
-#include "messages/values.hpp"
+#include "messages/league/values.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
 #include <cstddef>

@@ -1,7 +1,7 @@
 #include "server/shell/cup_report.hpp"
 
-#include "league/season_label.hpp"
-#include "messages/match_rules.hpp"
+#include "league/files/season_label.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "nodes/records/message_json.hpp"
 #include "text/counted.hpp"
 

@@ -1,7 +1,7 @@
 // A cup's rounds, ties and groups for the shell.
 #pragma once
 
-#include "messages/cups.hpp"
+#include "messages/league/competitions/cups.hpp"
 #include "nodes/shell/report.hpp"
 
 #include <string>

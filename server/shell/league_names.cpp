@@ -1,7 +1,7 @@
 #include "server/shell/league_names.hpp"
 
-#include "messages/pyramid.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/pyramid.hpp"
 #include "server/history/known_seasons.hpp"
 
 namespace touchline::shell {

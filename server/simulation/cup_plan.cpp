@@ -1,6 +1,6 @@
 #include "server/simulation/cup_plan.hpp"
 
-#include "actors/calendar.hpp"
+#include "actors/league/calendar.hpp"
 
 #include <algorithm>
 #include <chrono>

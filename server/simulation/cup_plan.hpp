@@ -1,8 +1,8 @@
 // The teams, rounds and dates of a simulated pyramid's cup in one season.
 #pragma once
 
-#include "messages/cups.hpp"
-#include "messages/fixtures.hpp"
+#include "messages/league/competitions/cups.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "server/settings/pyramid_configuration.hpp"
 
 #include <string>

@@ -1,8 +1,8 @@
 #include "server/simulation/cup_player.hpp"
 
-#include "league/counter_draw.hpp"
 #include "league/cups/extra_time.hpp"
-#include "messages/match_rules.hpp"
+#include "league/simulation/counter_draw.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "server/seasons/season_plan.hpp"
 #include "server/simulation/cup_plan.hpp"
 

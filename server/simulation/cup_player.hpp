@@ -1,8 +1,8 @@
 // Plays one season's cup in a simulated pyramid.
 #pragma once
 
-#include "actors/cups/cup_model.hpp"
-#include "messages/cups.hpp"
+#include "actors/league/cups/cup_model.hpp"
+#include "messages/league/competitions/cups.hpp"
 #include "server/seasons/season_client.hpp"
 #include "server/simulation/pyramid_model.hpp"
 #include "server/simulation/pyramid_report.hpp"

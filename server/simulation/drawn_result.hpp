@@ -1,9 +1,9 @@
 // Results that are drawn: goals by the strengths of two teams, scorers from their squads.
 #pragma once
 
-#include "league/generator.hpp"
-#include "league/match_model.hpp"
-#include "messages/fixtures.hpp"
+#include "league/simulation/generator.hpp"
+#include "league/simulation/match_model.hpp"
+#include "messages/league/matches/fixtures.hpp"
 
 #include <string>
 #include <vector>

@@ -1,10 +1,10 @@
 #include "server/simulation/league_clock_promises.hpp"
 
-#include "actors/mail_manager/mail_limits.hpp"
-#include "messages/league_deletion.hpp"
-#include "messages/mail.hpp"
+#include "actors/league/mail_manager/mail_limits.hpp"
+#include "messages/league/administration/league_deletion.hpp"
+#include "messages/league/administration/mail.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "messages/teams.hpp"
 
 #include <array>
 #include <optional>

@@ -1,8 +1,8 @@
 #include "server/simulation/league_workload.hpp"
 
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/teams.hpp"
 
 #include <utility>
 

@@ -2,9 +2,9 @@
 // and what was acknowledged.
 #pragma once
 
-#include "messages/fixtures.hpp"
-#include "messages/tables.hpp"
-#include "messages/values.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "nodes/simulation/workload.hpp"
 
 #include <deque>

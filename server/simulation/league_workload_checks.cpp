@@ -1,8 +1,8 @@
 // The league's invariants after a simulation: teams and money add up, and the table matches the
 // results.
-#include "actors/season_rules.hpp"
-#include "actors/stats_manager/stats_manager.pb.h"
-#include "messages/tables.hpp"
+#include "actors/league/season_rules.hpp"
+#include "actors/league/stats_manager/stats_manager.pb.h"
+#include "messages/league/competitions/tables.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/history/audit.hpp"
 #include "server/simulation/league_workload.hpp"

@@ -1,8 +1,8 @@
 #include "server/simulation/outcome_check.hpp"
 
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
-#include "messages/values.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/values.hpp"
 #include "server/history/audit.hpp"
 
 #include <map>

@@ -1,7 +1,7 @@
 #include "server/simulation/pyramid_model.hpp"
 
-#include "actors/calendar.hpp"
-#include "league/counter_draw.hpp"
+#include "actors/league/calendar.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 #include <algorithm>
 

@@ -3,10 +3,10 @@
 // tier is the actors' to say.
 #pragma once
 
-#include "actors/pyramid/pyramid_plan.hpp"
-#include "league/club_fortunes.hpp"
-#include "league/squad_life.hpp"
-#include "messages/values.hpp"
+#include "actors/league/pyramid/pyramid_plan.hpp"
+#include "league/simulation/club_fortunes.hpp"
+#include "league/simulation/squad_life.hpp"
+#include "messages/league/values.hpp"
 #include "server/settings/pyramid_configuration.hpp"
 #include "server/simulation/drawn_result.hpp"
 

@@ -2,8 +2,8 @@
 // actors, and waits for them where one thing has to come after another.
 #pragma once
 
-#include "messages/fixtures.hpp"
-#include "messages/values.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "server/seasons/pace.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/seasons/season_client.hpp"

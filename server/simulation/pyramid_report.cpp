@@ -1,7 +1,7 @@
 #include "server/simulation/pyramid_report.hpp"
 
-#include "actors/cups/cup_model.hpp"
-#include "actors/pyramid/pyramid_plan.hpp"
+#include "actors/league/cups/cup_model.hpp"
+#include "actors/league/pyramid/pyramid_plan.hpp"
 
 #include <algorithm>
 

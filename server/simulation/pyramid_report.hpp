@@ -1,8 +1,8 @@
 // How a season of a pyramid ended, for people and for programs.
 #pragma once
 
-#include "messages/fixtures.hpp"
-#include "messages/tables.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "server/seasons/table_format.hpp"
 
 #include <optional>

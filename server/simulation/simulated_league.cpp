@@ -1,10 +1,10 @@
-#include "messages/fixtures.hpp"
-#include "messages/tables.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "server/seasons/season_plan.hpp"
 
-#include "actors/calendar.hpp"
-#include "league/generator.hpp"
-#include "league/team_names.hpp"
+#include "actors/league/calendar.hpp"
+#include "league/names/team_names.hpp"
+#include "league/simulation/generator.hpp"
 #include "server/simulation/drawn_result.hpp"
 
 #include <algorithm>

@@ -2,9 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/archive_messages.hpp"
-#include "actors/runtime/archiver.hpp"
-#include "storage/record_facts.hpp"
+#include "actors/runtime/partitions/archive_messages.hpp"
+#include "actors/runtime/partitions/archiver.hpp"
+#include "storage/streams/record_facts.hpp"
 #include "tests/actors/test_node.hpp"
 #include "tests/eventually.hpp"
 

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/calendar.hpp"
+#include "actors/league/calendar.hpp"
 
 using namespace touchline::actors;
 

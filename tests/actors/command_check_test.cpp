@@ -1,8 +1,8 @@
 // What is wrong with a command, without an actor.
-#include "actors/runtime/command_check.hpp"
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/command_check.hpp"
+#include "actors/runtime/entities/entity.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/message_type.hpp"
-#include "messages/teams.hpp"
 
 #include <boost/test/unit_test.hpp>
 

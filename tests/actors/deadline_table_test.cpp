@@ -1,5 +1,5 @@
 // Which deadline comes next, without an actor.
-#include "actors/runtime/deadline_table.hpp"
+#include "actors/runtime/time/deadline_table.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 // Who waits for answers that come later, without an actor.
-#include "actors/runtime/deferred_callers.hpp"
+#include "actors/runtime/entities/deferred_callers.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -3,7 +3,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/fixtures.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "tests/actors/small_pyramid.hpp"
 #include "tests/actors/test_node.hpp"

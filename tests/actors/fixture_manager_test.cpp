@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/fixture_manager/fixture_manager.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/tables.hpp"
-#include "messages/teams.hpp"
-#include "messages/values.hpp"
+#include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/lone_context.hpp"
 #include "tests/actors/table_text.hpp"
 

@@ -4,11 +4,11 @@
 #include <boost/test/data/test_case.hpp>
 #include <boost/test/unit_test.hpp>
 
-#include "messages/fixtures.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/tables.hpp"
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "tests/actors/played_pyramid.hpp"
 #include "tests/actors/transfer_league.hpp"
 

@@ -3,15 +3,15 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/identity/email_index.hpp"
-#include "actors/league_accounts/account_mail.hpp"
-#include "actors/league_accounts/league_accounts.hpp"
-#include "messages/league_policy.hpp"
-#include "messages/mail.hpp"
+#include "actors/league/league_accounts/account_mail.hpp"
+#include "actors/league/league_accounts/league_accounts.hpp"
+#include "actors/runtime/identity/email_index.hpp"
+#include "messages/league/administration/mail.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/privacy/league_policy.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/error.hpp"
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
 #include "tests/actors/lone_context.hpp"
 #include "tests/actors/test_node.hpp"
 #include "touchline/detail/entity_adapter.hpp"

@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/team_manager/league_reservations.hpp"
-#include "actors/team_manager/team_manager.hpp"
+#include "actors/league/team_manager/league_reservations.hpp"
+#include "actors/league/team_manager/team_manager.hpp"
 #include "messages/runtime/error.hpp"
 #include "tests/actors/lone_context.hpp"
 #include "tests/actors/season_office.hpp"

@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/team_manager/ledger.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/teams.hpp"
-#include "messages/values.hpp"
+#include "actors/league/team_manager/ledger.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/squad_messages.hpp"
 
 using namespace touchline;

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/mail_manager/mail_manager.hpp"
+#include "actors/league/mail_manager/mail_manager.hpp"
 #include "messages/runtime/error.hpp"
 #include "tests/actors/lone_context.hpp"
 

@@ -3,9 +3,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/line_ups/line_ups.hpp"
-#include "actors/team_manager/ledger.hpp"
-#include "actors/team_manager/team.hpp"
+#include "actors/league/line_ups/line_ups.hpp"
+#include "actors/league/team_manager/ledger.hpp"
+#include "actors/league/team_manager/team.hpp"
 #include "tests/actors/season_office.hpp"
 
 using namespace touchline;

@@ -1,8 +1,8 @@
 // Messages that are sent until they are answered, with a time of the test's own.
 #include "actors/runtime/message_sender.hpp"
 #include "actors/runtime/runtime.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/message_type.hpp"
-#include "messages/teams.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/operations/operations.hpp"
+#include "actors/runtime/operations/operations.hpp"
 #include "messages/runtime/operations.hpp"
 #include "tests/actors/lone_context.hpp"
 

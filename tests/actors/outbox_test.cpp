@@ -1,7 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/outbox.hpp"
+#include "actors/runtime/partitions/outbox.hpp"
 
 using namespace touchline;
 using namespace touchline::actors;

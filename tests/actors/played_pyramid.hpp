@@ -3,7 +3,7 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include "messages/fixtures.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "tests/actors/small_pyramid.hpp"
 #include "tests/actors/test_node.hpp"
 

@@ -4,9 +4,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include "actors/fixture_manager/fixture_manager.hpp"
-#include "actors/stats_manager/stats_manager.hpp"
-#include "actors/team_manager/team.hpp"
+#include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/stats_manager/stats_manager.hpp"
+#include "actors/league/team_manager/team.hpp"
 #include "tests/actors/lone_context.hpp"
 #include "tests/actors/table_text.hpp"
 

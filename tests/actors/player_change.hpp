@@ -1,7 +1,7 @@
 // A player as a message that changes one has him.
 #pragma once
 
-#include "messages/values.hpp"
+#include "messages/league/values.hpp"
 
 namespace touchline {
 

@@ -3,8 +3,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/teams.hpp"
-#include "messages/values.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/test_node.hpp"
 
 #include <set>

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/read_cache.hpp"
+#include "actors/runtime/entities/read_cache.hpp"
 #include "tests/actors/test_node.hpp"
 
 using namespace touchline;

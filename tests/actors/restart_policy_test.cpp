@@ -1,7 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/restart_policy.hpp"
+#include "actors/runtime/supervision/restart_policy.hpp"
 
 using namespace touchline::actors;
 

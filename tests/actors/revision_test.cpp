@@ -3,10 +3,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/entity.hpp"
-#include "actors/runtime/revision_gate.hpp"
-#include "actors/team_manager/team_manager.pb.h"
-#include "messages/catalogue.pb.h"
+#include "actors/league/team_manager/team_manager.pb.h"
+#include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/entities/revision_gate.hpp"
+#include "messages/league/catalogue.pb.h"
 #include "messages/league_messages.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"

@@ -2,11 +2,11 @@
 #include <boost/test/unit_test.hpp>
 #include <lmdb.h>
 
-#include "actors/team_manager/team_manager.pb.h"
-#include "messages/sponsors.hpp"
-#include "messages/tables.hpp"
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
+#include "actors/league/team_manager/team_manager.pb.h"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/competitions/tables.hpp"
 #include "tests/actors/test_node.hpp"
 #include "tests/eventually.hpp"
 #include "touchline/detail/entity_adapter.hpp"

@@ -3,10 +3,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/fixtures.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/tables.hpp"
-#include "messages/values.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/small_pyramid.hpp"
 #include "tests/actors/test_node.hpp"
 

@@ -2,8 +2,8 @@
 // that go between them.
 #pragma once
 
-#include "actors/fixture_manager/fixture_manager.hpp"
-#include "actors/match_desk/match_desk.hpp"
+#include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/match_desk/match_desk.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "tests/actors/lone_context.hpp"
 

@@ -2,11 +2,11 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/fixture_manager/fixture_manager.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/tables.hpp"
-#include "messages/values.hpp"
+#include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/lone_context.hpp"
 
 #include <algorithm>

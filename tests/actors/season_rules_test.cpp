@@ -2,9 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/season_rules.hpp"
+#include "actors/league/season_rules.hpp"
+#include "messages/league/values.hpp"
 #include "messages/runtime/text.hpp"
-#include "messages/values.hpp"
 
 #include <limits>
 

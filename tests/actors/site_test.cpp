@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/site/crest_image.hpp"
-#include "actors/site/site.hpp"
+#include "actors/league/site/crest_image.hpp"
+#include "actors/league/site/site.hpp"
 #include "tests/actors/lone_context.hpp"
 
 using namespace touchline;

@@ -1,9 +1,9 @@
 // A pyramid of three small leagues, and who plays where after a season, told from its tables.
 #pragma once
 
-#include "messages/fixtures.hpp"
-#include "messages/tables.hpp"
-#include "messages/values.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 
 #include <algorithm>
 #include <set>

@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/sponsor_manager/sponsor_manager.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/values.hpp"
+#include "actors/league/sponsor_manager/sponsor_manager.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/lone_context.hpp"
 
 #include <algorithm>

@@ -2,10 +2,10 @@
 // team answers.
 #pragma once
 
-#include "actors/team_manager/team.hpp"
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
-#include "messages/values.hpp"
+#include "actors/league/team_manager/team.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/lone_context.hpp"
 #include "tests/actors/player_change.hpp"
 

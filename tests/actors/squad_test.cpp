@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/team_manager/squad.hpp"
-#include "actors/team_manager/team_manager.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
-#include "messages/values.hpp"
+#include "actors/league/team_manager/squad.hpp"
+#include "actors/league/team_manager/team_manager.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/squad_messages.hpp"
 
 #include <set>

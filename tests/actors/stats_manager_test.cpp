@@ -3,11 +3,11 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/stats_manager/stats_manager.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/tables.hpp"
-#include "messages/transfers.hpp"
-#include "messages/values.hpp"
+#include "actors/league/stats_manager/stats_manager.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/lone_context.hpp"
 #include "tests/actors/table_text.hpp"
 

@@ -1,7 +1,7 @@
 // A league table as lines of text, for comparisons that show what differs.
 #pragma once
 
-#include "messages/values.hpp"
+#include "messages/league/values.hpp"
 
 #include <string>
 #include <vector>

@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/team_manager/team.hpp"
-#include "actors/team_manager/team_manager.hpp"
-#include "messages/fixtures.hpp"
+#include "actors/league/team_manager/team.hpp"
+#include "actors/league/team_manager/team_manager.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "messages/runtime/text.hpp"
-#include "messages/teams.hpp"
-#include "messages/values.hpp"
 #include "tests/actors/lone_context.hpp"
 
 using namespace touchline;

@@ -3,12 +3,12 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
-#include "messages/fixtures.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/tables.hpp"
-#include "messages/teams.hpp"
-#include "messages/values.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 #include "tests/actors/player_change.hpp"
 #include "tests/temporary_folder.hpp"

@@ -3,9 +3,9 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
-#include "messages/values.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/disturbances.hpp"
 
 namespace touchline::testing {

@@ -4,14 +4,14 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/team_manager/team.hpp"
-#include "actors/transfer_manager/transfer_manager.hpp"
+#include "actors/league/team_manager/team.hpp"
+#include "actors/league/transfer_manager/transfer_manager.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/values.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/operations.hpp"
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
-#include "messages/values.hpp"
 #include "tests/actors/lone_context.hpp"
 
 #include <boost/mpl/list.hpp>

@@ -3,19 +3,19 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/archiver.hpp"
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/archiver.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "messages/runtime/record.pb.h"
-#include "nodes/backup/archived_copy.hpp"
 #include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/backup_dates.hpp"
-#include "nodes/backup/entity_rebuild.hpp"
-#include "nodes/backup/league_rebuild.hpp"
 #include "nodes/backup/merge_old.hpp"
 #include "nodes/backup/merged_backups.hpp"
 #include "nodes/backup/new_backup.hpp"
+#include "nodes/backup/restore/archived_copy.hpp"
+#include "nodes/backup/restore/entity_rebuild.hpp"
+#include "nodes/backup/restore/league_rebuild.hpp"
 #include "nodes/cluster/admin/query_answer.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 #include "tests/cluster/real_cluster.hpp"
 
 #include <functional>

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/backup/bucket_connection.hpp"
+#include "nodes/backup/places/bucket_connection.hpp"
 #include "tests/cluster/scheduled_backups.hpp"
 #include "tests/needs.hpp"
 #include "tests/nodes/company_authority.hpp"

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/backup/backup_file.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "tests/backup/backed_up_store.hpp"

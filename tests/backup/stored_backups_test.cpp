@@ -4,7 +4,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/cluster/replicas/stored_content.hpp"
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 #include "tests/backup/backed_up_store.hpp"
 #include "tests/cluster/test_network.hpp"
 

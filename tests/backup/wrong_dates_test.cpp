@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/backup/restore_point.hpp"
+#include "nodes/backup/restore/restore_point.hpp"
 #include "tests/backup/backed_up_store.hpp"
 
 #include <utility>

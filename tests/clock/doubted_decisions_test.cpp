@@ -2,11 +2,11 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/league_deletion/league_deletion.hpp"
-#include "actors/mail_manager/mail_manager.hpp"
-#include "actors/retention/retention.hpp"
-#include "actors/runtime/relative_timers.hpp"
-#include "actors/runtime/timer_table.hpp"
+#include "actors/league/league_deletion/league_deletion.hpp"
+#include "actors/league/mail_manager/mail_manager.hpp"
+#include "actors/league/retention/retention.hpp"
+#include "actors/runtime/time/relative_timers.hpp"
+#include "actors/runtime/time/timer_table.hpp"
 
 using namespace touchline;
 using namespace touchline::actors;

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/node_clock.hpp"
+#include "actors/runtime/time/node_clock.hpp"
 
 #include <array>
 #include <memory>

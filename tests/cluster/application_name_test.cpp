@@ -4,7 +4,7 @@
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "nodes/cluster/peers/wire_version.hpp"
 #include "nodes/telemetry/program_version.hpp"
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 #include "tests/cluster/recording_client.hpp"
 
 using namespace touchline;

@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/backup/piece_file.hpp"
 #include "nodes/cluster/membership/directory_life.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "storage/layout.hpp"
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 #include "tests/cluster/scheduled_backups.hpp"
 #include "tests/free_port.hpp"
 

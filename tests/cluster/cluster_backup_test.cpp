@@ -3,7 +3,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "storage/data_directory.hpp"
 #include "tests/cluster/recording_client.hpp"

@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/placement.hpp"
-#include "storage/lmdb_store.hpp"
+#include "actors/runtime/partitions/placement.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 #include "tests/cluster/recording_client.hpp"
 #include "tests/free_port.hpp"
 

@@ -3,9 +3,9 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/client.hpp"
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/placement.hpp"
-#include "messages/teams.hpp"
+#include "actors/runtime/partitions/placement.hpp"
+#include "actors/runtime/time/clock.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "tests/cluster/recording_client.hpp"
 #include "tests/cluster/test_network.hpp"

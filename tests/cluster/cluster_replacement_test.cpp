@@ -6,7 +6,7 @@
 #include "tests/cluster/recording_client.hpp"
 
 #include "actors/runtime/client.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "nodes/access/connect_access.hpp"
 
 #include <cstdlib>

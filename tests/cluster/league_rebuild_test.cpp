@@ -4,10 +4,10 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/runtime/record.pb.h"
-#include "nodes/backup/entity_rebuild.hpp"
-#include "nodes/backup/league_rebuild.hpp"
+#include "nodes/backup/restore/entity_rebuild.hpp"
+#include "nodes/backup/restore/league_rebuild.hpp"
 #include "nodes/records/stored_flows.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 
 #include <map>
 #include <vector>

@@ -8,7 +8,7 @@
 //   TOUCHLINE_SLOW_WITH       a file: the disk is that slow only once it is there
 #include "nodes/application/installed_application.hpp"
 #include "nodes/command_line/commands.hpp"
-#include "nodes/command_line/run_node.hpp"
+#include "nodes/command_line/serving/run_node.hpp"
 #include "server/league_application.hpp"
 
 #include <spdlog/spdlog.h>

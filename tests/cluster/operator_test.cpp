@@ -4,11 +4,11 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/client.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/operations.hpp"
-#include "messages/teams.hpp"
 #include "nodes/access/cluster_questions.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/security/authentication.hpp"

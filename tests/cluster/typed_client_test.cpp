@@ -1,7 +1,7 @@
 // The public client, against real nodes.
 #include <boost/test/unit_test.hpp>
 
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "nodes/access/embedded_node.hpp"
 #include "server/league_application.hpp"
 #include "tests/cluster/real_cluster.hpp"

@@ -1,10 +1,10 @@
 // Whole cups of every size, played with random results.
 #include <boost/test/unit_test.hpp>
 
-#include "league/counter_draw.hpp"
 #include "league/cups/draw.hpp"
 #include "league/cups/playing.hpp"
 #include "league/cups/tournament.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 #include <algorithm>
 #include <bit>

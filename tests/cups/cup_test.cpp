@@ -1,7 +1,7 @@
 // A cup in the fixture manager: draws, results, and what goes wrong.
 #include <boost/test/unit_test.hpp>
 
-#include "actors/stats_manager/stats_manager.hpp"
+#include "actors/league/stats_manager/stats_manager.hpp"
 #include "tests/actors/lone_context.hpp"
 #include "tests/cups/lone_cup.hpp"
 

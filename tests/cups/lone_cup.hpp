@@ -1,8 +1,8 @@
 // A cup's fixture manager on its own. Its teams have the keys a, b, c and the names A, B, C.
 #pragma once
 
-#include "actors/fixture_manager/stored_fixture_manager.hpp"
-#include "messages/match_rules.hpp"
+#include "actors/league/fixture_manager/stored_fixture_manager.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/error.hpp"
 
 #include <google/protobuf/text_format.h>

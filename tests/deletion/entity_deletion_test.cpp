@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/deletion.hpp"
 #include "nodes/access/embedded_access.hpp"

@@ -2,11 +2,11 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/match_sheets.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/matches/match_sheets.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/access/tenant_deletion.hpp"
-#include "nodes/backup/backup_purge.hpp"
+#include "nodes/backup/erasure/backup_purge.hpp"
 #include "nodes/erasure/erasure_job.hpp"
 #include "nodes/erasure/person_survey.hpp"
 #include "nodes/records/flow_text.hpp"

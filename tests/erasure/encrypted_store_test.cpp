@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "storage/directory_key.hpp"
-#include "storage/page_check.hpp"
+#include "storage/encryption/directory_key.hpp"
+#include "storage/encryption/value_cipher.hpp"
+#include "storage/lmdb/page_check.hpp"
 #include "storage/purge.hpp"
-#include "storage/value_cipher.hpp"
 #include "tests/small_disk.hpp"
 #include "tests/storage/fixtures.hpp"
 

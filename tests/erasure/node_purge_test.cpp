@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/erasure/node_purge.hpp"

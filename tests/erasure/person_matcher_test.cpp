@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/match_desk/match_desk.pb.h"
-#include "actors/runtime/record_parts.hpp"
-#include "messages/match_sheets.hpp"
-#include "messages/notices.hpp"
+#include "actors/league/match_desk/match_desk.pb.h"
+#include "actors/runtime/entities/record_parts.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/matches/match_sheets.hpp"
+#include "messages/league/site/notices.hpp"
 #include "messages/runtime/person_matcher.hpp"
-#include "messages/teams.hpp"
 #include "nodes/erasure/subject.hpp"
 
 #include <google/protobuf/text_format.h>

@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/redaction_editor.hpp"
-#include "actors/runtime/tenant_loader.hpp"
-#include "actors/team_manager/team.hpp"
-#include "messages/referees.hpp"
+#include "actors/league/team_manager/team.hpp"
+#include "actors/runtime/entities/redaction_editor.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/matches/referees.hpp"
 #include "messages/runtime/operations.hpp"
-#include "messages/teams.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"
 #include "nodes/erasure/person_survey.hpp"
@@ -16,7 +16,7 @@
 #include "nodes/records/stored_state.hpp"
 #include "nodes/security/password.hpp"
 #include "server/league_application.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 #include "tests/actors/test_node.hpp"
 #include "touchline/testing.hpp"
 

@@ -4,8 +4,8 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/runtime.hpp"
-#include "messages/tables.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/tables.hpp"
 #include "nodes/front/client/async_client.hpp"
 
 #include <caf/actor_system.hpp>

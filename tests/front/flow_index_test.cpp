@@ -2,15 +2,15 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/archive_messages.hpp"
-#include "actors/runtime/archiver.hpp"
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/archive_messages.hpp"
+#include "actors/runtime/partitions/archiver.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "nodes/access/remote_store.hpp"
 #include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/records/flow_json.hpp"
 #include "nodes/records/state_replay.hpp"
-#include "storage/memory_store.hpp"
-#include "storage/overlaid_store.hpp"
+#include "storage/streams/memory_store.hpp"
+#include "storage/streams/overlaid_store.hpp"
 #include "tests/actors/transfer_league.hpp"
 #include "tests/storage/archived_records.hpp"
 

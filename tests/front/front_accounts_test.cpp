@@ -3,9 +3,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/identity/identity.hpp"
+#include "actors/runtime/identity/identity.hpp"
 #include "messages/runtime/record.pb.h"
-#include "server/routes/shown_leagues.hpp"
+#include "server/routes/access/shown_leagues.hpp"
 #include "tests/front/served_node.hpp"
 
 #include <algorithm>

@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/teams.hpp"
 #include "tests/front/served_node.hpp"
 
 #include <algorithm>

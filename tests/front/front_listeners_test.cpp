@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/archive_messages.hpp"
+#include "actors/runtime/partitions/archive_messages.hpp"
 #include "tests/front/served_node.hpp"
 
 #include <caf/scoped_actor.hpp>

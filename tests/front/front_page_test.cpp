@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/fixtures.hpp"
-#include "messages/values.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "nodes/front/page_files.hpp"
 #include "server/exports/positions.hpp"
 #include "tests/front/served_node.hpp"

@@ -5,7 +5,7 @@
 #include "nodes/cluster/admin/store_reader.hpp"
 #include "nodes/cluster/replicas/replica_messages.hpp"
 #include "nodes/cluster/store_query.pb.h"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 #include "tests/front/served_node.hpp"
 
 #include <caf/scoped_actor.hpp>

@@ -3,9 +3,9 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/recent_table.hpp"
-#include "messages/fixtures.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "messages/runtime/catalogue_check.hpp"
-#include "messages/tables.hpp"
 #include "nodes/front/api/kept_texts.hpp"
 #include "nodes/front/api/message_body.hpp"
 #include "nodes/front/api/operation_response.hpp"

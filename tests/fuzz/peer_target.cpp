@@ -1,9 +1,9 @@
 // Bytes of a peer: messages of consensus, batches, entries of a log, messages of the catalogue.
 #include "actors/runtime/runtime.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/text.hpp"
-#include "messages/teams.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/cluster/peers/wire.hpp"

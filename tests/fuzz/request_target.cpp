@@ -1,10 +1,10 @@
 // Bytes of a client: requests as the front reads them, up to what their messages would change.
-#include "messages/fixtures.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "messages/runtime/text.hpp"
-#include "messages/values.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/message_body.hpp"
 #include "nodes/front/events/event_request.hpp"
@@ -14,7 +14,7 @@
 #include "nodes/records/message_json.hpp"
 #include "nodes/security/authentication.hpp"
 #include "server/exports/accept_header.hpp"
-#include "server/routes/season_import.hpp"
+#include "server/routes/seasons/season_import.hpp"
 #include "tests/fuzz/fuzz_target.hpp"
 #include "tests/fuzz/small_league.hpp"
 

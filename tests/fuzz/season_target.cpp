@@ -3,8 +3,8 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "server/imports/import_options.hpp"
-#include "server/imports/interpretation_report.hpp"
-#include "server/imports/row_account.hpp"
+#include "server/imports/reports/interpretation_report.hpp"
+#include "server/imports/reports/row_account.hpp"
 #include "tests/fuzz/fuzz_target.hpp"
 
 #include <nlohmann/json.hpp>

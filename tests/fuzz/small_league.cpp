@@ -1,6 +1,6 @@
 #include "tests/fuzz/small_league.hpp"
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/text.hpp"
 #include "tests/fuzz/fuzz_target.hpp"

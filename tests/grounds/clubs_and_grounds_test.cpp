@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/club_manager/club_manager.hpp"
-#include "actors/ground_manager/ground_manager.hpp"
+#include "actors/league/club_manager/club_manager.hpp"
+#include "actors/league/ground_manager/ground_manager.hpp"
 #include "tests/actors/lone_context.hpp"
 
 #include <google/protobuf/text_format.h>

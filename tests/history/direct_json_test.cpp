@@ -2,9 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/history.pb.h"
-#include "messages/leagues.pb.h"
-#include "messages/undo.pb.h"
+#include "messages/league/administration/history.pb.h"
+#include "messages/league/administration/leagues.pb.h"
+#include "messages/league/administration/undo.pb.h"
 #include "nodes/records/direct_json.hpp"
 #include "nodes/records/message_json.hpp"
 

@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/fixture_manager/fixture_manager.pb.h"
-#include "actors/team_manager/team_manager.pb.h"
+#include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "actors/league/team_manager/team_manager.pb.h"
 #include "server/history/known_seasons.hpp"
 #include "server/history/league_history.hpp"
 #include "server/history/minute_book.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 
 using namespace touchline;
 using boost::test_tools::per_element;

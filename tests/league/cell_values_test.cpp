@@ -1,13 +1,13 @@
 // Cells as a spreadsheet shows them, calendars, scores, byes and names.
 #define BOOST_TEST_DYN_LINK
-#include "league/file_text.hpp"
-#include "league/files/calendar_file.hpp"
-#include "league/files/event_titles.hpp"
-#include "league/files/open_document.hpp"
-#include "league/files/time_zones.hpp"
-#include "league/files/workbook.hpp"
-#include "league/files/written_score.hpp"
-#include "league/team_names.hpp"
+#include "league/files/dates/time_zones.hpp"
+#include "league/files/file_text.hpp"
+#include "league/files/formats/calendar_file.hpp"
+#include "league/files/formats/event_titles.hpp"
+#include "league/files/formats/open_document.hpp"
+#include "league/files/formats/workbook.hpp"
+#include "league/files/tables/written_score.hpp"
+#include "league/names/team_names.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "league/club_fortunes.hpp"
+#include "league/simulation/club_fortunes.hpp"
 
 #include <algorithm>
 #include <array>

@@ -9,7 +9,7 @@
 #include <set>
 #include <vector>
 
-#include "league/counter_draw.hpp"
+#include "league/simulation/counter_draw.hpp"
 
 using touchline::league::counter_draw;
 using touchline::league::draw_purpose;

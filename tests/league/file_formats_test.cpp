@@ -1,9 +1,9 @@
 #define BOOST_TEST_DYN_LINK
-#include "league/files/column_names.hpp"
-#include "league/files/football_json.hpp"
-#include "league/files/football_txt.hpp"
-#include "league/files/match_lines.hpp"
+#include "league/files/formats/football_json.hpp"
+#include "league/files/formats/football_txt.hpp"
+#include "league/files/formats/match_lines.hpp"
 #include "league/files/season_reader.hpp"
+#include "league/files/tables/column_names.hpp"
 
 #include <boost/test/unit_test.hpp>
 

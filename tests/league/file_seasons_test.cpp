@@ -1,7 +1,7 @@
 // Which competition and season each match of a file belongs to, and which rows repeat a match.
 #define BOOST_TEST_DYN_LINK
-#include "league/files/season_naming.hpp"
 #include "league/files/season_reader.hpp"
+#include "league/files/seasons/season_naming.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "league/fixture_list.hpp"
+#include "league/rules/fixture_list.hpp"
 
 using namespace std::chrono_literals;
 using touchline::league::fixture;

@@ -3,13 +3,13 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "league/counter_draw.hpp"
-#include "league/exact_functions.hpp"
 #include "league/files/season_reader.hpp"
-#include "league/fixture_list.hpp"
 #include "league/forecast/evaluation.hpp"
 #include "league/forecast/forecaster.hpp"
 #include "league/forecast/match_odds.hpp"
+#include "league/rules/fixture_list.hpp"
+#include "league/simulation/counter_draw.hpp"
+#include "league/simulation/exact_functions.hpp"
 
 #include <algorithm>
 #include <cmath>

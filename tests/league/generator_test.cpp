@@ -12,7 +12,7 @@
 #include <unordered_set>
 #include <vector>
 
-#include "league/generator.hpp"
+#include "league/simulation/generator.hpp"
 
 using namespace std::chrono_literals;
 using namespace touchline::league;

@@ -1,5 +1,5 @@
 #define BOOST_TEST_DYN_LINK
-#include "league/located_json.hpp"
+#include "league/files/located_json.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "league/counter_draw.hpp"
-#include "league/fixture_list.hpp"
-#include "league/generator.hpp"
-#include "league/match_model.hpp"
+#include "league/rules/fixture_list.hpp"
+#include "league/simulation/counter_draw.hpp"
+#include "league/simulation/generator.hpp"
+#include "league/simulation/match_model.hpp"
 
 using namespace std::chrono_literals;
 using touchline::league::counter_draw;

@@ -1,8 +1,8 @@
 // From tables to matches: sheets, headings, columns, dates and times.
 #define BOOST_TEST_DYN_LINK
-#include "league/files/match_table.hpp"
+#include "league/files/tables/match_table.hpp"
 
-#include "league/file_text.hpp"
+#include "league/files/file_text.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 #define BOOST_TEST_DYN_LINK
 // Every season whose official table is known must come out equal to it: every column, in order.
-#include "league/season_file.hpp"
+#include "league/files/season_file.hpp"
 
 #include <boost/test/unit_test.hpp>
 

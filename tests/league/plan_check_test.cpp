@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "league/files/continued_season.hpp"
-#include "league/files/plan_check.hpp"
+#include "league/files/checks/continued_season.hpp"
+#include "league/files/checks/plan_check.hpp"
 
 #include <array>
 #include <chrono>

@@ -1,9 +1,9 @@
 #define BOOST_TEST_DYN_LINK
-#include "league/rules.hpp"
+#include "league/rules/rules.hpp"
 
 #include <boost/test/unit_test.hpp>
 
-#include "league/table.hpp"
+#include "league/rules/table.hpp"
 
 #include <string>
 #include <vector>

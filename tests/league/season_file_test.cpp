@@ -1,6 +1,6 @@
 #define BOOST_TEST_DYN_LINK
-#include "league/season_file.hpp"
-#include "league/team_names.hpp"
+#include "league/files/season_file.hpp"
+#include "league/names/team_names.hpp"
 
 #include <boost/test/unit_test.hpp>
 

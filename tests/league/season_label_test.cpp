@@ -1,5 +1,5 @@
 #define BOOST_TEST_DYN_LINK
-#include "league/season_label.hpp"
+#include "league/files/season_label.hpp"
 
 #include <boost/test/unit_test.hpp>
 

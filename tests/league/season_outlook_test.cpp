@@ -3,15 +3,15 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "league/counter_draw.hpp"
 #include "league/files/season_reader.hpp"
-#include "league/fixture_list.hpp"
 #include "league/forecast/forecaster.hpp"
 #include "league/forecast/goal_draws.hpp"
 #include "league/forecast/possible_places.hpp"
 #include "league/forecast/season_forecast.hpp"
-#include "league/generator.hpp"
-#include "league/scoreline_probabilities.hpp"
+#include "league/rules/fixture_list.hpp"
+#include "league/simulation/counter_draw.hpp"
+#include "league/simulation/generator.hpp"
+#include "league/simulation/scoreline_probabilities.hpp"
 
 #include <algorithm>
 #include <cmath>

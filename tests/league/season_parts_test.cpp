@@ -1,6 +1,6 @@
 // Which matches count: told by who plays whom, not by the name of a round alone.
 #define BOOST_TEST_DYN_LINK
-#include "league/files/season_parts.hpp"
+#include "league/files/seasons/season_parts.hpp"
 
 #include <boost/test/unit_test.hpp>
 

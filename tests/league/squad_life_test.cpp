@@ -11,7 +11,7 @@
 #include <unordered_set>
 #include <vector>
 
-#include "league/squad_life.hpp"
+#include "league/simulation/squad_life.hpp"
 
 using namespace std::chrono_literals;
 using namespace touchline::league;

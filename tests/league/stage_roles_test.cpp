@@ -1,6 +1,6 @@
 // Which stage each match belongs to, whether a competition is a cup, and how a caller changes that.
 #define BOOST_TEST_DYN_LINK
-#include "league/files/season_parts.hpp"
+#include "league/files/seasons/season_parts.hpp"
 
 #include <boost/test/unit_test.hpp>
 

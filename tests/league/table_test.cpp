@@ -1,5 +1,5 @@
 #define BOOST_TEST_DYN_LINK
-#include "league/table.hpp"
+#include "league/rules/table.hpp"
 
 #include <boost/test/unit_test.hpp>
 

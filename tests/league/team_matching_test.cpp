@@ -1,5 +1,5 @@
 #define BOOST_TEST_DYN_LINK
-#include "league/files/team_matching.hpp"
+#include "league/files/seasons/team_matching.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,5 +1,5 @@
 #define BOOST_TEST_DYN_LINK
-#include "league/team_names.hpp"
+#include "league/names/team_names.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 #define BOOST_TEST_DYN_LINK
+#include "league/files/formats/workbook.hpp"
 #include "league/files/season_reader.hpp"
-#include "league/files/workbook.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,7 +1,7 @@
 // Days, times and scores as people write them.
 #define BOOST_TEST_DYN_LINK
-#include "league/files/written_day.hpp"
-#include "league/files/written_score.hpp"
+#include "league/files/dates/written_day.hpp"
+#include "league/files/tables/written_score.hpp"
 
 #include <boost/test/unit_test.hpp>
 

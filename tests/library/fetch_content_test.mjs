@@ -11,7 +11,7 @@ after(() => rmSync(folder, { recursive: true, force: true }));
 
 const runtime = [
   'CMakeLists.txt', 'cmake', 'setup', 'text', 'include', 'messages/runtime', 'storage', 'actors/runtime',
-  'actors/identity', 'actors/operations', 'actors/subscriptions', 'nodes', 'web'
+  'actors/runtime/identity', 'actors/runtime/operations', 'actors/runtime/subscriptions', 'nodes', 'web'
 ];
 
 function copyRuntime(name) {
@@ -44,7 +44,7 @@ test('the build rejects a file of the runtime that includes the league', () => {
   const tree = copyRuntime('mixed');
   const check = () => attempt('cmake', ['-P', path.join(tree, 'cmake/runtime_boundary.cmake')]);
   assert.equal(check().status, 0, check().text);
-  writeFileSync(path.join(tree, 'nodes/cluster/table.cpp'), '#include "messages/teams.hpp"\n');
+  writeFileSync(path.join(tree, 'nodes/cluster/table.cpp'), '#include "messages/league/clubs/teams.hpp"\n');
   assert.notEqual(check().status, 0);
   assert.match(check().text, /nodes\/cluster\/table.cpp is part of the runtime[^]*messages\/teams.hpp/);
 });

@@ -2,7 +2,7 @@
 // sets.
 #pragma once
 
-#include "actors/mail_manager/mail_manager.hpp"
+#include "actors/league/mail_manager/mail_manager.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 #include "server/mail/mail_sender.hpp"

@@ -2,9 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "league/files/written_day.hpp"
-#include "league/short_year.hpp"
-#include "messages/match_rules.hpp"
+#include "league/files/dates/written_day.hpp"
+#include "league/names/short_year.hpp"
+#include "messages/league/matches/match_rules.hpp"
 
 #include <google/protobuf/util/json_util.h>
 #include <nlohmann/json.hpp>

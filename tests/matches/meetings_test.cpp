@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/fixture_manager/undo.hpp"
+#include "actors/league/fixture_manager/undo.hpp"
 #include "tests/matches/two_divisions.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 // A league's calendar and two divisions, with the messages between them under the test's control.
 #pragma once
 
-#include "actors/fixture_manager/stored_fixture_manager.hpp"
-#include "actors/season_calendar/season_calendar.hpp"
-#include "messages/match_rules.hpp"
+#include "actors/league/fixture_manager/stored_fixture_manager.hpp"
+#include "actors/league/season_calendar/season_calendar.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "messages/runtime/revision.hpp"
 #include "tests/actors/lone_context.hpp"
 

@@ -1,11 +1,11 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/pyramid.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/catalogue_document.hpp"
 #include "messages/runtime/codec.hpp"
-#include "messages/teams.hpp"
 
 #include <google/protobuf/descriptor.h>
 

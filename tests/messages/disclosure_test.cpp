@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/disclosure.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/privacy/disclosure.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
 
 #include <google/protobuf/text_format.h>
 

@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/privacy/shown_people.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/shown_people.hpp"
-#include "messages/tables.hpp"
-#include "messages/teams.hpp"
 #include "touchline/options.pb.h"
 
 #include <google/protobuf/descriptor.h>

@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/fixtures.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/permissions.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/teams.hpp"
-#include "messages/transfers.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>

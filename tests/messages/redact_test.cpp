@@ -1,10 +1,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/redact.hpp"
-#include "messages/teams.hpp"
 
 #include <google/protobuf/unknown_field_set.h>
 

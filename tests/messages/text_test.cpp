@@ -1,8 +1,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/text.hpp"
-#include "messages/teams.hpp"
 
 using namespace touchline;
 

@@ -2,11 +2,11 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/fixtures.hpp"
-#include "messages/match_desk.hpp"
-#include "messages/publication.hpp"
+#include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/matches/match_desk.hpp"
+#include "messages/league/privacy/publication.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/tables.hpp"
 #include "touchline/phrase.hpp"
 
 #include <google/protobuf/descriptor.h>

@@ -3,12 +3,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/identity/identity.pb.h"
-#include "actors/mail_manager/mail_manager.pb.h"
-#include "actors/pyramid/pyramid.pb.h"
+#include "actors/league/mail_manager/mail_manager.pb.h"
+#include "actors/league/pyramid/pyramid.pb.h"
+#include "actors/runtime/identity/identity.pb.h"
 #include "messages/runtime/operations.hpp"
 #include "nodes/access/embedded_access.hpp"
-#include "nodes/backup/entity_rebuild.hpp"
+#include "nodes/backup/restore/entity_rebuild.hpp"
 #include "nodes/tenants/tenant_download.hpp"
 #include "nodes/tenants/tenant_load.hpp"
 #include "nodes/tenants/tenant_locks.hpp"

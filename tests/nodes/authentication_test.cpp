@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/identity/identity.hpp"
+#include "actors/runtime/identity/identity.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "nodes/security/authentication.hpp"
 #include "tests/actors/test_node.hpp"

@@ -1,7 +1,7 @@
 // A small cluster as a configuration file has it.
 #pragma once
 
-#include "nodes/command_line/config_check.hpp"
+#include "nodes/command_line/setup/config_check.hpp"
 #include "tests/nodes/process.hpp"
 
 #include <stdexcept>

@@ -2,7 +2,7 @@
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/replicas/content_marks.hpp"
 #include "nodes/cluster/replicas/content_transfer.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 
 #include <boost/test/unit_test.hpp>
 

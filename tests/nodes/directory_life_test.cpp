@@ -1,6 +1,6 @@
 // Which data directory is the one that the others know, without a node.
 #include "nodes/cluster/membership/directory_life.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -2,7 +2,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/client.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "nodes/access/embedded_node.hpp"
 #include "nodes/cluster/peers/connector.hpp"
 #include "nodes/security/node_door.hpp"

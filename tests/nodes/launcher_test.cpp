@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "nodes/command_line/launcher.hpp"
+#include "nodes/command_line/serving/launcher.hpp"
 #include "tests/eventually.hpp"
 #include "tests/nodes/process.hpp"
 

@@ -52,7 +52,7 @@ const std::map<std::string, std::set<std::string>> may_know{
 
 struct source {
   fs::path path;
-  std::vector<std::string> own;     // "league/table.hpp"
+  std::vector<std::string> own;     // "league/rules/table.hpp"
   std::vector<std::string> foreign; // <caf/actor.hpp>, without its brackets
 
   std::string room() const { return path.begin()->string(); }
@@ -201,7 +201,7 @@ BOOST_AUTO_TEST_CASE(decisions_know_no_clock_and_no_chance) {
   const std::set<std::string> forbidden{"<random>",     "<ctime>", "system_clock",
                                         "steady_clock", "rand(",   "clock()"};
   const auto files = context_files();
-  BOOST_TEST(std::ranges::count(files, "actors/match_desk/match_desk.cpp") == 1);
+  BOOST_TEST(std::ranges::count(files, "actors/league/match_desk/match_desk.cpp") == 1);
   for (const auto& file : files) {
     std::ifstream in{project / file};
     for (std::string line; std::getline(in, line);)

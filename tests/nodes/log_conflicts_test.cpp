@@ -1,6 +1,6 @@
 // What a node concludes from the log histories of others, without a cluster.
 #include "nodes/cluster/replicas/log_conflicts.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/league/competitions/seasons.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "messages/seasons.hpp"
 #include "server/history/known_seasons.hpp"
 #include "server/history/minute_book.hpp"
 #include "tests/actors/test_node.hpp"

@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
+#include "messages/league/clubs/sponsors.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "messages/sponsors.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/admin/operator_questions.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"

@@ -2,7 +2,7 @@
 #include "nodes/cluster/peers/peer_actor.hpp"
 
 #include "actors/runtime/local_messages.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "nodes/cluster/peers/network.hpp"
 
 #include <boost/test/unit_test.hpp>

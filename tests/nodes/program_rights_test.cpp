@@ -2,9 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/operations.hpp"
-#include "messages/teams.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/peers/program_rights.hpp"

@@ -1,7 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/values.hpp"
+#include "messages/league/values.hpp"
 #include "server/simulation/pyramid_model.hpp"
 #include "tests/nodes/pyramid_file.hpp"
 

@@ -3,7 +3,7 @@
 
 #include "messages/runtime/record.pb.h"
 #include "nodes/records/reading_check.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 
 #include <array>
 

@@ -3,7 +3,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "nodes/access/remote_store.hpp"
 #include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/cluster/admin/store_query.hpp"

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/cluster/replicas/replica_state.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 
 namespace {
 

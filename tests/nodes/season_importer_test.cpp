@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/season_rules.hpp"
-#include "messages/calendars.hpp"
+#include "actors/league/season_rules.hpp"
+#include "messages/league/matches/calendars.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "server/exports/league_csv.hpp"
 #include "server/exports/league_icalendar.hpp"

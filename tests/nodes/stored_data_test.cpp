@@ -3,8 +3,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "storage/lmdb_store.hpp"
-#include "storage/page_check.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
+#include "storage/lmdb/page_check.hpp"
 #include "tests/cluster/recording_client.hpp"
 #include "tests/cluster/test_network.hpp"
 

@@ -1,7 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/tables.hpp"
+#include "messages/league/competitions/tables.hpp"
 #include "server/seasons/table_format.hpp"
 
 using namespace touchline;

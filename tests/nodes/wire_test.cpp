@@ -4,7 +4,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/runtime.hpp"
-#include "messages/fixtures.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/cluster/peers/wire.hpp"

@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/mail_manager/mail_limits.hpp"
-#include "actors/retention/retention.hpp"
+#include "actors/league/mail_manager/mail_limits.hpp"
+#include "actors/league/retention/retention.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"

@@ -1,8 +1,8 @@
 #include "tests/properties/command_messages.hpp"
 
-#include "messages/sponsors.hpp"
-#include "messages/transfers.hpp"
-#include "messages/values.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/values.hpp"
 #include "tests/actors/player_change.hpp"
 
 namespace touchline::testing {

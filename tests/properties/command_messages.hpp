@@ -1,8 +1,8 @@
 // The commands of a script as messages of the catalogue.
 #pragma once
 
-#include "messages/fixtures.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "tests/properties/league_model.hpp"
 
 #include <memory>

@@ -1,8 +1,8 @@
 #include "tests/properties/played_league.hpp"
 
-#include "messages/sponsors.hpp"
-#include "messages/tables.hpp"
-#include "messages/transfers.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/transfers.hpp"
+#include "messages/league/competitions/tables.hpp"
 #include "server/history/audit.hpp"
 #include "tests/properties/stored_streams.hpp"
 

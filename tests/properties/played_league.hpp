@@ -1,9 +1,9 @@
 // A league that a script is played on: a real node, and the model that says what it must be.
 #pragma once
 
-#include "messages/fixtures.hpp"
-#include "messages/teams.hpp"
-#include "messages/values.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "tests/properties/command_messages.hpp"
 #include "tests/properties/league_node.hpp"
 

@@ -1,11 +1,11 @@
 // Who plays where after a season, whatever the tables: every tier keeps its size, no team is lost
 // or in two leagues.
-#include "actors/pyramid/pyramid.hpp"
-#include "actors/pyramid/pyramid_plan.hpp"
-#include "messages/fixtures.hpp"
-#include "messages/seasons.hpp"
-#include "messages/sponsors.hpp"
-#include "messages/teams.hpp"
+#include "actors/league/pyramid/pyramid.hpp"
+#include "actors/league/pyramid/pyramid_plan.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/seasons.hpp"
+#include "messages/league/matches/fixtures.hpp"
 #include "tests/properties/property_test.hpp"
 
 #include <map>

@@ -3,7 +3,7 @@
 // undone. Whatever is decided, table, statistics, relegation and money are what a plain model says.
 #include "tests/properties/property_test.hpp"
 
-#include "actors/sponsor_manager/sponsor_manager.hpp"
+#include "actors/league/sponsor_manager/sponsor_manager.hpp"
 #include "tests/actors/played_season.hpp"
 #include "tests/properties/season_model.hpp"
 

@@ -1,8 +1,8 @@
 // What sponsors pay, whatever their deals: all of it, to somebody, once.
-#include "messages/sponsors.hpp"
+#include "messages/league/clubs/sponsors.hpp"
 #include "tests/properties/property_test.hpp"
 
-#include "actors/sponsor_manager/sponsor_manager.hpp"
+#include "actors/league/sponsor_manager/sponsor_manager.hpp"
 
 #include <map>
 

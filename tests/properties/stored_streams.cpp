@@ -1,6 +1,6 @@
 #include "tests/properties/stored_streams.hpp"
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/header.hpp"

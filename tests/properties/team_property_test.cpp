@@ -1,12 +1,12 @@
 // A team on its own, whatever it is asked in whatever order: its ledger adds up, nobody is doubled,
 // and a transfer that is cancelled leaves nothing behind.
-#include "messages/sponsors.hpp"
-#include "messages/teams.hpp"
-#include "messages/values.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/values.hpp"
 #include "tests/properties/property_test.hpp"
 
-#include "actors/team_manager/ledger.hpp"
-#include "actors/team_manager/squad.hpp"
+#include "actors/league/team_manager/ledger.hpp"
+#include "actors/league/team_manager/squad.hpp"
 #include "tests/actors/squad_messages.hpp"
 
 #include <ostream>

@@ -2,8 +2,8 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/local_messages.hpp"
-#include "messages/forecasts.hpp"
-#include "messages/teams.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/forecasts.hpp"
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/cluster/peers/peer_actor.hpp"
 #include "nodes/cluster/peers/wire_origin.hpp"

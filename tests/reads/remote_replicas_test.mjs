@@ -10,7 +10,7 @@ const partitionCount = 6n;
 const keys = Array.from({ length: 200 }, (_, i) => `league-${i}`);
 let partitions;
 
-/** As `partition_of` in actors/runtime/placement.hpp. */
+/** As `partition_of` in actors/runtime/partitions/placement.hpp. */
 function partitionOf(address) {
   let hash = 14695981039346656037n;
   for (const byte of Buffer.from(address)) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 1099511628211n);

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/pyramid/league_description.hpp"
+#include "actors/league/pyramid/league_description.hpp"
 #include "tests/actors/small_pyramid.hpp"
 #include "tests/rollover/league_world.hpp"
 

@@ -2,12 +2,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/fixture_manager/season_room.hpp"
-#include "actors/league_values.hpp"
-#include "actors/pyramid/rollover_plan.hpp"
-#include "actors/team_manager/entered_cups.hpp"
-#include "actors/team_manager/team_index.hpp"
-#include "actors/team_manager/team_manager.hpp"
+#include "actors/league/fixture_manager/season_room.hpp"
+#include "actors/league/league_values.hpp"
+#include "actors/league/pyramid/rollover_plan.hpp"
+#include "actors/league/team_manager/entered_cups.hpp"
+#include "actors/league/team_manager/team_index.hpp"
+#include "actors/league/team_manager/team_manager.hpp"
 #include "storage/limits.hpp"
 #include "tests/actors/lone_context.hpp"
 #include "tests/rollover/league_world.hpp"

@@ -3,8 +3,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/clubs.hpp"
-#include "messages/pyramid.hpp"
+#include "messages/league/clubs/clubs.hpp"
+#include "messages/league/pyramid.hpp"
 #include "tests/rollover/league_world.hpp"
 
 #include <set>

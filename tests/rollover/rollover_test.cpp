@@ -2,10 +2,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/clubs.hpp"
-#include "messages/match_desk.hpp"
-#include "messages/match_sheets.hpp"
-#include "messages/sponsors.hpp"
+#include "messages/league/clubs/clubs.hpp"
+#include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/matches/match_desk.hpp"
+#include "messages/league/matches/match_sheets.hpp"
 #include "tests/rollover/league_world.hpp"
 
 using namespace touchline;

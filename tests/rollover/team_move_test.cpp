@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/clubs.hpp"
+#include "messages/league/clubs/clubs.hpp"
 #include "tests/rollover/league_world.hpp"
 
 using namespace touchline;

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/season_calendar/calendar_check.hpp"
+#include "actors/league/season_calendar/calendar_check.hpp"
 #include "server/seasons/calendar_proposal.hpp"
 #include "tests/scheduling/made_up_leagues.hpp"
 

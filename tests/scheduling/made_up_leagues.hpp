@@ -3,7 +3,7 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include "league/counter_draw.hpp"
+#include "league/simulation/counter_draw.hpp"
 #include "league/timetable/spoken_dates.hpp"
 #include "server/seasons/planned_league.hpp"
 #include "server/seasons/schedule_draft.hpp"

@@ -11,7 +11,7 @@
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/help.hpp"
 #include "nodes/shell/history_file.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 #include "typed_messages.hpp"
 
 #include <cstdlib>

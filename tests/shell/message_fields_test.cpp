@@ -1,10 +1,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/fixtures.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/league/values.hpp"
 #include "messages/runtime/accounts.hpp"
-#include "messages/teams.hpp"
-#include "messages/values.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/shell/words.hpp"
 #include "server/shell/message_examples.hpp"

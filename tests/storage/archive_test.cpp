@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "storage/archive_layout.hpp"
-#include "storage/record_facts.hpp"
+#include "storage/archive/archive_layout.hpp"
+#include "storage/streams/record_facts.hpp"
 #include "tests/storage/archived_records.hpp"
 #include "tests/storage/subjects.hpp"
 

@@ -1,7 +1,7 @@
 // Records with the fields that storage reads, and passes of archiving over them.
 #pragma once
 
-#include "storage/record_facts.hpp"
+#include "storage/streams/record_facts.hpp"
 #include "storage/varint.hpp"
 #include "tests/storage/fixtures.hpp"
 

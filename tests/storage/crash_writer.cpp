@@ -1,7 +1,7 @@
 // Writes until it is killed. Each batch that became durable is acknowledged on standard output, one
 // line "STREAM POSITION" each, only after the writer said so. With a second argument: entries of
 // the logs of groups, durable by the journal.
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 #include "storage/writer.hpp"
 
 #include <unistd.h>

@@ -1,7 +1,7 @@
 // What the storage suites share: a folder of their own, and stores in it.
 #pragma once
 
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 #include "tests/temporary_folder.hpp"
 
 #include <boost/test/unit_test.hpp>

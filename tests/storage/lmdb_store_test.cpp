@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "storage/lmdb_store.hpp"
-#include "storage/page_check.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
+#include "storage/lmdb/page_check.hpp"
 #include "tests/storage/fixtures.hpp"
 
 #include <map>

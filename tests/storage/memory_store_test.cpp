@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "storage/memory_store.hpp"
-#include "storage/overlaid_store.hpp"
+#include "storage/streams/memory_store.hpp"
+#include "storage/streams/overlaid_store.hpp"
 #include "tests/storage/fixtures.hpp"
 
 #include <memory>

@@ -2,9 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "storage/encryption/value_cipher.hpp"
 #include "storage/layout.hpp"
-#include "storage/lmdb_store.hpp"
-#include "storage/value_cipher.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 #include "tests/storage/fixtures.hpp"
 
 #include <fcntl.h>

@@ -3,7 +3,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "storage/redo_journal.hpp"
+#include "storage/journal/redo_journal.hpp"
 #include "tests/storage/fixtures.hpp"
 
 #include <fstream>

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "storage/page_check.hpp"
+#include "storage/lmdb/page_check.hpp"
 #include "storage/writer.hpp"
 #include "tests/loop_disk.hpp"
 #include "tests/small_disk.hpp"

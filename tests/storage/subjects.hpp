@@ -1,7 +1,7 @@
 // The stores that must behave alike, for cases that run with each of them.
 #pragma once
 
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 #include "tests/storage/fixtures.hpp"
 
 #include <memory>

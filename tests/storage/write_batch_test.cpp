@@ -2,8 +2,8 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "storage/batch_sequence.hpp"
-#include "storage/memory_store.hpp"
+#include "storage/journal/batch_sequence.hpp"
+#include "storage/streams/memory_store.hpp"
 #include "tests/storage/fixtures.hpp"
 
 #include <random>

@@ -2,7 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "storage/memory_store.hpp"
+#include "storage/streams/memory_store.hpp"
 #include "storage/writer.hpp"
 #include "tests/storage/fixtures.hpp"
 

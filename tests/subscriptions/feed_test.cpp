@@ -2,9 +2,9 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/deletion.hpp"
-#include "messages/teams.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/front/subscriptions/subscription_events.hpp"

@@ -2,11 +2,11 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/old_records.hpp"
-#include "actors/season_rules.hpp"
+#include "actors/league/old_records.hpp"
+#include "actors/league/season_rules.hpp"
 #include "league/forecast/possible_places.hpp"
 #include "league/forecast/season_forecast.hpp"
-#include "league/table.hpp"
+#include "league/rules/table.hpp"
 #include "server/exports/positions.hpp"
 #include "server/forecasts/forecast_material.hpp"
 #include "server/seasons/table_format.hpp"

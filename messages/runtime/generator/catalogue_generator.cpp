@@ -69,7 +69,7 @@ std::string class_of(const Descriptor& type) {
   return name;
 }
 
-/// "messages/teams" of "messages/teams.proto".
+/// "messages/league/clubs/teams" of "messages/league/clubs/teams.proto".
 std::string stem_of(const FileDescriptor& file) {
   return file.name().substr(0, file.name().rfind('.'));
 }

@@ -1,7 +1,7 @@
 #include "nodes/cluster/admin/node_compaction.hpp"
 
-#include "actors/runtime/archive_messages.hpp"
-#include "storage/compactor.hpp"
+#include "actors/runtime/partitions/archive_messages.hpp"
+#include "storage/lmdb/compactor.hpp"
 
 #include <utility>
 

@@ -3,7 +3,7 @@
 // before.
 #pragma once
 
-#include "actors/runtime/inspection.hpp"
+#include "actors/runtime/partitions/inspection.hpp"
 #include "nodes/cluster/admin/node_compaction.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/cluster/node_environment.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/cluster/admin/operator_desk.hpp"
 
-#include "actors/operations/operations.hpp"
+#include "actors/runtime/operations/operations.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"

@@ -1,7 +1,7 @@
 #include "nodes/cluster/admin/operator_questions.hpp"
 
-#include "actors/runtime/placement.hpp"
-#include "actors/subscriptions/replacements.hpp"
+#include "actors/runtime/partitions/placement.hpp"
+#include "actors/runtime/subscriptions/replacements.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/catalogue.hpp"

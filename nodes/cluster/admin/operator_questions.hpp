@@ -2,7 +2,7 @@
 // on nothing but its arguments.
 #pragma once
 
-#include "actors/runtime/inspection.hpp"
+#include "actors/runtime/partitions/inspection.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "storage/store.hpp"
 

@@ -1,10 +1,10 @@
 #include "nodes/cluster/admin/query_answer.hpp"
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/admin/store_query.hpp"
-#include "storage/survey_flows.hpp"
+#include "storage/streams/survey_flows.hpp"
 
 #include <algorithm>
 #include <limits>

@@ -2,8 +2,8 @@
 
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/cluster/membership/directory_rows.hpp"
-#include "storage/record_facts.hpp"
 #include "storage/store.hpp"
+#include "storage/streams/record_facts.hpp"
 #include "storage/writer.hpp"
 
 #include <fmt/format.h>

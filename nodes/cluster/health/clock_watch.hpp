@@ -1,7 +1,7 @@
 // Connects a node's clock to its data directory, its peers and its operator.
 #pragma once
 
-#include "actors/runtime/node_clock.hpp"
+#include "actors/runtime/time/node_clock.hpp"
 #include "storage/error.hpp"
 
 #include <cstddef>

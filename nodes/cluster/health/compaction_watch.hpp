@@ -1,7 +1,7 @@
 // Starts a node's automatic compactions, logs how they end, and keeps their metrics.
 #pragma once
 
-#include "storage/compactor.hpp"
+#include "storage/lmdb/compactor.hpp"
 
 #include <caf/fwd.hpp>
 

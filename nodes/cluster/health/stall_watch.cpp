@@ -1,6 +1,6 @@
 #include "nodes/cluster/health/stall_watch.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 
 #include <spdlog/spdlog.h>
 

@@ -1,6 +1,6 @@
 #include "nodes/cluster/membership/directory_life.hpp"
 
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "nodes/cluster/replicas/log_reach.hpp"
 
 #include <algorithm>

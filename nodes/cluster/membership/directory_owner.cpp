@@ -1,13 +1,13 @@
 #include "nodes/cluster/membership/directory_owner.hpp"
 
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/application_name.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "nodes/telemetry/program_version.hpp"
-#include "storage/directory_key.hpp"
+#include "storage/encryption/directory_key.hpp"
 
 #include <charconv>
 #include <string>

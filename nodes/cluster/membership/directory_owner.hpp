@@ -2,7 +2,7 @@
 // program must neither read nor change another one's directory, or one of a newer revision.
 #pragma once
 
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 
 #include <cstdint>
 #include <filesystem>

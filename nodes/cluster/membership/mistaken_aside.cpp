@@ -2,9 +2,9 @@
 
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "storage/data_directory.hpp"
-#include "storage/lmdb_store.hpp"
-#include "storage/page_check.hpp"
-#include "storage/redo_journal.hpp"
+#include "storage/journal/redo_journal.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
+#include "storage/lmdb/page_check.hpp"
 
 #include <spdlog/spdlog.h>
 

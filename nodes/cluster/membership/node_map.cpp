@@ -2,7 +2,7 @@
 #include "nodes/cluster/membership/node_actor.hpp"
 
 #include "messages/runtime/revision.hpp"
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"

@@ -2,7 +2,7 @@
 // and whom to ask.
 #pragma once
 
-#include "actors/runtime/router.hpp"
+#include "actors/runtime/partitions/router.hpp"
 #include "nodes/cluster/membership/node_actor.hpp"
 
 #include <caf/event_based_actor.hpp>

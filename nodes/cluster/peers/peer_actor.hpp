@@ -7,8 +7,8 @@
 // they take, and answers as they do.
 #pragma once
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/router.hpp"
+#include "actors/runtime/partitions/router.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/cluster/peers/far_ends.hpp"
 #include "nodes/cluster/peers/passed_commands.hpp"

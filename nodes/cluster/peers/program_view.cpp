@@ -1,6 +1,6 @@
 #include "nodes/cluster/peers/program_view.hpp"
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/record.pb.h"
 #include "messages/runtime/redact.hpp"
 

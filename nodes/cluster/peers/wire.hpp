@@ -2,7 +2,7 @@
 // Type ids and shapes are the protocol: what is here may be added to, never changed.
 #pragma once
 
-#include "actors/runtime/partition_actor.hpp"
+#include "actors/runtime/partitions/partition_actor.hpp"
 #include "messages/runtime/header.hpp"
 
 #include <caf/actor.hpp>

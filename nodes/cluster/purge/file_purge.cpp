@@ -1,6 +1,6 @@
 #include "nodes/cluster/purge/file_purge.hpp"
 
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "storage/data_directory.hpp"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "messages/runtime/error.hpp"
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 
 #include <tl/expected.hpp>
 

@@ -1,6 +1,6 @@
 #include "nodes/cluster/reads/entity_copies.hpp"
 
-#include "actors/runtime/command_check.hpp"
+#include "actors/runtime/entities/command_check.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 

@@ -1,8 +1,8 @@
 // Read-only copies of entities, built from a node's own store and kept up to date with it.
 #pragma once
 
-#include "actors/runtime/entity.hpp"
-#include "actors/runtime/read_cache.hpp"
+#include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/entities/read_cache.hpp"
 #include "actors/runtime/recent_table.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/records/stream_follower.hpp"

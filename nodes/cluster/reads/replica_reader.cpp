@@ -1,7 +1,7 @@
 #include "nodes/cluster/reads/replica_reader.hpp"
 
-#include "actors/runtime/placement.hpp"
-#include "actors/runtime/tenant_loader.hpp"
+#include "actors/runtime/entities/tenant_loader.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/cluster/replicas/content_transfer.hpp"
 
-#include "actors/runtime/storage_refusal.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 
 #include <algorithm>

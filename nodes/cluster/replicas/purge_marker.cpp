@@ -1,6 +1,6 @@
 #include "nodes/cluster/replicas/purge_marker.hpp"
 
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 
 #include <string>

@@ -2,8 +2,8 @@
 
 #include "actors/runtime/end_of_turn.hpp"
 #include "actors/runtime/local_messages.hpp"
-#include "actors/runtime/storage_refusal.hpp"
-#include "actors/runtime/timer_queue.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+#include "actors/runtime/time/timer_queue.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/replicas/removed_replica.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"

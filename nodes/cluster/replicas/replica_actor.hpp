@@ -7,8 +7,8 @@
 // there.
 #pragma once
 
-#include "actors/runtime/clock.hpp"
 #include "actors/runtime/runtime.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/cluster/replicas/content_marks.hpp"
 #include "nodes/cluster/replicas/content_transfer.hpp"
 #include "nodes/cluster/replicas/lag_watch.hpp"

@@ -1,7 +1,7 @@
 // replica_actor: removes old entries from the log, so that their space can be freed.
 #include "nodes/cluster/replicas/replica_actor.hpp"
 
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 
 #include <algorithm>
 #include <utility>

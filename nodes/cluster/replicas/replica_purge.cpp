@@ -1,8 +1,8 @@
 // replica_actor: cuts the log past the marker of a purge. See docs/adr/0073-purging.md.
 #include "nodes/cluster/replicas/replica_actor.hpp"
 
-#include "actors/runtime/placement.hpp"
-#include "storage/lmdb_store.hpp"
+#include "actors/runtime/partitions/placement.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 
 #include <algorithm>
 #include <utility>

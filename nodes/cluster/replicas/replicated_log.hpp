@@ -2,7 +2,7 @@
 // replica's writes back to it.
 #pragma once
 
-#include "actors/runtime/commit_log.hpp"
+#include "actors/runtime/partitions/commit_log.hpp"
 #include "nodes/cluster/replicas/proposal_group.hpp"
 #include "nodes/cluster/replicas/replica_options.hpp"
 #include "storage/writer.hpp"

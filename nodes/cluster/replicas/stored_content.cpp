@@ -1,7 +1,7 @@
 #include "nodes/cluster/replicas/stored_content.hpp"
 
 #include "nodes/cluster/replicas/replica_state.hpp"
-#include "storage/overlaid_store.hpp"
+#include "storage/streams/overlaid_store.hpp"
 
 #include <utility>
 #include <vector>

@@ -1,7 +1,7 @@
 // What the data directory of a node holds of the league, read while the node does not run.
 #pragma once
 
-#include "storage/lmdb_store.hpp"
+#include "storage/lmdb/lmdb_store.hpp"
 
 #include <tl/expected.hpp>
 

@@ -1,6 +1,6 @@
 #include "nodes/front/accounts/account_index.hpp"
 
-#include "actors/identity/identity.hpp"
+#include "actors/runtime/identity/identity.hpp"
 #include "messages/runtime/account_name.hpp"
 
 #include <algorithm>

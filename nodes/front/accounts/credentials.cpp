@@ -1,6 +1,6 @@
 #include "nodes/front/accounts/credentials.hpp"
 
-#include "actors/identity/identity.hpp"
+#include "actors/runtime/identity/identity.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/message_body.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/front/accounts/email_directory.hpp"
 
-#include "actors/identity/email_index.hpp"
+#include "actors/runtime/identity/email_index.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "nodes/front/accounts/account_list.hpp"
 #include "nodes/front/client/written_records.hpp"

@@ -1,4 +1,4 @@
-// Finds the accounts that have an email address, through the index in actors/identity/.
+// Finds the accounts that have an email address, through the index in actors/runtime/identity/.
 #pragma once
 
 #include "nodes/front/dispatch/gateway.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/front/accounts/gatekeeper.hpp"
 
-#include "actors/identity/identity.hpp"
+#include "actors/runtime/identity/identity.hpp"
 
 #include <algorithm>
 #include <cctype>

@@ -1,6 +1,6 @@
 #include "nodes/front/client/guarded_client.hpp"
 
-#include "actors/runtime/side_reads.hpp"
+#include "actors/runtime/entities/side_reads.hpp"
 
 namespace touchline::front {
 

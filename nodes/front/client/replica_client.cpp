@@ -1,6 +1,6 @@
 #include "nodes/front/client/replica_client.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/error.hpp"
 #include "nodes/cluster/reads/replica_reads.hpp"
 

@@ -1,8 +1,8 @@
 #include "nodes/front/client/written_records.hpp"
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/inspection.hpp"
 #include "actors/runtime/local_messages.hpp"
+#include "actors/runtime/partitions/inspection.hpp"
+#include "actors/runtime/time/clock.hpp"
 
 #include <caf/scoped_actor.hpp>
 

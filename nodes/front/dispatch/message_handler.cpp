@@ -1,6 +1,6 @@
 #include "nodes/front/dispatch/message_handler.hpp"
 
-#include "actors/runtime/command_check.hpp"
+#include "actors/runtime/entities/command_check.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/permissions.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/front/events/event_hub.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/subscriptions/shown_positions.hpp"
 

@@ -1,7 +1,7 @@
 #include "nodes/front/models/model_keeper.hpp"
 
-#include "actors/runtime/clock.hpp"
-#include "actors/runtime/redaction_editor.hpp"
+#include "actors/runtime/entities/redaction_editor.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/cluster/admin/operator_questions.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/front/models/read_model.hpp"
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/records/state_replay.hpp"

@@ -4,7 +4,7 @@
 // the same time, and the same delays after repeated failures.
 #include "nodes/front/routes/built_in_routes.hpp"
 
-#include "actors/identity/email_index.hpp"
+#include "actors/runtime/identity/email_index.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/accounts/email_directory.hpp"

@@ -1,7 +1,7 @@
 #include "nodes/front/subscriptions/subscription_events.hpp"
 
-#include "actors/subscriptions/feed.hpp"
-#include "actors/subscriptions/replacements.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/replacements.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/subscriptions/subscription_requests.hpp"

@@ -1,7 +1,7 @@
 #include "nodes/front/subscriptions/subscription_requests.hpp"
 
-#include "actors/subscriptions/feed.hpp"
-#include "actors/subscriptions/subscription_list.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/subscription_list.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/api/json_schema.hpp"

@@ -1,7 +1,7 @@
 #include "nodes/front/webhooks/webhook_batch.hpp"
 
-#include "actors/subscriptions/feed.hpp"
-#include "actors/subscriptions/webhook_rules.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/webhook_rules.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/webhooks.hpp"
 #include "nodes/front/webhooks/webhook_connection.hpp"

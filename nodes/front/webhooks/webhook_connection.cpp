@@ -1,6 +1,6 @@
 #include "nodes/front/webhooks/webhook_connection.hpp"
 
-#include "actors/subscriptions/webhook_rules.hpp"
+#include "actors/runtime/subscriptions/webhook_rules.hpp"
 #include "nodes/front/webhooks/webhook_signature.hpp"
 
 #include <curl/curl.h>

@@ -1,7 +1,7 @@
 // Posts signed events to a webhook's receiver.
 #pragma once
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "nodes/front/subscriptions/subscription_events.hpp"
 #include "nodes/front/webhooks/webhook_options.hpp"
 

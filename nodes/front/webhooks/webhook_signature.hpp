@@ -1,7 +1,7 @@
 // Secrets and signatures as Standard Webhooks 1.0.0 specifies them.
 #pragma once
 
-#include "actors/runtime/clock.hpp"
+#include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/subscriptions.hpp"
 
 #include <cstdint>

@@ -1,8 +1,8 @@
 #include "nodes/front/webhooks/webhook_watch.hpp"
 
-#include "actors/subscriptions/feed.hpp"
-#include "actors/subscriptions/subscription_list.hpp"
-#include "actors/subscriptions/webhook_rules.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
+#include "actors/runtime/subscriptions/subscription_list.hpp"
+#include "actors/runtime/subscriptions/webhook_rules.hpp"
 #include "nodes/subscriptions/stored_feed.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 

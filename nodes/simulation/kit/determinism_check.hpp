@@ -2,7 +2,7 @@
 // system's clocks shifted, at once and again at the end of the test.
 #pragma once
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 
 #include <functional>
 #include <map>

@@ -1,7 +1,7 @@
 #include "nodes/simulation/kit/test_cluster.hpp"
 
 #include "actors/runtime/client.hpp"
-#include "actors/runtime/placement.hpp"
+#include "actors/runtime/partitions/placement.hpp"
 #include "nodes/simulation/simulation_run.hpp"
 
 #include <fmt/format.h>

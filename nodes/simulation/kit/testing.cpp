@@ -1,6 +1,6 @@
 #include "touchline/testing.hpp"
 
-#include "actors/runtime/record_parts.hpp"
+#include "actors/runtime/entities/record_parts.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/simulation/kit/test_cluster.hpp"

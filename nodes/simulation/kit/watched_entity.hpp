@@ -1,7 +1,7 @@
 // Wraps the application's entities, so that the test kit sees every decision.
 #pragma once
 
-#include "actors/runtime/entity.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "nodes/simulation/kit/current_request.hpp"
 #include "nodes/simulation/kit/determinism_check.hpp"
 

@@ -1,0 +1,151 @@
+#include "actors/league/club_manager/club_manager.hpp"
+
+#include "actors/league/team_groups.hpp"
+#include "messages/league/pyramid.hpp"
+#include "messages/runtime/account_name.hpp"
+
+#include <unordered_set>
+
+namespace touchline::actors {
+
+namespace {
+
+using event = ClubManagerEvent;
+using clubs = team_groups<Club, &Club::club, event>;
+
+clubs clubs_of(const ClubManagerState& present) {
+  return {present.clubs(), "club"};
+}
+
+void change_list(text_list& list, const text_list& removed, const text_list& added) {
+  remove_all(list, removed);
+  for (const auto& x : added)
+    if (std::ranges::count(list, x) == 0)
+      *list.Add() = x;
+}
+
+phrase too_many_officials() {
+  return phrase("club.too-many-officials", "A club can have at most {limit} officials.",
+                {{"limit", max_club_officials}});
+}
+
+std::optional<phrase> check_officials(const ClubUpdate& message, const Club& changed) {
+  for (const auto& account : message.add_officials())
+    if (check_account(account) || tenant_of_account(account) != message.pyramid())
+      return phrase("club.foreign-account",
+                    "The account \"{account}\" does not belong to this league.",
+                    {{"account", excerpt(account)}});
+  if (changed.officials_size() > max_club_officials)
+    return too_many_officials();
+  return std::nullopt;
+}
+
+/// Tells new officials their club's teams, and all of its officials when those have changed.
+decided<event> tell_officials(const ClubManagerState& present, const std::string& pyramid,
+                              decided<event> made) {
+  if (!made)
+    return made;
+  for (const auto& change : made->events) {
+    const auto& club = change.saved();
+    const auto at = std::ranges::find(present.clubs(), club.club(), &Club::club);
+    const auto& before = at == present.clubs().end() ? Club::default_instance() : *at;
+    const auto has_same_teams = std::ranges::equal(before.teams(), club.teams());
+    for (const auto& account : club.officials()) {
+      if (has_same_teams && std::ranges::count(before.officials(), account) > 0)
+        continue;
+      InfoClubTeams info;
+      info.set_pyramid(pyramid);
+      info.set_account(account);
+      info.set_club_name(club.name());
+      *info.mutable_teams() = club.teams();
+      made->send(std::move(info));
+    }
+  }
+  return made;
+}
+
+} // namespace
+
+decided<event> club_manager::decide(const state& present, const ClubCreate& message,
+                                    const header&) {
+  const auto key = clubs_of(present).new_key(message.club(), message.name(), max_clubs);
+  if (!key)
+    return tl::unexpected{key.error()};
+  Club club;
+  club.set_club(*key);
+  club.set_name(message.name());
+  *club.mutable_teams() = message.teams();
+  club.set_revision(present.removed_revision());
+  return tell_officials(present, message.pyramid(), clubs_of(present).save(std::move(club)));
+}
+
+decided<event> club_manager::decide(const state& present, const ClubUpdate& message,
+                                    const header&) {
+  auto club = clubs_of(present).find(message.club(), message);
+  if (!club)
+    return tl::unexpected{club.error()};
+  for (const auto* ids : {&message.add_teams(), &message.remove_teams()})
+    if (auto wrong = check_team_ids(*ids))
+      return refuse(INVALID_ARGUMENT, *wrong);
+  if (!message.name().empty())
+    club->set_name(message.name());
+  change_list(*club->mutable_teams(), message.remove_teams(), message.add_teams());
+  if (message.add_officials_size() > max_club_officials)
+    return refuse(INVALID_ARGUMENT, too_many_officials());
+  change_list(*club->mutable_officials(), message.remove_officials(), message.add_officials());
+  if (auto wrong = check_officials(message, *club))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  return tell_officials(present, message.pyramid(), clubs_of(present).save(std::move(*club)));
+}
+
+decided<event> club_manager::decide(const state& present, const ClubRemove& message,
+                                    const header&) {
+  return clubs_of(present).find(message.club(), message).and_then(clubs::remove);
+}
+
+decided<event> club_manager::decide(const state& present, const ClubList& message, const header&) {
+  const std::unordered_set<std::string_view> teams{message.teams().begin(), message.teams().end()};
+  Clubs reply;
+  for (const auto& x : present.clubs())
+    if (teams.empty()
+        || std::ranges::any_of(x.teams(), [&teams](const auto& id) { return teams.contains(id); }))
+      *reply.add_clubs() = x;
+  return decision<event>{}.answer_with(reply);
+}
+
+decided<event> club_manager::decide(const state& present, const InfoTeamCarried& message,
+                                    const header&) {
+  return tell_officials(
+    present, message.pyramid(),
+    clubs_of(present).rename_team(team_id(message.pyramid(), message.league(), message.team()),
+                                  message.to_team()));
+}
+
+decided<event> club_manager::decide(const state& present, const InfoAccountDeleted& message,
+                                    const header&) {
+  decision<event> result;
+  for (const auto& club : present.clubs()) {
+    if (std::ranges::count(club.officials(), message.account()) == 0)
+      continue;
+    auto& rest = *result.events.emplace_back().mutable_saved() = club;
+    auto& officials = *rest.mutable_officials();
+    officials.erase(std::ranges::find(officials, message.account()));
+    rest.set_revision(club.revision() + 1);
+  }
+  return result;
+}
+
+void club_manager::apply(state& present, const event& change) {
+  present.set_removed_revision(
+    clubs::apply(*present.mutable_clubs(), present.removed_revision(), change));
+}
+
+decided<event> club_manager::decide(const state& present, const ClubSurvey& message,
+                                    const header&) {
+  PyramidReport report;
+  report.set_pyramid(message.pyramid());
+  *report.mutable_clubs()->mutable_clubs() = present.clubs();
+  return decision<event>{}.send(std::move(report));
+}
+
+} // namespace touchline::actors

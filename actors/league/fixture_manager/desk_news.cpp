@@ -1,0 +1,171 @@
+// What the match desk of a season hears of it, and what it asks for. Seasons without a desk have
+// none of this.
+#include "actors/league/cups/cup_model.hpp"
+#include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/season_course.hpp"
+#include "actors/league/scorers.hpp"
+#include "actors/league/season_phrases.hpp"
+#include "actors/league/season_rules.hpp"
+#include "messages/league/matches/match_rules.hpp"
+
+#include <algorithm>
+
+namespace touchline::actors {
+
+namespace {
+
+using event = FixtureManagerEvent;
+using state = FixtureManagerState;
+
+/// Where and when a match is played, and how it ended: all that reports hang on.
+Fixture match_for_desk(const state& now, int place) {
+  const auto told = as_told(now.fixtures(place));
+  Fixture result;
+  result.set_number(told.number());
+  result.set_home(told.home());
+  result.set_away(told.away());
+  result.set_date(told.date());
+  result.set_time(told.time());
+  result.set_ground(told.ground());
+  result.set_ground_id(told.ground_id());
+  result.set_pitch(told.pitch());
+  result.set_play_off(told.play_off());
+  result.set_decider(told.decider());
+  result.set_stage(told.stage());
+  result.set_tie(told.tie());
+  result.set_group(told.group());
+  result.set_leg(told.leg());
+  if (is_superseded(told))
+    result.set_cause(told.cause());
+  result.set_revision(told.revision());
+  if (is_struck(now.rules(), told)) {
+    result.set_state(VOID);
+    return result;
+  }
+  result.set_state(told.state());
+  if (told.has_score())
+    *result.mutable_score() = told.score();
+  return result;
+}
+
+bool is_same(const google::protobuf::Message& a, const google::protobuf::Message& b) {
+  return a.SerializeAsString() == b.SerializeAsString();
+}
+
+bool has_same_requests(const state& before, const state& after) {
+  if (before.requests_size() != after.requests_size())
+    return false;
+  for (int i = 0; i < after.requests_size(); ++i)
+    if (!is_same(before.requests(i), after.requests(i)))
+      return false;
+  return true;
+}
+
+DeskNews no_season(const std::string& league, const std::string& season) {
+  DeskNews result;
+  result.set_league(league);
+  result.set_season(season);
+  result.set_code(NOT_FOUND);
+  result.set_text(no_such_season(league, season));
+  return result;
+}
+
+DeskNews news_between(const state& before, const state& after) {
+  if (!season_exists(after))
+    return no_season(before.league(), before.season());
+  DeskNews result;
+  result.set_league(after.league());
+  result.set_season(after.season());
+  for (int i = 0; i < after.fixtures_size(); ++i)
+    if (auto match = match_for_desk(after, i);
+        i >= before.fixtures_size() || !is_same(match, match_for_desk(before, i)))
+      *result.add_fixtures() = std::move(match);
+  if (has_league_shoot_outs(before.rules()) != has_league_shoot_outs(after.rules()))
+    result.set_shootouts(has_league_shoot_outs(after.rules()));
+  if (uses_fair_play(before.rules()) != uses_fair_play(after.rules()))
+    result.set_fair_play(uses_fair_play(after.rules()));
+  const auto& rounds = after.cup().format().rounds();
+  if (!std::ranges::equal(before.cup().format().rounds(), rounds, is_same, &CupRound::rules,
+                          &CupRound::rules))
+    for (const auto& round : rounds)
+      *result.add_tie_rules() = round.rules();
+  if (!has_same_requests(before, after))
+    *result.mutable_requests() = after.requests();
+  if (before.next_season() != after.next_season())
+    result.set_next_season(after.next_season());
+  if (!result.next_season().empty() && after.division().has_succession())
+    *result.mutable_succession() = after.division().succession();
+  return result;
+}
+
+bool says_anything(const DeskNews& x) {
+  return x.code() != OK || !x.fixtures().empty() || !x.requests().empty()
+         || !x.next_season().empty() || x.has_shootouts() || x.has_fair_play()
+         || !x.tie_rules().empty();
+}
+
+} // namespace
+
+decided<event> fixture_manager::decide(const state& now, const DeskFollow& message, const header&) {
+  decision<event> result;
+  if (!season_exists(now))
+    return std::move(result.send(no_season(message.league(), message.season())));
+  result.send(news_between({}, now));
+  if (now.followed())
+    return result;
+  event fact;
+  fact.set_followed(true);
+  return std::move(result.record(std::move(fact)));
+}
+
+decided<event> fixture_manager::decide(const state& now, const ResultSettle& message,
+                                       const header& head) {
+  auto fixture = fixture_of_any_state(now, message.number());
+  if (!fixture || (*fixture)->revision() != message.revision())
+    return decision<event>{};
+  ResultCreate result;
+  result.set_league(message.league());
+  result.set_season(message.season());
+  result.set_number(message.number());
+  *result.mutable_score() = message.score();
+  *result.mutable_goals() = message.goals();
+  auto made = decide(now, result, head);
+  if (made)
+    return made;
+  DeskNews refused;
+  refused.set_league(message.league());
+  refused.set_season(message.season());
+  refused.set_number(message.number());
+  refused.set_code(static_cast<uint32_t>(made.error().code));
+  refused.set_text(made.error().text);
+  if (head.allows(3))
+    refused.set_phrase(made.error().text.json());
+  return decision<event>{}.send(std::move(refused));
+}
+
+decided<event> fixture_manager::decide(const state& now, const ScorersSettle& message,
+                                       const header&) {
+  const auto found = fixture_of_any_state(now, message.number());
+  if (!found || !(*found)->has_score() || !is_same_score((*found)->score(), message.score())
+      || check_scorers(**found, message.score(), message.goals()))
+    return decision<event>{};
+  ScorersUpdate update;
+  update.set_league(message.league());
+  update.set_season(message.season());
+  *update.mutable_fixture() = match_for_desk(now, static_cast<int>(message.number()) - 1);
+  *update.mutable_teams() = message.teams();
+  *update.mutable_goals() = message.goals();
+  return decision<event>{}.send(std::move(update));
+}
+
+void fixture_manager::add_consequences(const state& before, const header&, decision<event>& made) {
+  if (!before.followed() || made.events.empty())
+    return;
+  auto after = before;
+  for (auto& fact : made.events)
+    apply(after, fact);
+  if (auto news = news_between(before, after); says_anything(news))
+    made.send(std::move(news));
+}
+
+} // namespace touchline::actors

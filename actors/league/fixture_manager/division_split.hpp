@@ -1,0 +1,16 @@
+// A division that splits into sections after its regular matches.
+#pragma once
+
+#include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "touchline/entity.hpp"
+
+namespace touchline::actors {
+
+/// Forms the sections from `table`, halves points if the rules say so, and adds each section's
+/// matches: one round a week, on the division's usual weekday and at its usual time. Skips the
+/// split's closed dates and dates from which a match was postponed.
+decided<FixtureManagerEvent> split_division(
+  const FixtureManagerState& now, const google::protobuf::RepeatedPtrField<Standing>& table,
+  decision<FixtureManagerEvent> result);
+
+} // namespace touchline::actors

@@ -1,0 +1,97 @@
+// A season takes over what its league says about the division.
+#include "actors/league/fixture_manager/division.hpp"
+#include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/play_offs.hpp"
+#include "actors/league/fixture_manager/season_course.hpp"
+#include "actors/league/fixture_manager/season_end.hpp"
+#include "messages/league/matches/match_rules.hpp"
+
+#include <algorithm>
+
+namespace touchline::actors {
+
+namespace {
+
+/// Takes over as much promotion and relegation as the table has room for. Play-offs that have begun
+/// stay as they are, and a complete season gets none.
+void take_places(const FixtureManagerState& state, const DivisionTerms& wanted, uint32_t tables,
+                 DivisionTerms& terms) {
+  auto room = static_cast<uint32_t>(std::ranges::count_if(
+    state.teams(), [&state](const TeamRef& x) { return !is_expelled(state.rules(), x.team()); }));
+  const auto groups = parallel_tables(state.rules());
+  if (!has_play_offs(state)) {
+    terms.set_promoted(std::min(wanted.promoted() / tables, room / groups));
+    const auto fits = groups * terms.promoted() + wanted.play_offs() <= room;
+    terms.set_play_offs(fits && !state.completed() ? wanted.play_offs() : 0);
+  }
+  room -= std::min(room, groups * terms.promoted() + terms.play_offs());
+  terms.set_relegated(std::min(wanted.relegated() / tables, room / groups));
+}
+
+DivisionTerms terms_after(const FixtureManagerState& state, const DivisionTerms& sent) {
+  auto terms = present_terms(state);
+  terms.set_described(sent.described());
+  if (sent.described() || state.division().described()) {
+    const auto& wanted = sent.described() ? sent : state.division().own_terms();
+    terms.set_name(wanted.name());
+    // A league that rolls over automatically expects the numbers that it was created with.
+    if (state.rules().pyramid().empty())
+      take_places(state, wanted, sent.described() ? parallel_tables(state.rules()) : 1, terms);
+  }
+  if (!sent.time_zone().empty())
+    terms.set_time_zone(sent.time_zone());
+  return terms;
+}
+
+/// `Message` has a league, a season and a pyramid.
+template <class Message>
+LeagueTableCheck table_check_for(const Message& message) {
+  LeagueTableCheck check;
+  check.set_league(message.league());
+  check.set_season(message.season());
+  check.set_pyramid(message.pyramid());
+  return check;
+}
+
+void record_terms(const FixtureManagerState& state, const DivisionTerms& terms,
+                  decision<FixtureManagerEvent>& result) {
+  FixtureManagerEvent event;
+  *event.mutable_division()->mutable_configured() = terms;
+  auto next = state;
+  fixture_manager::apply(next, event);
+  result.record(std::move(event));
+  tell_season(state, next, result);
+  if (!terms.described() || !state.closed() || !relegates_by_itself(state))
+    return;
+  // From now on the rollover decides where relegated teams play.
+  call_back_relegated(state, result);
+  FixtureManagerEvent nobody;
+  nobody.mutable_relegated()->set_as_of(state.closed_as_of());
+  result.record(std::move(nobody));
+}
+
+} // namespace
+
+decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
+                                                     const SeasonConfigure& message,
+                                                     const header&) {
+  decision<event> result;
+  if (season_exists(now) && !now.rules().cup() && now.next_season().empty())
+    if (const auto terms = terms_after(now, message.terms());
+        terms.SerializeAsString() != present_terms(now).SerializeAsString())
+      record_terms(now, terms, result);
+  if (!message.pyramid().empty())
+    result.send(table_check_for(message));
+  return result;
+}
+
+decided<FixtureManagerEvent> fixture_manager::decide(const state&, const SeasonCheck& message,
+                                                     const header&) {
+  TeamSurvey teams;
+  teams.set_league(message.league());
+  teams.set_pyramid(message.pyramid());
+  teams.set_only_confirm(true);
+  return decision<event>{}.send(std::move(teams)).send(table_check_for(message));
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,35 @@
+// The end of a season: its final table, the play-offs, a league that is divided, and an end that is
+// put right afterwards.
+#pragma once
+
+#include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "messages/league/matches/fixtures.hpp"
+#include "touchline/entity.hpp"
+
+namespace touchline::actors {
+
+/// How a season ended, or stands: who is where, and who goes up and down.
+InfoSeasonCompleted outcome_of(const FixtureManagerState& now);
+
+/// All matches so far are over: divides the league if its rules say so, adds the next round of the
+/// play-offs, or completes the season.
+decided<FixtureManagerEvent> conclude(const FixtureManagerState& now,
+                                      decision<FixtureManagerEvent> result);
+
+/// Something was decided about a season that is complete: publishes its end again when that has
+/// changed. Refuses what would have had others play the play-offs.
+decided<FixtureManagerEvent> put_right(const FixtureManagerState& before,
+                                       const FixtureManagerState& after,
+                                       decision<FixtureManagerEvent> result);
+
+/// Brings back who was relegated by the league itself: its season goes on.
+void call_back_relegated(const FixtureManagerState& now, decision<FixtureManagerEvent>& result);
+
+/// What follows from a decision's facts: says when the season takes other results than before, or
+/// has other rules, ends it when nothing is left to play, goes on with it when matches are open
+/// again after its end, and puts an end right that was another one. Refuses to open matches after
+/// play-offs. A cup follows its bracket instead, and cancels later matches only if `is_confirmed`.
+decided<FixtureManagerEvent> go_on(const FixtureManagerState& now,
+                                   decision<FixtureManagerEvent> result, bool is_confirmed = false);
+
+} // namespace touchline::actors

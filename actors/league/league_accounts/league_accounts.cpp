@@ -1,0 +1,279 @@
+#include "actors/league/league_accounts/league_accounts.hpp"
+
+#include "actors/league/league_accounts/account_mail.hpp"
+#include "actors/runtime/subscriptions/feed.hpp"
+#include "messages/league/privacy/account_rights.hpp"
+#include "messages/league/privacy/league_policy.hpp"
+#include "messages/league/privacy/retention.hpp"
+#include "messages/league/pyramid.hpp"
+#include "messages/runtime/account_name.hpp"
+
+#include <algorithm>
+
+namespace touchline::actors {
+
+namespace {
+
+using event = IdentityEvent;
+
+/// Whether the account is that of the team's owner, and no other one of the same name.
+bool is_owner(const IdentityState& now, const std::string& team) {
+  const auto& teams = now.rights().teams();
+  return now.rights().role() == TEAM_OWNER && std::ranges::find(teams, team) != teams.end();
+}
+
+event notice(std::string text) {
+  event fact;
+  fact.set_notice(std::move(text));
+  return fact;
+}
+
+event moved_to(const std::string& league) {
+  event fact;
+  fact.mutable_team_moved()->set_league(league);
+  return fact;
+}
+
+event changed(AccountRights rights) {
+  event fact;
+  *fact.mutable_changed() = std::move(rights);
+  return fact;
+}
+
+/// Adds the messages that tell the mail manager what a decision changes.
+decided<event> with_mail(const IdentityState& now, const std::string& account,
+                         decided<event> result) {
+  if (!result)
+    return result;
+  auto after = now;
+  for (const auto& fact : result->events)
+    identity::apply(after, fact);
+  tell_of_mail(now, after, account, *result);
+  return result;
+}
+
+decided<event> tell_of_deletion(const IdentityState& now, const std::string& account,
+                                decided<event> result) {
+  if (!result)
+    return result;
+  tell_of_mail(now, {}, account, *result);
+  InfoAccountDeleted info;
+  info.set_pyramid(std::string{tenant_of_account(account)});
+  info.set_account(account);
+  if (exists(now) && !info.pyramid().empty())
+    result->send(std::move(info));
+  return result;
+}
+
+template <class Message>
+std::string owner_of_team(const Message& message) {
+  return std::string{pyramid_of(message.league())} + '/' + message.team();
+}
+
+/// "to other" or "from other"; nothing for outside the league.
+std::string other_side(const std::string& preposition, const InfoPlayerTransferredIn& message) {
+  return message.other_team().empty() ? "" : ' ' + preposition + ' ' + message.other_team();
+}
+
+std::string other_side(const std::string& preposition, const InfoPlayerTransferredOut& message) {
+  return message.other_team().empty() ? "" : ' ' + preposition + ' ' + message.other_team();
+}
+
+template <class Message>
+decided<event> tell_of_transfer(const IdentityState& now, const Message& message,
+                                const std::string& what, const std::string& preposition) {
+  decision<event> result;
+  // The transfer manager and the team manager are two senders: a player may come first.
+  if (exists(now) && !is_owner(now, message.team()))
+    return result;
+  auto season = message.season().empty() ? "" : ' ' + message.season();
+  return std::move(
+    result.record(notice(message.league() + season + ": " + message.player() + " was transferred "
+                         + what + other_side(preposition, message) + '.')));
+}
+
+template <class Message>
+decided<event> follow_team(const IdentityState& now, const Message& message,
+                           const std::string& what) {
+  decision<event> result;
+  if (!is_owner(now, message.team()))
+    return result;
+  const auto& to = message.to_league();
+  // A club's official goes on acting for its other teams.
+  if (to.empty() && now.rights().teams_size() > 1)
+    return std::move(result.record(notice(message.name() + " left the league.")));
+  result.record(moved_to(to));
+  result.record(notice(message.league() + ' ' + message.season() + ": " + message.name()
+                       + (to.empty() ? " left the league, so this account no longer has access."
+                                     : ' ' + what + " to " + to + '.')));
+  return with_mail(now, owner_of_team(message), std::move(result));
+}
+
+} // namespace
+
+decided<event> league_accounts::decide(const state& now, const InfoTeamCreated& message,
+                                       const header&) {
+  decision<event> result;
+  if (!exists(now)) {
+    event fact;
+    auto& rights = *fact.mutable_created();
+    rights.set_name(message.name());
+    rights.set_role(TEAM_OWNER);
+    rights.add_teams(message.team());
+    result.record(std::move(fact)).record(moved_to(message.league()));
+    return result;
+  }
+  if (!is_owner(now, message.team()))
+    return std::move(result.record(
+      notice(message.league() + ": the team " + message.name()
+             + " was created. This account has the same name but does not own the team.")));
+  auto rights = now.rights();
+  rights.set_name(message.name());
+  if (rights.name() != now.rights().name())
+    result.record(changed(std::move(rights)));
+  if (now.league() != message.league())
+    result.record(moved_to(message.league()));
+  if (now.team_left())
+    result.record(notice(message.league() + ": " + message.name()
+                         + " rejoined the league, so this account has access again."));
+  return with_mail(now, owner_of_team(message), std::move(result));
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoTeamUpdated& message,
+                                       const header&) {
+  decision<event> result;
+  if (!is_owner(now, message.team()) || now.rights().name() == message.name())
+    return result;
+  auto rights = now.rights();
+  rights.set_name(message.name());
+  return std::move(result.record(changed(std::move(rights))));
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoTeamRelegated& message,
+                                       const header&) {
+  return follow_team(now, message, "was relegated");
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoTeamPromoted& message,
+                                       const header&) {
+  return follow_team(now, message, "was promoted");
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoTeamCarried& message,
+                                       const header&) {
+  decision<event> result;
+  if (is_owner(now, message.team()) && now.league() != message.to_league())
+    result.record(moved_to(message.to_league()));
+  return with_mail(now, owner_of_team(message), std::move(result));
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoClubTeams& message,
+                                       const header&) {
+  decision<event> result;
+  if (now.rights().role() != TEAM_OWNER
+      || tenant_of_account(message.account()) != message.pyramid())
+    return result;
+  auto rights = now.rights();
+  rights.clear_teams();
+  // A change of teams is what ends a lock-out.
+  if (now.team_left() && !message.teams().empty())
+    result.record(changed(rights));
+  for (const auto& id : message.teams())
+    if (!check_team_id(id) && rights.teams_size() < max_account_subjects)
+      rights.add_teams(id);
+  if (rights.teams().empty())
+    result.record(moved_to({}));
+  else if (now.team_left() || !std::ranges::equal(rights.teams(), now.rights().teams()))
+    result.record(changed(std::move(rights)));
+  return with_mail(now, message.account(), std::move(result));
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoPlayerTransferredIn& message,
+                                       const header&) {
+  return tell_of_transfer(now, message, "in", "from");
+}
+
+decided<event> league_accounts::decide(const state& now, const InfoPlayerTransferredOut& message,
+                                       const header&) {
+  return tell_of_transfer(now, message, "out", "to");
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountCreate& message,
+                                       const header& head) {
+  return with_mail(now, message.account(), identity::decide(now, message, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountUpdate& message,
+                                       const header& head) {
+  return with_mail(now, message.account(), identity::decide(now, message, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountInvite& message,
+                                       const header& head) {
+  return with_mail(now, message.account(), identity::decide(now, message, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const EntityDelete& message,
+                                       const header& head) {
+  return tell_of_deletion(now, message.key(), identity::decide(now, message, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountDelete& message,
+                                       const header& head) {
+  if (!now.league().empty())
+    return refuse(CONFLICT, phrase("account.team-not-deleted",
+                                   "{account} is the team's own account and receives its notices, "
+                                   "so it cannot be deleted while the team is in the league. An "
+                                   "administrator can hand it over or suspend it.",
+                                   {{"account", message.account()}}));
+  if (now.rights().role() == VIEWER && !now.has_password()
+      && message.account().find(link_account_part) != std::string::npos)
+    return refuse(CONFLICT, phrase("account.link-not-deleted",
+                                   "{account} is a read-only link. Revoke the link instead.",
+                                   {{"account", message.account()}}));
+  return tell_of_deletion(now, message.account(), identity::decide(now, message, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const WebhookPaused& message,
+                                       const header& head) {
+  MailAlert alert;
+  auto& item = *alert.add_items();
+  item.set_topic(MailItem::WEBHOOK_PAUSED);
+  item.set_league(tenant_of_feed(message.feed()));
+  item.set_webhook(message.name());
+  if (message.pause() == WebhookStatus::RIGHTS) {
+    item.set_to_administrators(true);
+    alert.set_pyramid(item.league().empty() ? mail_of_no_pyramid : item.league());
+  } else {
+    item.set_to_account(message.owner());
+    alert.set_pyramid(mail_queue_of(message.owner()));
+  }
+  auto result = identity::decide(now, message, head);
+  if (result)
+    result->send(std::move(alert));
+  return result;
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountSetMail& message,
+                                       const header& head) {
+  std::set<int> without{now.rights().without_mail().begin(), now.rights().without_mail().end()};
+  for (auto mail_kind : message.off())
+    if (MailKind_IsValid(mail_kind) && mail_kind != MAIL_KIND_UNSPECIFIED
+        && can_unsubscribe(mail_kind))
+      without.insert(mail_kind);
+  for (auto mail_kind : message.on())
+    without.erase(mail_kind);
+  const auto* address = message.has_mail() ? &message.mail() : nullptr;
+  const auto* language = message.has_language() ? &message.language() : nullptr;
+  return with_mail(now, message.account(),
+                   change_mail(now, message.account(), address, language, without, head));
+}
+
+decided<event> league_accounts::decide(const state& now, const AccountLosePassword& message,
+                                       const header& head) {
+  if (auto wrong = check_account(message.account()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  return lose_password(now, message.account(), head.time_ms);
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,37 @@
+// Commands that come before a desk knows its season. The first one makes it ask the fixture
+// manager, whose answer comes a moment later. Commands that need a team's age check wait for it in
+// the same way.
+#pragma once
+
+#include "actors/league/match_desk/match_desk.pb.h"
+#include "messages/runtime/message_type.hpp"
+#include "touchline/entity.hpp"
+
+#include <string>
+
+namespace touchline::actors {
+
+/// Asks for the season, unless that was done.
+void ask_for_season(const MatchDeskState& now, const std::string& league, const std::string& season,
+                    decision<MatchDeskEvent>& result);
+
+/// Keeps a command, to be decided when the season is known. `number` is that of its message.
+decided<MatchDeskEvent> wait_for_season(const MatchDeskState& now, const std::string& league,
+                                        const std::string& season, const WaitingCommand& command);
+
+WaitingCommand waiting_command(uint32_t number, const google::protobuf::Message& body,
+                               const header& head);
+
+template <class Message>
+decided<MatchDeskEvent> wait_for_season(const MatchDeskState& now, const Message& message,
+                                        const header& head) {
+  return wait_for_season(now, message.league(), message.season(),
+                         waiting_command(number_of<Message>, message, head));
+}
+
+/// Decides the commands that have waited, one after the other, and answers those that need not wait
+/// again.
+void answer_waiting(const MatchDeskState& before, MatchDeskState now,
+                    decision<MatchDeskEvent>& result);
+
+} // namespace touchline::actors

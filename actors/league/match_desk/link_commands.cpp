@@ -1,0 +1,40 @@
+// The messages that link a match desk to the other desks of its season.
+#include "actors/league/match_desk/desk_commands.hpp"
+#include "actors/league/match_desk/match_desk.hpp"
+#include "actors/league/match_desk/next_season.hpp"
+
+namespace touchline::actors {
+
+decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskLink& message,
+                                           const header&) {
+  decision<event> result;
+  if (message.cups().empty() ? !now.has_link()
+                             : now.link().SerializeAsString() == message.SerializeAsString())
+    return result;
+  event linked;
+  *linked.mutable_linked() = message;
+  if (!message.cups().empty() && !now.shared().empty())
+    ask_for_season(now, message.league(), message.season(), result);
+  if (!message.next_season().empty() && message.next_season() != now.link().next_season())
+    carry_over_cup(now, message.next_season(), result);
+  return std::move(result.record(std::move(linked)));
+}
+
+decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskShare& message,
+                                           const header&) {
+  decision<event> result;
+  // The sender needs this competition's matches, even if nobody has used this desk yet.
+  if (message.record().has_rules())
+    ask_for_season(now, message.league(), message.season(), result);
+  event shared;
+  *shared.mutable_shared() = message;
+  return std::move(result.record(std::move(shared)));
+}
+
+decided<MatchDeskEvent> match_desk::decide(const state&, const DeskPeople& message, const header&) {
+  event linked;
+  *linked.mutable_people_linked() = message;
+  return decision<event>{}.record(std::move(linked));
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,98 @@
+// Who referees: asked by the league, accepted or declined by the one who is asked. An account has
+// no rights but about matches that it was asked for.
+#include "actors/league/match_desk/desk_commands.hpp"
+#include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/eligibility.hpp"
+#include "actors/league/match_desk/match_desk.hpp"
+#include "messages/runtime/account_name.hpp"
+#include "messages/runtime/text.hpp"
+
+#include <algorithm>
+
+namespace touchline::actors {
+
+namespace {
+
+using event = MatchDeskEvent;
+using state = MatchDeskState;
+
+decided<event> appointed(Appointment x) {
+  event fact;
+  *fact.mutable_appointed() = std::move(x);
+  decision<event> result;
+  result.answer_with(fact.appointed());
+  return std::move(result.record(std::move(fact)));
+}
+
+} // namespace
+
+decided<event> match_desk::decide(const state& now, const RefereeAppoint& message,
+                                  const header& head) {
+  if (!now.known())
+    return wait_for_season(now, message, head);
+  if (!rules_of(now).referees())
+    return refuse(
+      CONFLICT, phrase("sheet.referees-off",
+                       "Referee appointments are switched off in this division. An administrator "
+                       "can switch them on under \"Match reports, cards and referees\"{hint, api}.",
+                       {{"hint", " (rules.referees=true)"}}));
+  auto found = find_match(now, message.number());
+  if (!found)
+    return tl::unexpected{found.error()};
+  Appointment made;
+  made.set_number(message.number());
+  if (message.account().empty())
+    return appointed(std::move(made));
+  if (auto wrong = check_account(message.account()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  static constexpr field_name referee_name{"sheet.referee-name", "The referee's name"};
+  if (auto wrong = check_name(referee_name, message.name()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  made.set_account(message.account());
+  made.set_name(message.name());
+  // Who has accepted is not asked again.
+  if (const auto& before = (*found)->appointment();
+      before.account() == message.account() && before.state() == ACCEPTED)
+    made.set_state(ACCEPTED);
+  return appointed(std::move(made));
+}
+
+decided<event> match_desk::decide(const state& now, const RefereeAnswer& message,
+                                  const header& head) {
+  auto found = find_match(now, message.number());
+  if (!found || message.account().empty() || (*found)->appointment().account() != message.account())
+    return refuse(NOT_FOUND, not_appointed(message.account(), message.number()));
+  auto answered = (*found)->appointment();
+  answered.set_state(message.accepts() ? ACCEPTED : REFUSED);
+  answered.set_reason(message.reason());
+  auto result = appointed(std::move(answered));
+  if (!message.accepts() && head.allows(3)
+      && std::ranges::count((*found)->declined_by(), message.account()) == 0) {
+    event declined;
+    declined.mutable_declined()->set_number(message.number());
+    declined.mutable_declined()->set_account(message.account());
+    result->record(std::move(declined));
+  }
+  return result;
+}
+
+decided<event> match_desk::decide(const state& now, const RefereeGet& message, const header&) {
+  RefereeMatches reply;
+  const eligibility judge{now, eligibility::reader::referee};
+  reply.set_cards(rules_of(now).cards());
+  for (auto& match : now.matches()) {
+    const auto& asked = match.appointment();
+    if (message.account().empty() || asked.account() != message.account()
+        || asked.state() == REFUSED)
+      continue;
+    *reply.add_appointments() = asked;
+    if (match.has_sheet())
+      *reply.add_sheets() = match.sheet();
+    for (auto away : {false, true})
+      if (auto line_up = judge.line_up(match, away); !line_up.players().empty())
+        *reply.add_line_ups() = std::move(line_up);
+  }
+  return decision<event>{}.answer_with(reply);
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,479 @@
+#include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/season_phrases.hpp"
+
+#include "actors/league/age_limits.hpp"
+#include "actors/league/calendar.hpp"
+#include "actors/league/cups/cup_model.hpp"
+#include "actors/league/cups/tie_refusal.hpp"
+#include "actors/league/match_desk/club_cards.hpp"
+#include "actors/league/match_desk/desk_commands.hpp"
+#include "actors/league/match_desk/desk_links.hpp"
+#include "actors/league/match_desk/later_scorers.hpp"
+#include "actors/league/match_desk/match_desk.hpp"
+#include "actors/league/scorers.hpp"
+#include "actors/league/season_rules.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/runtime/header.hpp"
+#include "messages/runtime/text.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace touchline::actors {
+
+namespace {
+
+using event = MatchDeskEvent;
+using state = MatchDeskState;
+
+constexpr int64_t hour_ms = 3'600'000;
+
+/// The day of a time where it begins first, on islands of the Pacific.
+std::string latest_day(int64_t time_ms) {
+  constexpr int64_t ahead_ms = 14 * hour_ms;
+  return day_of(time_ms + ahead_ms);
+}
+
+/// Why nobody can say how a match ended, if so.
+std::optional<phrase> check_due(const Fixture& x, int64_t time_ms) {
+  if (x.has_score())
+    return std::nullopt;
+  if (x.state() == VOID)
+    return phrase("report.match-void", "{match} is void, so you cannot report a result.",
+                  {{"match", match_phrase(x)}});
+  if (x.date().empty() && x.stage() > 0)
+    return phrase(
+      "report.tie-without-date",
+      "{match} does not have a date yet. You can report the result once the league has set one.",
+      {{"match", match_phrase(x)}});
+  if (x.date().empty())
+    return phrase(
+      "report.match-postponed",
+      "{match} is postponed. You can report the result once the league has given it a new date.",
+      {{"match", match_phrase(x)}});
+  if (x.state() == ABANDONED)
+    return phrase("report.match-abandoned",
+                  "{match} was abandoned. The league will decide what happens next.",
+                  {{"match", match_phrase(x)}});
+  if (x.date() > latest_day(time_ms))
+    return phrase("report.match-in-future",
+                  "{match} is not until {date, date}. Report the result after the match.",
+                  {{"match", match_phrase(x)}, {"date", x.date()}});
+  return std::nullopt;
+}
+
+std::optional<phrase> check_score(const Fixture& fixture, const Score& score,
+                                  const google::protobuf::RepeatedPtrField<Goal>& goals) {
+  if (score.home() > max_goals || score.away() > max_goals)
+    return too_many_goals();
+  if (score.award() != BY_GOALS)
+    return phrase("report.walkover",
+                  "Only the league can award a walkover. Enter the goals that were scored.");
+  return check_scorers(fixture, score, goals);
+}
+
+/// The matches of a cup tie, as they would be if `reported` had this score.
+std::vector<cups::tie_leg> legs_with(const state& now, const Fixture& reported,
+                                     const Score& score) {
+  std::vector<cups::tie_leg> legs;
+  for (const auto& match : now.matches()) {
+    const auto& x = match.fixture();
+    if (x.stage() != reported.stage() || x.tie() != reported.tie() || is_superseded(x))
+      continue;
+    legs.resize(std::max<size_t>(legs.size(), x.leg()));
+    auto& leg = legs[x.leg() - 1];
+    leg.is_first_at_home = x.home() == reported.home();
+    leg.is_void = is_void(x);
+    if (x.number() == reported.number())
+      leg.result = to_match_result(score);
+    else if (x.has_score())
+      leg.result = to_match_result(x.score());
+  }
+  return legs;
+}
+
+/// Tells a club at once about a score that the cup would refuse when both clubs have reported it.
+std::optional<refusal> check_tie(const state& now, const Fixture& match, const Score& score) {
+  if (match.tie() == 0 || std::cmp_greater(match.stage(), now.tie_rules_size()))
+    return std::nullopt;
+  const auto& rules = now.tie_rules(static_cast<int>(match.stage()) - 1);
+  if (score.extra_time() && !rules.extra_time())
+    return refusal{INVALID_ARGUMENT, extra_time_not_played(match_phrase(match))};
+  const auto verdict = cups::judge_tie(to_tie_rules(rules), legs_with(now, match, score));
+  if (verdict.problem == cups::tie_problem::none || verdict.problem_leg + 1 != match.leg())
+    return std::nullopt;
+  return refusal_of_tie(verdict.problem, match_phrase(match), score);
+}
+
+/// Every side that has said something.
+std::vector<const KeptReport*> all_reports(const DeskMatch& match) {
+  std::vector<const KeptReport*> result;
+  if (match.has_referee())
+    result.push_back(&match.referee());
+  if (match.has_home())
+    result.push_back(&match.home());
+  if (match.has_away())
+    result.push_back(&match.away());
+  return result;
+}
+
+/// Dates a club's report. Repeating a score does not restart the time until it counts.
+void date_report(const DeskMatch& match, bool away, const header& head, KeptReport& made) {
+  const auto& before = away ? match.away() : match.home();
+  const auto is_repeated = (away ? match.has_away() : match.has_home())
+                           && is_same_score(before.report().score(), made.report().score());
+  made.mutable_report()->set_reported_ms(is_repeated ? before.report().reported_ms()
+                                                     : head.latest_ms());
+  if (head.allows(4))
+    made.set_doubt_ms(is_repeated ? before.doubt_ms() : head.latest_ms() - head.earliest_ms());
+}
+
+/// The report of a match that only one club has reported.
+const KeptReport& only_report(const DeskMatch& match) {
+  return match.has_home() ? match.home() : match.away();
+}
+
+/// Like `enough_ms`, by the earliest time at which the report may have been made.
+int64_t earliest_enough_ms(const MatchDeskState& desk, const DeskMatch& match) {
+  const auto due_ms = enough_ms(desk, match);
+  return due_ms == 0 ? 0 : due_ms - only_report(match).doubt_ms();
+}
+
+/// Each club knows best who scored for it, then the referee. Of another score nobody's scorers are
+/// taken.
+google::protobuf::RepeatedPtrField<Goal> scorers_of(const DeskMatch& match, const Score& score) {
+  google::protobuf::RepeatedPtrField<Goal> result;
+  for (auto away : {false, true}) {
+    const auto& team = away ? match.fixture().away() : match.fixture().home();
+    for (const auto* x : {away ? &match.away() : &match.home(), &match.referee(),
+                          away ? &match.home() : &match.away()}) {
+      const auto& goals = x->report().goals();
+      if (!is_same_score(x->report().score(), score)
+          || std::ranges::count(goals, team, &Goal::team) == 0)
+        continue;
+      std::ranges::copy_if(goals, google::protobuf::RepeatedFieldBackInserter(&result),
+                           [&team](auto& goal) { return goal.team() == team; });
+      break;
+    }
+  }
+  return result;
+}
+
+/// An award or an annulment does not say whether the match was played first.
+bool has_taken_place(const Fixture& match, bool had_taken_place) {
+  if (match.state() == ABANDONED || (match.has_score() && match.score().award() == BY_GOALS))
+    return true;
+  return had_taken_place && (match.has_score() || match.state() == VOID);
+}
+
+/// Line-ups and fines stay with their teams. A score that was reported the other way round is
+/// dropped.
+void reverse_sides(DeskMatch& match) {
+  match.mutable_home_players()->Swap(match.mutable_away_players());
+  if (match.has_home_fine() || match.has_away_fine())
+    match.mutable_home_fine()->Swap(match.mutable_away_fine());
+  match.clear_home();
+  match.clear_away();
+  match.clear_referee();
+}
+
+} // namespace
+
+tl::expected<const DeskMatch*, refusal> find_match(const state& now, uint32_t number) {
+  if (number == 0)
+    return refuse(INVALID_ARGUMENT, match_number_missing());
+  if (number <= static_cast<uint32_t>(now.matches_size()))
+    if (const auto& x = now.matches(static_cast<int>(number) - 1); x.fixture().state() != REMOVED)
+      return &x;
+  return refuse(NOT_FOUND, no_such_match(now.season(), number));
+}
+
+tl::expected<const DeskMatch*, refusal> find_match_of(const state& now, uint32_t number,
+                                                      const std::string& team) {
+  auto found = find_match(now, number);
+  if (!found)
+    return found;
+  const auto& fixture = (*found)->fixture();
+  if (fixture.home() != team && fixture.away() != team)
+    return refuse(
+      FORBIDDEN,
+      phrase("report.not-own-match",
+             "\"{team, team}\" are not playing in match {number}, which is {match}.",
+             {{"team", excerpt(team)}, {"number", number}, {"match", match_phrase(fixture)}}));
+  return found;
+}
+
+phrase not_appointed(const std::string& account, uint32_t number) {
+  return phrase("sheet.not-appointed",
+                "The account {account} has not been appointed to referee match {number}.",
+                {{"account", excerpt(account)}, {"number", number}});
+}
+
+DeskRules default_rules(const state& now) {
+  if (const auto* followed = followed_rules(now))
+    return *followed;
+  DeskRules result;
+  result.set_one_report_hours(usual_one_report_hours);
+  result.set_line_ups(false);
+  result.set_cards(false);
+  result.set_yellow_cards(usual_yellow_cards);
+  result.set_red_card_matches(usual_red_card_matches);
+  result.set_refuse_barred(false);
+  result.set_registration(false);
+  result.set_referees(false);
+  return result;
+}
+
+DeskRules changed_rules(DeskRules rules, const DeskRules& changes) {
+  if (changes.has_yellow_card_fine())
+    rules.clear_yellow_card_fine();
+  if (changes.has_red_card_fine())
+    rules.clear_red_card_fine();
+  if (changes.has_age_limits())
+    rules.clear_age_limits();
+  rules.MergeFrom(changes);
+  if (!limits_age(rules.age_limits()))
+    rules.clear_age_limits();
+  return rules;
+}
+
+DeskRules rules_of(const state& now) {
+  return changed_rules(default_rules(now), now.rules());
+}
+
+bool is_in_question(const DeskMatch& match) {
+  return match.has_home() || match.has_away() || match.has_referee();
+}
+
+int64_t enough_ms(const state& now, const DeskMatch& match) {
+  const auto hours = rules_of(now).one_report_hours();
+  if (hours == 0 || match.has_home() == match.has_away() || match.settling()
+      || match.fixture().has_score() || !match.problem().empty())
+    return 0;
+  return only_report(match).report().reported_ms() + hours * hour_ms;
+}
+
+ReportedMatch as_told(const state& now, const DeskMatch& match) {
+  ReportedMatch result;
+  result.set_number(match.fixture().number());
+  if (match.has_home())
+    *result.mutable_home() = match.home().report();
+  if (match.has_away())
+    *result.mutable_away() = match.away().report();
+  if (match.has_referee())
+    *result.mutable_referee() = match.referee().report();
+  result.set_problem(match.problem());
+  result.set_phrase(match.phrase());
+  result.set_enough_ms(enough_ms(now, match));
+  if (!match.problem().empty())
+    result.set_state(NOT_RECORDED);
+  else if (match.settling())
+    result.set_state(SETTLED);
+  else if (match.fixture().has_score())
+    result.set_state(is_in_question(match) ? RESULT_DISPUTED : SETTLED);
+  else if (match.has_home() && match.has_away())
+    result.set_state(REPORTS_DIFFER);
+  else if (is_in_question(match))
+    result.set_state(ONE_REPORT);
+  return result;
+}
+
+void settle(const DeskMatch& match, const state& now, decision<event>& result) {
+  const auto& said = *all_reports(match).front();
+  ResultSettle message;
+  message.set_league(now.league());
+  message.set_season(now.season());
+  message.set_number(match.fixture().number());
+  message.set_revision(match.fixture().revision());
+  *message.mutable_score() = said.report().score();
+  *message.mutable_goals() = scorers_of(match, said.report().score());
+  result.send(std::move(message));
+  event fact;
+  fact.set_settling(match.fixture().number());
+  result.record(std::move(fact));
+}
+
+void settle_if_agreed(const DeskMatch& match, const state& now, decision<event>& result) {
+  if (match.settling() || match.fixture().has_score() || !match.problem().empty())
+    return;
+  const auto both_same
+    = match.has_home() && match.has_away()
+      && is_same_score(match.home().report().score(), match.away().report().score());
+  if (both_same || match.has_referee())
+    settle(match, now, result);
+}
+
+void apply_report(const event::Reported& fact, DeskMatch& match) {
+  match.clear_problem();
+  match.clear_phrase();
+  auto& side = *(fact.referee() ? match.mutable_referee()
+                 : fact.away()  ? match.mutable_away()
+                                : match.mutable_home());
+  side = fact.report();
+  if (!match.fixture().has_score()
+      || !is_same_score(match.fixture().score(), side.report().score()))
+    return;
+  if (fact.referee())
+    match.clear_referee();
+  else if (fact.away())
+    match.clear_away();
+  else
+    match.clear_home();
+}
+
+void apply_fixture(const Fixture& now, DeskMatch& match) {
+  const auto before = match.fixture();
+  const auto was_settling = match.settling();
+  auto holds = [&](const KeptReport& x) {
+    // What somebody said against the result that was on its way, or that is there already.
+    if (now.has_score())
+      return !is_same_score(now.score(), x.report().score())
+             && (before.has_score() ? is_same_score(before.score(), now.score())
+                                    : was_settling && x.disputes());
+    return !before.has_score() && now.state() == before.state() && !now.date().empty()
+           && now.date() <= latest_day(x.report().reported_ms());
+  };
+  if (now.home() == before.away() && now.away() == before.home())
+    reverse_sides(match);
+  *match.mutable_fixture() = now;
+  if (now.stage() > 0)
+    match.set_took_place(has_taken_place(now, match.took_place()));
+  match.clear_settling();
+  match.clear_problem();
+  match.clear_phrase();
+  if (match.has_home() && !holds(match.home()))
+    match.clear_home();
+  if (match.has_away() && !holds(match.away()))
+    match.clear_away();
+  if (match.has_referee() && !holds(match.referee()))
+    match.clear_referee();
+  if (now.date() != before.date() || now.time() != before.time())
+    match.clear_declined_by();
+  // Who can come on one day may not be free on another.
+  if (match.appointment().state() == ACCEPTED
+      && (now.date() != before.date() || now.time() != before.time()
+          || (now.home() == before.away() && now.away() == before.home())))
+    match.mutable_appointment()->set_state(APPOINTED);
+}
+
+std::optional<refusal> check_said(const MatchDeskState& now, const Fixture& fixture,
+                                  const Score& score,
+                                  const google::protobuf::RepeatedPtrField<Goal>& goals,
+                                  int64_t time_ms) {
+  if (auto wrong = check_due(fixture, time_ms))
+    return refusal{CONFLICT, *wrong};
+  if (auto wrong = check_shoot_out(fixture, score, now.shootouts(), {}))
+    return refusal{INVALID_ARGUMENT, *wrong};
+  if (auto wrong = check_score(fixture, score, goals))
+    return refusal{INVALID_ARGUMENT, *wrong};
+  return check_tie(now, fixture, score);
+}
+
+KeptReport kept_report(const DeskMatch& match, const Score& score,
+                       const google::protobuf::RepeatedPtrField<Goal>& goals, const header& head) {
+  KeptReport result;
+  result.set_disputes(match.fixture().has_score() || match.settling());
+  *result.mutable_flow() = flow_after(head);
+  auto& report = *result.mutable_report();
+  *report.mutable_score() = score;
+  // Nodes of revision 2 would refuse the result because of a goal without a name.
+  std::ranges::copy_if(
+    goals, google::protobuf::RepeatedFieldBackInserter(report.mutable_goals()),
+    [&head](const Goal& x) { return head.allows(3) || !is_unnamed_own_goal(x); });
+  report.set_reported_ms(head.time_ms);
+  return result;
+}
+
+void add_report(event::Reported made, state& next, decision<event>& result) {
+  const auto place = static_cast<int>(made.number()) - 1;
+  auto& fact = result.events.emplace_back();
+  *fact.mutable_reported() = std::move(made);
+  match_desk::apply(next, fact);
+  const auto before = result.events.size();
+  settle_if_agreed(next.matches(place), next, result);
+  if (result.events.size() > before)
+    match_desk::apply(next, result.events.back());
+}
+
+decided<event> match_desk::decide(const state& now, const ResultReport& message,
+                                  const header& head) {
+  if (!now.known())
+    return wait_for_season(now, message, head);
+  auto found = find_match_of(now, message.number(), message.team());
+  if (!found)
+    return tl::unexpected{found.error()};
+  const auto& match = **found;
+  const auto& fixture = match.fixture();
+  if (!message.has_score())
+    return refuse(INVALID_ARGUMENT,
+                  phrase("report.score-missing", "Enter the score for both teams."));
+  if (auto wrong = check_said(now, fixture, message.score(), message.goals(), head.time_ms))
+    return tl::unexpected{*wrong};
+  event::Reported made;
+  made.set_number(message.number());
+  made.set_away(fixture.away() == message.team());
+  *made.mutable_report() = kept_report(match, message.score(), message.goals(), head);
+  date_report(match, made.away(), head, *made.mutable_report());
+  decision<event> result;
+  if (auto wrong = take_club_cards(now, match, message, result))
+    return tl::unexpected{*wrong};
+  auto next = now;
+  add_report(std::move(made), next, result);
+  send_later_scorers(match, message, head, result);
+  return std::move(
+    result.answer_with(as_told(next, next.matches(static_cast<int>(message.number()) - 1))));
+}
+
+decided<event> match_desk::decide(const state& now, const ReportDrop& message, const header& head) {
+  if (!now.known())
+    return wait_for_season(now, message, head);
+  auto found = find_match(now, message.number());
+  if (!found)
+    return tl::unexpected{found.error()};
+  decision<event> result;
+  if (is_in_question(**found) || !(*found)->problem().empty()) {
+    event fact;
+    fact.set_dropped(message.number());
+    result.record(std::move(fact));
+  }
+  auto next = now;
+  for (auto& fact : result.events)
+    apply(next, fact);
+  return std::move(
+    result.answer_with(as_told(next, next.matches(static_cast<int>(message.number()) - 1))));
+}
+
+decided<event> match_desk::decide(const state& now, const DeadlinePassed& message,
+                                  const header& head) {
+  decision<event> result;
+  for (auto& match : now.matches()) {
+    const auto due = earliest_enough_ms(now, match);
+    if (due == 0 || due > message.deadline_ms())
+      continue;
+    const auto& report = only_report(match);
+    const auto latest_due_ms = due + report.doubt_ms();
+    const auto is_over_at = [&](int64_t time_ms) {
+      return is_due_or_misdated(latest_due_ms, time_ms,
+                                latest_due_ms - report.report().reported_ms());
+    };
+    if (report.doubt_ms() != 0 && !(is_over_at(head.earliest_ms()) && is_over_at(head.time_ms))) {
+      result.events.emplace_back().set_report_time_confirmed(match.fixture().number());
+      continue;
+    }
+    const auto sent = result.messages.size();
+    settle(match, now, result);
+    result.continue_flow(report.flow(), sent);
+  }
+  return result;
+}
+
+int64_t match_desk::deadline_ms(const state& now) {
+  int64_t first = 0;
+  for (auto& match : now.matches())
+    if (const auto due = earliest_enough_ms(now, match); due != 0 && (first == 0 || due < first))
+      first = due;
+  return first;
+}
+
+} // namespace touchline::actors

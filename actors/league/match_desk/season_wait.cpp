@@ -1,0 +1,104 @@
+#include "actors/league/match_desk/desk_commands.hpp"
+
+#include "actors/league/match_desk/match_desk.hpp"
+#include "messages/runtime/codec.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+namespace touchline::actors {
+
+namespace {
+
+using event = MatchDeskEvent;
+using state = MatchDeskState;
+
+header header_of(const WaitingCommand& x) {
+  header result;
+  result.id = x.id();
+  result.correlation = x.flow().correlation();
+  result.time_ms = x.flow().time_ms();
+  result.deadline_ms = x.flow().deadline_ms();
+  result.traceparent = x.flow().traceparent();
+  result.by = to_origin(x.flow().by());
+  return result;
+}
+
+template <class Message>
+decided<event> decide_as(const state& now, const WaitingCommand& x) {
+  Message message;
+  if (!message.ParseFromString(x.body()))
+    return refuse(DAMAGED, "The stored command \"" + x.id() + "\" cannot be decoded.");
+  return match_desk::decide(now, message, header_of(x));
+}
+
+template <class... Messages>
+decided<event> decide_any(message_list<Messages...>, const state& now, const WaitingCommand& x) {
+  decided<event> result
+    = refuse(UNSUPPORTED, "This version of Touchline does not support the command.");
+  (void)((x.number() == number_of<Messages> && (result = decide_as<Messages>(now, x), true))
+         || ...);
+  return result;
+}
+
+} // namespace
+
+void ask_for_season(const state& now, const std::string& league, const std::string& season,
+                    decision<event>& result) {
+  if (now.asked())
+    return;
+  DeskFollow question;
+  question.set_league(league);
+  question.set_season(season);
+  result.send(std::move(question));
+  event fact;
+  fact.set_asked(true);
+  result.record(std::move(fact));
+}
+
+WaitingCommand waiting_command(uint32_t number, const google::protobuf::Message& body,
+                               const header& head) {
+  WaitingCommand result;
+  result.set_id(head.id);
+  result.set_number(number);
+  result.set_body(stable_bytes(body));
+  *result.mutable_flow() = flow_after(head);
+  return result;
+}
+
+decided<event> wait_for_season(const state& now, const std::string& league,
+                               const std::string& season, const WaitingCommand& command) {
+  if (now.waiting_size() >= max_waiting_commands)
+    return refuse(OVERLOADED, phrase("report.busy",
+                                     "Too many requests are waiting for the {season} season of "
+                                     "{division, division} to load. Try again in a few seconds.",
+                                     {{"season", season}, {"division", league}}));
+  decision<event> result;
+  ask_for_season(now, league, season, result);
+  event fact;
+  *fact.mutable_waits() = command;
+  result.record(std::move(fact));
+  return std::move(result.defer());
+}
+
+void answer_waiting(const state& before, state now, decision<event>& result) {
+  for (auto& x : before.waiting()) {
+    auto made = decide_any(match_desk::commands{}, now, x);
+    if (!made) {
+      result.refuse_later(x.id(), made.error().code, made.error().text);
+      continue;
+    }
+    for (auto& fact : made->events) {
+      match_desk::apply(now, fact);
+      result.record(std::move(fact));
+    }
+    if (made->deferred)
+      continue;
+    const auto first = result.messages.size();
+    std::ranges::move(made->messages, std::back_inserter(result.messages));
+    result.continue_flow(x.flow(), first);
+    result.late_answers.push_back({x.id(), {OK, {}}, std::move(made->reply)});
+  }
+}
+
+} // namespace touchline::actors

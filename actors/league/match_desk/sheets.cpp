@@ -1,0 +1,378 @@
+// What leagues keep of a match besides its result, if they want to: who played, and cards with
+// what follows from them.
+#include "actors/league/calendar.hpp"
+#include "actors/league/match_desk/age_checks.hpp"
+#include "actors/league/match_desk/club_cards.hpp"
+#include "actors/league/match_desk/desk_commands.hpp"
+#include "actors/league/match_desk/desk_line_ups.hpp"
+#include "actors/league/match_desk/desk_links.hpp"
+#include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/eligibility.hpp"
+#include "actors/league/match_desk/later_scorers.hpp"
+#include "actors/league/match_desk/match_desk.hpp"
+#include "actors/league/revisions.hpp"
+#include "actors/league/season_phrases.hpp"
+#include "messages/league/field_names.hpp"
+#include "messages/league/privacy/removed_person.hpp"
+#include "messages/runtime/text.hpp"
+
+#include <algorithm>
+#include <set>
+#include <vector>
+
+namespace touchline::actors {
+
+namespace {
+
+using event = MatchDeskEvent;
+using state = MatchDeskState;
+
+/// The longest text of a report, in Unicode code points.
+constexpr size_t max_text_code_points = 4'000;
+constexpr uint32_t max_minute = 150;
+constexpr uint32_t max_lined_shirt = 999;
+/// The longest that anybody is suspended for.
+constexpr uint32_t max_suspended_matches = 100;
+
+std::optional<phrase> check_person(const std::string& player, const std::string& name) {
+  if (auto wrong = player.empty() ? std::nullopt : check_key(field_names::player_key, player))
+    return wrong;
+  return check_name(field_names::player_name, name);
+}
+
+std::optional<phrase> check_players(const LineUpReport& message) {
+  if (message.players_size() > max_lined_players)
+    return phrase("sheet.too-many-players", "A line-up can have at most {most} players.",
+                  {{"most", max_lined_players}});
+  std::set<std::string> seen;
+  for (auto& x : message.players()) {
+    if (auto wrong = check_person(x.player(), x.name()))
+      return wrong;
+    if (!seen.insert(player_id(x)).second && !is_removed_name(player_id(x)))
+      return phrase("sheet.player-twice", "{player} is in the line-up twice.",
+                    {{"player", x.name()}});
+    if (x.shirt_number() > max_lined_shirt)
+      return phrase("sheet.shirt-number",
+                    "The shirt number for {player} is too high. The highest is {most}.",
+                    {{"player", x.name()}, {"most", max_lined_shirt}});
+  }
+  return std::nullopt;
+}
+
+phrase cards_switched_off() {
+  return phrase("sheet.cards-off",
+                "Recording cards is switched off in this division. An administrator can "
+                "switch it on under \"Match reports, cards and referees\"{hint, api}.",
+                {{"hint", " (rules.cards=true)"}});
+}
+
+/// `message` is a MatchReport or a MatchSheet.
+template <class Message>
+std::optional<phrase> check_cards(const Fixture& fixture, const Message& message) {
+  if (message.cards_size() > max_match_cards)
+    return phrase("sheet.too-many-cards", "A match report can have at most {most} cards.",
+                  {{"most", max_match_cards}});
+  for (auto& x : message.cards()) {
+    if (x.team() != fixture.home() && x.team() != fixture.away())
+      return phrase("sheet.card-of-other-team",
+                    "A card is recorded for \"{team, team}\", who are not playing in this match.",
+                    {{"team", excerpt(x.team())}});
+    if (auto wrong = check_person(x.player(), x.name()))
+      return wrong;
+    if (!CardKind_IsValid(x.kind()) || x.minute() > max_minute)
+      return phrase(
+        "sheet.invalid-card",
+        "A card must be a yellow, a second yellow or a red, and its minute can be at most {most}.",
+        {{"most", max_minute}});
+  }
+  auto length = count_code_points(message.text());
+  if (!length || *length > max_text_code_points)
+    return phrase("sheet.note-too-long",
+                  "The note in a match report can be at most {most} characters long.",
+                  {{"most", max_text_code_points}});
+  return std::nullopt;
+}
+
+// -- fines ----------------------------------------------------------------------------------------
+
+/// What a club pays for the cards of a match, in the currency of the fines.
+Money fine_for(const DeskRules& rules, const MatchSheet& sheet, const std::string& team) {
+  Money result;
+  for (auto& x : sheet.cards()) {
+    const auto& fine = x.kind() == YELLOW ? rules.yellow_card_fine() : rules.red_card_fine();
+    if (x.team() != team || fine.minor_units() == 0)
+      continue;
+    result.set_currency(fine.currency());
+    result.set_minor_units(result.minor_units() + fine.minor_units());
+  }
+  return result;
+}
+
+TeamFine fine_of(const state& now, const Fixture& match, const std::string& team,
+                 const Money& amount, bool back) {
+  TeamFine result;
+  result.set_league(now.league());
+  result.set_team(team);
+  *result.mutable_amount() = amount;
+  if (back)
+    result.mutable_amount()->set_minor_units(-amount.minor_units());
+  result.set_reason("Cards in the match on " + match.date());
+  return result;
+}
+
+/// A report that is corrected gives back what was paid for the wrong one.
+void charge(const state& now, const DeskMatch& match, const MatchSheet& sheet,
+            decision<event>& result) {
+  for (auto away : {false, true}) {
+    const auto& team = away ? match.fixture().away() : match.fixture().home();
+    const auto& before = away ? match.away_fine() : match.home_fine();
+    const auto fine = fine_for(rules_of(now), sheet, team);
+    if (fine.SerializeAsString() == before.SerializeAsString())
+      continue;
+    if (before.minor_units() != 0)
+      result.send(fine_of(now, match.fixture(), team, before, true));
+    if (fine.minor_units() != 0)
+      result.send(fine_of(now, match.fixture(), team, fine, false));
+    event fact;
+    auto& fined = *fact.mutable_fined();
+    fined.set_number(match.fixture().number());
+    fined.set_away(away);
+    *fined.mutable_amount() = fine;
+    result.record(std::move(fact));
+  }
+}
+
+bool is_referee(const DeskMatch& match, const std::string& account) {
+  return match.appointment().account() == account && match.appointment().state() != REFUSED;
+}
+
+} // namespace
+
+// -- line-ups -------------------------------------------------------------------------------------
+
+void publish_line_ups(const state& now, const DeskMatch& match, decision<event>& result) {
+  for (auto away : {false, true}) {
+    const auto& players = away ? match.away_players() : match.home_players();
+    if (players.empty())
+      continue;
+    LineUpPublish message;
+    message.set_league(now.league());
+    message.set_season(now.season());
+    message.set_number(match.fixture().number());
+    message.set_team(away ? match.fixture().away() : match.fixture().home());
+    if (match.fixture().has_score())
+      for (auto is_substitute : {false, true})
+        for (auto& x : players)
+          if (x.substitute() == is_substitute) {
+            auto& shown = *message.add_players();
+            shown.set_player(x.player());
+            shown.set_name(x.name());
+          }
+    result.send(std::move(message));
+  }
+}
+
+decided<event> match_desk::decide(const state& now, const LineUpReport& message,
+                                  const header& head) {
+  if (!now.known())
+    return wait_for_season(now, message, head);
+  const auto rules = rules_of(now);
+  if (!rules.line_ups())
+    return refuse(CONFLICT,
+                  phrase("sheet.line-ups-off",
+                         "Line-ups are switched off in this division. An administrator can switch "
+                         "them on under \"Match reports, cards and referees\"{hint, api}.",
+                         {{"hint", " (rules.line_ups=true)"}}));
+  auto found = find_match_of(now, message.number(), message.team());
+  if (!found)
+    return tl::unexpected{found.error()};
+  const auto& fixture = (*found)->fixture();
+  if (fixture.state() == VOID)
+    return refuse(CONFLICT,
+                  phrase("sheet.match-void", "{match} is void, so you cannot enter a line-up.",
+                         {{"match", match_phrase(fixture)}}));
+  if (auto wrong = check_players(message))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  if (team_ages{now, message.team()}.is_pending())
+    return wait_for_season(now, message, head);
+  decision<event> result;
+  event fact;
+  auto& lined = *fact.mutable_lined();
+  lined.set_number(message.number());
+  lined.set_away(fixture.away() == message.team());
+  *lined.mutable_players() = message.players();
+  for (auto& x : *lined.mutable_players()) {
+    x.clear_barred();
+    x.clear_phrase();
+    x.clear_age();
+  }
+  auto next = now;
+  apply(next, fact);
+  const auto& match = next.matches(static_cast<int>(message.number()) - 1);
+  const auto reply = eligibility{next}.line_up(match, lined.away());
+  if (rules.refuse_barred())
+    for (auto& x : reply.players())
+      if (!x.barred().empty())
+        return refuse(
+          CONFLICT,
+          phrase("sheet.player-ineligible", "{player} is not eligible to play: {reason}.",
+                 {{"player", x.name()}, {"reason", phrase::restored(x.barred(), x.phrase())}}));
+  result.answer_with(reply).record(std::move(fact));
+  if (fixture.has_score())
+    publish_line_ups(next, match, result);
+  return result;
+}
+
+// -- cards from clubs -----------------------------------------------------------------------------
+
+std::optional<refusal> take_club_cards(const state& now, const DeskMatch& match,
+                                       const ResultReport& report, decision<event>& result) {
+  if (report.cards().empty() && !report.without_cards())
+    return std::nullopt;
+  if (!rules_of(now).cards())
+    return refusal{CONFLICT, cards_switched_off()};
+  const auto& referee = match.appointment();
+  if ((!referee.account().empty() && referee.state() != REFUSED)
+      || (match.has_sheet() && !match.sheet().from_clubs()))
+    return refusal{CONFLICT,
+                   phrase("sheet.cards-not-from-clubs",
+                          "The referee or the league reports the cards for {match}. Send the "
+                          "result without cards, and tell the league if a card is missing.",
+                          {{"match", match_phrase(match.fixture())}})};
+  const auto is_own = [&report](const Card& x) { return x.team() == report.team(); };
+  if (!std::ranges::all_of(report.cards(), is_own))
+    return refusal{FORBIDDEN, phrase("sheet.cards-of-opponents",
+                                     "A club can only report the cards shown to its own players.")};
+  event fact;
+  auto& sheet = *fact.mutable_sheet();
+  sheet.set_number(report.number());
+  sheet.set_from_clubs(true);
+  for (const auto& x : match.sheet().cards())
+    if (!is_own(x))
+      *sheet.add_cards() = x;
+  sheet.mutable_cards()->MergeFrom(report.cards());
+  if (auto wrong = check_cards(match.fixture(), sheet))
+    return refusal{INVALID_ARGUMENT, *wrong};
+  charge(now, match, sheet, result);
+  result.record(std::move(fact));
+  return std::nullopt;
+}
+
+// -- what the referee says ------------------------------------------------------------------------
+
+decided<event> match_desk::decide(const state& now, const MatchReport& message,
+                                  const header& head) {
+  // Nobody is asked to referee in a season that the desk does not know.
+  if (!now.known() && message.account().empty())
+    return wait_for_season(now, message, head);
+  auto found = find_match(now, message.number());
+  if (!found)
+    return tl::unexpected{found.error()};
+  const auto& match = **found;
+  const auto& fixture = match.fixture();
+  if (!message.account().empty() && !is_referee(match, message.account()))
+    return refuse(NOT_FOUND, not_appointed(message.account(), message.number()));
+  if (!message.cards().empty() && !rules_of(now).cards())
+    return refuse(CONFLICT, cards_switched_off());
+  if (auto wrong = check_cards(fixture, message))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  if (message.has_score())
+    if (auto wrong = check_said(now, fixture, message.score(), message.goals(), head.time_ms))
+      return tl::unexpected{*wrong};
+  decision<event> result;
+  auto next = now;
+  if (message.has_score()) {
+    event::Reported said;
+    said.set_number(message.number());
+    said.set_referee(true);
+    *said.mutable_report() = kept_report(match, message.score(), message.goals(), head);
+    add_report(std::move(said), next, result);
+    send_later_scorers(match, message, head, result);
+  }
+  event fact;
+  auto& sheet = *fact.mutable_sheet();
+  sheet.set_number(message.number());
+  *sheet.mutable_cards() = message.cards();
+  sheet.set_text(message.text());
+  if (head.allows(3))
+    sheet.set_unread(sheet.text() == match.sheet().text()
+                       ? match.sheet().unread()
+                       : !sheet.text().empty() && !message.account().empty());
+  charge(now, match, sheet, result);
+  result.answer_with(sheet);
+  return std::move(result.record(std::move(fact)));
+}
+
+decided<event> match_desk::decide(const state& now, const NoteAcknowledge& message, const header&) {
+  auto found = find_match(now, message.number());
+  if (!found)
+    return tl::unexpected{found.error()};
+  const auto& sheet = (*found)->sheet();
+  decision<event> result;
+  if (!sheet.unread())
+    return result;
+  if (sheet.text() != message.text())
+    return refuse(CONFLICT, phrase("sheet.note-changed",
+                                   "The referee has changed the note. Read the new note first."));
+  event read;
+  *read.mutable_sheet() = sheet;
+  read.mutable_sheet()->clear_unread();
+  return std::move(result.record(std::move(read)));
+}
+
+decided<event> match_desk::decide(const state& now, const PlayerSuspend& message,
+                                  const header& head) {
+  const auto is_inherited = !head.from_outside();
+  if (!now.known() && !is_inherited)
+    return wait_for_season(now, message, head);
+  static constexpr field_name a_suspension{"sheet.a-suspension", "A suspension"};
+  if (auto stale = check_seen_revision(
+        message, [&] { return suspensions_revision(now); }, a_suspension))
+    return tl::unexpected{*stale};
+  if (auto wrong = check_person(message.player(), message.name()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  if (message.matches() > max_suspended_matches)
+    return refuse(INVALID_ARGUMENT, phrase("sheet.suspension-too-long",
+                                           "A suspension can last at most {most} matches.",
+                                           {{"most", max_suspended_matches}}));
+  if (message.number() > 0)
+    if (auto found = find_match(now, message.number()); !found)
+      return tl::unexpected{found.error()};
+  if (now.suspensions_size() >= max_suspensions && !is_inherited)
+    return refuse(
+      CONFLICT,
+      phrase("sheet.too-many-suspensions",
+             "The league can impose at most {most} suspensions in a division in one season.",
+             {{"most", max_suspensions}}));
+  event fact;
+  auto& made = *fact.mutable_suspended();
+  made.set_team(message.team());
+  made.set_player(message.player());
+  made.set_name(message.name());
+  made.set_number(message.number());
+  made.set_matches(message.matches());
+  made.set_left(message.matches());
+  made.set_reason(message.reason());
+  made.set_this_competition_only(message.this_competition_only());
+  made.set_date(message.number() > 0
+                  ? now.matches(static_cast<int>(message.number()) - 1).fixture().date()
+                  : day_of(head.time_ms));
+  // During an upgrade a command that needs the exemption is refused, instead of recorded wrongly.
+  if (message.number() == 0 && (head.allows(3) || !is_inherited))
+    discipline{now}.exempt_played_matches(made);
+  decision<event> result;
+  // The player's earlier suspension from a date ends, also if it names their former team.
+  for (const auto& x : now.suspensions())
+    if (message.number() == 0 && x.number() == 0 && !x.player().empty()
+        && x.player() == made.player() && x.team() != made.team()) {
+      event lifted;
+      auto& ended = *lifted.mutable_suspended() = x;
+      ended.clear_matches();
+      ended.clear_left();
+      result.record(std::move(lifted));
+    }
+  result.answer_with(made);
+  return std::move(result.record(std::move(fact)));
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,122 @@
+// Which players are suspended, and for which matches. This is worked out from the cards and the
+// league's decisions each time, so a corrected card or a rearranged match leaves nothing behind.
+#pragma once
+
+#include "actors/league/match_desk/match_desk.pb.h"
+#include "actors/league/people/person_index.hpp"
+#include "messages/league/matches/match_sheets.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+namespace touchline::actors {
+
+/// Players of a team are told apart by their keys, and those who are in no squad by their names.
+template <class Player>
+const std::string& player_id(const Player& x) {
+  return x.player().empty() ? x.name() : x.player();
+}
+
+/// The suspensions that apply in a desk's competition, including those incurred in linked ones.
+/// Linked desks reach the same answer for a team, because they apply the same rules to the same
+/// matches. A suspension is served by the matches of one team, which a transfer changes, and keeps
+/// the person out of all their teams until then. The desk must outlive this.
+class discipline {
+public:
+  struct ban {
+    /// With the number of matches left, the team that now serves it, and its competition's key if
+    /// that is another one.
+    Suspension suspension;
+    /// The index of the competition in which it was incurred.
+    size_t origin = 0;
+    bool is_for_yellow_cards = false;
+    /// The player's transfers since it was incurred, to teams that can serve it.
+    std::vector<const PlayerMove*> moves = {};
+    /// The team with which it was incurred, if there are such transfers.
+    std::string first_team = {};
+
+    /// The team whose match on this date counts.
+    const std::string& team_on(const std::string& date) const;
+  };
+
+  explicit discipline(const MatchDeskState& desk);
+
+  /// In the order in which they began.
+  const std::vector<ban>& bans() const { return bans_; }
+
+  /// The suspension that keeps a player out of one of the desk's matches. Null if there is none.
+  const Suspension* against(const Fixture& match, const std::string& team,
+                            const LinedPlayer& player) const;
+
+  /// The suspensions with matches left that affect a team, under its keys for the players. With an
+  /// empty `team`, those that affect any of the desk's teams or were incurred here.
+  std::vector<Suspension> running(const std::string& team) const;
+
+  /// Whether a transfer has taken it to a team that does not play in the desk's competition.
+  bool has_left(const ban& x) const;
+
+  /// Whether the team has a division in which the suspension can be served.
+  bool applies_in_a_division(const ban& x) const;
+
+  /// Exempts the team's matches that already have a result from a suspension that begins on a date.
+  void exempt_played_matches(Suspension& suspension) const;
+
+private:
+  struct match_record {
+    const Fixture* fixture = nullptr;
+    const google::protobuf::RepeatedPtrField<Card>* cards = nullptr;
+  };
+
+  struct competition {
+    std::string_view key;
+    bool is_cup = false;
+    DeskRules rules;
+    /// Sorted by number.
+    std::vector<match_record> matches;
+    const google::protobuf::RepeatedPtrField<Suspension>* decided = nullptr;
+
+    bool has_team(const std::string& team) const;
+
+    /// Whether it is one of the competitions across which this kind of suspension counts.
+    bool is_pooled(bool for_yellow_cards) const;
+  };
+
+  /// The order in which matches are played: date, time, competition and number.
+  using moment = std::tuple<std::string_view, std::string_view, std::string_view, uint32_t>;
+
+  moment when(size_t place, const Fixture& match) const;
+  moment begin_of(const ban& x) const;
+  bool applies_in(const ban& x, size_t place) const;
+  bool is_after_begin(const ban& x, size_t place, const Fixture& match) const;
+  bool reaches_other_teams(const ban& x) const;
+  bool is_same_person(const Suspension& x, const std::string& team, const std::string& key,
+                      const std::string& name) const;
+  uint32_t yellow_card_limit(size_t place, const std::string& team) const;
+
+  /// The team's matches that count towards a suspension and pass the filter.
+  template <class Filter>
+  uint32_t count_matches(const ban& x, const Filter& is_meant) const;
+
+  void add_competitions(const MatchDeskState& desk);
+  void add_bans_for_cards();
+  void add_decided_bans(size_t place);
+  void follow_transfers(ban& x) const;
+
+  person_index people_;
+  std::set<std::string> own_teams_;
+  /// Divisions first, then cups, each by key.
+  std::vector<competition> competitions_;
+  size_t own_ = 0;
+  std::vector<ban> bans_;
+};
+
+/// Ends the exemption of a match that has lost its result and is now due on a later date, such as a
+/// replay. A result that is only entered again leaves its match exempt.
+void drop_outdated_exemptions(MatchDeskState& desk);
+
+} // namespace touchline::actors

@@ -1,0 +1,31 @@
+// Seasons as version 0.2 stored them. It wrote the cause of a change into its reason, and packed a
+// match's place in the posted list into one text. Only this module knows that wording.
+#pragma once
+
+#include "actors/league/fixture_manager/fixture_manager.pb.h"
+
+#include <string_view>
+
+namespace touchline::actors {
+
+/// The reason of the adjustments that halve points at a split.
+inline constexpr std::string_view old_halving_reason
+  = "half of the points go on after the league was divided";
+
+/// Converts a state to typed causes. A state that has them stays as it is.
+FixtureManagerState with_typed_causes(FixtureManagerState state);
+
+/// Converts the `listed` texts and the halving adjustments in any message, at any depth: in an
+/// answer of an older node, in an exported season, or in a copy of a season's rules.
+void read_old_fields(google::protobuf::Message& message);
+
+/// The reverse, for a message that version 0.2 must be able to read.
+void write_old_fields(google::protobuf::Message& message);
+
+/// Fills in `listed`, which import.list has always answered with.
+void add_listed_text(Fixture& match);
+
+/// Makes a match's reason say what its cause says, in the words that version 0.2 looks for.
+void write_old_cause(const SeasonRules& rules, Fixture& match);
+
+} // namespace touchline::actors

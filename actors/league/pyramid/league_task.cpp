@@ -1,0 +1,193 @@
+#include "actors/league/pyramid/league_task.hpp"
+
+#include "actors/league/pyramid/league_description.hpp"
+#include "actors/league/pyramid/pyramid.hpp"
+#include "messages/league/field_names.hpp"
+#include "messages/league/pyramid.hpp"
+#include "messages/runtime/text.hpp"
+
+namespace touchline::actors {
+
+namespace {
+
+constexpr const char* task_timer = "task";
+
+decision<PyramidEvent> run_ready_stages(league_task& work) {
+  while (work.is_ready()) {
+    if (work.task().has_update())
+      continue_update(work);
+    else if (work.task().has_move())
+      continue_team_move(work);
+    else
+      continue_rollover(work);
+  }
+  return work.take_decision();
+}
+
+decided<PyramidEvent> take_report(const PyramidState& state, const PyramidReport& report,
+                                  const header& head) {
+  // The task that asked may have given up waiting.
+  if (!state.has_task() || state.task().step().flow() != head.correlation)
+    return decision<PyramidEvent>{};
+  PyramidEvent event;
+  *event.mutable_task_reported() = report;
+  if (state.task().step().awaited() > 1)
+    return decision<PyramidEvent>{}.record(std::move(event));
+  league_task work{state, report.pyramid(), head};
+  work.record(std::move(event));
+  return run_ready_stages(work);
+}
+
+} // namespace
+
+league_task::league_task(PyramidState state, const std::string& pyramid, const header& head)
+  : state_{std::move(state)},
+    league_{league_of(state_, pyramid)},
+    flow_{head.correlation},
+    time_ms_{head.time_ms} {}
+
+void league_task::start(PyramidTask task) {
+  const auto needs_clubs = !task.has_update() && league_.settings().separate_club_teams();
+  TeamSurvey own;
+  own.set_league(league_.pyramid());
+  own.set_pyramid(league_.pyramid());
+  // The report is stored twice, and only a rollover needs every team.
+  own.set_brief(task.has_update() || task.has_move());
+  own.set_division(task.move().to_league());
+  own.set_team(task.move().team());
+  PyramidEvent event;
+  *event.mutable_task_started() = std::move(task);
+  record(std::move(event));
+  ask(std::move(own));
+  for (const auto& key : member_pyramids(league_)) {
+    PyramidSurvey joined;
+    joined.set_league(key);
+    joined.set_pyramid(league_.pyramid());
+    ask(std::move(joined));
+  }
+  if (needs_clubs) {
+    ClubSurvey clubs;
+    clubs.set_pyramid(league_.pyramid());
+    ask(std::move(clubs));
+  }
+  enter(PyramidTask::GATHERING);
+}
+
+void league_task::record(PyramidEvent event) {
+  pyramid::apply(state_, event);
+  made_.record(std::move(event));
+}
+
+void league_task::describe(League league) {
+  league.set_revision(league_.revision() + 1);
+  league_ = league;
+  PyramidEvent event;
+  *event.mutable_described() = std::move(league);
+  record(std::move(event));
+}
+
+void league_task::await_team_manager(const std::string& key) {
+  TeamSurvey survey;
+  survey.set_league(key);
+  survey.set_pyramid(league_.pyramid());
+  survey.set_only_confirm(true);
+  ask(std::move(survey));
+}
+
+void league_task::await_season(const std::string& division, const std::string& season) {
+  SeasonCheck check;
+  check.set_league(division);
+  check.set_season(season);
+  check.set_pyramid(league_.pyramid());
+  ask(std::move(check), 2);
+}
+
+void league_task::enter(PyramidTask::Stage stage) {
+  PyramidEvent event;
+  auto& step = *event.mutable_task_advanced();
+  step.set_stage(stage);
+  step.set_awaited(std::exchange(awaited_, 0));
+  step.set_flow(flow_);
+  if (step.awaited() > 0)
+    made_.start_timer(task_timer, time_ms_ + max_task_wait_ms);
+  record(std::move(event));
+}
+
+void league_task::fail(const refusal& why) {
+  made_.refuse_later(task().command(), why.code, why.text);
+  end();
+}
+
+void league_task::end() {
+  PyramidEvent event;
+  event.set_task_ended(true);
+  record(std::move(event));
+  made_.cancel_timer(task_timer);
+}
+
+std::optional<refusal> check_league_key(const std::string& pyramid) {
+  if (auto wrong = check_key(field_names::league_key, pyramid))
+    return refusal{INVALID_ARGUMENT, *wrong};
+  if (pyramid_of(pyramid) != pyramid)
+    return refusal{
+      INVALID_ARGUMENT,
+      phrase("league.key-of-division",
+             "\"{key}\" is a division's key. Use the league's key, \"{league}\", instead.",
+             {{"key", pyramid}, {"league", pyramid_of(pyramid)}})};
+  return std::nullopt;
+}
+
+std::optional<refusal> check_can_start(const PyramidState& state, const std::string& pyramid) {
+  if (auto wrong = check_league_key(pyramid))
+    return wrong;
+  if (const auto& other = state.league().joined_to(); !other.empty())
+    return refusal{CONFLICT,
+                   phrase("league.has-joined",
+                          "This league is now part of {league, league}. Make the change there.",
+                          {{"league", other}})};
+  if (state.has_task())
+    return refusal{
+      CONFLICT, phrase("league.busy",
+                       "Another change to the league is being saved. Try again in a few seconds.")};
+  return std::nullopt;
+}
+
+decision<PyramidEvent> start_task(const PyramidState& state, const std::string& pyramid,
+                                  PyramidTask task, const header& head) {
+  task.set_command(head.id);
+  league_task work{state, pyramid, head};
+  work.start(std::move(task));
+  auto made = work.take_decision();
+  made.defer();
+  return made;
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const PyramidReport& message,
+                                      const header& head) {
+  return take_report(now, message, head);
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const InfoTeamCarried& message,
+                                      const header& head) {
+  PyramidReport report;
+  report.set_pyramid(message.pyramid());
+  return take_report(now, report, head);
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const timer_fired&, const header& head) {
+  if (!now.has_task())
+    return decision<event>{};
+  league_task work{now, head.key(), head};
+  const auto stage = now.task().step().stage();
+  const refusal why{UNAVAILABLE, phrase("league.timed-out",
+                                        "The change timed out, and nothing was saved. Try again.")};
+  if (stage != PyramidTask::GATHERING && stage != PyramidTask::CHECKING)
+    work.enter(stage);
+  else if (now.task().has_rollover() || now.task().has_next())
+    refuse_rollover(work, why);
+  else
+    work.fail(why);
+  return run_ready_stages(work);
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,16 @@
+// The one definition of a league's youth competitions and youth teams.
+#pragma once
+
+#include "actors/league/team_manager/team_manager.pb.h"
+#include "messages/league/competitions/youth.hpp"
+
+namespace touchline::actors {
+
+/// A competition is for youth by its age group or its age limit. A team is if it now plays in such
+/// a competition, or did when it left the league.
+YouthCompetitions youth_competitions(const TeamManagerState& state);
+
+/// Applies youth.mark.
+void store_youth_mark(const YouthMark& mark, TeamManagerState& state);
+
+} // namespace touchline::actors

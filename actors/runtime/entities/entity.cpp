@@ -1,0 +1,35 @@
+#include "actors/runtime/entities/entity.hpp"
+
+#include "messages/runtime/deletion.hpp"
+
+#include <algorithm>
+
+namespace touchline::actors {
+
+namespace {
+
+entity_kinds& kinds_of_process() {
+  static entity_kinds kinds{{}};
+  return kinds;
+}
+
+} // namespace
+
+const entity_kinds& installed_kinds() {
+  return kinds_of_process();
+}
+
+void install_kinds(std::vector<entity_kind> kinds) {
+  kinds_of_process() = entity_kinds{std::move(kinds)};
+}
+
+bool entity_kind::can_handle(uint32_t number) const {
+  return std::ranges::find(handles, number) != handles.end() || number == number_of<EntityDelete>;
+}
+
+const entity_kind* entity_kinds::find(std::string_view name) const {
+  auto at = std::ranges::find(kinds_, name, &entity_kind::name);
+  return at == kinds_.end() ? nullptr : &*at;
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,722 @@
+#include "actors/runtime/entities/entity_actor.hpp"
+
+#include "actors/runtime/entities/command_check.hpp"
+#include "actors/runtime/entities/revision_gate.hpp"
+#include "actors/runtime/local_messages.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+#include "actors/runtime/time/relative_timers.hpp"
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/deletion.hpp"
+#include "messages/runtime/log_context.hpp"
+#include "messages/runtime/redact.hpp"
+#include "messages/runtime/revision.hpp"
+
+#include <caf/send.hpp>
+
+#include <google/protobuf/util/message_differencer.h>
+
+namespace touchline::actors {
+
+namespace {
+
+/// Answers of commands that may not be on disk yet are remembered here. More than the commands that
+/// a partition admits.
+constexpr size_t max_remembered_commands = 8'192;
+
+/// After so many more answers, the store is asked which of them it has.
+constexpr size_t answers_between_checks = 16;
+
+/// Messages that one decision may send, all receivers counted: their place in the record has 16
+/// bits.
+constexpr size_t max_messages_per_record = 65'535;
+
+/// A large state is stored less often, so that snapshots add no more than this to each record.
+constexpr size_t snapshot_bytes_per_record = 1'024;
+
+StoredAnswer to_stored(const answer& x) {
+  StoredAnswer result;
+  result.set_code(static_cast<uint32_t>(x.code));
+  result.set_text(x.text);
+  result.set_body(body_with_phrase(x));
+  return result;
+}
+
+answer to_answer(const StoredAnswer& x, uint64_t position) {
+  answer out{{}, static_cast<ErrorCode>(x.code()), x.text(), x.body(), position, false};
+  take_phrase_from_body(out);
+  return out;
+}
+
+/// Whether the id of a command only repeats it for the account that sent it. Where there are
+/// members, `decide` may answer each account differently.
+bool keeps_accounts_apart() {
+  return policy().find_role(MEMBER) != nullptr;
+}
+
+/// Who sent the command that a record answers late. Where that is not stored, it is taken to be the
+/// account that began the record's flow.
+const std::string& sender_of(const LateAnswer& late, const Record& record) {
+  return late.has_account() ? late.account() : record.cause().by().account();
+}
+
+answer refused(const refusal& why, uint64_t position) {
+  return {{}, why.code, why.text, {}, position, false};
+}
+
+/// Release 0.3.0 would report the fields about a doubted time as unreadable.
+bool stores_doubt(uint32_t revision) {
+  return runtime_revision_of(revision) >= touchline_0_4;
+}
+
+/// Protobuf would read the bytes of another type without complaint, as wrong values.
+std::optional<refusal> check_reply_type(const google::protobuf::Descriptor* type, uint32_t number) {
+  const auto& info = *catalogue_data::find(number);
+  if (!type || !info.reply_descriptor || type == info.reply_descriptor)
+    return std::nullopt;
+  return refusal{HANDLER_FAILED, "The handler of " + info.name + " answers with " + type->name()
+                                   + ", but the message's `reply` is " + info.reply
+                                   + ". Change one of them."};
+}
+
+/// Why a message is not the dead letter that it says it is; nothing for one that is none. Whoever
+/// retries one may send what is otherwise between entities alone: it has to be that very message.
+std::optional<refusal> check_letter(const storage::store& store, const header& head,
+                                    uint32_t number, const google::protobuf::Message& body) {
+  const auto& id = head.dead_letter;
+  if (id.empty())
+    return std::nullopt;
+  auto stored = store.read_dead_letter(id);
+  if (!stored)
+    return to_refusal(stored.error());
+  if (!*stored)
+    return refusal{NOT_FOUND, "The dead letter " + id + " no longer exists."};
+  DeadLetter letter;
+  if (!letter.ParseFromString(**stored))
+    return refusal{DAMAGED, "The dead letter " + id + " cannot be read."};
+  auto kept = parse_message(letter.cause().message(), letter.body());
+  if (letter.to() != head.to || letter.cause().message() != number || !kept
+      || !google::protobuf::util::MessageDifferencer::Equals(*kept, body))
+    return refusal{INVALID_ARGUMENT, "The message does not match the dead letter " + id + '.'};
+  return std::nullopt;
+}
+
+} // namespace
+
+entity_actor::entity_actor(caf::actor_config& config,
+                           std::shared_ptr<const entity_environment> environment,
+                           const entity_kind& kind, std::string address, uint64_t slot,
+                           uint64_t incarnation, caf::actor partition)
+  : event_based_actor{config},
+    environment_{std::move(environment)},
+    kind_{kind},
+    address_{std::move(address)},
+    slot_{slot},
+    incarnation_{incarnation},
+    partition_{std::move(partition)},
+    entity_{kind_.create()} {
+  environment_->running->fetch_add(1);
+  set_exception_handler([this](std::exception_ptr& failure) -> caf::error {
+    std::string what = "an unknown exception";
+    try {
+      std::rethrow_exception(failure);
+    } catch (const std::exception& x) {
+      what = x.what();
+    } catch (...) {
+    }
+    send(partition_, entity_failed{slot_, incarnation_, HANDLER_FAILED, what, false});
+    return caf::make_error(caf::sec::runtime_error, what);
+  });
+}
+
+caf::behavior entity_actor::make_behavior() {
+  if (auto activated = activate(); !activated) {
+    fail(activated.error().code, activated.error().text, true);
+    return {};
+  }
+  // Its partition passes on nothing but `(header, M)` for an M that its kind handles.
+  set_default_handler([this](caf::message& content) -> caf::skippable_result {
+    handle(content.get_as<header>(0), number_of_message(content), *body_of_message(content));
+    return caf::delegated<caf::message>{};
+  });
+  return {[this](passivate_request) { passivate(); },
+          [this](snapshot_request) { write_snapshot(); },
+          [this](const set_aside_request& request) { set_aside(request); }};
+}
+
+void entity_actor::on_exit() {
+  environment_->running->fetch_sub(1);
+}
+
+// -- coming into memory and leaving it ------------------------------------------------------------
+
+tl::expected<void, refusal> entity_actor::activate() {
+  auto stored = environment_->store->read_snapshot(address_);
+  if (!stored)
+    return tl::unexpected<refusal>{to_refusal(stored.error())};
+  if (*stored) {
+    EntitySnapshot x;
+    if (!x.ParseFromString((*stored)->bytes) || !entity_->load(x.state()))
+      return refuse(DAMAGED, "The snapshot of " + address_ + " is not valid for the entity type "
+                               + kind_.name + ". Restore the data directory from a backup.");
+    position_ = snapshot_position_ = x.position();
+    snapshot_bytes_ = (*stored)->bytes.size();
+    timers_.load(x);
+    for (auto& mark : x.inbox())
+      inbox_[mark.from()] = mark.sequence();
+  }
+  tl::expected<void, refusal> replayed;
+  for (;;) {
+    auto progress = environment_->store->read_stream(
+      address_, position_ + 1, {}, [this, &replayed](uint64_t position, std::string_view bytes) {
+        // A stream that was loaded after a deletion starts after the tombstone.
+        if (position_ == 0 || ending_)
+          position_ = position - 1;
+        replayed = replay(bytes);
+        return replayed.has_value();
+      });
+    if (!replayed)
+      return replayed;
+    if (!progress)
+      return tl::unexpected<refusal>{to_refusal(progress.error())};
+    if (progress->at_end)
+      break;
+  }
+  auto checked = apply_tombstone();
+  deadline_ms_ = next_deadline_ms();
+  return checked;
+}
+
+tl::expected<void, refusal> entity_actor::replay(std::string_view bytes) {
+  Record x;
+  if (!x.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))
+      || x.position() != position_ + 1)
+    return refuse(DAMAGED, "Record " + std::to_string(position_ + 1) + " of " + address_
+                             + " cannot be parsed. Restore the data directory from a backup.");
+  for (auto& event : x.event())
+    if (!entity_->apply(event))
+      return refuse(DAMAGED, "Record " + std::to_string(x.position()) + " of " + address_
+                               + " has an event that the entity type " + kind_.name
+                               + " does not recognise. Restore the data directory from a backup.");
+  position_ = x.position();
+  timers_.apply(x);
+  if (!x.cause().from().empty())
+    inbox_[x.cause().from()] = x.cause().sequence();
+  ending_.reset();
+  if (x.ends_entity())
+    become_deleted(std::move(x));
+  return {};
+}
+
+std::string entity_actor::snapshot() const {
+  EntitySnapshot x;
+  x.set_position(position_);
+  x.set_state(entity_->save());
+  timers_.save(x);
+  for (auto& [from, sequence] : inbox_) {
+    auto* mark = x.add_inbox();
+    mark->set_from(from);
+    mark->set_sequence(sequence);
+  }
+  return x.SerializeAsString();
+}
+
+std::optional<std::string> entity_actor::take_snapshot() {
+  if (position_ == snapshot_position_)
+    return std::nullopt;
+  auto bytes = snapshot();
+  snapshot_position_ = position_;
+  snapshot_bytes_ = bytes.size();
+  if (bytes.size() > storage::max_value_bytes)
+    return std::nullopt;
+  return bytes;
+}
+
+void entity_actor::passivate() {
+  entity_passivated last{slot_, incarnation_, {}};
+  if (const auto bytes = take_snapshot(); bytes && environment_->routes->uses_archive())
+    last.batch.put_compressed_snapshot(address_, position_, *bytes);
+  else if (bytes)
+    last.batch.put_snapshot(address_, position_, *bytes);
+  send(partition_, std::move(last));
+  quit();
+}
+
+void entity_actor::write_snapshot() {
+  const auto bytes = take_snapshot();
+  if (!bytes)
+    return;
+  entity_snapshot out{slot_, incarnation_, {}};
+  out.batch.put_snapshot(address_, position_, *bytes);
+  send(partition_, std::move(out));
+}
+
+void entity_actor::fail(ErrorCode code, std::string text, bool while_activating) {
+  send(partition_, entity_failed{slot_, incarnation_, code, text, while_activating});
+  quit(caf::make_error(caf::sec::runtime_error, std::move(text)));
+}
+
+// -- handling -------------------------------------------------------------------------------------
+
+void entity_actor::handle(const header& head, uint32_t number,
+                          const google::protobuf::Message& body) {
+  const log_context flow{head};
+  if (auto current = ending_ ? reactivate_if_loaded() : tl::expected<void, refusal>{}; !current)
+    return fail(current.error().code, current.error().text.text(), true);
+  if (is_known(head, number, body))
+    return;
+  if (auto dropped = check_letter(*environment_->store, head, number, body)) {
+    respond(outcome_kind::answered, refused(*dropped, position_));
+    return;
+  }
+  if (environment_->before_decision)
+    environment_->before_decision(head, number);
+  const auto is_cached = std::ranges::find(kind_.cached_reads, number) != kind_.cached_reads.end();
+  auto decided = is_cached ? decide_cached(head, number, body) : decide(head, number, body);
+  if (!decided && head.from_outside() && head.dead_letter.empty() && !as_timer(number, body))
+    respond(outcome_kind::answered, refused(decided.error(), position_));
+  else if (!decided)
+    record_dead_letter(head, number, body, decided.error(), 1);
+  else if (catalogue_data::find(number)->mode == message_mode::read)
+    respond(outcome_kind::answered, {{}, OK, {}, std::move(decided->reply), position_, false});
+  else
+    record(head, number, body, std::move(*decided));
+}
+
+tl::expected<encoded_decision, refusal> entity_actor::decide_cached(
+  const header& head, uint32_t number, const google::protobuf::Message& body) {
+  read_key key{number, stable_bytes(body), position_, environment_->routes->revision()};
+  if (const auto* reply = cached_.find(key)) {
+    environment_->metrics->cached_reads->inc();
+    encoded_decision repeated;
+    repeated.reply = *reply;
+    return repeated;
+  }
+  auto decided = decide(head, number, body);
+  if (decided)
+    cached_.put(std::move(key), decided->reply);
+  return decided;
+}
+
+tl::expected<encoded_decision, refusal> entity_actor::decide(
+  const header& head, uint32_t number, const google::protobuf::Message& body) {
+  const auto* passed = as_timer(number, body);
+  const auto fired = passed ? due_timer(*passed) : std::nullopt;
+  // The timer was cancelled or moved while its deadline was on the way.
+  if (passed && !fired)
+    return encoded_decision{};
+  const auto doubt = environment_->time->doubt_about(head.time_ms, head.from_outside());
+  // A delay must be over by the trusted time, and by the one that the clock shows.
+  if (fired && !passed->has_timer())
+    for (const auto time_ms : {head.time_ms - doubt.ahead_ms, head.time_ms})
+      if (const auto later_ms = timers_.postponement(*fired, time_ms)) {
+        encoded_decision postponed;
+        postponed.timers.push_back({*fired, *later_ms});
+        return postponed;
+      }
+  const auto handle = [&](const header& with) {
+    if (number == number_of<EntityDelete>)
+      return decide_deletion(with, body);
+    return fired ? entity_->fire(with, {*fired}) : entity_->decide(with, number, body);
+  };
+  const auto revision = environment_->routes->revision();
+  const auto handle_at_revision = [&](const header& with) {
+    return revision < current_revision()
+             ? decide_at_revision(*entity_, revision, with, number, body, handle)
+             : handle(with);
+  };
+  auto decided = doubt.is_doubted() ? decide_with_doubt(head, doubt, handle_at_revision)
+                                    : handle_at_revision(head);
+  if (auto mistake = decided ? check_reply_types(*decided, number) : std::nullopt)
+    return tl::unexpected{std::move(*mistake)};
+  const auto is_mark = number == number_of<TenantMark>;
+  if (decided && (decided->ends_entity || is_mark) && !environment_->routes->uses_archive())
+    return tl::unexpected{needs_finished_upgrade("deletion")};
+  if (!decided || decided->timers.empty() || decided->ends_entity)
+    return decided;
+  if (!kind_.has_timers)
+    return refuse(HANDLER_FAILED, "The entity type " + kind_.name
+                                    + " sets a timer but has no `decide` for timer_fired.");
+  if (auto excess = timers_.check(decided->timers, head.dead_letter.empty() ? fired : std::nullopt))
+    return tl::unexpected{std::move(*excess)};
+  return decided;
+}
+
+std::optional<refusal> entity_actor::check_reply_types(const encoded_decision& decided,
+                                                       uint32_t number) {
+  for (const auto& late : decided.late_answers) {
+    // A store that cannot be read is left to add_late_answers.
+    const auto command = find_command(late.command).value_or(std::nullopt);
+    if (!command || !command->open)
+      continue;
+    if (auto mistake = check_reply_type(late.reply_type, command->message))
+      return mistake;
+  }
+  return check_reply_type(decided.reply_type, number);
+}
+
+/// Null unless the message is the deadline of an entity with named timers.
+const DeadlinePassed* entity_actor::as_timer(uint32_t number,
+                                             const google::protobuf::Message& body) const {
+  return kind_.has_timers && number == number_of<DeadlinePassed>
+           ? dynamic_cast<const DeadlinePassed*>(&body)
+           : nullptr;
+}
+
+/// A retried dead letter names its timer.
+std::optional<std::string> entity_actor::due_timer(const DeadlinePassed& passed) const {
+  return passed.has_timer() ? passed.timer() : timers_.due_at(passed.deadline_ms());
+}
+
+/// Removes the timer that fired. That of a dead letter was removed when it was set aside.
+void entity_actor::note_fired(const DeadlinePassed& passed, Record& record) const {
+  if (passed.has_timer())
+    return;
+  record.set_used_deadline_ms(passed.deadline_ms());
+  if (auto name = due_timer(passed))
+    record.add_timer()->set_name(std::move(*name));
+}
+
+void entity_actor::set_aside(const set_aside_request& request) {
+  auto number = number_of_message(request.content);
+  const auto& head = request.content.get_as<header>(0);
+  const auto& body = *body_of_message(request.content);
+  if (!is_known(head, number, body))
+    record_dead_letter(head, number, body, {HANDLER_FAILED, request.error}, request.attempts);
+}
+
+bool entity_actor::is_known(const header& head, uint32_t number,
+                            const google::protobuf::Message& body) {
+  if (head.from_outside())
+    return is_known_command(head, number, body) || is_gone(head, number);
+  if (is_gone(head, number))
+    return true;
+  auto mark = inbox_.find(head.from);
+  auto seen = mark == inbox_.end() ? 0 : mark->second;
+  if (head.sequence <= seen)
+    respond(outcome_kind::duplicate, {{}, OK, {}, {}, position_, true});
+  else if (head.previous > seen)
+    respond(outcome_kind::out_of_order, {{}, OK, {}, {}, position_, false});
+  else
+    return false;
+  return true;
+}
+
+bool entity_actor::is_known_command(const header& head, uint32_t number,
+                                    const google::protobuf::Message& body) {
+  if (catalogue_data::find(number)->mode == message_mode::read)
+    return false;
+  auto found = find_command(head.id);
+  if (!found) {
+    respond(outcome_kind::answered, refused(found.error(), position_));
+    return true;
+  }
+  if (!*found)
+    return false;
+  auto& first = **found;
+  if (!head.by.account.empty() && first.account != head.by.account && keeps_accounts_apart()) {
+    respond(outcome_kind::answered, id_of_another_account(head.id, first.position));
+    return true;
+  }
+  if (first.hash != content_hash(number, body)) {
+    if (!first.account.empty() && !head.by.account.empty() && first.account != head.by.account) {
+      respond(outcome_kind::answered, id_of_another_account(head.id, first.position));
+      return true;
+    }
+    respond(outcome_kind::answered,
+            refused({CONFLICT, phrase("runtime.command-id-reused",
+                                      "The command id \"{id}\" has already been used for a "
+                                      "different command. Send this command with a new id.",
+                                      {{"id", head.id}})},
+                    first.position));
+    return true;
+  }
+  auto reply = first.reply;
+  reply.repeated = true;
+  respond(first.open ? outcome_kind::waiting : outcome_kind::answered, std::move(reply));
+  return true;
+}
+
+tl::expected<std::optional<entity_actor::answered_command>, refusal> entity_actor::find_command(
+  const std::string& id) {
+  using found_t = std::optional<answered_command>;
+  if (ending_)
+    return command_in(*ending_, id);
+  if (auto at = recent_.find(id); at != recent_.end())
+    return found_t{at->second};
+  auto position = environment_->store->find_command(address_, id);
+  if (!position)
+    return tl::unexpected<refusal>{to_refusal(position.error())};
+  if (!*position)
+    return found_t{};
+  auto bytes = environment_->store->read_record(address_, **position);
+  if (!bytes)
+    return tl::unexpected<refusal>{to_refusal(bytes.error())};
+  Record x;
+  if (!*bytes || !x.ParseFromString(**bytes))
+    return refuse(DAMAGED, "Record " + std::to_string(**position) + " of " + address_
+                             + " is missing. Restore the data directory from a backup.");
+  return command_in(x, id);
+}
+
+std::optional<entity_actor::answered_command> entity_actor::command_in(const Record& x,
+                                                                       const std::string& id) {
+  for (const auto& late : x.late_answer())
+    if (late.id() == id)
+      return answered_command{x.position(), late.command_hash(),
+                              to_answer(late.answer(), x.position()), false, sender_of(late, x)};
+  if (x.cause().id() != id)
+    return std::nullopt;
+  return answered_command{
+    x.position(), x.command_hash(),         to_answer(x.answer(), x.position()),
+    x.deferred(), x.cause().by().account(), x.cause().message()};
+}
+
+void entity_actor::record(const header& head, uint32_t number,
+                          const google::protobuf::Message& body, encoded_decision decided) {
+  Record x;
+  x.set_position(position_ + 1);
+  *x.mutable_cause() = to_cause(head, number);
+  for (auto& event : decided.events)
+    x.add_event(std::move(event));
+  if (const auto* passed = as_timer(number, body))
+    note_fired(*passed, x);
+  for (auto& change : decided.timers) {
+    auto& timer = *x.add_timer();
+    timer.set_name(std::move(change.name));
+    timer.set_due_ms(change.due_ms);
+  }
+  for (const auto& [index, delay] : decided.timer_delays) {
+    auto& timer
+      = *x.mutable_timer(x.timer_size() - static_cast<int>(decided.timers.size() - index));
+    if (!stores_doubt(environment_->routes->revision())) {
+      timer.set_due_ms(delay.latest_due_ms);
+      continue;
+    }
+    timer.set_latest_due_ms(delay.latest_due_ms);
+    timer.set_delay_ms(delay.delay_ms);
+  }
+  entity_outcome outcome;
+  outcome.reply = {{}, OK, {}, std::move(decided.reply), position_ + 1, false};
+  if (decided.refused)
+    outcome.reply = refused(*decided.refused, position_ + 1);
+  x.set_ends_entity(decided.ends_entity);
+  // A deleted entity cannot answer later.
+  decided.deferred = decided.deferred && !decided.ends_entity;
+  if (head.from_outside()) {
+    outcome.deferred = decided.deferred;
+    x.set_deferred(decided.deferred);
+    if (!decided.deferred)
+      *x.mutable_answer() = to_stored(outcome.reply);
+    x.set_command_hash(content_hash(number, body));
+  }
+  add_late_answers(std::move(decided.late_answers), x, outcome);
+  address_messages(head, std::move(decided.messages), x, outcome.messages);
+  if (outcome.messages.size() > max_messages_per_record
+      || x.ByteSizeLong() > storage::max_value_bytes) {
+    record_dead_letter(
+      head, number, body,
+      {TOO_LARGE, phrase("runtime.change-too-large",
+                         "This change is too large to save in one step (the limit is 16 MiB and "
+                         "65,535 messages). Split it into smaller changes.")},
+      1);
+    return;
+  }
+  if (x.event_size() > 0)
+    entity_->apply_decided();
+  for (auto& late : x.late_answer()) {
+    outcome.batch.put_command(address_, late.id(), x.position());
+    remember(late.id(), {x.position(), late.command_hash(), to_answer(late.answer(), x.position()),
+                         false, sender_of(late, x)});
+  }
+  commit(head, std::move(x), std::move(outcome));
+}
+
+void entity_actor::add_late_answers(std::vector<deferred_answer> late, Record& record,
+                                    entity_outcome& outcome) {
+  for (auto& x : late) {
+    auto command = find_command(x.command);
+    if (!command)
+      throw std::runtime_error{command.error().text};
+    if (!*command || !(*command)->open)
+      continue;
+    answer reply{x.command,          x.outcome.code,    std::move(x.outcome.text),
+                 std::move(x.reply), record.position(), false};
+    auto& stored = *record.add_late_answer();
+    stored.set_id(x.command);
+    stored.set_command_hash((*command)->hash);
+    if (keeps_accounts_apart())
+      stored.set_account((*command)->account);
+    *stored.mutable_answer() = to_stored(reply);
+    outcome.late_answers.push_back(std::move(reply));
+  }
+}
+
+int64_t entity_actor::next_deadline_ms() const {
+  if (ending_)
+    return 0;
+  return kind_.has_timers ? timers_.deadline_ms() : entity_->deadline_ms();
+}
+
+void entity_actor::note_deadline(entity_outcome& outcome) {
+  auto deadline = next_deadline_ms();
+  if (deadline == deadline_ms_)
+    return;
+  deadline_ms_ = deadline;
+  outcome.deadline_ms = deadline;
+  if (deadline > 0)
+    outcome.batch.set_deadline(address_, static_cast<uint64_t>(deadline));
+  else
+    outcome.batch.clear_deadline(address_);
+}
+
+DeadLetter entity_actor::earlier_letter(const header& head) const {
+  DeadLetter result;
+  if (head.dead_letter.empty())
+    return result;
+  auto stored = environment_->store->read_dead_letter(head.dead_letter);
+  if (!stored || !*stored || !result.ParseFromString(**stored))
+    result.Clear();
+  return result;
+}
+
+void entity_actor::record_dead_letter(const header& head, uint32_t number,
+                                      const google::protobuf::Message& body, const refusal& why,
+                                      uint32_t attempts) {
+  entity_outcome outcome;
+  // One that failed again stays the letter that it is.
+  auto again = !head.dead_letter.empty();
+  outcome.dead_letter = again ? head.dead_letter : address_ + '@' + std::to_string(position_ + 1);
+  outcome.reply = {{},
+                   why.code,
+                   phrase::restored(why.text + " The message was set aside as dead letter "
+                                      + outcome.dead_letter + ".",
+                                    why.text.json()),
+                   {},
+                   position_ + 1,
+                   false};
+  const auto* passed = as_timer(number, body);
+  auto letter = earlier_letter(head);
+  if (letter.id().empty()) {
+    letter.set_id(outcome.dead_letter);
+    letter.set_to(address_);
+    *letter.mutable_cause() = to_cause(head, number);
+    auto kept = redacted(body);
+    if (auto name = passed ? due_timer(*passed) : std::nullopt)
+      dynamic_cast<DeadlinePassed&>(*kept.message).set_timer(std::move(*name));
+    letter.set_body(kept.message->SerializeAsString());
+    letter.set_redacted(kept.had_secrets);
+  }
+  letter.set_error(why.text);
+  letter.set_attempts(letter.attempts() + attempts);
+  outcome.batch.put_dead_letter(letter.id(), letter.SerializeAsString());
+  Record x;
+  x.set_position(position_ + 1);
+  *x.mutable_cause() = to_cause(head, number);
+  x.set_dead_letter(letter.id());
+  if (passed)
+    note_fired(*passed, x);
+  if (head.from_outside()) {
+    *x.mutable_answer() = to_stored(outcome.reply);
+    x.set_command_hash(content_hash(number, body));
+  }
+  commit(head, std::move(x), std::move(outcome));
+}
+
+void entity_actor::commit(const header& head, Record x, entity_outcome outcome) {
+  position_ = x.position();
+  timers_.apply(x);
+  const auto now = environment_->time->read();
+  x.set_handled_ms(now.now_ms);
+  if (now.doubt.is_doubted() && stores_doubt(environment_->routes->revision())) {
+    x.set_ahead_ms(now.doubt.ahead_ms);
+    x.set_behind_ms(now.doubt.behind_ms);
+  }
+  x.set_node(environment_->node);
+  if (!head.dead_letter.empty() && outcome.dead_letter.empty())
+    outcome.batch.erase_dead_letter(head.dead_letter);
+  if (head.from_outside()) {
+    outcome.batch.put_command(address_, head.id, position_);
+    remember(head.id, {position_, x.command_hash(), outcome.reply, outcome.deferred,
+                       head.by.account, x.cause().message()});
+  } else {
+    inbox_[head.from] = head.sequence;
+  }
+  outcome.batch.append(address_, position_, x.SerializeAsString());
+  const auto interval = std::max<uint64_t>(environment_->options.snapshot_every,
+                                           snapshot_bytes_ / snapshot_bytes_per_record);
+  if (x.ends_entity()) {
+    become_deleted(std::move(x));
+  } else if (position_ - snapshot_position_ >= interval) {
+    if (const auto bytes = take_snapshot())
+      outcome.batch.put_snapshot(address_, position_, *bytes);
+  }
+  note_deadline(outcome);
+  outcome.is_deleted = ending_.has_value();
+  outcome.slot = slot_;
+  outcome.incarnation = incarnation_;
+  outcome.kind = outcome_kind::recorded;
+  outcome.position = position_;
+  send(partition_, std::move(outcome));
+}
+
+void entity_actor::address_messages(const header& head, std::vector<outgoing_message> messages,
+                                    Record& record, std::vector<delivery>& out) const {
+  for (auto& message : messages) {
+    const auto& info = *catalogue_data::find(message.number);
+    std::string bytes;
+    for (auto& to : catalogue_data::addresses_of(info, *message.body)) {
+      const auto* receiver = environment_->kinds->find(kind_of(to));
+      if (!receiver || !receiver->can_handle(message.number))
+        continue;
+      if (bytes.empty())
+        bytes = message.body->SerializeAsString();
+      auto* stored = record.add_outgoing();
+      stored->set_to(to);
+      stored->set_message(message.number);
+      stored->set_body(bytes);
+      if (message.flow)
+        *stored->mutable_flow() = *message.flow;
+      out.push_back(make_delivery(record, static_cast<size_t>(record.outgoing_size()) - 1, address_,
+                                  head.message_id(), message.body));
+    }
+  }
+}
+
+void entity_actor::respond(outcome_kind kind, answer reply) {
+  entity_outcome outcome;
+  outcome.slot = slot_;
+  outcome.incarnation = incarnation_;
+  outcome.kind = kind;
+  outcome.position = reply.position;
+  outcome.is_deleted = ending_.has_value();
+  outcome.reply = std::move(reply);
+  send(partition_, std::move(outcome));
+}
+
+void entity_actor::remember(const std::string& id, answered_command command) {
+  if (recent_order_.size() == max_remembered_commands)
+    forget_oldest();
+  else if (!recent_order_.empty() && recent_order_.size() % answers_between_checks == 0)
+    forget_stored();
+  auto [at, added] = recent_.insert_or_assign(id, std::move(command));
+  if (added)
+    recent_order_.push_back(&at->first);
+}
+
+void entity_actor::forget_oldest() {
+  recent_.erase(recent_.find(*recent_order_.front()));
+  recent_order_.pop_front();
+}
+
+/// A record is stored together with its command ids, and after the records before it.
+void entity_actor::forget_stored() {
+  const auto position = recent_.at(*recent_order_[recent_order_.size() / 2]).position;
+  if (const auto record = environment_->store->read_record(address_, position); !record || !*record)
+    return;
+  while (!recent_order_.empty() && recent_.at(*recent_order_.front()).position <= position)
+    forget_oldest();
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,156 @@
+// The actor of one entity: rebuilds it from snapshot and stream, lets it decide about one message
+// after the other, and hands each outcome to its partition. It never waits for the disk.
+#pragma once
+
+#include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/entities/read_cache.hpp"
+#include "actors/runtime/local_messages.hpp"
+#include "actors/runtime/options.hpp"
+#include "actors/runtime/partitions/outbox.hpp"
+#include "actors/runtime/partitions/router.hpp"
+#include "actors/runtime/runtime_metrics.hpp"
+#include "actors/runtime/span.hpp"
+#include "actors/runtime/time/clock.hpp"
+#include "actors/runtime/time/timer_table.hpp"
+#include "messages/runtime/operations.hpp"
+#include "storage/store.hpp"
+
+#include <caf/actor.hpp>
+#include <caf/event_based_actor.hpp>
+
+#include <atomic>
+#include <deque>
+#include <map>
+#include <memory>
+#include <string>
+#include <unordered_map>
+
+namespace touchline::actors {
+
+/// What every entity of a node is given.
+struct entity_environment {
+  storage::store* store = nullptr;
+  const entity_kinds* kinds = nullptr;
+  const clock* time = nullptr;
+  const router* routes = nullptr;
+  runtime_metrics* metrics = nullptr;
+  runtime_options options;
+  /// Called before each decision; a test makes it throw, as a defect in a handler would.
+  std::function<void(const header&, uint32_t number)> before_decision;
+  /// Who handled a record, for people.
+  std::string node;
+  /// Where the spans of handled messages go; null for nowhere.
+  span_sink* spans = nullptr;
+  /// Entities and partitions that still run: what they were given outlives the last of them.
+  std::shared_ptr<std::atomic<int64_t>> running = std::make_shared<std::atomic<int64_t>>(0);
+};
+
+/// The refusal of a command to a deleted entity.
+refusal entity_deleted(const std::string& address);
+
+/// The actor of one entity. Lives within one partition, knows nothing of the others.
+class entity_actor : public caf::event_based_actor {
+public:
+  entity_actor(caf::actor_config& config, std::shared_ptr<const entity_environment> environment,
+               const entity_kind& kind, std::string address, uint64_t slot, uint64_t incarnation,
+               caf::actor partition);
+
+  caf::behavior make_behavior() override;
+  void on_exit() override;
+
+  const char* name() const override { return "touchline.entity"; }
+
+private:
+  /// A command that was answered, until its record can be found on disk.
+  struct answered_command {
+    uint64_t position = 0;
+    uint64_t hash = 0;
+    answer reply;
+    /// The answer was deferred and has not come.
+    bool open = false;
+    /// Who sent it; empty for nobody that is known.
+    std::string account = {};
+    /// Its number in the catalogue, while it is open.
+    uint32_t message = 0;
+  };
+
+  // -- coming into memory and leaving it ----------------------------------------------------------
+
+  tl::expected<void, refusal> activate();
+  tl::expected<void, refusal> replay(std::string_view record);
+  void passivate();
+  void write_snapshot();
+  /// Nothing if the state is too large to store; the entity is then loaded from its records.
+  std::optional<std::string> take_snapshot();
+  void fail(ErrorCode code, std::string text, bool while_activating);
+  std::string snapshot() const;
+
+  // -- handling -----------------------------------------------------------------------------------
+
+  void handle(const header& head, uint32_t number, const google::protobuf::Message& body);
+  tl::expected<encoded_decision, refusal> decide_cached(const header& head, uint32_t number,
+                                                        const google::protobuf::Message& body);
+  tl::expected<encoded_decision, refusal> decide(const header& head, uint32_t number,
+                                                 const google::protobuf::Message& body);
+  const DeadlinePassed* as_timer(uint32_t number, const google::protobuf::Message& body) const;
+  std::optional<std::string> due_timer(const DeadlinePassed& passed) const;
+  void note_fired(const DeadlinePassed& passed, Record& record) const;
+  void set_aside(const set_aside_request& request);
+  bool is_known(const header& head, uint32_t number, const google::protobuf::Message& body);
+  std::optional<refusal> check_reply_types(const encoded_decision& decided, uint32_t number);
+  bool is_known_command(const header& head, uint32_t number, const google::protobuf::Message& body);
+  tl::expected<std::optional<answered_command>, refusal> find_command(const std::string& id);
+
+  void record(const header& head, uint32_t number, const google::protobuf::Message& body,
+              encoded_decision decided);
+  void record_dead_letter(const header& head, uint32_t number,
+                          const google::protobuf::Message& body, const refusal& why,
+                          uint32_t attempts);
+  DeadLetter earlier_letter(const header& head) const;
+  void add_late_answers(std::vector<deferred_answer> late, Record& record, entity_outcome& outcome);
+  int64_t next_deadline_ms() const;
+  void note_deadline(entity_outcome& outcome);
+  void commit(const header& head, Record record, entity_outcome outcome);
+  void address_messages(const header& head, std::vector<outgoing_message> messages, Record& record,
+                        std::vector<delivery>& out) const;
+  void respond(outcome_kind kind, answer reply);
+  void remember(const std::string& id, answered_command command);
+  void forget_oldest();
+  void forget_stored();
+  static std::optional<answered_command> command_in(const Record& record, const std::string& id);
+
+  // -- deletion -----------------------------------------------------------------------------------
+
+  tl::expected<encoded_decision, refusal> decide_deletion(const header& head,
+                                                          const google::protobuf::Message& body);
+  void become_deleted(Record ending);
+  tl::expected<void, refusal> apply_tombstone();
+  tl::expected<void, refusal> reactivate_if_loaded();
+  tl::expected<std::optional<refusal>, refusal> deletion_refusal(uint32_t number) const;
+  /// Responds, and returns true, if the entity or its tenant is deleted and this is not a read.
+  bool is_gone(const header& head, uint32_t number);
+
+  std::shared_ptr<const entity_environment> environment_;
+  const entity_kind& kind_;
+  std::string address_;
+  uint64_t slot_;
+  uint64_t incarnation_;
+  caf::actor partition_;
+
+  std::unique_ptr<entity> entity_;
+  timer_table timers_;
+  read_cache cached_;
+  uint64_t position_ = 0;
+  uint64_t snapshot_position_ = 0;
+  size_t snapshot_bytes_ = 0;
+  /// The record that deleted the entity, without its events and messages.
+  std::optional<Record> ending_;
+  /// The deadline that is on disk.
+  int64_t deadline_ms_ = 0;
+  std::map<std::string, uint64_t> inbox_;
+  std::unordered_map<std::string, answered_command> recent_;
+  /// Keys of `recent_`, oldest first.
+  std::deque<const std::string*> recent_order_;
+};
+
+} // namespace touchline::actors

@@ -1,0 +1,105 @@
+#include "actors/runtime/entities/record_parts.hpp"
+
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/pseudonym.hpp"
+
+#include <google/protobuf/message.h>
+
+#include <utility>
+
+namespace touchline::actors {
+
+namespace {
+
+std::unique_ptr<google::protobuf::Message> parse_reply(uint32_t number, const std::string& bytes) {
+  const auto* info = catalogue_data::find(number);
+  if (!info || !info->reply_descriptor)
+    return nullptr;
+  std::unique_ptr<google::protobuf::Message> reply{
+    google::protobuf::MessageFactory::generated_factory()
+      ->GetPrototype(info->reply_descriptor)
+      ->New()};
+  return reply->ParseFromString(bytes) ? std::move(reply) : nullptr;
+}
+
+} // namespace
+
+record_parts::record_parts(const std::string& address, stored_visitor visitor)
+  : visitor_{std::move(visitor)} {
+  const auto kind = kind_of(address);
+  if (const auto* found = installed_kinds().find(kind))
+    prototype_ = found->create();
+  if (address.starts_with(account_address({})))
+    owner_ = address.substr(kind.size() + 1);
+}
+
+bool record_parts::visit(Record& record) {
+  auto is_changed = false;
+  for (auto& event : *record.mutable_event())
+    is_changed |= visit_body(prototype_ ? prototype_->event_message(event) : nullptr, event);
+  for (auto& sent : *record.mutable_outgoing())
+    is_changed |= visit_body(parse_message(sent.message(), sent.body()), *sent.mutable_body());
+  if (record.deferred())
+    deferred_[record.cause().id()] = record.cause().message();
+  if (record.has_answer())
+    is_changed |= visit_answer(record.cause().message(), *record.mutable_answer());
+  for (auto& late : *record.mutable_late_answer()) {
+    const auto command = deferred_.extract(late.id());
+    is_changed |= visit_answer(command ? command.mapped() : 0, *late.mutable_answer());
+  }
+  return is_changed;
+}
+
+bool record_parts::visit(DeadLetter& letter) {
+  const auto is_changed
+    = visit_body(parse_message(letter.cause().message(), letter.body()), *letter.mutable_body());
+  return visitor_.text(FREE_TEXT, *letter.mutable_error()) || is_changed;
+}
+
+bool record_parts::visit_state(const std::string& state) {
+  if (!prototype_)
+    return false;
+  const std::unique_ptr<google::protobuf::Message> copy{prototype_->state_message().New()};
+  return copy->ParseFromString(state) && visit_parts(*copy, owner_, visitor_.part);
+}
+
+bool record_parts::visit_body(std::unique_ptr<google::protobuf::Message> message,
+                              std::string& bytes) {
+  if (!message)
+    return visitor_.text(DERIVED_TEXT, bytes);
+  if (!visit_parts(*message, owner_, visitor_.part))
+    return false;
+  bytes = stable_bytes(*message);
+  return true;
+}
+
+bool record_parts::visit_answer(uint32_t number, StoredAnswer& answer) {
+  const auto is_changed
+    = !answer.text().empty() && visitor_.text(FREE_TEXT, *answer.mutable_text());
+  if (answer.body().empty())
+    return is_changed;
+  // The body of a refusal is its text as a phrase.
+  auto reply = answer.code() == OK ? parse_reply(number, answer.body()) : nullptr;
+  return visit_body(std::move(reply), *answer.mutable_body()) || is_changed;
+}
+
+std::set<std::string> unclassified_stored_fields() {
+  std::set<std::string> out;
+  for (const auto& kind : installed_kinds().all()) {
+    const auto example = kind.create();
+    add_unclassified_fields(*example->state_message().GetDescriptor(), out);
+    if (const auto event = example->event_message({}))
+      add_unclassified_fields(*event->GetDescriptor(), out);
+  }
+  for (const auto& info : catalogue_data::messages()) {
+    if (info.mode == message_mode::read)
+      continue;
+    add_unclassified_fields(*info.descriptor, out);
+    if (info.reply_descriptor)
+      add_unclassified_fields(*info.reply_descriptor, out);
+  }
+  return out;
+}
+
+} // namespace touchline::actors

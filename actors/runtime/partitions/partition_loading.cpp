@@ -1,0 +1,185 @@
+// The part of a partition that writes the records of a tenant that is being loaded, and that keeps
+// messages from its entities meanwhile; see tenant_loader.hpp.
+#include "actors/runtime/partitions/partition_actor.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
+#include "messages/runtime/deletion.hpp"
+#include "messages/runtime/revision.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace touchline::actors {
+
+namespace {
+
+using storage::table;
+using load_operation = storage::write_batch::operation;
+
+constexpr std::array loaded_tables{table::streams, table::snapshots,    table::commands,
+                                   table::outbox,  table::dead_letters, table::deadlines};
+
+std::string loaded_address(const storage::write_batch& batch, const load_operation& operation) {
+  const auto name = storage::split_key(batch.key(operation)).name;
+  return std::string{operation.where == table::dead_letters ? name.substr(0, name.rfind('@'))
+                                                            : name};
+}
+
+/// The value of an outbox mark or a deadline.
+uint64_t loaded_number(const storage::write_batch& batch, const load_operation& operation) {
+  const auto value
+    = storage::open_value(operation.where, batch.key(operation), batch.value(operation))
+        .value_or("");
+  return value.size() == storage::position_bytes ? storage::read_big_endian(value) : 0;
+}
+
+/// The first position that a batch appends to each entity that it touches; 0 for none.
+tl::expected<std::map<std::string, uint64_t>, refusal> first_loaded_positions(
+  const storage::write_batch& batch) {
+  std::map<std::string, uint64_t> first;
+  std::map<std::string, uint64_t> last;
+  for (const auto& operation : batch.operations()) {
+    const auto is_record = operation.where == table::streams;
+    if (std::ranges::count(loaded_tables, operation.where) == 0
+        || is_record != (operation.what == load_operation::verb::append))
+      return refuse(INVALID_ARGUMENT, "The batch has an operation that a load cannot use.");
+    const auto address = loaded_address(batch, operation);
+    auto& begin = first[address];
+    if (!is_record)
+      continue;
+    const auto position = storage::read_big_endian(storage::split_key(batch.key(operation)).suffix);
+    if (begin == 0)
+      begin = position;
+    else if (position != last[address] + 1)
+      return refuse(INVALID_ARGUMENT, "The batch has a gap in the records of " + address + '.');
+    last[address] = position;
+  }
+  return first;
+}
+
+/// The position that the next record of a stream follows.
+storage::result<uint64_t> end_of_stream(const storage::store& from, const std::string& address) {
+  auto last = from.last_position(address);
+  if (!last || *last > 0)
+    return last;
+  return from.read_tombstone(address).map(
+    [](const std::optional<storage::tombstone>& x) { return x ? x->position : 0; });
+}
+
+} // namespace
+
+bool partition_actor::is_taken_for_load(const header& head, waiting_message& message) {
+  const auto number = number_of_message(message.content);
+  std::optional<refusal> refused;
+  if (number == number_of<TenantLock> && !environment_.routes->uses_archive()) {
+    refused = needs_finished_upgrade("loading");
+  } else if (number == number_of<TenantLoad> && head.to == loader_address_) {
+    const auto& load = dynamic_cast<const TenantLoad&>(*body_of_message(message.content));
+    refused = begin_load(head.id, load, message.from);
+    if (!refused)
+      return true;
+  } else if (!locks_.locks().empty()) {
+    const auto* lock = find_lock(locks_, policy().tenant_of(head.to));
+    // A batch in flight belongs to the load that held the lock before.
+    const auto lets_deletion_in = lock && lock->stage() == LOAD_CLEARING && !load_;
+    const auto is_of_deletion = !message.from_outside || number == number_of<EntityDelete>;
+    if (lock && !(lets_deletion_in && is_of_deletion))
+      refused = tenant_locked(lock->tenant());
+  }
+  // A message from an entity is not acknowledged, so its sender delivers it again.
+  if (refused && message.from_outside)
+    answer_one(message.from, {head.id, refused->code, refused->text, {}, 0, false});
+  return refused.has_value();
+}
+
+std::optional<refusal> partition_actor::begin_load(const std::string& id, const TenantLoad& message,
+                                                   caller& from) {
+  if (load_)
+    return refusal{UNAVAILABLE, "Another batch of records is being written. Retry shortly."};
+  auto batch = storage::write_batch::decode(message.batch());
+  if (!batch)
+    return refusal{INVALID_ARGUMENT, "The batch of records cannot be decoded."};
+  const auto is_new = check_load(*batch, message.job());
+  if (!is_new)
+    return is_new.error();
+  pending_load load{.id = id, .from = std::move(from)};
+  if (*is_new) {
+    for (const auto& operation : batch->operations()) {
+      const auto is_put = operation.what == load_operation::verb::put;
+      if (is_put && operation.where == table::outbox)
+        load.marks.push_back({loaded_address(*batch, operation), loaded_number(*batch, operation)});
+      else if (is_put && operation.where == table::deadlines)
+        load.deadlines.push_back(
+          {loaded_address(*batch, operation), loaded_number(*batch, operation)});
+    }
+  }
+  load.ticket = last_ticket_ + (*is_new ? 2 : 1);
+  load_ = std::move(load);
+  if (*is_new)
+    submit(std::move(*batch));
+  // A barrier, so that the replica applies the batch without its usual delay.
+  submit({});
+  return std::nullopt;
+}
+
+/// False for a batch that is in the store already, because its answer was lost.
+tl::expected<bool, refusal> partition_actor::check_load(const storage::write_batch& batch,
+                                                        const std::string& job) {
+  const auto first = first_loaded_positions(batch);
+  if (!first)
+    return tl::unexpected{first.error()};
+  auto is_new = true;
+  auto has_active_entity = false;
+  for (const auto& [address, position] : *first) {
+    const auto* lock = find_lock(locks_, policy().tenant_of(address));
+    if (!lock || lock->job() != job || lock->stage() != LOAD_WRITING)
+      return tl::unexpected{load_superseded()};
+    if (position == 0 || environment_.routes->index_of(address) != index_)
+      return refuse(INVALID_ARGUMENT, "The batch cannot write " + address + " in this partition.");
+    if (const auto at = slots_by_address_.find(address); at != slots_by_address_.end()) {
+      passivate(slots_.at(at->second));
+      has_active_entity = true;
+      continue;
+    }
+    const auto end = end_of_stream(*environment_.entities->store, address);
+    if (!end)
+      return tl::unexpected{to_refusal(end.error())};
+    if (position > *end + 1)
+      return refuse(CONFLICT, "The batch does not continue the records of " + address + '.');
+    is_new = is_new && position == *end + 1;
+  }
+  if (has_active_entity)
+    return refuse(UNAVAILABLE, "An entity of the batch is still in memory. Retry shortly.");
+  return is_new;
+}
+
+void partition_actor::finish_load() {
+  if (failed_ || !load_ || load_->ticket > applied_ticket_)
+    return;
+  for (const auto& mark : load_->marks)
+    if (const auto recovered = recover_messages_of(mark); !recovered)
+      return fail_upward(to_refusal(recovered.error()).code, recovered.error().text);
+  auto load = std::move(*load_);
+  load_.reset();
+  for (const auto& x : load.deadlines)
+    deadlines_.set(x.address, static_cast<int64_t>(x.deadline_ms));
+  archiver_.note_record();
+  answer reply{load.id, OK, {}, {}, 0, false};
+  count(number_of<TenantLoad>, reply);
+  answer_one(load.from, std::move(reply));
+}
+
+void partition_actor::note_locks(const in_flight& entry) {
+  if (entry.number == number_of<TenantLock> && entry.address == loader_address_ && entry.reply.ok())
+    locks_.ParseFromString(entry.reply.body);
+}
+
+tl::expected<void, storage::storage_error> partition_actor::recover_locks() {
+  loader_address_ = loader_address(index_, environment_.routes->partitions());
+  return read_tenant_locks(*environment_.entities->store, loader_address_)
+    .map([this](TenantLocks stored) { locks_ = std::move(stored); });
+}
+
+} // namespace touchline::actors

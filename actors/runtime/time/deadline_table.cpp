@@ -1,0 +1,26 @@
+#include "actors/runtime/time/deadline_table.hpp"
+
+namespace touchline::actors {
+
+void deadline_table::set(const std::string& address, int64_t deadline_ms) {
+  if (auto at = entries_.find(address); at != entries_.end()) {
+    due_.erase({at->second.due_ms, address});
+    entries_.erase(at);
+  }
+  if (deadline_ms == 0)
+    return;
+  entries_.emplace(address, entry{deadline_ms, deadline_ms});
+  due_.emplace(deadline_ms, address);
+}
+
+std::optional<entity_alarm> deadline_table::take_due(int64_t now_ms, int64_t pause_ms) {
+  if (due_.empty() || due_.begin()->first > now_ms)
+    return std::nullopt;
+  auto address = std::move(due_.extract(due_.begin()).value().second);
+  auto& x = entries_.at(address);
+  x.due_ms = now_ms + pause_ms;
+  due_.emplace(x.due_ms, address);
+  return entity_alarm{std::move(address), x.deadline_ms};
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,284 @@
+#include "league/files/checks/plan_check.hpp"
+
+#include "league/files/checks/checked_plan.hpp"
+#include "league/files/checks/continued_season.hpp"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+namespace touchline::league {
+
+namespace {
+
+/// A match that a file has within so many days of a played one is that match.
+constexpr int nearby_days = 14;
+
+constexpr std::string_view end_of_night = "06:00";
+
+class plan_checker {
+public:
+  plan_checker(const season_file& file, const planned_season& plan, const check_context& context)
+    : view_{file, plan},
+      file_{file},
+      plan_{plan},
+      context_{context} {}
+
+  std::vector<finding> check() {
+    // The other checks would only find its consequences.
+    if (auto other = check_other_season(view_))
+      return {std::move(*other)};
+    if (auto dates = check_dates(view_))
+      found_.push_back(std::move(*dates));
+    check_repeated_season();
+    check_kick_offs();
+    if (!plan_.is_cup) {
+      check_meetings();
+      check_rare_teams();
+    }
+    check_dropped_scores();
+    return std::move(found_);
+  }
+
+private:
+  /// Whether a row was taken for a played match, but looks like a further meeting of its teams.
+  bool is_further_meeting(const planned_row& row) const {
+    return view_.distance(row) > nearby_days && view_.stored(row)->result
+           && view_.stored(row)->result != row.match.result
+           && view_.stored(row)->date < view_.own_dates.first;
+  }
+
+  void add(const char* code, phrase text, std::optional<open_question> question = {}) {
+    found_.push_back({code, std::move(text), std::move(question)});
+  }
+
+  void check_repeated_season() {
+    const auto* other
+      = plan_.is_new ? repeated_season(view_.after, context_.other_seasons) : nullptr;
+    if (other == nullptr)
+      return;
+    open_question question{topic::season, file_.season_subject, {}, {other->key, plan_.season.key}};
+    add("repeated-season",
+        phrase("check.repeated-season",
+               "The new season {season} repeats the results of season {other}. If they are the "
+               "same season, import the file into {other}.",
+               {{"season", view_.title()}, {"other", other->key}}),
+        context_.is_season_stated ? std::nullopt : std::optional{std::move(question)});
+  }
+
+  void check_kick_offs() {
+    const auto at_night = view_.rows_where([](const planned_row& x) {
+      return x.has_new_slot && !x.match.time.empty() && x.match.time < end_of_night;
+    });
+    if (!at_night.empty())
+      add("kick-off-at-night",
+          phrase("check.night",
+                 "{count, plural, one {A match kicks} other {# matches kick}} off at night: {rows, "
+                 "list}. Use the 24-hour clock, and check the time zone.",
+                 {{"count", at_night.size()}, {"rows", view_.named(at_night)}}));
+  }
+
+  void check_meetings() {
+    const auto allowed = plan_.season.meetings;
+    if (allowed == 0)
+      return;
+    std::map<std::pair<std::string_view, std::string_view>, std::size_t> met;
+    const auto meet = [&met](const plain_match& x) {
+      return met[std::minmax<std::string_view>(x.home, x.away)] += x.is_off ? 0 : 1;
+    };
+    std::ranges::for_each(plan_.season.matches, meet);
+    std::size_t lost = 0;
+    const auto surplus = view_.rows_where([&](const planned_row& x) {
+      const auto is_surplus
+        = x.stored ? is_further_meeting(x) : meet(x.match) > allowed && !x.match.is_off;
+      lost += is_surplus && (x.stored || plan_.season.is_complete) ? 1 : 0;
+      return is_surplus;
+    });
+    const auto duplicates
+      = std::span{file_.surplus_meetings}.first(plan_.is_new ? file_.surplus_meetings.size() : 0);
+    const auto fresh = view_.rows_where([](const planned_row& x) { return x.has_new_slot; }).size();
+    lost += duplicates.size();
+    constexpr std::size_t tenth = 10;
+    const auto loses_many = lost >= 3 && lost * tenth >= fresh;
+    if (surplus.empty() && !loses_many)
+      return;
+    open_question question{topic::meetings, file_.league, {}, {"1", "2", "3", "4"}};
+    add("too-many-meetings",
+        phrase("check.meetings",
+               "In {season}, teams play each other {count, plural, one {once} =2 {twice} other {# "
+               "times}}, but the file has further meetings: {rows, list}. Set how often teams "
+               "meet, or remove these matches.",
+               {{"season", view_.title()},
+                {"count", allowed},
+                {"rows", surplus.empty() ? first_few(duplicates, max_named_in_finding, place_phrase)
+                                         : view_.named(surplus)}}),
+        loses_many && !context_.are_meetings_stated ? std::optional{std::move(question)}
+                                                    : std::nullopt);
+  }
+
+  void check_rare_teams() {
+    std::map<std::string_view, std::size_t> matches;
+    for (const auto& x : view_.after) {
+      ++matches[x.home];
+      ++matches[x.away];
+    }
+    std::vector<std::size_t> counts;
+    counts.reserve(matches.size());
+    for (const auto& [team, count] : matches)
+      counts.push_back(count);
+    std::ranges::sort(counts);
+    const auto usual = counts.empty() ? 0 : counts[counts.size() / 2];
+    std::vector<std::string> teams;
+    std::set<std::string_view> seen;
+    const auto rows = view_.rows_where([&](const planned_row& x) {
+      auto has_rare_team = false;
+      for (const auto* team : {&x.match.home, &x.match.away})
+        if (const auto own = matches[*team];
+            !x.stored && own <= 2 && usual > 3 && usual >= 3 * own) {
+          has_rare_team = true;
+          if (seen.insert(*team).second)
+            teams.push_back(plan_.names.at(*team));
+        }
+      return has_rare_team;
+    });
+    if (!rows.empty())
+      add("rare-team",
+          phrase("check.rare-team",
+                 "{teams, list} {count, plural, one {appears} other {appear}} only once or twice, "
+                 "while most teams have {usual} matches: {rows, list}. Check the spelling, and "
+                 "whether these matches belong to this division.",
+                 {{"teams", first_few(teams, max_named_in_finding)},
+                  {"count", teams.size()},
+                  {"usual", usual},
+                  {"rows", view_.named(rows)}}));
+  }
+
+  void check_dropped_scores() {
+    const auto shoot_outs = view_.rows_where([this](const planned_row& x) {
+      return x.drops_shoot_out && (!x.stored || !view_.stored(x)->result);
+    });
+    if (!shoot_outs.empty())
+      add("shoot-out-without-rule",
+          phrase("check.shoot-outs",
+                 "{count, plural, one {A league match has a shoot-out, but counts as a draw} other "
+                 "{# league matches have shoot-outs, but count as draws}}: {rows, list}. To reward "
+                 "shoot-outs, set their points in the season's rules{hint, api}.",
+                 {{"count", shoot_outs.size()},
+                  {"rows", view_.named(shoot_outs)},
+                  {"hint", R"(, for example {"points": {"win": 3, "draw": 1, "shootout_win": 2, )"
+                           R"("shootout_loss": 1}} in a --rules file)"}}));
+    const auto scores = view_.rows_where([this](const planned_row& x) {
+      return x.drops_score && (!x.stored || !view_.stored(x)->is_off);
+    });
+    if (!scores.empty())
+      add("score-does-not-count",
+          phrase("check.dropped-scores",
+                 "{count, plural, one {A score does not count, because the match is} other {# "
+                 "scores do not count, because the matches are}} marked as abandoned or cancelled: "
+                 "{rows, list}. If a result stands, remove its status.",
+                 {{"count", scores.size()}, {"rows", view_.named(scores)}}));
+  }
+
+  checked_plan view_;
+  const season_file& file_;
+  const planned_season& plan_;
+  const check_context& context_;
+  std::vector<finding> found_;
+};
+
+} // namespace
+
+checked_plan::checked_plan(const season_file& of_file, const planned_season& planned)
+  : file{of_file},
+    plan{planned},
+    after{plan.season.matches} {
+  for (const auto& row : plan.rows) {
+    own_dates.add(row.match.date);
+    if (!row.stored)
+      after.push_back(row.match);
+    else if (row.has_new_slot)
+      after[*row.stored] = row.match;
+  }
+}
+
+std::vector<phrase> checked_plan::named(const planned_rows& rows) const {
+  return first_few(rows, max_named_in_finding, [this](const planned_row* row) {
+    const auto& x = row->match;
+    return phrase("check.row",
+                  "{home} v {away}{dated, select, true { on {date, date}} other {}}"
+                  "{timed, select, true { at {time}} other {}} in {place}",
+                  {{"home", plan.names.at(x.home)},
+                   {"away", plan.names.at(x.away)},
+                   {"dated", static_cast<bool>(x.date)},
+                   {"date", x.date.to_string()},
+                   {"timed", !x.time.empty()},
+                   {"time", x.time},
+                   {"place", place_phrase(row->place)}});
+  });
+}
+
+std::vector<finding> check_plan(const season_file& file, const planned_season& plan,
+                                const check_context& context) {
+  return plan_checker{file, plan, context}.check();
+}
+
+std::vector<finding> check_clashes(const season_file& file, const planned_season& plan,
+                                   bool only_played) {
+  const checked_plan view{file, plan};
+  // A tournament has several matches a day, often without their times.
+  const auto has_slot = [&](const plain_match& x) {
+    const auto needs_time = plan.is_cup || only_played;
+    return x.date && !x.is_off && (!needs_time || !x.time.empty()) && (x.result || !only_played);
+  };
+  std::map<std::tuple<std::string_view, calendar_date, std::string_view>, std::size_t> booked;
+  for (const auto& x : view.after)
+    if (has_slot(x)) {
+      ++booked[{x.home, x.date, x.time}];
+      ++booked[{x.away, x.date, x.time}];
+    }
+  const auto clashing = view.rows_where([&](const planned_row& row) {
+    const auto& x = row.match;
+    return row.has_new_slot && has_slot(x)
+           && (booked[{x.home, x.date, x.time}] > 1 || booked[{x.away, x.date, x.time}] > 1);
+  });
+  if (clashing.empty())
+    return {};
+  return {{"team-plays-twice",
+           phrase("check.plays-twice",
+                  "A team has two matches at once: {rows, list}. Check the dates, times and teams.",
+                  {{"rows", view.named(clashing)}})}};
+}
+
+std::vector<finding> check_row_counts(std::size_t imported, std::size_t left_out) {
+  if (left_out <= imported)
+    return {};
+  return {
+    {"most-rows-left-out", phrase("check.most-rows-left-out",
+                                  "Most of the file is left out: {left_out} of {all} rows. Check "
+                                  "that the columns, dates and stages were read correctly.",
+                                  {{"left_out", left_out}, {"all", left_out + imported}})}};
+}
+
+phrase warning_phrase(const phrase& text) {
+  return phrase("import.warning", "Warning: {warning}", {{"warning", text}});
+}
+
+std::vector<phrase> ask_or_warn(std::vector<finding> findings, interpretation& how) {
+  std::vector<phrase> warnings;
+  for (auto& x : findings) {
+    if (x.question) {
+      // Accepting one file says nothing about the next.
+      const auto* said = how.find(topic::accept, x.code);
+      if (said == nullptr || said->is_remembered
+          || how.decide({topic::accept, x.code, "", basis::stated, {"yes"}}) != "yes") {
+        x.question->text = std::move(x.text);
+        how.ask(std::move(*x.question));
+        continue;
+      }
+    }
+    warnings.push_back(warning_phrase(x.text));
+  }
+  return warnings;
+}
+
+} // namespace touchline::league

@@ -1,0 +1,42 @@
+// The check of a whole import before anything is stored. It judges a file's matches together with
+// those that the season has, and says nothing about what an earlier import stored.
+#pragma once
+
+#include "league/files/checks/finding.hpp"
+#include "league/files/checks/planned_season.hpp"
+#include "league/files/season_file.hpp"
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace touchline::league {
+
+/// What the check needs to know beside the plan.
+struct check_context {
+  /// The competition's other seasons.
+  std::span<const stored_season> other_seasons{};
+  bool is_season_stated = false;
+  bool are_meetings_stated = false;
+};
+
+/// Checks the plan for one season of a file.
+std::vector<finding> check_plan(const season_file& file, const planned_season& plan,
+                                const check_context& context);
+
+/// Finds teams with two matches at once, for a caller that does not report double bookings itself.
+/// @param only_played whether to ignore the matches that lack a result or a kick-off
+std::vector<finding> check_clashes(const season_file& file, const planned_season& plan,
+                                   bool only_played = false);
+
+/// Checks that most rows of a file, with all of its seasons, are imported.
+std::vector<finding> check_row_counts(std::size_t imported, std::size_t left_out);
+
+/// Asks the questions that the caller has not accepted, and returns the rest as warnings.
+std::vector<phrase> ask_or_warn(std::vector<finding> findings, interpretation& how);
+
+/// "Warning: …"
+phrase warning_phrase(const phrase& text);
+
+} // namespace touchline::league

@@ -1,0 +1,182 @@
+#include "league/files/formats/event_titles.hpp"
+
+#include "league/files/file_text.hpp"
+#include "league/files/tables/written_score.hpp"
+#include "league/names/listed_words.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <set>
+
+namespace touchline::league {
+
+namespace {
+
+using title_match = std::optional<typed_match>;
+
+title_match match_of_own_team(std::string_view own, std::string_view opponent, bool is_away) {
+  auto match = read_typed_match(std::string{own}.append(" v ").append(opponent));
+  if (match && is_away) {
+    std::swap(match->home, match->away);
+    match->is_away_first = true;
+  }
+  return match;
+}
+
+// "Ash home v Bay", "Auswärts bei Bay". "Training at Park" has the same form, so a single word
+// counts only after one of the `teams`. Returns nothing if the title does not name a side.
+std::optional<title_match> match_with_side(std::string_view title, const std::string& calendar_name,
+                                           const std::set<std::string>& teams) {
+  const auto all = pieces_of(title, " ");
+  const std::span words{all};
+  for (std::size_t at = 0; at + 1 < words.size(); ++at) {
+    auto before = words.first(at);
+    if (at > 0 && name_words(before.back()).empty())
+      before = before.first(at - 1);
+    auto own = before.empty() ? std::string_view{calendar_name} : text_between(before);
+    own = own.substr(0, own.find_last_not_of(":,") + 1);
+    const auto two = joined_name(text_between(words.subspan(at, 2)));
+    const auto is_away = has_entry(" awayat awayto awayv awayvs auswartsbei auswartsgegen "
+                                   "auswartsspielbei auswartsspielgegen uittegen bortamot ",
+                                   two);
+    // In "Sweet Home v Bay" the word is part of the name.
+    const auto is_apart = before.size() != at || at == 0 || words[at - 1].ends_with(':')
+                          || words[at][0] > 'Z' || teams.contains(std::string{own});
+    if (is_apart
+        && (is_away
+            || has_entry(" homev homevs hometo heimgegen heimspielgegen thuistegen hemmamot ",
+                         two)))
+      return match_of_own_team(own, text_between(words.subspan(at + 2)), is_away);
+    if (before.empty() ? has_entry(" @ at v vs vs. ", words[at])
+                       : has_entry(" @ at ", words[at]) && teams.contains(std::string{own}))
+      return match_of_own_team(own, text_between(words.subspan(at + 1)), words[at][0] != 'v');
+  }
+  return std::nullopt;
+}
+
+// Takes "⚽" off the front of the titles, unless a team's name has it, and moves "[Postponed]" to
+// their end.
+void clear_beginnings(std::vector<std::string>& titles) {
+  std::set<std::string, std::less<>> later_words;
+  for (const auto& title : titles)
+    for (const auto word : pieces_of(title, " "))
+      if (word.data() != title.data())
+        later_words.emplace(word);
+  for (auto& title : titles) {
+    const auto first_word = [&title] { return title.substr(0, title.find(' ')); };
+    // The UTF-8 of symbols and emoji.
+    if ((title.starts_with('\xe2') || title.starts_with("\xf0\x9f"))
+        && !later_words.contains(first_word())
+        && std::ranges::none_of(first_word(), [](unsigned char c) { return std::isalnum(c) != 0; }))
+      title.erase(0, first_word().size() + 1);
+    if (const auto word = first_word(); word.ends_with(']') || word.ends_with(':'))
+      if (const auto state = read_match_state(word); state && state->status != match_status::none)
+        title.erase(0, word.size() + 1).append(" ").append(word);
+  }
+}
+
+// The first name of "Ash @ Bay" is a team if the title has a score, or another title has it second.
+std::set<std::string> travelling_teams(const std::vector<std::string>& titles) {
+  std::vector<typed_match> trips;
+  std::set<std::string> hosts;
+  for (const auto& title : titles)
+    for (const std::string_view sign : {" @ ", " at "})
+      if (const auto at = title.find(sign); at != std::string::npos)
+        if (auto trip
+            = match_of_own_team(title.substr(0, at), title.substr(at + sign.size()), true)) {
+          hosts.insert(trip->home);
+          trips.push_back(std::move(*trip));
+        }
+  std::set<std::string> teams;
+  for (const auto& x : trips)
+    if (hosts.contains(x.away) || !x.score.empty())
+      teams.insert(x.away);
+  return teams;
+}
+
+// Takes a label off the titles if it is the only one. Different labels may be different
+// competitions.
+void drop_shared_label(std::vector<std::string>& titles) {
+  std::set<std::string> labels;
+  auto bare = titles;
+  for (auto& title : bare) {
+    std::string label;
+    if (!read_typed_match(title)) {
+      const auto colon = title.find(": ");
+      const auto end = std::min(title.find(", "), title.find(" | "));
+      const auto begin = colon < end ? colon + 2 : 0;
+      auto rest = title.substr(begin, end - begin);
+      if (!read_typed_match(rest))
+        continue;
+      label = title.erase(begin, rest.size());
+      title = std::move(rest);
+    }
+    labels.insert(std::move(label));
+  }
+  if (labels.size() == 1)
+    titles = std::move(bare);
+}
+
+// 'H' or 'A' for a title that ends with a side in brackets, and otherwise a space.
+char side_letter(std::string_view title) {
+  const auto open = title.rfind(" (");
+  if (open == std::string_view::npos || !title.ends_with(')'))
+    return ' ';
+  const auto word = title.substr(open + 2, title.size() - open - 3);
+  if (has_entry(" H Home home HOME Heim ", word))
+    return 'H';
+  return has_entry(" A Away away AWAY Auswärts ", word) ? 'A' : ' ';
+}
+
+// Takes "(H)" or "(Away)" off each title, and returns the letters. Without any home match, "(A)"
+// may be part of a team's name.
+std::string take_side_letters(std::vector<std::string>& titles) {
+  std::string letters(titles.size(), ' ');
+  if (std::ranges::none_of(titles, [](const auto& x) { return side_letter(x) == 'H'; }))
+    return letters;
+  for (std::size_t i = 0; i < titles.size(); ++i) {
+    letters[i] = side_letter(titles[i]);
+    if (letters[i] != ' ')
+      titles[i].resize(titles[i].rfind(" ("));
+  }
+  return letters;
+}
+
+} // namespace
+
+std::vector<title_match> read_event_titles(std::vector<std::string> titles,
+                                           const std::string& calendar_name) {
+  constexpr std::size_t longest = 300;
+  for (auto& title : titles) {
+    constexpr std::string_view not_played = " (not played)";
+    if (title.ends_with(not_played))
+      title.resize(title.size() - not_played.size());
+    if (title.size() > longest)
+      title.clear();
+  }
+  clear_beginnings(titles);
+  const auto letters = take_side_letters(titles);
+  drop_shared_label(titles);
+  std::vector<title_match> matches;
+  auto teams = travelling_teams(titles);
+  teams.insert(calendar_name);
+  std::set<std::string> own_teams;
+  for (std::size_t i = 0; i < titles.size(); ++i)
+    if (const auto& match = matches.emplace_back(read_typed_match(titles[i]))) {
+      teams.insert(match->home);
+      if (letters[i] == 'H')
+        own_teams.insert(match->home);
+    }
+  for (std::size_t i = 0; i < titles.size(); ++i) {
+    auto& match = matches[i];
+    if (auto sided = match_with_side(titles[i], calendar_name, teams))
+      match = std::move(*sided);
+    else if (!match && letters[i] != ' ')
+      match = match_of_own_team(calendar_name, titles[i], letters[i] == 'A');
+    else if (match && letters[i] == 'A' && own_teams.contains(match->home))
+      match = match_of_own_team(match->home, match->away + ' ' + match->score, true);
+  }
+  return matches;
+}
+
+} // namespace touchline::league

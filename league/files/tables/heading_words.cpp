@@ -1,0 +1,136 @@
+#include "league/files/tables/heading_words.hpp"
+
+#include "league/names/listed_words.hpp"
+#include "league/names/team_names.hpp"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <string>
+#include <utility>
+
+namespace touchline::league {
+
+namespace {
+
+enum class sense : std::uint8_t {
+  home,
+  away,
+  team,
+  goals,
+  half,
+  full,
+  shoot_out,
+  day,
+  time,
+  ground,
+  filler
+};
+
+constexpr auto senses = std::to_array<std::pair<sense, std::string_view>>(
+  {{sense::home,
+    " home h hs host hosts heim thuis domicile recevant recevante mandante casa hjemme "
+    "hemma koti local locale "},
+   {sense::away,
+    " away a as visitor visitors visiting guest guests road gast auswarts uit exterieur "
+    "visiteur visiteuse visitante ospite trasferta borte borta ude vieras "},
+   {sense::team, " team club title side mannschaft verein ploeg equipe equipo equipa squadra lag "
+                 "hold joukkue "},
+   {sense::goals, " goal goals score scored result marcador punteggio skor tore buts goles gols "
+                  "gol golos reti placar doelpunten "
+                  "mal maalit "},
+   {sense::half, " half halftime ht halbzeit "},
+   {sense::full, " full fulltime ft final "},
+   {sense::shoot_out, " pk pks pen pens penalty penalties shootout pso penales penaltis "},
+   {sense::day, " date datetime datum dato data fecha "},
+   {sense::time, " time heure hora ora orario tijd zeit uhrzeit aanvang anstoss tid "},
+   {sense::ground, " ground venue stadium stadion arena field installation accommodatie sportpark "
+                   "sportanlage "},
+   {sense::filler, " name nom nombre nome count of the de du da do del di van match game fixture "
+                   "event kick off kickoff start utc gmt spiel wedstrijd partido partita jogo kamp "
+                   "ottelu "}});
+
+std::optional<sense> sense_of(std::string_view word) {
+  for (const auto& [meant, words] : senses)
+    if (has_entry(words, word))
+      return meant;
+  return std::nullopt;
+}
+
+// A word may be two: "Wedstrijddatum", "Aanvangstijd".
+bool add_senses(std::string_view word, std::set<sense>& into) {
+  if (const auto whole = sense_of(word)) {
+    into.insert(*whole);
+    return true;
+  }
+  constexpr std::size_t shortest = 3;
+  for (auto at = shortest; at + shortest <= word.size(); ++at) {
+    auto first = sense_of(word.substr(0, at));
+    if (!first && word[at - 1] == 's')
+      first = sense_of(word.substr(0, at - 1));
+    if (const auto second = sense_of(word.substr(at)); first && second) {
+      into.insert({*first, *second});
+      return true;
+    }
+  }
+  return false;
+}
+
+// "homeTeamGoals" has three words.
+std::string with_spaces(std::string_view heading) {
+  std::string out;
+  for (const auto c : heading) {
+    if (c >= 'A' && c <= 'Z' && !out.empty() && out.back() >= 'a' && out.back() <= 'z')
+      out += ' ';
+    out += c;
+  }
+  return out;
+}
+
+std::optional<column> column_of_side(const std::set<sense>& said, bool is_home) {
+  const auto is_of_period = said.contains(sense::half) || said.contains(sense::full);
+  if (said.contains(sense::day) || said.contains(sense::ground)
+      || (said.contains(sense::time) && !is_of_period))
+    return std::nullopt;
+  if (said.contains(sense::shoot_out))
+    return is_home ? column::home_shoot_out : column::away_shoot_out;
+  if (said.contains(sense::half))
+    return is_home ? column::home_half_time : column::away_half_time;
+  if (said.contains(sense::goals) || said.contains(sense::full))
+    return is_home ? column::home_goals : column::away_goals;
+  if (said.contains(sense::team))
+    return is_home ? column::home : column::away;
+  return std::nullopt;
+}
+
+} // namespace
+
+bool name_home_and_away(std::string_view first, std::string_view second) {
+  const auto mentions = [](std::string_view heading, sense side) {
+    return std::ranges::any_of(name_words(with_spaces(heading)),
+                               [side](auto& word) { return sense_of(word) == side; });
+  };
+  return mentions(first, sense::home) && mentions(second, sense::away);
+}
+
+std::optional<column> column_of_words(std::string_view heading) {
+  constexpr std::size_t longest = 60;
+  if (heading.size() > longest)
+    return std::nullopt;
+  std::set<sense> said;
+  for (const auto& word : name_words(with_spaces(heading)))
+    if (!add_senses(word, said))
+      return std::nullopt;
+  said.erase(sense::filler);
+  if (said.contains(sense::home) != said.contains(sense::away))
+    return column_of_side(said, said.contains(sense::home));
+  if (said == std::set{sense::day} || said == std::set{sense::day, sense::time})
+    return column::date;
+  if (said == std::set{sense::time})
+    return column::time;
+  if (said == std::set{sense::ground})
+    return column::ground;
+  return std::nullopt;
+}
+
+} // namespace touchline::league

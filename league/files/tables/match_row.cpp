@@ -1,0 +1,415 @@
+#include "league/files/tables/match_row.hpp"
+
+#include "league/files/dates/time_zones.hpp"
+#include "league/files/file_errors.hpp"
+#include "league/files/file_text.hpp"
+#include "league/files/tables/written_score.hpp"
+#include "league/names/listed_words.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace touchline::league {
+
+namespace {
+
+bool is_away_row(const sheet_layout& sheet, const table_row& row) {
+  return read_is_away(sheet.cell(row, column::side)).value_or(false);
+}
+
+// The columns with the goals of the home and away teams, if the sheet has both.
+std::optional<std::pair<column, column>> goal_columns(const sheet_layout& sheet,
+                                                      const table_row& row) {
+  if (sheet.has(column::home_goals) && sheet.has(column::away_goals))
+    return std::pair{column::home_goals, column::away_goals};
+  if (!sheet.has(column::goals_for) || !sheet.has(column::goals_against))
+    return std::nullopt;
+  return is_away_row(sheet, row) ? std::pair{column::goals_against, column::goals_for}
+                                 : std::pair{column::goals_for, column::goals_against};
+}
+
+bool is_full_score(std::string_view text) {
+  const auto read = read_written_score(text);
+  return read && read->full_time;
+}
+
+// Takes the W, D or L off "W 2-1" or "2-1 W", and returns the sign of the goal difference.
+std::optional<int> take_outcome(std::string_view& text) {
+  const auto words = pieces_of(text, " ,");
+  constexpr auto outcomes
+    = std::to_array<std::string_view>({" l lost loss ", " d t drew draw ", " w won win "});
+  for (std::size_t i = 0; i < outcomes.size() && words.size() > 1; ++i)
+    if (const auto is_first = is_listed(outcomes[i], words.front());
+        is_first || is_listed(outcomes[i], words.back())) {
+      text = text_between(std::span{words}.subspan(is_first ? 1 : 0, words.size() - 1));
+      return static_cast<int>(i) - 1;
+    }
+  return std::nullopt;
+}
+
+class row_reader {
+public:
+  row_reader(const sheet_layout& sheet, const table_row& row, table_match& into)
+    : sheet_{sheet},
+      row_{row},
+      into_{into},
+      match_{into.match} {}
+
+  std::optional<row_problem> read() {
+    for (const auto step :
+         {&row_reader::check_names, &row_reader::read_time, &row_reader::read_goals_or_score})
+      if (auto problem = (this->*step)())
+        return problem;
+    read_periods();
+    read_labels();
+    read_state();
+    return std::nullopt;
+  }
+
+private:
+  std::string_view cell(column what) const { return sheet_.cell(row_, what); }
+
+  std::string label(column what) const {
+    const auto text = cell(what);
+    return !text.empty() && is_valid_name(text) ? std::string{text} : std::string{};
+  }
+
+  std::optional<row_problem> check_names() {
+    for (const auto& [name, what] :
+         {std::pair{&into_.home, column::home}, std::pair{&into_.away, column::away}}) {
+      const auto from = sheet_.has(what)               ? what
+                        : sheet_.has(column::opponent) ? column::opponent
+                                                       : column::pairing;
+      // A dash stands for a bye.
+      if (!is_valid_name(*name) && *name != "-")
+        return row_problem{import_code::bad_name, name_problem(sheet_.heading(from), *name)};
+      if (std::ranges::count(*name, '"') % 2 != 0)
+        return row_problem{
+          import_code::bad_name,
+          phrase("file.unclosed-quote",
+                 "The team name {name} has an unmatched quotation mark. Remove it.",
+                 {{"name", in_quotes(*name)}})};
+    }
+    // Without one of these, the match would end up in the wrong table.
+    for (const auto what :
+         {column::league, column::season, column::category, column::stage, column::group})
+      if (is_error_value(cell(what)))
+        return row_problem{import_code::wrong_type, name_problem(sheet_.heading(what), cell(what))};
+    // A lookup gives #N/A for a match that has no result yet.
+    for (const auto what : {column::score, column::home_goals, column::away_goals})
+      if (is_error_value(cell(what)) && cell(what) != "#N/A")
+        return row_problem{import_code::bad_score, name_problem(sheet_.heading(what), cell(what))};
+    for (const auto what : {column::round, column::time, column::ground, column::score,
+                            column::home_goals, column::away_goals})
+      if (is_error_value(cell(what)))
+        into_.notes.push_back(name_problem(sheet_.heading(what), cell(what)));
+    return std::nullopt;
+  }
+
+  std::optional<row_problem> read_time() {
+    if (const auto text = cell(column::time);
+        !is_error_value(text) && std::ranges::any_of(with_ascii_signs(text), is_digit)) {
+      const auto time = read_written_time(text);
+      if (!time)
+        return row_problem{
+          import_code::bad_date,
+          phrase("file.bad-time",
+                 "{text} in the {column} column is not a valid time. Write it like 15:00.",
+                 {{"text", in_quotes(text)}, {"column", sheet_.heading(column::time)}})};
+      take_kick_off(sheet_, column::time, *time, into_);
+    }
+    const auto zone = cell(column::time_zone);
+    if (zone.empty() || !into_.time)
+      return std::nullopt;
+    match_.time_zone = iana_time_zone(zone);
+    if (const auto zoned = read_written_time(std::string{"00:00:00 "}.append(zone));
+        zoned && match_.time_zone.empty() && !into_.time->offset)
+      into_.time->offset = zoned->offset;
+    if (match_.time_zone.empty() && !into_.time->offset)
+      into_.notes.push_back(
+        phrase("file.unknown-row-zone",
+               "The time zone was not recognised, so the kick-off is not converted."));
+    return std::nullopt;
+  }
+
+  // A number followed by words, such as "1 (a.e.t.)".
+  static bool has_remark(std::string_view goals) {
+    const auto space = goals.find(' ');
+    return space != std::string_view::npos && read_goals(goals.substr(0, space))
+           && std::ranges::none_of(goals.substr(space), is_digit);
+  }
+
+  std::optional<row_problem> read_goals_or_score() {
+    const auto both = goal_columns(sheet_, row_);
+    // Programs write -1 for a match that has not been played.
+    if (!both || (cell(both->first) == "-1" && cell(both->second) == "-1"))
+      return read_score();
+    // "1 (4)" and "1 (3)", "2" and "1 (a.e.t.)", or "P" and "P".
+    if (const auto first = cell(both->first);
+        !first.empty() && (!read_goals(first) || has_remark(cell(both->second))))
+      if (const auto read
+          = read_written_score(std::string{first}.append(" - ").append(cell(both->second)));
+          read && (read->full_time || read->status != match_status::none)) {
+        take_score(*read);
+        return std::nullopt;
+      }
+    for (const auto what : {both->first, both->second}) {
+      if (read_goals(cell(what)))
+        continue;
+      const auto state = read_written_score(cell(what));
+      if (!state || state->full_time)
+        return row_problem{
+          import_code::bad_score,
+          phrase("file.bad-goals",
+                 "{text} in the {column} column is not a valid number of goals. Enter a whole "
+                 "number from 0 to {most}, or leave both goal columns empty.",
+                 {{"text", in_quotes(cell(what))},
+                  {"column", sheet_.heading(what)},
+                  {"most", max_goals}})};
+      take_status(*state);
+    }
+    match_.full_time = goals_in(both->first, both->second);
+    if (!match_.full_time && match_.status == match_status::none && goals_in(column::score)) {
+      into_.notes.push_back(
+        phrase("file.score-fills-goals",
+               "The goal columns are incomplete, so the score is taken from the {column} column.",
+               {{"column", sheet_.heading(column::score)}}));
+      return read_score();
+    }
+    const auto has_home = read_goals(cell(both->first)).has_value();
+    if (match_.full_time || (!has_home && !read_goals(cell(both->second))))
+      return std::nullopt;
+    return row_problem{import_code::missing_field,
+                       phrase("file.half-a-score",
+                              "The {column} column is empty. Enter the goals of both teams.",
+                              {{"column", sheet_.heading(has_home ? both->second : both->first)}})};
+  }
+
+  std::optional<row_problem> read_score() {
+    auto text = cell(column::score);
+    if (text.empty())
+      return std::nullopt;
+    if (const auto time = read_kick_off(text)) {
+      if (!into_.time)
+        take_kick_off(sheet_, column::score, *time, into_);
+      into_.notes.push_back(
+        phrase("file.time-as-score",
+               "The value in the {column} column is treated as a kick-off time. If it is a "
+               "score, write it like 2-1.",
+               {{"column", sheet_.heading(column::score)}}));
+      return std::nullopt;
+    }
+    // Beside home and away columns, only a format's own column says whose goals come first.
+    const auto is_own_list = sheet_.has(column::opponent)
+                             || (sheet_.has(column::side) && !sheet_.table->columns.empty());
+    const auto outcome = is_own_list ? take_outcome(text) : std::nullopt;
+    auto read = read_written_score(text);
+    // "3-1 (replayed on neutral ground)".
+    if (const auto open = text.find('('); !read && open != std::string_view::npos
+                                          && text.ends_with(')')
+                                          && std::ranges::none_of(text.substr(open), is_digit)
+                                          && is_full_score(text.substr(0, open))) {
+      read = read_written_score(text.substr(0, open));
+      note_unknown_text(column::score);
+    }
+    const auto goals = read ? read->full_time.value_or(score{}) : score{};
+    if (!read || std::max(goals.home, goals.away) > max_goals)
+      return row_problem{import_code::bad_score, score_problem(text)};
+    take_score(*read);
+    if (is_own_list)
+      put_home_goals_first(outcome);
+    if (read->lacks_score_before_shoot_out())
+      into_.notes.push_back(phrase("file.only-shoot-out",
+                                   "The score includes the penalties, so no result is imported. "
+                                   "Write the score before them too, like 1-1 (5-4 pen)."));
+    return std::nullopt;
+  }
+
+  // A team's own list gives its goals first, unless "W" or "L" says otherwise.
+  void put_home_goals_first(std::optional<int> outcome) {
+    const auto goals = match_.full_time.value_or(score{});
+    const auto is_away = is_away_row(sheet_, row_);
+    if (!outcome && is_away && goals.home != goals.away)
+      into_.notes.push_back(
+        phrase("file.own-goals-first", "The score is read with the away team's goals first."));
+    const auto is_own_first = outcome.value_or(0) * (goals.home - goals.away) >= 0;
+    if (is_own_first == is_away)
+      swap_goals(match_);
+  }
+
+  phrase score_problem(std::string_view text) const {
+    // "3-1 replayed" can be read as a date too.
+    if (read_written_day(text, placeholder_year) && !is_full_score(text.substr(0, text.find(' '))))
+      return phrase("file.score-as-date",
+                    "{text} in the {column} column looks like a score that a spreadsheet has "
+                    "turned into a date. Format the column as text and write the score like 2:1.",
+                    {{"text", in_quotes(text)}, {"column", sheet_.heading(column::score)}});
+    return phrase("file.bad-score",
+                  "{text} in the {column} column is not a valid score. Write it like 2-1.",
+                  {{"text", in_quotes(text)}, {"column", sheet_.heading(column::score)}});
+  }
+
+  std::optional<score> goals_in(column home, column away) const {
+    const auto first = cell(home).empty() ? std::nullopt : read_goals(cell(home));
+    const auto second = first ? read_goals(cell(away)) : std::nullopt;
+    return second ? std::optional{score{*first, *second}} : std::nullopt;
+  }
+
+  std::optional<score> goals_in(column both) const {
+    const auto read = cell(both).empty() ? std::nullopt : read_written_score(cell(both));
+    return !read ? std::nullopt : read->full_time ? read->full_time : read->shoot_out;
+  }
+
+  void read_periods() {
+    for (const auto& goals :
+         {goals_in(column::half_time), goals_in(column::home_half_time, column::away_half_time)})
+      if (goals)
+        match_.half_time = goals;
+    // Some services write 0-0 where there was no shoot-out.
+    for (const auto& goals :
+         {goals_in(column::home_shoot_out, column::away_shoot_out), goals_in(column::shoot_out)})
+      if (goals && *goals != score{} && match_.full_time)
+        match_.shoot_out = goals;
+    if (!match_.full_time)
+      return;
+    if (const auto goals = goals_in(column::extra_time))
+      match_.extra_time = goals;
+    else if (read_yes_or_no(cell(column::extra_time)).value_or(false)
+             || is_listed(" aet a-e-t ", cell(column::extra_time)))
+      match_.extra_time = match_.full_time;
+  }
+
+  void read_labels() {
+    into_.home_key = cell(column::home_key);
+    into_.away_key = cell(column::away_key);
+    into_.league = label(column::league);
+    into_.season = cell(column::season);
+    into_.category = trimmed(label(column::category) + ' ' + label(column::gender));
+    into_.group = label(column::group);
+    into_.cup_round = static_cast<std::size_t>(whole_number(cell(column::cup_round)).value_or(0));
+    into_.pitch = label(column::pitch);
+    match_.round = label(column::round);
+    match_.stage = sheet_.has(column::stage) ? label(column::stage) : into_.group;
+    match_.ground = label(column::ground);
+    // In Touchline's own lists, a reason can be longer than a name.
+    match_.reason
+      = sheet_.has(column::award) ? std::string{cell(column::reason)} : label(column::reason);
+    match_.is_play_off = read_yes_or_no(cell(column::play_off)).value_or(false);
+  }
+
+  void take_score(const written_score& read) {
+    match_.full_time = read.full_time;
+    match_.half_time = read.half_time;
+    match_.extra_time = read.extra_time;
+    match_.shoot_out = read.shoot_out;
+    take_status(read);
+    take_progress(read);
+  }
+
+  void take_status(const written_score& state) {
+    if (state.status != match_status::none)
+      match_.status = state.status;
+    if (state.awarded != award::by_goals)
+      match_.awarded_to = state.awarded;
+  }
+
+  void take_progress(const written_score& state) {
+    if (!match_.full_time && state.progress == match_progress::decided)
+      into_.notes.push_back(
+        phrase("file.outcome-without-score",
+               "The match has an outcome but no score, so no result is imported. Enter the "
+               "score, or H-W or A-W for a home or away walkover."));
+    // Touchline's own lists have no goals for a match to come, so somebody has filled them in.
+    if (!match_.full_time || !is_provisional(state, *match_.full_time)
+        || (sheet_.has(column::award) && state.progress != match_progress::under_way))
+      return;
+    match_.full_time = match_.extra_time = match_.shoot_out = std::nullopt;
+    into_.notes.push_back(
+      phrase("file.unfinished-match", "The match has not finished, so its score is not imported."));
+  }
+
+  void note_unknown_text(column what) {
+    into_.notes.push_back(phrase("file.unknown-status",
+                                 "The text in the {column} column was not recognised. The score is "
+                                 "imported as the result.",
+                                 {{"column", sheet_.heading(what)}}));
+  }
+
+  void read_state() {
+    // R writes NA in empty cells.
+    const auto text
+      = is_listed(" na n-a null none ", cell(column::state)) ? "" : cell(column::state);
+    if (const auto state = text.empty() ? std::nullopt : read_state_phrase(text)) {
+      take_status(*state);
+      take_progress(*state);
+    } else if (!text.empty() && match_.counts()) {
+      note_unknown_text(column::state);
+    }
+    if (!read_yes_or_no(cell(column::finished)).value_or(true)
+        && match_.status != match_status::awarded) {
+      written_score unfinished;
+      unfinished.progress = match_progress::under_way;
+      take_progress(unfinished);
+    }
+    // Touchline's own lists have the goals of an abandoned match only if they count.
+    match_.stands = sheet_.has(column::award) && match_.status == match_status::abandoned;
+    for (const auto& [word, to] : {std::pair{"home", award::home}, std::pair{"away", award::away},
+                                   std::pair{"nobody", award::nobody}})
+      if (cell(column::award) == word) {
+        match_.status = match_status::awarded;
+        match_.awarded_to = to;
+      }
+  }
+
+  const sheet_layout& sheet_;
+  const table_row& row_;
+  table_match& into_;
+  season_match& match_;
+};
+
+} // namespace
+
+void swap_goals(season_match& match) {
+  for (auto* x : {&match.full_time, &match.half_time, &match.extra_time, &match.shoot_out})
+    if (*x)
+      std::swap((*x)->home, (*x)->away);
+}
+
+bool has_score(const sheet_layout& sheet, const table_row& row) {
+  const auto both = goal_columns(sheet, row);
+  return is_full_score(sheet.cell(row, column::score))
+         || (both && read_goals(sheet.cell(row, both->first)));
+}
+
+std::pair<std::string_view, std::string_view> teams_of_row(const sheet_layout& sheet,
+                                                           const table_row& row,
+                                                           std::string_view club) {
+  const std::pair apart{sheet.cell(row, column::home), sheet.cell(row, column::away)};
+  if (!apart.first.empty() || !apart.second.empty())
+    return apart;
+  if (const auto opponent = sheet.cell(row, column::opponent); !opponent.empty()) {
+    const auto team = sheet.has(column::team) ? sheet.cell(row, column::team) : club;
+    return is_away_row(sheet, row) ? std::pair{opponent, team} : std::pair{team, opponent};
+  }
+  const auto text = sheet.cell(row, column::pairing);
+  if (const auto both = split_pairing(text))
+    return *both;
+  // Without a score "Saint-Étienne" may be one club that has no match.
+  if (std::ranges::count(text, '-') == 1 && has_score(sheet, row))
+    return {trimmed(text.substr(0, text.find('-'))), trimmed(text.substr(text.find('-') + 1))};
+  return {};
+}
+
+void take_kick_off(const sheet_layout& sheet, column from, const written_time& time,
+                   table_match& into) {
+  const auto heading = slug(sheet.heading(from), "");
+  into.time = time;
+  into.is_utc = heading.find("utc") != std::string::npos || heading.ends_with("gmt");
+}
+
+std::optional<row_problem> read_match_row(const sheet_layout& sheet, const table_row& row,
+                                          table_match& into) {
+  return row_reader{sheet, row, into}.read();
+}
+
+} // namespace touchline::league

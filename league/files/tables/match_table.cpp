@@ -1,0 +1,234 @@
+#include "league/files/tables/match_table.hpp"
+
+#include "league/files/dates/kick_offs.hpp"
+#include "league/files/file_errors.hpp"
+#include "league/files/file_text.hpp"
+#include "league/files/tables/sheet_choice.hpp"
+#include "league/files/tables/sheet_repeats.hpp"
+
+#include <algorithm>
+
+namespace touchline::league {
+
+namespace {
+
+// A workbook may list each match once in a full list and once for each of its teams.
+constexpr std::size_t most_listings = 3;
+
+tl::unexpected<import_error> in_doubt(phrase text) {
+  return tl::unexpected{import_error{import_code::in_doubt, std::move(text)}};
+}
+
+phrase too_many_rows() {
+  return phrase("file.too-many-rows",
+                "The file has more than {most} rows. Import one season at a time.",
+                {{"most", max_table_rows}});
+}
+
+tl::expected<std::vector<match_sheet>, phrase> read_sheet_rows(
+  const std::vector<sheet_layout>& layouts, const std::optional<season_label>& season,
+  interpretation& how, std::vector<phrase>& notes) {
+  std::vector<match_sheet> sheets;
+  std::vector<sheet_reader> readers;
+  std::vector<dated_cell> cells;
+  for (const auto& layout : layouts) {
+    const auto& name
+      = sheets.emplace_back(match_sheet{layout, read_sheet_name(layout.table->sheet)}).name;
+    const auto* said = how.find(topic::sheet, layout.table->sheet);
+    const auto is_round
+      = said == nullptr || said->value == "only" ? layouts.size() > 1 : said->value == "round";
+    const auto is_other_season
+      = name.season
+        && (!season || (layouts.size() > 1 && name.season->start_year != season->start_year));
+    const auto first = cells.size();
+    readers.emplace_back(layout, is_other_season ? name.season : season, is_round)
+      .list_dates(cells);
+    for (auto i = first; i < cells.size() && layouts.size() > 1; ++i)
+      cells[i].place.sheet = layout.table->sheet;
+  }
+  const auto dates = date_reader::decide(cells, how, notes);
+  if (!dates)
+    return tl::unexpected{dates.error()};
+  for (std::size_t i = 0; i < sheets.size(); ++i)
+    sheets[i].rows = readers[i].read(*dates);
+  return sheets;
+}
+
+// Leaves out the sheets that only repeat others, and labels and completes the matches of the rest.
+std::vector<match_sheet*> merge_sheets(std::vector<match_sheet>& sheets, skipped_sheets& skipped,
+                                       interpretation& how, std::vector<phrase>& notes) {
+  const auto repeats = find_repeats(sheets);
+  std::vector<match_sheet*> kept;
+  for (auto& sheet : sheets)
+    if (sheet.is_repeat.empty() || std::ranges::count(sheet.is_repeat, false) > 0
+        || is_sheet_wanted(sheet.layout, how))
+      kept.push_back(&sheet);
+    else
+      skipped.add(sheet.layout.table->sheet,
+                  phrase("file.sheet-repeats", "Other sheets have the same matches."),
+                  basis::guessed, how);
+  if (!sheets.front().layout.table->sheet.empty())
+    label_sheets(kept, how, notes);
+  std::ranges::for_each(repeats, complete_match);
+  return kept;
+}
+
+phrase note_on_rows(const phrase& note, const std::vector<file_place>& places) {
+  constexpr std::size_t most = 10;
+  const auto& first = places.front();
+  const std::string_view unit = !first.sheet.empty() ? "sheet"
+                                : first.row > 0      ? "row"
+                                : first.match > 0    ? "match"
+                                                     : "line";
+  const auto numbers = first_few(places, most, [unit](const file_place& x) {
+    return unit == "sheet" ? place_phrase(x)
+                           : phrase{std::to_string(unit == "match" ? x.match : x.row + x.line)};
+  });
+  return phrase(
+    "file.note-on-rows",
+    "{unit, select, sheet {In} row {{count, plural, one {Row} other {Rows}}} match {{count, "
+    "plural, one {Match} "
+    "other {Matches}}} other {{count, plural, one {Line} other {Lines}}}} {numbers, list}: {note}",
+    {{"unit", unit}, {"count", places.size()}, {"numbers", numbers}, {"note", note}});
+}
+
+// Moves a sheet's matches and faults into the source, and accounts for its other rows.
+void take_rows(match_sheet& sheet, bool is_one_of_many, season_source& source,
+               std::map<phrase, std::vector<file_place>>& noted, interpretation& how) {
+  auto& rows = sheet.rows;
+  const auto on_sheet = [&](file_place place) {
+    place.sheet = is_one_of_many ? sheet.layout.table->sheet : "";
+    return place;
+  };
+  // Matches and faults are numbered together, in the file's order.
+  std::multimap<file_place, std::size_t*> numbered;
+  const auto before = source.matches.size() + source.left_out.size();
+  for (std::size_t i = 0; i < rows.matches.size(); ++i) {
+    auto& x = rows.matches[i];
+    if (sheet.is_repeat[i]) {
+      rows.skipped.emplace_back(x.match.place,
+                                phrase("file.skip-repeat", "Another row has the same match."));
+      continue;
+    }
+    x.match.place = on_sheet(x.match.place);
+    numbered.emplace(x.match.place, &x.match.number);
+    for (const auto& note : x.notes)
+      noted[note].push_back(x.match.place);
+  }
+  for (auto& fault : rows.faults) {
+    if (is_one_of_many)
+      fault = row_fault(fault.code, on_sheet(fault.where), 0, std::move(fault.reason));
+    numbered.emplace(fault.where, &fault.match);
+  }
+  std::set<file_place> counted;
+  auto number = before;
+  for (const auto& [place, field] : numbered) {
+    *field = place.match > 0 ? place.match : ++number;
+    counted.insert(place);
+  }
+  // Row 0 has headings that the file lacks. A web page's title shares the number of its table.
+  for (auto& [place, reason] : rows.skipped)
+    if (place != file_place{} && counted.insert(on_sheet(place)).second)
+      how.skip_row(on_sheet(place), reason);
+  for (const auto& place : counted)
+    how.count_row(place);
+  for (const auto& [place, note] : rows.notes)
+    noted[note].push_back(on_sheet(place));
+  for (std::size_t i = 0; i < rows.matches.size(); ++i)
+    if (!sheet.is_repeat[i])
+      source.matches.push_back(std::move(static_cast<named_match&>(rows.matches[i])));
+  std::ranges::move(rows.faults, std::back_inserter(source.left_out));
+}
+
+void take_sheets(std::span<match_sheet* const> sheets, season_source& source, interpretation& how) {
+  std::map<phrase, std::vector<file_place>> noted;
+  std::set<phrase> told;
+  for (auto* sheet : sheets) {
+    const auto& table = *sheet->layout.table;
+    if (!table.note.empty() && told.insert(table.note).second)
+      source.notes.push_back(table.note);
+    if (std::ranges::count(sheet->is_repeat, true) > 0 && sheets.size() == 1
+        && sheet->layout.has(column::team))
+      source.notes.push_back(phrase("file.row-per-team",
+                                    "The table seems to have one row per team for each match. "
+                                    "A match that is listed for both teams counts once."));
+    if (source.points.empty())
+      source.points = std::move(sheet->rows.points);
+    if (source.name.empty())
+      source.name = table.title;
+    if (source.exported.empty()) {
+      source.exported = table.exported.empty() ? sheet->rows.exported : table.exported;
+      source.is_exported_cup = !source.exported.empty() && sheet->layout.has(column::cup_round);
+    }
+    take_rows(*sheet, sheets.size() > 1, source, noted, how);
+  }
+  for (const auto& [note, places] : noted)
+    source.notes.push_back(note_on_rows(note, places));
+}
+
+std::vector<written_kick_off> kick_offs_of(std::span<match_sheet* const> sheets) {
+  std::vector<written_kick_off> out;
+  for (auto* sheet : sheets)
+    for (auto& x : sheet->rows.matches)
+      if (x.time)
+        out.push_back({*x.time, &x.match, x.is_utc});
+  return out;
+}
+
+} // namespace
+
+phrase empty_file() {
+  return phrase("file.empty", "The file is empty.");
+}
+
+tl::expected<season_source, import_error> read_match_tables(
+  std::vector<text_table> tables, const std::optional<season_label>& season, interpretation& how) {
+  if (std::ranges::all_of(tables, [](auto& x) { return x.rows.empty(); }))
+    return tl::unexpected{import_error{import_code::too_few, empty_file()}};
+  season_source source;
+  skipped_sheets skipped;
+  std::vector<phrase> notes;
+  const auto layouts = choose_sheets(tables, skipped, notes, how);
+  if (layouts.empty()) {
+    std::vector<std::string> names;
+    for (const auto& table : tables)
+      names.push_back(table.sheet);
+    return in_doubt(
+      phrase("file.all-sheets-skipped",
+             "Every sheet with matches is hidden or skipped. Choose one of the sheets {sheets}.",
+             {{"sheets", quoted_sheets(names)}}));
+  }
+  std::size_t rows = 0;
+  for (const auto& layout : layouts) {
+    rows += layout.table->rows.size();
+    if (layout.table->rows.size() > max_table_rows || rows > most_listings * max_table_rows)
+      return in_doubt(too_many_rows());
+  }
+  // A sheet that repeats others may still add a date or a ground, so its columns are shown too.
+  auto column_notes = decide_layouts(layouts, how);
+  if (!column_notes)
+    return in_doubt(std::move(column_notes.error()));
+  source.notes = std::move(*column_notes);
+  auto sheets = read_sheet_rows(layouts, season, how, notes);
+  if (!sheets)
+    return in_doubt(std::move(sheets.error()));
+  const auto kept = merge_sheets(*sheets, skipped, how, notes);
+  if (auto problem = set_kick_offs(kick_offs_of(kept), how, notes))
+    return in_doubt(std::move(*problem));
+  std::ranges::move(notes, std::back_inserter(source.notes));
+  std::ranges::move(skipped.notes(), std::back_inserter(source.notes));
+  take_sheets(kept, source, how);
+  set_provisional_dates(source, how);
+  source.doubts = doubts_about_columns(layouts);
+  if (source.matches.size() > max_table_rows)
+    return in_doubt(too_many_rows());
+  const auto& first = layouts.front();
+  if (source.matches.empty() && source.left_out.empty() && source.exported.empty()
+      && first.body().empty() && first.table->unit == "row")
+    return tl::unexpected{import_error{
+      import_code::too_few,
+      phrase("file.only-headings", "The file has column headings but no matches below them.")}};
+  return source;
+}
+
+} // namespace touchline::league

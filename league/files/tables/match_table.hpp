@@ -1,0 +1,27 @@
+#pragma once
+
+// The step from tables to matches: which sheets are read, and what becomes of each of their rows.
+
+#include "league/files/formats/text_table.hpp"
+#include "league/files/season_label.hpp"
+#include "league/files/season_source.hpp"
+
+#include <tl/expected.hpp>
+
+namespace touchline::league {
+
+/// The most rows of a table of matches: some for each match of the largest season.
+inline constexpr std::size_t max_table_rows = 40'000;
+
+/// "The file is empty."
+phrase empty_file();
+
+/// Reads the matches of a file's tables. Of several tables without a name, only the longest with
+/// matches is read. A row with a fault is left out and named.
+/// @param season of dates that have no year
+/// @param how what the caller says; receives the choices, questions and rows
+/// @returns the matches, or what is wrong, without the file's name
+tl::expected<season_source, import_error> read_match_tables(
+  std::vector<text_table> tables, const std::optional<season_label>& season, interpretation& how);
+
+} // namespace touchline::league

@@ -1,0 +1,73 @@
+#pragma once
+
+// The rows of one sheet: matches, the headings between them, and faults.
+
+#include "league/files/dates/match_dates.hpp"
+#include "league/files/tables/match_row.hpp"
+#include "league/files/tables/section_heading.hpp"
+
+namespace touchline::league {
+
+/// What became of the rows of a sheet. The places do not name the sheet.
+struct sheet_rows {
+  std::vector<table_match> matches;
+  std::vector<import_error> faults;
+  std::vector<std::pair<file_place, phrase>> skipped;
+  /// About rows that give no match.
+  std::vector<std::pair<file_place, phrase>> notes;
+  /// The rules in one of Touchline's own exports.
+  std::string exported;
+  std::vector<point_decision> points;
+};
+
+/// Reads a sheet in two steps, because its dates are decided together with those of other sheets.
+class sheet_reader {
+public:
+  /// @param season of dates that have no year, unless their row has one
+  /// @param is_round whether the sheet's name or title can give the date of its matches
+  sheet_reader(sheet_layout sheet, std::optional<season_label> season, bool is_round);
+
+  /// Adds the dates as they are written.
+  void list_dates(std::vector<dated_cell>& into) const;
+
+  sheet_rows read(const date_reader& dates);
+
+private:
+  struct scanned_row {
+    const table_row* row = nullptr;
+    /// Set for a row with a single text.
+    std::optional<section_heading> heading{};
+    std::optional<dated_cell> date{};
+  };
+
+  void scan(const table_row& row);
+  std::string date_text(const table_row& row) const;
+  void study_matches();
+  bool has_dates_once(const std::vector<const table_row*>& matches) const;
+  void read_section(const scanned_row& scanned, const date_reader& dates);
+  void read_teamless(const scanned_row& scanned);
+  std::optional<row_problem> read_date(const scanned_row& scanned, const date_reader& dates,
+                                       table_match& into);
+  void read_match(const scanned_row& scanned, const date_reader& dates);
+  void add_fault(const table_row& row, row_problem problem);
+
+  sheet_layout sheet_;
+  std::optional<season_label> season_;
+  std::vector<scanned_row> rows_;
+  std::optional<dated_cell> title_date_;
+  std::string club_;            // of a list that names only its opponents
+  bool has_divisions_ = false;  // named between the matches
+  bool has_categories_ = false; // likewise
+  bool has_counters_ = false;   // after each team's name
+  bool has_dates_once_ = false;
+
+  // What the headings above the current row say.
+  std::string competition_;
+  std::string category_;
+  std::string round_;
+  std::optional<calendar_date> date_;
+  bool is_date_used_ = false;
+  sheet_rows out_;
+};
+
+} // namespace touchline::league

@@ -1,0 +1,73 @@
+#include "messages/league/privacy/publication.hpp"
+
+#include <google/protobuf/descriptor.h>
+#include <google/protobuf/message.h>
+
+#include <algorithm>
+
+namespace touchline {
+
+namespace {
+
+/// Whether accounts may send a message about clubs and leagues that are not theirs.
+bool has_public_answer(const message_info& info) {
+  return std::ranges::any_of(info.allowed, [](const message_permission& x) {
+    return x.role != OPERATOR && x.about == ANYONE;
+  });
+}
+
+} // namespace
+
+publication for_events(publication rules, std::string_view address) {
+  if (!team_of_address(address).empty())
+    rules.copied.reset();
+  return rules;
+}
+
+bool may_read_entity(const Grant& who, std::string_view pyramid, const publication& rules,
+                     bool is_public) {
+  return rules.is_removed ? is_insider(who, pyramid)
+                          : may_read(who, pyramid, rules.disclosure, is_public);
+}
+
+bool filter_message(const Grant& who, std::string_view pyramid, const publication& rules,
+                    google::protobuf::Message& message, const std::string& team) {
+  bool changed = conceal(who, pyramid, rules.disclosure, message, team);
+  changed |= conceal_people(who, pyramid, rules.people, message, team, rules.youth);
+  changed |= conceal_text(who, pyramid, rules.texts(), message, team);
+  return changed;
+}
+
+bool may_filter_answer(const message_info& info) {
+  const auto* type = info.reply_descriptor;
+  return type
+         && (may_be_confidential(*type) || may_name_people(*type)
+             || (has_public_answer(info) && may_conceal_text(*type, {})));
+}
+
+void filter_answer(const Grant& who, const message_info& info, const message_subject& about,
+                   const publication& rules, std::string& reply) {
+  const auto* type = info.reply_descriptor;
+  if (!type || sees_all(who, about.pyramid))
+    return;
+  const bool checks_fields = may_be_confidential(*type);
+  const bool checks_people
+    = (rules.people.shown() != FULL_NAMES || !rules.people.hidden().empty() || rules.youth.league)
+      && may_name_people(*type);
+  const bool checks_text = has_public_answer(info) && may_conceal_text(*type, rules.texts());
+  if (!checks_fields && !checks_people && !checks_text)
+    return;
+  const std::unique_ptr<google::protobuf::Message> body{
+    google::protobuf::MessageFactory::generated_factory()->GetPrototype(type)->New()};
+  // What cannot be parsed cannot be checked.
+  if (!body->ParseFromString(reply))
+    return reply.clear();
+  bool changed = checks_fields && conceal(who, about.pyramid, rules.disclosure, *body, about.team);
+  changed |= checks_people
+             && conceal_people(who, about.pyramid, rules.people, *body, about.team, rules.youth);
+  changed |= checks_text && conceal_text(who, about.pyramid, rules.texts(), *body, about.team);
+  if (changed)
+    reply = body->SerializeAsString();
+}
+
+} // namespace touchline

@@ -1,0 +1,58 @@
+// The one filter for every answer and event that leaves the system: confidential fields
+// (disclosure.hpp), names of people (shown_people.hpp) and free text (visibility.hpp).
+#pragma once
+
+#include "messages/league/privacy/disclosure.hpp"
+#include "messages/league/privacy/shown_people.hpp"
+#include "messages/league/privacy/visibility.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+
+namespace touchline {
+
+/// What a league publishes about one entity. The defaults are the rules of a league that has set
+/// none.
+struct publication {
+  Disclosure disclosure;
+  PeopleRules people;
+  /// False when the struck texts could not be read. No free text is published then.
+  bool knows_struck = true;
+  /// Of the entity's season. Null when unknown.
+  std::shared_ptr<const copied_reasons> copied = {};
+  /// Its season or league has been removed: only the league's own accounts may read it.
+  bool is_removed = false;
+  youth_scope youth = {};
+  /// Some of the rules could not be read, and the strictest were assumed.
+  bool is_assumed = false;
+  /// If `disclosure` is stale: it covers only what was recorded until this time, in milliseconds
+  /// since 1970.
+  int64_t covers_until_ms = INT64_MAX;
+
+  text_rules texts() const { return {knows_struck ? &people : nullptr, copied.get()}; }
+};
+
+/// The rules for the events of the entity at `address`. A team's events span all its seasons, so
+/// the copied reasons of its current season do not cover them.
+publication for_events(publication rules, std::string_view address);
+
+/// Whether an account may read about an entity at all. `is_public`: see `may_read`.
+bool may_read_entity(const Grant& who, std::string_view pyramid, const publication& rules,
+                     bool is_public);
+
+/// Removes everything that an account may not see from an event or a public answer, and returns
+/// whether there was anything. `team` is the club that the message is about when it names none.
+bool filter_message(const Grant& who, std::string_view pyramid, const publication& rules,
+                    google::protobuf::Message& message, const std::string& team = {});
+
+/// Whether `filter_answer` can change the answer to a message.
+bool may_filter_answer(const message_info& info);
+
+/// Filters the serialized answer to a message. Text in answers that only the clubs concerned may
+/// ask for is left alone: the message's permissions protect it.
+void filter_answer(const Grant& who, const message_info& info, const message_subject& about,
+                   const publication& rules, std::string& reply);
+
+} // namespace touchline

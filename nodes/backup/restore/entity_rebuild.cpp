@@ -1,0 +1,75 @@
+#include "nodes/backup/restore/entity_rebuild.hpp"
+
+#include "actors/runtime/entities/entity.hpp"
+#include "messages/runtime/catalogue.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace touchline::nodes {
+
+tl::expected<entity_rebuild, std::string> entity_rebuild::begin(std::string address) {
+  const auto& kinds = actors::installed_kinds();
+  const auto* kind = kinds.find(kind_of(address));
+  if (!kind)
+    return tl::unexpected{"This program does not support the entity type of " + address
+                          + ". Use the version that wrote it."};
+  entity_rebuild out;
+  out.address_ = std::move(address);
+  out.entity_ = kind->create();
+  return out;
+}
+
+tl::expected<void, std::string> entity_rebuild::add(const Record& x, storage::write_batch& to) {
+  for (auto& event : x.event())
+    if (!entity_->apply(event))
+      return tl::unexpected{
+        "Record " + std::to_string(x.position()) + " of " + address_
+        + " has an event that this program does not recognise. Use the version that wrote it."};
+  position_ = x.position();
+  if (is_deleted_)
+    dropped_until_ms_ = std::max<std::int64_t>(dropped_until_ms_, x.handled_ms());
+  is_deleted_ = x.ends_entity();
+  timers_.apply(x);
+  const auto& cause = x.cause();
+  if (!cause.from().empty())
+    handled_[cause.from()] = cause.sequence();
+  else if (!cause.id().empty())
+    to.put_command(address_, cause.id(), position_);
+  for (auto& late : x.late_answer())
+    to.put_command(address_, late.id(), position_);
+  for (int i = 0; i < x.outgoing_size(); ++i)
+    sent_[x.outgoing(i).to()] = sequence_of(position_, i);
+  return {};
+}
+
+tl::expected<void, std::string> entity_rebuild::add_tombstone(const storage::tombstone& x) {
+  Record record;
+  if (!record.ParseFromString(x.bytes))
+    return tl::unexpected{"The tombstone of " + address_ + " is damaged."};
+  return begin(address_).map([&](entity_rebuild fresh) {
+    *this = std::move(fresh);
+    position_ = tombstone_position_ = x.position;
+    is_deleted_ = true;
+    dropped_until_ms_ = record.handled_ms();
+  });
+}
+
+void entity_rebuild::put_into(storage::write_batch& to) const {
+  EntitySnapshot x;
+  x.set_position(position_);
+  x.set_state(entity_->save());
+  timers_.save(x);
+  for (auto& [from, sequence] : handled_) {
+    auto& mark = *x.add_inbox();
+    mark.set_from(from);
+    mark.set_sequence(sequence);
+  }
+  to.put_snapshot(address_, position_, x.SerializeAsString());
+  if (auto deadline = std::max(entity_->deadline_ms(), timers_.deadline_ms()); deadline > 0)
+    to.set_deadline(address_, static_cast<std::uint64_t>(deadline));
+  else
+    to.clear_deadline(address_);
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,59 @@
+// nodes, partitions.
+#include "nodes/access/membership_report.hpp"
+#include "nodes/command_line/command_line.hpp"
+#include "nodes/command_line/commands/membership_commands.hpp"
+
+#include <string>
+
+namespace touchline::nodes {
+
+void add_membership_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
+  auto* nodes = app.add_subcommand("nodes", "List, drain or remove the nodes of a cluster");
+  nodes->require_subcommand(0, 1);
+  auto add = [&](cluster::ChangeNode::Wish wish, const char* description) {
+    auto* command = nodes->add_subcommand(std::string(name_of(wish)), description);
+    command->add_option("ID", args.node, "Node ID")->required()->check(CLI::Range(1, 65'535));
+    on_chosen(
+      *command, args, chosen,
+      [&args, wish](const common_options& options) {
+        return change_node(options, wish, args.node);
+      },
+      cluster_file::connect_by_default);
+  };
+  add(cluster::ChangeNode::DRAIN, "Move all leaders and replicas off a node");
+  add(cluster::ChangeNode::UNDRAIN, "Put a drained node back into service");
+  add(cluster::ChangeNode::REMOVE, "Remove a node from the cluster and reassign its replicas");
+  add_report_output(*nodes, args);
+  add_common(*nodes, args);
+  nodes->callback([nodes, &args, &chosen] {
+    if (nodes->get_subcommands().empty())
+      chosen = [&args] {
+        auto options = resolve(args, cluster_file::connect_by_default);
+        return options ? print_nodes(*options) : 1;
+      };
+  });
+  auto* partitions
+    = app.add_subcommand("partitions", "List partitions with their leaders and replicas");
+  partitions->require_subcommand(0, 1);
+  auto* transfer
+    = partitions->add_subcommand("transfer", "Transfer leadership of a partition to another node");
+  transfer->add_option("PARTITION", args.partition, "Partition number, starting at 0")->required();
+  transfer->add_option("NODE", args.node, "ID of the new leader")->required();
+  on_chosen(
+    *transfer, args, chosen,
+    [&args](const common_options& options) {
+      return transfer_partition(options, args.partition, args.node);
+    },
+    cluster_file::connect_by_default);
+  add_report_output(*partitions, args);
+  add_common(*partitions, args);
+  partitions->callback([partitions, &args, &chosen] {
+    if (partitions->get_subcommands().empty())
+      chosen = [&args] {
+        auto options = resolve(args, cluster_file::connect_by_default);
+        return options ? print_partitions(*options) : 1;
+      };
+  });
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,217 @@
+#include "nodes/command_line/commands/membership_commands.hpp"
+
+#include "messages/runtime/revision.hpp"
+#include "nodes/access/membership_report.hpp"
+#include "nodes/access/node_request.hpp"
+#include "nodes/access/open_access.hpp"
+#include "nodes/cluster/health/troubles.hpp"
+#include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/command_line/standard_output.hpp"
+#include "nodes/telemetry/program_version.hpp"
+#include "text/program_name.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <chrono>
+#include <iomanip>
+#include <iostream>
+#include <sstream>
+#include <thread>
+
+namespace touchline::nodes {
+
+namespace {
+
+using nlohmann::json;
+
+tl::expected<std::unique_ptr<cluster_access>, std::string> connect(const common_options& options) {
+  if (!options.connect && options.config.cluster)
+    return tl::unexpected{std::string{no_local_node}};
+  if (!options.connect)
+    return tl::unexpected{std::string{"This command needs a running cluster. Use --connect "
+                                      "HOST:PORT with the address of one of its nodes."}};
+  auto access = connect_for_command(options);
+  if (!access)
+    return tl::unexpected{access.error().text};
+  return std::move(*access);
+}
+
+int print_json(const json& out) {
+  std::cout << out.dump(2) << '\n' << std::flush;
+  return std::cout ? 0 : fail("Cannot write to standard output.");
+}
+
+/// A cell of the column Zone, which a cluster without zones does not have.
+std::string zone_cell(const cluster::ClusterMap& map, std::string text) {
+  if (!names_zones(map))
+    return {};
+  auto width = std::string_view{"Zone"}.size();
+  for (const auto& node : map.node())
+    width = std::max(width, node.zone().size());
+  if (text.empty())
+    text = "-";
+  text.resize(width + 2, ' ');
+  return text;
+}
+
+/// The reachable nodes whose data directories an older version could still open.
+std::vector<uint32_t> nodes_open_to_rollback(league_access& access) {
+  std::vector<cluster::NodeStatus> statuses;
+  if (auto* connected = dynamic_cast<cluster_access*>(&access)) {
+    statuses = read_statuses(*connected);
+  } else {
+    cluster::Request question;
+    question.set_status(true);
+    if (const auto reply = ask_node(access, question))
+      statuses.push_back(reply->status());
+  }
+  std::vector<uint32_t> out;
+  for (const auto& x : statuses)
+    if (x.directory_revision() < current_revision())
+      out.push_back(x.node().id());
+  return out;
+}
+
+/// Each node writes the new revision to its data directory a moment after it is committed. Until
+/// then, an older version would open the directory after a crash.
+int confirm_finished_upgrade(league_access& access, const std::string& result) {
+  constexpr std::chrono::seconds timeout{20};
+  constexpr std::chrono::milliseconds interval{20};
+  const auto deadline = std::chrono::steady_clock::now() + timeout;
+  while (cluster::needs_directory_revision(current_revision())) {
+    const auto waiting = nodes_open_to_rollback(access);
+    if (waiting.empty())
+      break;
+    if (std::chrono::steady_clock::now() > deadline)
+      return fail("The new features are enabled, but the upgrade has not been written to the data "
+                  "directory of "
+                  + cluster::enumerate("node", waiting)
+                  + ". Check the disk and the log there, then run this command again.");
+    std::this_thread::sleep_for(interval);
+  }
+  return print_result(result);
+}
+
+} // namespace
+
+int print_nodes(const common_options& options) {
+  auto through = options;
+  // A single server reports its troubles through its local socket.
+  if (!through.connect)
+    through.connect = find_door(options.config);
+  auto access = connect(through);
+  if (!access)
+    return fail(access.error());
+  auto found = read_statuses(**access);
+  const auto map = read_map(**access).value_or(cluster::ClusterMap{});
+  if (options.format == output_format::json)
+    return print_json(nodes_json(found, map));
+  std::cout
+    << "Node  " << zone_cell(map, "Zone")
+    << "Address                State     Version    Leads  Replicas   Memory     Disk  Uptime\n";
+  for (auto& x : found) {
+    auto health = health_of(found, x);
+    std::cout << std::setw(4) << x.node().id() << "  "
+              << zone_cell(map, zone_of(map, x.node().id())) << std::left << std::setw(21)
+              << address_of(x.node()) << "  " << std::setw(8) << state_of(x) << "  " << std::setw(9)
+              << x.node().version() << std::right << std::setw(7) << led_by(x) << std::setw(10)
+              << x.replica_size() << std::setw(5) << (x.memory_bytes() >> 20) << " MiB"
+              << std::setw(5) << (x.disk_bytes() >> 20) << " MiB" << std::setw(6)
+              << x.uptime_ms() / 1'000 << " s" << (x.key_id().empty() ? "" : "  key " + x.key_id())
+              << (health.empty() ? "" : "  " + health) << '\n';
+  }
+  for (auto id : known_nodes(map))
+    if (std::ranges::none_of(found, [&](auto& x) { return x.node().id() == id; }))
+      std::cout << std::setw(4) << id << "  " << zone_cell(map, zone_of(map, id)) << "unreachable"
+                << troubles_text(found, id) << '\n';
+  std::cout << zone_notes(found, map);
+  if (const auto revision = cluster::revision_in_use(map);
+      map.version() > 0 && revision < current_revision())
+    std::cout << "The features of version " << version_of_revision(revision + 1)
+              << " are not enabled yet. Once all nodes are upgraded, run \"" << program_name()
+              << " upgrade finish\".\n";
+  std::cout << std::flush;
+  return std::cout ? 0 : fail("Cannot write to standard output.");
+}
+
+int print_partitions(const common_options& options) {
+  auto access = connect(options);
+  if (!access)
+    return fail(access.error());
+  auto partitions = replicas_of(read_statuses(**access));
+  if (options.format == output_format::json)
+    return print_json(partitions_json(partitions));
+  std::cout << "Partition  Term  Replicas: node, role, applied/last index (first index)\n";
+  for (auto& [partition, replicas] : partitions) {
+    uint64_t term = 0;
+    std::ostringstream line;
+    for (auto& [node, x] : replicas) {
+      term = std::max(term, x.term());
+      line << "  " << node << ' ' << x.role() << ' ' << x.applied_index() << '/' << x.last_index()
+           << " (" << x.first_index() << ')' << (x.installing() ? " fetching snapshot" : "")
+           << (x.failure().empty() ? "" : " " + x.failure());
+    }
+    std::cout << std::setw(9) << partition << std::setw(6) << term << line.str() << '\n';
+  }
+  std::cout << std::flush;
+  return std::cout ? 0 : fail("Cannot write to standard output.");
+}
+
+int change_node(const common_options& options, cluster::ChangeNode::Wish wish, uint32_t node) {
+  auto access = connect(options);
+  if (!access)
+    return fail(access.error());
+  auto reply = (*access)->ask(change_question(wish, node));
+  return reply ? 0 : fail(reply.error().text);
+}
+
+int finish_upgrade(const common_options& options) {
+  auto access = open_existing(options);
+  if (!access)
+    return fail(access.error().text);
+  cluster::Request question;
+  question.set_map(true);
+  const auto before = ask_node(**access, question);
+  if (!before)
+    return fail(before.error().text);
+  // A controller of an older version would finish its own upgrade and report success.
+  const auto is_standalone = before->map().cluster().empty();
+  cluster::Node newest;
+  newest.set_version(program_version());
+  if (auto finished = cluster::with_finished_upgrade(before->map(), newest);
+      !finished && !is_standalone)
+    return fail(finished.error().text);
+  cluster::Request wish;
+  wish.set_finish_upgrade(true);
+  if (auto reply = ask_node(**access, wish); !reply)
+    return fail(reply.error().text);
+  if (!is_standalone)
+    return confirm_finished_upgrade(
+      **access, "The upgrade is finished. The new features are enabled, and nodes with an "
+                "older version can no longer join.\n");
+  const auto after = ask_node(**access, question);
+  if (!after)
+    return fail(after.error().text);
+  if (cluster::revision_in_use(after->map()) < current_revision())
+    return fail("The server runs an older version. Restart it with version " + newest.version()
+                + " first.");
+  return confirm_finished_upgrade(
+    **access, "The upgrade is finished. The new features are enabled, and older versions "
+              "can no longer use this data directory.\n");
+}
+
+int transfer_partition(const common_options& options, uint32_t partition, uint32_t node) {
+  auto access = connect(options);
+  if (!access)
+    return fail(access.error());
+  if (partition >= (*access)->routes().partitions())
+    return fail("The cluster has " + std::to_string((*access)->routes().partitions())
+                + " partitions, numbered from 0.");
+  auto reply = (*access)->ask_partition(partition, transfer_question(partition, node));
+  if (reply && !reply->text().empty())
+    std::cout << reply->text() << '\n' << std::flush;
+  return reply ? 0 : fail(reply.error().text);
+}
+
+} // namespace touchline::nodes

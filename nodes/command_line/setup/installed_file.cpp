@@ -1,0 +1,30 @@
+#include "nodes/command_line/setup/installed_file.hpp"
+
+#include "nodes/command_line/serving/launcher.hpp"
+#include "text/program_name.hpp"
+
+#include <system_error>
+
+namespace touchline::nodes {
+
+namespace {
+
+std::filesystem::path prefix() {
+  return std::filesystem::path{own_program()}.parent_path().parent_path();
+}
+
+} // namespace
+
+std::filesystem::path installed_file(const std::filesystem::path& name) {
+  auto file = prefix() / "share" / program_name() / name;
+  std::error_code none;
+  return std::filesystem::exists(file, none) ? file : std::filesystem::path{};
+}
+
+std::filesystem::path installed_configuration() {
+  const auto below = prefix();
+  return (below == "/usr" ? std::filesystem::path{"/"} : below) / "etc" / program_name()
+         / (program_name() + ".conf");
+}
+
+} // namespace touchline::nodes

@@ -1,0 +1,456 @@
+#include "server/imports/cups/cup_import_planner.hpp"
+
+#include "actors/league/season_rules.hpp"
+#include "league/cup_files/group_order.hpp"
+#include "server/imports/cups/cup_description.hpp"
+#include "server/imports/cups/cup_matches.hpp"
+#include "server/imports/import_rules.hpp"
+#include "server/imports/import_teams.hpp"
+#include "server/imports/local_times.hpp"
+#include "server/imports/planned_rows.hpp"
+#include "server/imports/reports/report_phrases.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+using key_pairs = std::set<std::pair<std::string, std::string>>;
+
+bool has_same_bytes(const google::protobuf::Message& a, const google::protobuf::Message& b) {
+  return a.SerializeAsString() == b.SerializeAsString();
+}
+
+int rounds_in_section(const CupFormat& format, CupSection section) {
+  return static_cast<int>(std::ranges::count(format.rounds(), section, &CupRound::section));
+}
+
+class cup_planner {
+public:
+  cup_planner(league::season_file file, const import_target& target, const known_season& known,
+              const import_choice& choice)
+    : file_{std::move(file)},
+      target_{target},
+      choice_{choice},
+      list_{known.list} {
+    out_.known = known;
+    out_.takes_corrections = choice.corrections;
+  }
+
+  tl::expected<cup_import_plan, phrase> plan(const std::string& file_name) {
+    if (file_.cup && !file_.exported.empty()) {
+      auto read = read_cup_export(file_);
+      if (!read)
+        return tl::unexpected{read.error()};
+      exported_ = std::move(*read);
+      take_exported_teams();
+    }
+    begin_report(file_name);
+    name_teams();
+    if (!out_.update.report.questions.empty())
+      return std::move(out_);
+    rules_ = list_ ? list_->rules() : new_rules();
+    convert_times();
+    if (exported_)
+      follow_export();
+    else if (file_.cup)
+      if (auto done = follow_layout(); !done)
+        return tl::unexpected{done.error()};
+    if (file_.cup && !out_.follows_file)
+      out_.update.report.notes.push_back(
+        phrase("cup-file.other-draw",
+               "The file's rounds are not the same as the cup's, so no draw is imported. Only the "
+               "matches that the cup already has get their dates and results."));
+    take_matches();
+    describe_plan();
+    return std::move(out_);
+  }
+
+private:
+  void begin_report(const std::string& file_name) {
+    auto& update = out_.update;
+    update.league = target_.league;
+    update.season = target_.season;
+    update.league_name = list_ ? list_->league_name() : file_.league;
+    update.record.set_file(file_name);
+    if (file_.cup)
+      update.report.notes = file_.notes;
+    std::ranges::copy(choice_.notes, std::back_inserter(update.report.notes));
+    update.report.left_out = file_.left_out;
+    update.cup.emplace();
+  }
+
+  /// The export's list is complete and in seeding order. The matches name only some of its teams.
+  void take_exported_teams() {
+    std::vector<league::season_team> teams;
+    for (const auto& x : exported_->teams())
+      teams.push_back({x.name(), x.team(), {}});
+    std::vector<league::team_index> places;
+    for (const auto& x : file_.teams) {
+      auto at = std::ranges::find(teams, x.name, &league::season_team::name);
+      if (const auto keyed = std::ranges::find(teams, x.key, &league::season_team::key);
+          keyed != teams.end() && (at == teams.end() || keyed->name == x.name))
+        at = keyed;
+      if (at == teams.end() && teams.size() < cups::max_cup_teams)
+        at = teams.insert(at, x);
+      places.push_back(static_cast<league::team_index>(at - teams.begin()));
+    }
+    for (auto& x : file_.matches)
+      std::tie(x.home, x.away) = std::pair{places[x.home], places[x.away]};
+    file_.teams = std::move(teams);
+  }
+
+  std::vector<league::league_team> known_teams() const {
+    auto teams = league_teams(out_.known.teams);
+    if (list_)
+      for (const auto& x : list_->teams())
+        if (std::ranges::count(teams, x.team(), &league::league_team::key) == 0)
+          teams.push_back({x.team(), x.name(), {}});
+    return teams;
+  }
+
+  /// cup.create makes a guest of each team that the league does not know.
+  void name_teams() {
+    auto& report = out_.update.report;
+    const auto known = known_teams();
+    auto found = league::match_teams(file_.teams, known, choice_.teams);
+    if (!choice_.own_league || !choice_.teams.empty())
+      std::tie(report.questions, report.team_questions)
+        = std::pair{std::move(found.questions), std::move(found.choices)};
+    std::set<std::string> keys;
+    for (const auto& x : known)
+      keys.insert(x.key);
+    for (size_t i = 0; i < file_.teams.size(); ++i) {
+      const auto& own = file_.teams[i];
+      auto& team = *out_.teams.Add();
+      if (const auto at = found.teams[i]) {
+        team.set_team(known[*at].key);
+        team.set_name(known[*at].name);
+        add_aliases(own, known[*at], out_.update);
+        continue;
+      }
+      team.set_team(take_free_key(own.key, keys));
+      team.set_name(own.name);
+      new_teams_.push_back(own.name);
+      add_aliases(own, {team.team(), team.name(), {}}, out_.update);
+    }
+  }
+
+  SeasonRules new_rules() {
+    if (exported_)
+      return exported_->rules();
+    auto choice = choice_;
+    if (auto& written = choice.written_rules) {
+      *written = with_team_keys(*written, file_, out_.teams, out_.update.report.notes);
+      out_.adjustments.assign(written->adjustments().begin(), written->adjustments().end());
+      report_unused_rules(*written, true, out_.update.report.notes);
+    }
+    return rules_of_new_cup(file_, target_, choice, out_.teams);
+  }
+
+  /// A tournament's file gives the time at each ground, which needs no conversion.
+  void convert_times() {
+    const auto is_in_utc = [](const league::season_match& x) { return x.utc_offset == 0; };
+    if (!to_local_times(file_.matches, actors::time_zone_of(rules_))
+        && std::ranges::any_of(file_.matches, is_in_utc))
+      out_.update.report.notes.push_back(reported_no_time_zone());
+  }
+
+  void take_matches() {
+    for (size_t i = 0; i < file_.matches.size(); ++i) {
+      auto& x = out_.matches.emplace_back(file_match{file_.matches[i]});
+      if (!file_.cup && x.match.extra_time)
+        x.match.full_time = x.match.extra_time;
+      // A spreadsheet calls the results of a team that was expelled void.
+      if (exported_ && x.match.full_time && x.match.status == league::match_status::annulled)
+        x.match.status = league::match_status::none;
+      if (out_.follows_file)
+        x.stage = static_cast<uint32_t>(file_.cup->places[i].round) + 1;
+      if (exported_ && file_.cup->places[i].pitch != x.match.ground)
+        x.pitch = file_.cup->places[i].pitch;
+    }
+    // A plain list's last matches may have been read as play-offs.
+    for (auto match : file_.play_offs)
+      if (match.home < file_.teams.size() && match.away < file_.teams.size()) {
+        if (match.extra_time)
+          match.full_time = match.extra_time;
+        out_.matches.push_back({std::move(match)});
+      } else {
+        out_.update.report.skipped.emplace_back(
+          match.place,
+          phrase("cup-file.skipped-unknown-team",
+                 "One of the teams has no other match in the file. Import the whole cup."));
+      }
+  }
+
+  void describe_plan() {
+    auto season = list_.value_or(FixtureList{});
+    const auto found = find_cup_fixtures(out_.matches, out_.teams, season);
+    season.mutable_teams()->MergeFrom(out_.teams);
+    season.mutable_rules()->set_cup(true);
+    row_planner rows{target_.season, out_.known, season};
+    for (size_t i = 0; i < found.size(); ++i) {
+      const auto& x = out_.matches[i].match;
+      rows.add(x, {out_.teams[x.home].team(), out_.teams[x.away].team()}, found[i]);
+    }
+    out_.update.planned = std::move(rows).take();
+  }
+
+  void create(const CupFormat& format, const std::set<std::string>& absent = {}) {
+    auto& message = out_.creation.emplace();
+    message.set_league_name(out_.update.league_name);
+    for (const auto& x : out_.teams)
+      if (!absent.contains(x.team()))
+        *message.add_teams() = x;
+    *message.mutable_format() = format;
+    *message.mutable_rules() = rules_;
+    out_.update.report.new_teams = new_teams_;
+  }
+
+  bool is_drawn(uint32_t stage) const {
+    return list_ && stage != out_.redrawn_stage
+           && (std::ranges::count(list_->cup().draws(), stage, &RecordedDraw::stage) > 0
+               || !known_pairs(stage).empty());
+  }
+
+  // -- Touchline's own export ---------------------------------------------------------------------
+
+  void follow_export() {
+    std::map<std::string, std::string> keys;
+    for (int i = 0; i < exported_->teams_size(); ++i)
+      keys[exported_->teams(i).team()] = out_.teams[i].team();
+    adopt_cup_export(keys, target_.league, *exported_);
+    out_.follows_file = !list_ || continues_cup();
+    if (!out_.follows_file)
+      return;
+    const auto& own = exported_->rules();
+    if (!list_) {
+      rules_ = own;
+      rules_.clear_adjustments();
+      rules_.clear_withdrawn();
+      // The list also has teams that were taken out of the cup before its draw.
+      std::set<std::string> absent;
+      for (const auto& x : out_.teams)
+        absent.insert(x.team());
+      for (const auto& round : exported_->cup().format().rounds())
+        for (const auto& key : round.entrants())
+          absent.erase(key);
+      create(exported_->cup().format(), absent);
+    }
+    for (const auto& x : exported_->cup().draws())
+      if (!is_drawn(x.stage()))
+        out_.missing.recorded.push_back(x);
+    for (const auto& x : own.withdrawn())
+      if (std::ranges::count(rules_.withdrawn(), x.team(), &Withdrawal::team) == 0)
+        out_.withdrawals.push_back(x);
+    for (const auto& x : own.adjustments())
+      if (std::ranges::none_of(rules_.adjustments(),
+                               [&x](auto& y) { return has_same_bytes(x, y); }))
+        out_.adjustments.push_back(x);
+  }
+
+  /// Whether the cup has the export's teams and rounds, and no draw that differs from the export's.
+  bool continues_cup() const {
+    const auto& own = exported_->cup();
+    const auto agrees = [&own](const RecordedDraw& x) {
+      const auto same = std::ranges::find(own.draws(), x.stage(), &RecordedDraw::stage);
+      return same == own.draws().end()
+             || std::ranges::equal(x.entries(), same->entries(), has_same_bytes);
+    };
+    const auto has_same_teams = [](const CupRound& a, const CupRound& b) {
+      return a.ties() == b.ties() && std::ranges::equal(a.entrants(), b.entrants());
+    };
+    return std::ranges::equal(list_->cup().format().rounds(), own.format().rounds(), has_same_teams)
+           && std::ranges::all_of(list_->cup().draws(), agrees);
+  }
+
+  // -- another program's file ---------------------------------------------------------------------
+
+  tl::expected<void, phrase> follow_layout() {
+    auto layout = *file_.cup;
+    auto table_rules = actors::to_league_rules(rules_, out_.teams);
+    if (table_rules)
+      layout.table_rules = std::move(*table_rules);
+    else if (!list_)
+      return tl::unexpected{table_rules.error()};
+    const auto notes = league::follow_pairings(file_, layout);
+    const auto played = league::play_layout(file_, layout, layout.rounds.size());
+    if (!played)
+      return list_ ? tl::expected<void, phrase>{} : tl::unexpected{played.error()};
+    out_.missing = describe_cup(file_, layout, out_.teams);
+    out_.follows_file = !list_ || has_same_draws();
+    if (!out_.follows_file) {
+      out_.missing = {};
+      return {};
+    }
+    if (const auto winner = cups::resolve_bracket(*played).winner; winner != cups::no_team)
+      out_.missing.winner = out_.teams[winner].team();
+    std::ranges::copy(notes, std::back_inserter(out_.update.report.notes));
+    if (list_)
+      extend_cup();
+    else
+      create(out_.missing.format);
+    std::erase_if(out_.missing.draws, [this](const CupDraw& x) { return is_drawn(x.stage()); });
+    return {};
+  }
+
+  key_pairs known_pairs(uint32_t stage) const {
+    key_pairs pairs;
+    for (const auto& x : list_->fixtures())
+      if (x.stage() == stage && is_in_bracket(x))
+        pairs.insert(std::minmax(x.home(), x.away()));
+    return pairs;
+  }
+
+  std::vector<file_match> matches_of_stage(uint32_t stage) const {
+    std::vector<file_match> matches;
+    for (size_t i = 0; i < file_.matches.size(); ++i)
+      if (file_.cup->places[i].round + 1 == stage)
+        matches.push_back({file_.matches[i], stage});
+    return matches;
+  }
+
+  bool was_imported() const { return out_.known.imports && !out_.known.imports->imports().empty(); }
+
+  /// Whether the file has every result of the cup's last drawn round, so that none is lost.
+  bool can_redraw(uint32_t stage) const {
+    const auto matches = matches_of_stage(stage);
+    const auto found = find_cup_fixtures(matches, out_.teams, *list_);
+    const auto is_lost = [&](const Fixture& x) {
+      const auto at = std::ranges::find(found, &x);
+      return is_in_bracket(x)
+             && (x.stage() > stage
+                 || (x.stage() == stage && x.has_score()
+                     && (at == found.end()
+                         || !has_result_of(x, matches[static_cast<size_t>(at - found.begin())],
+                                           out_.teams))));
+    };
+    return was_imported() && std::ranges::none_of(list_->fixtures(), is_lost);
+  }
+
+  bool has_same_draws() {
+    const auto& format = list_->cup().format();
+    if (format.draw() != DRAW_EACH_ROUND)
+      return false;
+    for (const auto& draw : out_.missing.draws) {
+      const auto stage = draw.stage();
+      if (!is_drawn(stage))
+        continue;
+      key_pairs own;
+      const auto matches = matches_of_stage(stage);
+      for (const auto& x : matches)
+        own.insert(std::minmax(out_.teams[x.match.home].team(), out_.teams[x.match.away].team()));
+      const auto known = known_pairs(stage);
+      const auto& round = format.rounds(static_cast<int>(stage) - 1);
+      const auto is_same_size = round.has_groups() ? own.size() == known.size()
+                                                   : std::cmp_equal(round.ties(), draw.ties_size())
+                                                       || own.size() == known.size();
+      if (!std::ranges::includes(own, known) || (!is_same_size && !can_redraw(stage)))
+        return false;
+      if (!is_same_size)
+        out_.redrawn_stage = stage;
+    }
+    return true;
+  }
+
+  /// The file's round, with the settings that the league has given the cup's.
+  CupRound merged_round(CupRound own, const CupRound& known, uint32_t stage) const {
+    auto out = known;
+    if (!is_drawn(stage)) {
+      out.set_ties(own.ties());
+      out.mutable_entrants()->Swap(own.mutable_entrants());
+      out.mutable_reinstated()->Swap(own.mutable_reinstated());
+      if (out.name().empty())
+        out.set_name(own.name());
+    }
+    if (!own.order().empty())
+      out.mutable_order()->Swap(own.mutable_order());
+    if (own.has_groups() && was_imported())
+      *out.mutable_groups() = own.groups();
+    if (own.has_rules() && was_imported()) {
+      const auto has_extra_time = own.rules().extra_time() || known.rules().extra_time();
+      // A file with only first legs does not show that second legs follow.
+      if (own.rules().format() != ONE_MATCH || !is_drawn(stage)
+          || stage < out_.missing.draws.back().stage())
+        *out.mutable_rules() = own.rules();
+      out.mutable_rules()->set_extra_time(has_extra_time);
+    }
+    return out;
+  }
+
+  /// Adds new teams and rounds. A cup with teams that the file lacks keeps its format.
+  void extend_cup() {
+    const auto is_in = [](const auto& teams, const TeamRef& x) {
+      return std::ranges::count(teams, x.team(), &TeamRef::team) > 0;
+    };
+    const auto& known = list_->cup().format();
+    const auto& own = out_.missing.format;
+    const auto is_ahead = std::ranges::any_of(list_->cup().draws(), [this](const RecordedDraw& x) {
+      return std::ranges::count(out_.missing.draws, x.stage(), &CupDraw::stage) == 0;
+    });
+    if (is_ahead
+        || !std::ranges::all_of(list_->teams(), [&](auto& x) { return is_in(out_.teams, x); }))
+      return;
+    CupUpdate message;
+    // Recorded draws refer to the order of the teams.
+    *message.mutable_teams() = list_->teams();
+    for (const auto& x : out_.teams)
+      if (!is_in(list_->teams(), x))
+        *message.add_teams() = x;
+    auto& format = *message.mutable_format() = known;
+    format.clear_rounds();
+    format.set_third_place(known.third_place() || own.third_place());
+    const auto is_same_length
+      = rounds_in_section(known, MAIN_DRAW) == rounds_in_section(own, MAIN_DRAW);
+    auto differs = message.teams_size() > list_->teams_size();
+    for (int i = 0; i < own.rounds_size(); ++i) {
+      const auto stage = static_cast<uint32_t>(i) + 1;
+      const auto& round = own.rounds(i);
+      const auto is_in_file = std::ranges::count(out_.missing.draws, stage, &CupDraw::stage) > 0;
+      const auto is_known = i < known.rounds_size() && (is_same_length || is_drawn(stage))
+                            && known.rounds(i).section() == round.section()
+                            && known.rounds(i).has_groups() == round.has_groups();
+      auto& merged = *format.add_rounds() = round;
+      if (is_known)
+        merged = is_in_file ? merged_round(round, known.rounds(i), stage) : known.rounds(i);
+      if (!is_in_file)
+        merged.clear_ties();
+      differs = differs || (is_in_file && (!is_known || !has_same_bytes(merged, known.rounds(i))));
+    }
+    for (const auto& x : known.rounds())
+      if (x.section() != MAIN_DRAW && rounds_in_section(own, x.section()) == 0)
+        *format.add_rounds() = x;
+    if (!differs)
+      return;
+    message.set_confirm(true);
+    out_.change = std::move(message);
+    out_.update.report.new_teams = new_teams_;
+  }
+
+  league::season_file file_;
+  const import_target& target_;
+  const import_choice& choice_;
+  const std::optional<FixtureList>& list_;
+  std::optional<FixtureList> exported_;
+  SeasonRules rules_;
+  std::vector<std::string> new_teams_;
+  cup_import_plan out_;
+};
+
+} // namespace
+
+tl::expected<cup_import_plan, refusal> plan_cup_import(const league::season_file& file,
+                                                       const import_target& target,
+                                                       const known_season& known,
+                                                       const import_choice& choice,
+                                                       const std::string& file_name) {
+  return cup_planner{file, target, known, choice}.plan(file_name).map_error([](const phrase& why) {
+    return refusal{INVALID_ARGUMENT, why};
+  });
+}
+
+} // namespace touchline::nodes

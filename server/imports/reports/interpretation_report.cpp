@@ -1,0 +1,160 @@
+#include "server/imports/reports/interpretation_report.hpp"
+
+#include "league/files/file_text.hpp"
+#include "league/files/season_label.hpp"
+#include "server/imports/import_options.hpp"
+#include "server/imports/reports/row_account.hpp"
+#include "server/imports/reports/update_text.hpp"
+#include "text/counted.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+
+namespace touchline::nodes {
+
+namespace {
+
+/// Lines of one list of the interpretation.
+constexpr size_t shown_choices = 60;
+
+std::string indented_list(const std::vector<std::string>& lines) {
+  std::string out;
+  for (size_t i = 0; i < std::min(lines.size(), shown_choices); ++i)
+    out.append("  ").append(lines[i]).append("\n");
+  if (lines.size() > shown_choices)
+    out += "  and " + std::to_string(lines.size() - shown_choices)
+           + " more, which --format json lists\n";
+  return out;
+}
+
+std::string choice_line(const league::decision& x) {
+  constexpr size_t width = 40;
+  auto line = option_text(x.about, x.subject, x.value);
+  line.append(width - std::min(league::code_points(line), width - 2), ' ').append(to_string(x.why));
+  return x.reason.empty() ? line : line + ". " + x.reason;
+}
+
+std::string part_line(const imported_part& x) {
+  const auto& plan = x.season->plan;
+  return league::season_title(x.season->file.league, plan.season)
+         + (x.stage.empty() ? "" : ", " + x.stage) + (x.counts ? "" : " (not in the table)") + ": "
+         + rows_phrase(x.rows);
+}
+
+nlohmann::json choice_json(const league::decision& x) {
+  nlohmann::json out{{"parameter", to_string(x.about)},
+                     {"subject", x.subject},
+                     {"value", x.value},
+                     {"basis", to_string(x.why)},
+                     {"alternatives", x.alternatives},
+                     {"sheet", x.sheet},
+                     {"heading", x.heading},
+                     {"samples", x.samples}};
+  put_phrase(out, "reason", x.reason);
+  return out;
+}
+
+nlohmann::json rows_json(const row_list& rows) {
+  nlohmann::json out{{"count", rows.size()}};
+  put_phrase(out, "rows", rows_phrase(rows));
+  return out;
+}
+
+nlohmann::json interpretation_json(const import_job& job) {
+  auto choices = nlohmann::json::array();
+  for (const auto& x : job.interpretation().decisions())
+    choices.push_back(choice_json(x));
+  const auto account = account_for_rows(job);
+  auto parts = nlohmann::json::array();
+  for (const auto& x : account.parts) {
+    const auto& plan = x.season->plan;
+    parts.push_back(rows_json(x.rows));
+    parts.back().update({{"league", plan.league},
+                         {"competition", x.season->file.league},
+                         {"season", plan.season.empty() ? x.season->file.season : plan.season},
+                         {"stage", x.stage},
+                         {"counts", x.counts}});
+  }
+  auto left_out = nlohmann::json::array();
+  for (const auto& x : account.left_out) {
+    left_out.push_back(rows_json(x.rows));
+    put_phrase(left_out.back(), "reason", x.reason);
+  }
+  return {
+    {"choices", choices},
+    {"parts", parts},
+    {"rows", {{"read", account.read}, {"imported", account.imported}, {"left_out", left_out}}}};
+}
+
+} // namespace
+
+std::string interpretation_text(const import_job& job) {
+  std::vector<std::string> choices;
+  std::string unused;
+  for (const auto& x : job.interpretation().decisions())
+    if (x.about == league::topic::column && x.value == "ignore" && x.reason.empty())
+      unused.append(unused.empty() ? "" : ", ").append(league::in_quotes(x.subject));
+    else
+      choices.push_back(choice_line(x));
+  auto out = "How the file was read (" + job.format()
+             + "). To change a choice, give its option with another value:\n"
+             + indented_list(choices);
+  if (!unused.empty())
+    out += "Columns not used: " + unused + '\n';
+  const auto account = account_for_rows(job);
+  std::vector<std::string> rows;
+  rows.reserve(account.parts.size() + account.left_out.size());
+  for (const auto& x : account.parts)
+    rows.push_back(part_line(x));
+  for (const auto& x : account.left_out)
+    rows.push_back("Left out, " + rows_phrase(x.rows) + ": " + x.reason);
+  return out + counted(account.read, "row") + " read, " + std::to_string(account.imported)
+         + " to import, " + std::to_string(account.read - account.imported) + " left out:\n"
+         + indented_list(rows);
+}
+
+void add_interpretation(const import_job& job, nlohmann::json& report) {
+  report["interpretation"] = interpretation_json(job);
+  auto open = nlohmann::json::array();
+  for (const auto& x : job.interpretation().questions()) {
+    open.push_back({{"parameter", to_string(x.about)},
+                    {"subject", x.subject},
+                    {"alternatives", x.alternatives}});
+    put_phrase(open.back(), "question", x.text);
+    if (report.contains("questions")) {
+      report["questions"].push_back(x.text.text());
+      report["questions_phrases"].push_back(x.text.json());
+    }
+  }
+  report["open_questions"] = std::move(open);
+}
+
+std::vector<asked_question> questions_of(const import_job& job, bool is_http) {
+  std::vector<asked_question> out;
+  for (const auto& x : job.interpretation().questions())
+    out.push_back({x.text, how_to_answer(x, is_http)});
+  for (const auto& season : job.seasons()) {
+    const auto& teams = season.plan.report.team_questions;
+    for (const auto& x : season.plan.report.questions) {
+      const auto team = std::ranges::find(teams, x, &league::team_choice::question);
+      out.push_back({x, team == teams.end() ? std::string{} : how_to_answer(*team, is_http)});
+    }
+  }
+  return out;
+}
+
+std::string obstacle_text(const import_job& job) {
+  auto questions = questions_of(job, false);
+  const auto& refused = job.refused();
+  if (refused && !refused->is_question)
+    return refused->why.text.text();
+  if (refused)
+    questions.front().text = refused->why.text;
+  std::string out;
+  for (const auto& x : questions)
+    out.append(x.text).append(x.hint.empty() ? "" : " ").append(x.hint).append("\n");
+  return refused ? out.substr(0, out.size() - 1) : out + "Nothing has been changed.";
+}
+
+} // namespace touchline::nodes

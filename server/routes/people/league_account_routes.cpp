@@ -1,0 +1,145 @@
+// Routes about a league's accounts, and about links, each of which is an account that only reads.
+#include "nodes/access/connect_access.hpp"
+#include "server/routes/route_groups.hpp"
+
+#include "messages/league/administration/joining.hpp"
+#include "messages/runtime/account_name.hpp"
+#include "messages/runtime/text.hpp"
+#include "nodes/front/accounts/account_list.hpp"
+#include "nodes/front/api/json_schema.hpp"
+#include "server/routes/access/reading_links.hpp"
+
+#include <algorithm>
+
+namespace touchline::front {
+
+namespace json_schema {
+
+namespace {
+
+json link_fields() {
+  return {{"link", text("The link's ID, which is needed to revoke it.")},
+          {"name", text("A label that says what the link is for.")},
+          {"league", text("The key of the league that the link can read, such as en.")}};
+}
+
+json made_link_schema() {
+  auto fields = link_fields();
+  fields["key"] = text("The secret to pass as the URL parameter `key`. It is returned only once.");
+  return object_of(std::move(fields));
+}
+
+json new_link_schema() {
+  return object_of(
+    {{"name", text("A label that says what the link is for.")},
+     {"league", text("The key of the league to read. By default, the account's own league.")},
+     {"reads", text("What the link gives access to: calendars (the default), or league for "
+                    "everything that visitors to a public league can see.")}},
+    {"league", "reads"});
+}
+
+json link_schema() {
+  return object_of(link_fields());
+}
+
+json links_schema() {
+  return object_of({{"links", list_of(reference("Link"))}});
+}
+
+} // namespace
+
+} // namespace json_schema
+
+namespace {
+
+/// A team owner sees the accounts of their own clubs, without private details.
+bool show_to_colleague(const Grant& holder, AccountDetails& x) {
+  x.clear_locks();
+  if (x.account() != holder.account()) {
+    x.clear_mail();
+    x.clear_without_mail();
+  }
+  return std::ranges::any_of(x.teams(), [&](const std::string& team) {
+    return acts_for(holder, tenant_of_account(x.account()), team);
+  });
+}
+
+void serve_account_list(gateway& services, const shared_exchange& x) {
+  auto query = read_account_query(x->request, "pyramid");
+  if (!query)
+    return x->refuse(query.error());
+  const auto& holder = *x->holder;
+  const auto own = tenant_of_account(holder.account());
+  if (query->tenant.empty() && !query->is_global)
+    query->tenant = own;
+  // The colleagues of an official of no league belong to no league either.
+  if (holder.role() == TEAM_OWNER && query->tenant.empty())
+    query->is_global = true;
+  if (holder.role() == TEAM_OWNER && belongs_to(holder, query->tenant))
+    return list_accounts(services, x, *query,
+                         std::bind_front(show_to_colleague, std::cref(holder)));
+  if (sees_all(holder, query->tenant))
+    return list_accounts(services, x, *query);
+  x->refuse(wrong(
+    FORBIDDEN,
+    phrase(
+      "route.cannot-list-accounts",
+      "The account {account} cannot list these accounts. Only the league's administrators can.",
+      {{"account", excerpt(holder.account())}})));
+}
+
+void serve_own_rights(bool has_cluster, const shared_exchange& x) {
+  if (x->path.field("account") != x->holder->account())
+    return x->refuse(wrong(FORBIDDEN, "An account can only read its own rights."));
+  auto rights = rights_of(*x->holder);
+  rights.set_public_reads(x->config.public_reads);
+  rights.set_has_cluster(has_cluster);
+  x->respond(read_response({answer_json(rights), "application/json"}, x->request, false));
+}
+
+} // namespace
+
+void add_league_account_routes(route_list& routes, league_services& services) {
+  auto& base = services.base;
+  auto list = describe_account_list("List the accounts of an administrator's league or of a club "
+                                    "official's teams, one page at a time");
+  list.parameters.insert(list.parameters.begin(),
+                         route_parameter{"pyramid", "query", "Only accounts of this league"});
+  routes.add({"GET", "/v1/accounts", "account.list", permission::signed_in,
+              std::bind_front(serve_account_list, std::ref(base)), std::move(list)});
+
+  routes.add(
+    {"GET", "/v1/accounts/{account}/rights", "account.rights", permission::signed_in,
+     std::bind_front(serve_own_rights,
+                     dynamic_cast<nodes::cluster_access*>(&base.access) != nullptr),
+     route_description{.summary = "List the leagues, teams and sponsors that the signed-in account "
+                                  "can act for, including those in joined leagues",
+                       .parameters = {{"account", "path", "The caller's own account"}},
+                       .response = {"Rights"},
+                       .messages = {Rights::descriptor()}}});
+
+  const auto links = on_worker(services.league_reader, [&base, &services](const exchange& x) {
+    return answer_links(x.request, x.path.field("link"), *x.holder, base.key,
+                        *base.client_for(x.sender()), services.published);
+  });
+  routes.add({"GET", "/v1/links", "link.list", permission::signed_in, links,
+              route_description{
+                .summary = "List the read-only links that this account has created",
+                .parameters = {{"league", "query",
+                                "The key of the league. By default, the account's own league."}},
+                .response = {"Links", json_schema::links_schema()}}});
+  routes.add(
+    {"POST", "/v1/links", "link.create", permission::signed_in, links,
+     route_description{
+       .summary = "Create a read-only link that lets a calendar or spreadsheet read a league",
+       .request = {"NewLink", json_schema::new_link_schema()},
+       .status = "201",
+       .response = {"MadeLink", json_schema::made_link_schema()}}});
+  routes.add(
+    {"DELETE", "/v1/links/{link}", "link.revoke", permission::signed_in, links,
+     route_description{.summary = "Revoke a link, so that its key stops working",
+                       .parameters = {{"link", "path", "The link's ID, as returned by link.list"}},
+                       .response = {"Link", json_schema::link_schema()}}});
+}
+
+} // namespace touchline::front

@@ -1,0 +1,251 @@
+// Routes that make a season's fixtures from a file or from scheduling rules.
+#include "server/routes/route_groups.hpp"
+
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/runtime/permissions.hpp"
+#include "nodes/front/api/json_schema.hpp"
+#include "server/imports/import_options.hpp"
+#include "server/routes/seasons/fixture_draft.hpp"
+#include "server/routes/seasons/season_import.hpp"
+
+namespace touchline::front {
+
+namespace json_schema {
+
+namespace {
+
+/// football.json, of which other fields are not read.
+json season_schema() {
+  auto score = object_of(
+    {{"ft", {{"type", "array"}, {"items", number()}, {"minItems", 2}, {"maxItems", 2}}}}, {"ft"});
+  auto match = object_of({{"date", text()},
+                          {"team1", text()},
+                          {"team2", text()},
+                          {"round", text()},
+                          {"time", text()},
+                          {"score", std::move(score)}},
+                         {"round", "time", "score"});
+  return object_of({{"name", text("The division and season, such as Premier League 2022/23.")},
+                    {"matches", list_of(std::move(match))}});
+}
+
+json translatable_text() {
+  return text("The text as a translatable phrase: JSON with `code`, `pattern` and `parameters`.");
+}
+
+json described(json schema, const char* description) {
+  schema["description"] = description;
+  return schema;
+}
+
+json interpretation_schema() {
+  const auto choice = object_of(
+    {{"parameter", text("The parameter that changes this choice.")},
+     {"subject", text("The sheet, column, competition or stage that it is about, or empty.")},
+     {"value", text("What was chosen.")},
+     {"basis", text("stated, remembered, certain or guessed.")},
+     {"alternatives", described(list_of(text()), "The allowed values. Empty for free text.")},
+     {"reason", text("What a guess rests on, or empty.")},
+     {"reason_phrase", translatable_text()},
+     {"sheet", text("A column's sheet, if the file has several.")},
+     {"heading", text("A column's heading.")},
+     {"samples", described(list_of(text()), "A column's first values.")}},
+    {"reason_phrase"});
+  const auto with_rows = [](const char* description, json fields) {
+    fields.update({{"count", number("The number of rows.")},
+                   {"rows", text("The rows, such as rows 2 to 10.")},
+                   {"rows_phrase", translatable_text()}});
+    return described(list_of(object_of(std::move(fields), {"reason_phrase"})), description);
+  };
+  return object_of(
+    {{"choices", described(list_of(choice), "Every choice that was made in reading the file.")},
+     {"parts", with_rows("The rows of each competition, season and stage.",
+                         {{"league", text()},
+                          {"competition", text("The name of the division or cup.")},
+                          {"season", text()},
+                          {"stage", text("The stage, or empty for a division's ordinary matches.")},
+                          {"counts", flag("False for play-offs beside a table.")}})},
+     {"rows", object_of({{"read", number("The number of rows that are not empty.")},
+                         {"imported", number("The number of rows that give a match.")},
+                         {"left_out", with_rows("The other rows, by reason.",
+                                                {{"reason", text()},
+                                                 {"reason_phrase", translatable_text()}})}})}});
+}
+
+json open_question_schema() {
+  return object_of({{"parameter", text("The parameter that answers the question.")},
+                    {"subject", text("What the question is about, or empty.")},
+                    {"question", text("One of `questions`.")},
+                    {"question_phrase", translatable_text()},
+                    {"alternatives", described(list_of(text()), "The possible answers.")}},
+                   {"question_phrase"});
+}
+
+json import_schema() {
+  const auto translatable = translatable_text();
+  auto phrases = list_of(translatable);
+  phrases["description"] = "The phrase for each text in the corresponding list, in the same order.";
+  auto change = object_of({{"number", number()},
+                           {"match", text("The home and away teams.")},
+                           {"before", text("The value recorded before the import.")},
+                           {"before_phrase", translatable},
+                           {"after", text("The value in the file.")},
+                           {"after_phrase", translatable}},
+                          {"before_phrase", "after_phrase"});
+  auto fault = object_of({{"place", text("Where the problem is in the file, such as row 12.")},
+                          {"place_phrase", translatable},
+                          {"reason", text()},
+                          {"reason_phrase", translatable}},
+                         {"place_phrase", "reason_phrase"});
+  return object_of(
+    {{"league", text()},
+     {"season", text()},
+     {"league_name", text()},
+     {"teams", number("The number of teams.")},
+     {"fixtures", number("The number of matches.")},
+     {"results_now", number("The number of results that this import records, or would record.")},
+     {"results_before", number("The number of results in the file that were already recorded.")},
+     {"table", text("The URL of the table.")},
+     {"format", text("The format of the file.")},
+     {"preview", {{"type", "boolean"}}},
+     {"new_teams", list_of(text())},
+     {"other_names", list_of(text())},
+     {"other_names_phrases", phrases},
+     {"new_matches", list_of(change)},
+     {"moved", list_of(change)},
+     {"called_off", list_of(change)},
+     {"results", list_of(change)},
+     {"corrected", list_of(change)},
+     {"kept", list_of(change)},
+     {"left_out", list_of(std::move(fault))},
+     {"notes", list_of(text())},
+     {"notes_phrases", phrases},
+     {"questions", list_of(text())},
+     {"questions_phrases", phrases},
+     {"team_questions",
+      list_of(object_of({{"question", text("One of `questions`.")},
+                         {"name", text("The team's name in the file.")},
+                         {"similar", list_of(text("A team in the division."))}}))},
+     {"interpretation", described(interpretation_schema(), "How the file was read.")},
+     {"open_questions", described(list_of(open_question_schema()),
+                                  "The questions that a parameter other than `team` answers.")},
+     {"seasons",
+      {{"type", "array"},
+       {"items", {{"type", "object"}}},
+       {"description", "A report like this one for each season, if the file contains several."}}},
+     {"cup", flag("True for a cup. The fields below are present only then.")},
+     {"winner", text("The name of the team that won the cup, or empty.")},
+     {"winner_key", text("The key of that team.")},
+     {"runner_up", text("The name of the team that lost the final, or empty.")},
+     {"third", text("The name of the team that came third, or empty.")},
+     {"plate_winner", text("The name of the team that won the plate, or empty.")},
+     {"rounds",
+      {{"type", "array"},
+       {"items", {{"type", "object"}}},
+       {"description", "Each round's group tables or ties. Empty in a preview."}}}},
+    {"interpretation", "open_questions", "cup", "winner", "winner_key", "runner_up", "third",
+     "plate_winner", "rounds"});
+}
+
+json wishes_schema() {
+  return object_of(
+    {{"wishes", text("The scheduling rules, one per line. See docs/reference/scheduling.md.")},
+     {"teams", list_of(text("A team name. Not needed if the scheduling rules name the teams."))},
+     {"seed", number("The random seed. The same seed gives the same fixture list.")},
+     {"seconds", number("Roughly how long to search, from 1 to 10 seconds.")}},
+    {"teams", "seed", "seconds"});
+}
+
+json draft_schema() {
+  const auto wish = [](const json& more) {
+    json fields{{"line", number("The rule's line number, or 0 for a default rule.")},
+                {"wish", text()},
+                {"must", json{{"type", "boolean"}}}};
+    fields.update(more);
+    return object_of(fields);
+  };
+  return object_of(
+    {{"list", json{{"$ref", "#/components/schemas/FixtureListGenerate"}}},
+     {"playable", flag("Whether all mandatory rules are met.")},
+     {"unmet",
+      list_of(wish({{"matches", list_of(number("The number of a match in the fixture list."))},
+                    {"instead", list_of(wish(json::object()))}}))},
+     {"contradiction", list_of(wish(json::object()))},
+     {"report", text("The same information as readable text.")}});
+}
+
+} // namespace
+
+} // namespace json_schema
+
+namespace {
+
+/// Importing and drafting need the permission to generate the season's fixture list.
+std::optional<refusal> check_may_generate(const Grant& who, const std::string& league,
+                                          const std::string& season) {
+  FixtureListGenerate list;
+  list.set_league(league);
+  list.set_season(season);
+  return check_permission(who, *catalogue_data::find(number_of<FixtureListGenerate>), list);
+}
+
+http_response serve_import(league_services& services, const exchange& x) {
+  return run_import(services.base.access, x.request, x.sender(),
+                    std::bind_front(check_may_generate, std::cref(*x.holder)));
+}
+
+void serve_draft(league_services& services, const shared_exchange& x) {
+  const auto league = x->path.field("league");
+  const auto season = x->path.field("season");
+  if (auto why = check_may_generate(*x->holder, league, season))
+    return x->refuse(problem_of(*why));
+  run_on(services.planner, x, [&services, league, season](const exchange& y) {
+    auto asked = read_draft_request(y.request);
+    return asked ? run_draft(services.base.access, league, season, *asked)
+                 : response_of(asked.error());
+  });
+}
+
+std::vector<route_parameter> import_route_parameters() {
+  std::vector<route_parameter> out{
+    {"file", "query", "The name of the file, such as 2022-23/en.1.json"},
+    {"name", "query", "The name of the division and season. By default they come from the file."},
+    {"rules", "query",
+     "The rule set, such as standard. By default it is chosen from the file name."},
+    {"preview", "query", "Set to true to see what would change, without saving anything"},
+    {"forget", "query", "Set to true to ignore what is remembered of the league's previous file"},
+    {"corrections", "query", "Set to true to overwrite recorded results that differ from the file"},
+    {"points_per_game", "query", "Set to true to decide an unfinished season on points per game"},
+    {"points_halved", "query", "Set to true if points are halved when the division splits"},
+    {"undo", "query", "The ID of an import to undo, or `newest`. Requires `into` and `season`."},
+    {"team", "query", "Maps a team name in the file to a team's key, such as Ash FC=ash"}};
+  for (const auto& x : nodes::import_options())
+    // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the names are string literals.
+    out.push_back({to_string(x.about).data(), "query", x.help});
+  return out;
+}
+
+} // namespace
+
+void add_import_routes(route_list& routes, league_services& services) {
+  routes.add(
+    {"POST", "/v1/imports", "season.import", permission::signed_in,
+     on_worker(services.importer, std::bind_front(serve_import, std::ref(services))),
+     route_description{
+       .summary = "Import or update a season from a football.json, CSV, XLSX or Football.TXT file",
+       .parameters = import_route_parameters(),
+       .request = {"Season", json_schema::season_schema()},
+       .other_request_type = "text/csv",
+       .response = {"Import", json_schema::import_schema()}}});
+  routes.add(
+    {"POST", season_path("fixtures/draft"), "fixturelist.draft", permission::signed_in,
+     std::bind_front(serve_draft, std::ref(services)),
+     route_description{.summary
+                       = "Draft a division's fixture list from scheduling rules, without saving it",
+                       .parameters = {league_in_path, season_in_path},
+                       .request = {"Wishes", json_schema::wishes_schema()},
+                       .response = {"Draft", json_schema::draft_schema()},
+                       .messages = {FixtureListGenerate::descriptor()}}});
+}
+
+} // namespace touchline::front

@@ -1,0 +1,105 @@
+#include "storage/streams/survey_flows.hpp"
+
+#include "storage/archive/archive_reader.hpp"
+#include "storage/streams/flow_rows.hpp"
+#include "storage/streams/record_facts.hpp"
+
+#include <utility>
+
+namespace touchline::storage {
+
+namespace {
+
+/// Records that are archived during a survey would be counted twice or not at all, so it starts
+/// again. The last attempt is used whatever happens.
+constexpr int max_survey_attempts = 3;
+
+class table_survey {
+public:
+  table_survey(const ordered_store& from, const address_filter& filter) noexcept
+    : reader_{from},
+      filter_{filter} {}
+
+  result<flow_survey> run(const flow_query& query) const {
+    auto before = archived_counts();
+    for (int attempt = 1; before; ++attempt) {
+      flow_survey out{query};
+      out.counts = *before;
+      auto after = add_unarchived(out).and_then([this] { return archived_counts(); });
+      if (after && (*after == *before || attempt == max_survey_attempts))
+        return add_archived(out).map([&out] { return std::move(out); });
+      before = std::move(after);
+    }
+    return tl::unexpected{std::move(before.error())};
+  }
+
+private:
+  bool includes(std::string_view address) const { return !filter_ || filter_(address); }
+
+  result<record_counts> archived_counts() const {
+    record_counts counts;
+    return reader_
+      .visit_rows(table::index, std::string(1, count_row_tag),
+                  [&](std::string_view key, std::string_view payload) {
+                    if (includes(owner_of_index_row(key)))
+                      add_count_row(payload, counts);
+                    return true;
+                  })
+      .map([&counts] { return std::move(counts); });
+  }
+
+  result<void> add_unarchived(flow_survey& out) const {
+    return reader_.visit_rows(table::streams, {}, [&](std::string_view key, auto record) {
+      const auto [address, suffix] = split_key(key);
+      const auto facts = includes(address) ? facts_of(record) : record_facts{};
+      if (facts.message == 0)
+        return true;
+      ++out.counts[class_of(facts).key()];
+      if (facts.begins_flow)
+        out.add_beginning({facts.began_ms, std::string{address}, read_big_endian(suffix)});
+      if (facts.is_set_aside)
+        out.add_set_aside({facts.began_ms, std::string{address}, read_big_endian(suffix)});
+      return true;
+    });
+  }
+
+  result<void> add_archived(flow_survey& out) const {
+    const auto add_beginnings = [&](std::string_view key, std::string_view payload) {
+      if (!includes(owner_of_index_row(key)))
+        return true;
+      auto records = read_block_row(key, payload);
+      // Rows are ordered by their newest record, so no later row has a newer one.
+      const auto is_last = !records.empty() && out.is_too_old(records.front().began_ms);
+      for (auto& x : records)
+        if (!out.add_beginning(std::move(x)))
+          break;
+      return !is_last;
+    };
+    const auto add_set_aside = [&](std::string_view key, std::string_view payload) {
+      if (includes(owner_of_index_row(key)))
+        for (auto& x : read_block_row(key, payload))
+          out.add_set_aside(std::move(x));
+      return !out.has_more_set_aside;
+    };
+    return reader_.visit_rows(table::index, std::string(1, beginnings_row_tag), add_beginnings)
+      .and_then([&] {
+        return reader_.visit_rows(table::index, std::string(1, set_aside_row_tag), add_set_aside);
+      });
+  }
+
+  archive_reader reader_;
+  const address_filter& filter_;
+};
+
+} // namespace
+
+result<flow_survey> survey_flows(const store& from, const flow_query& query,
+                                 const address_filter& filter) {
+  if (const auto* tables = dynamic_cast<const ordered_store*>(&from))
+    return table_survey{*tables, filter}.run(query);
+  if (const auto* surveyor = dynamic_cast<const flow_surveyor*>(&from); surveyor && !filter)
+    return surveyor->survey_flows(query);
+  return tl::unexpected{storage_error{error_code::incompatible, "this store has no list of flows"}};
+}
+
+} // namespace touchline::storage
