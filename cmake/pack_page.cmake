@@ -1,6 +1,8 @@
 # pack_page(SOURCE WORK): copies the page to the folder WORK, joins its modules to a few files in WORK/packed, and lets its HTML
 # name those. A browser asks for six files at a time, so twenty modules cost a phone four round trips. The names have a hash of
 # the content. Needs ESBUILD, the program.
+include(${CMAKE_CURRENT_LIST_DIR}/page_imports.cmake)
+
 function(pack_page source work)
   file(REMOVE_RECURSE ${work})
   file(COPY ${source}/ DESTINATION ${work})
@@ -10,11 +12,9 @@ function(pack_page source work)
 
   # esbuild makes a file of each set of modules that the same pages need. When every page that is loaded later needs all of the
   # first view, that is one file.
-  file(GLOB modules ${work}/*.js)
+  reachable_page_files(${source} app.js "[\n ](import|from) '(\\.[^']+)'" "^(components|texts)/" modules)
   foreach(module IN LISTS modules)
-    file(READ ${module} text)
-    string(REGEX MATCHALL "import\\('\\./[^']+" later "${text}")
-    list(TRANSFORM later REPLACE "^import\\('" "")
+    page_references(${source} ${module} "(import)\\('([^']+)'" later)
     foreach(page IN LISTS later)
       file(APPEND ${work}/${page} "\nimport \"${work}/app.js\";\n")
     endforeach()

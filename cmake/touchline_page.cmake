@@ -16,7 +16,7 @@ function(touchline_page output_variable)
   if(page_PACKED)
     # The bundles and the version also depend on the modules that the files import.
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*)
-    list(APPEND sources ${scripts}/pack_page.cmake ${scripts}/version_page.cmake)
+    list(APPEND sources ${scripts}/pack_page.cmake ${scripts}/page_imports.cmake ${scripts}/version_page.cmake)
   endif()
   set(output ${CMAKE_CURRENT_BINARY_DIR}/${page_FUNCTION}.cpp)
   add_custom_command(

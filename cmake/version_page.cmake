@@ -6,11 +6,15 @@
 #
 # If pack_page() has filled WORK, the worker caches the bundles instead of the modules.
 
-# Visitors do not download these sources in advance, nor bundles that contain one of them.
-set(signed_in_sources "(admin/|club/|office/|operator/|offline/coming_matches|texts/[a-z]+/(parts|server)\\.|vendor/uplot)")
+include(${CMAKE_CURRENT_LIST_DIR}/page_imports.cmake)
 
-# Sets OUT to the files that the page may load, relative to the folder, and OUT_SIGNED_IN to those among them that visitors skip.
-function(list_page_files folder out out_signed_in)
+# Visitors do not download these files in advance, nor those that only they lead to.
+set(signed_in_entries admin/pages.js admin/ties.js admin/matches.css office/office.js office/office.css
+  offline/coming_matches.js operator/ "texts/[a-z]+/(parts|server)\\." vendor/uplot)
+list(JOIN signed_in_entries | signed_in_entries)
+
+# Sets OUT to the files that the page may load, relative to FOLDER, and OUT_SIGNED_IN to those among them that visitors skip.
+function(list_page_files source folder out out_signed_in)
   file(GLOB_RECURSE names RELATIVE ${folder} ${folder}/*)
   list(FILTER names INCLUDE REGEX "\\.(m?js|css|json|svg)$")
   list(FILTER names EXCLUDE REGEX "^(service_worker\\.js|bundles\\.json)$|^(packed/)?embedded[-.]")
@@ -19,6 +23,7 @@ function(list_page_files folder out out_signed_in)
     file(READ ${folder}/bundles.json bundles)
     string(JSON bundles GET "${bundles}" outputs)
   endif()
+  reachable_page_files(${source} index.html "(['\"])((\\.\\.?|/page)/[^'\"]+)" "^(${signed_in_entries})" public)
   set(all "")
   set(signed_in "")
   foreach(name IN LISTS names)
@@ -27,7 +32,14 @@ function(list_page_files folder out out_signed_in)
     endif()
     list(APPEND all ${name})
     string(JSON bundle ERROR_VARIABLE is_no_bundle GET "${bundles}" ${name})
-    if(name MATCHES "^${signed_in_sources}" OR (NOT is_no_bundle AND bundle MATCHES "\"${signed_in_sources}"))
+    if(is_no_bundle)
+      set(inputs ${name})
+    else()
+      string(REGEX MATCHALL "[^\"]+\\.m?js" inputs "${bundle}")
+    endif()
+    list(FILTER inputs EXCLUDE REGEX "^packed/")
+    list(REMOVE_ITEM inputs ${public})
+    if(inputs)
       list(APPEND signed_in ${name})
     endif()
   endforeach()
@@ -39,7 +51,7 @@ function(version_page source work)
   if(NOT EXISTS ${work})
     file(COPY ${source}/ DESTINATION ${work})
   endif()
-  list_page_files(${work} names signed_in)
+  list_page_files(${source} ${work} names signed_in)
   set(entries "")
   foreach(name IN LISTS names)
     set(folder ${source})
