@@ -9,8 +9,8 @@
 include(${CMAKE_CURRENT_LIST_DIR}/page_imports.cmake)
 
 # Visitors do not download these files in advance, nor those that only they lead to.
-set(signed_in_entries admin/pages.js admin/ties.js admin/matches.css office/office.js office/office.css
-  offline/coming_matches.js operator/ "texts/[a-z]+/(parts|server)\\." vendor/uplot)
+set(signed_in_entries app/admin/pages.js app/office.js rules/ties.js signed_in/ officials/ operator/
+  "texts/[a-z]+/(parts|server)\\." vendor/uplot)
 list(JOIN signed_in_entries | signed_in_entries)
 
 # Sets OUT to the files that the page may load, relative to FOLDER, and OUT_SIGNED_IN to those among them that visitors skip.

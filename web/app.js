@@ -3,14 +3,14 @@ import { el, render } from './components/elements.js';
 import { begin, startReading } from './components/data.js';
 import { oncePerFrame } from './components/frame.js';
 import { offerLanguages } from './components/language.js';
-import { divisionName, leagueName } from './division_heading.js';
+import { divisionName, leagueName } from './shared/division_heading.js';
 import { Layout } from './layout/layout.js';
 import { currentScope } from './layout/scope.js';
-import { prepareForOffline } from './lazy.js';
-import { isSignedInPage } from './pages.js';
-import './phrase_rules.js';
-import { followLinks, mayLeave, settle } from './route.js';
-import { notePage } from './start.js';
+import { prepareForOffline } from './shared/lazy.js';
+import { isSignedInPage } from './app/pages.js';
+import './shared/phrase_rules.js';
+import { followLinks, mayLeave, settle } from './shared/route.js';
+import { notePage } from './shared/start.js';
 import { translations } from './texts/translations.js';
 
 const root = document.createElement('div');
@@ -34,7 +34,7 @@ function takeOver() {
   draw();
 }
 
-/** @param {import('./route.js').Where} where */
+/** @param {import('./shared/route.js').Where} where */
 function titleOf(where) {
   const top = root.querySelector('#heading');
   const name = (top?.querySelector('.page-name') ?? top)?.textContent?.trim();

@@ -6,18 +6,18 @@ import { begin, read, startReading } from './components/data.js';
 import { oncePerFrame, staleBanner } from './components/frame.js';
 import { offerLanguages, texts } from './components/language.js';
 import { withStyles } from './components/load_style.js';
-import { roundOfMatch } from './cup/cup_words.js';
-import { isCup, leagueEntry, readCup, readLeague } from './league_data.js';
-import { leagueTable } from './league_table.js';
-import { wear } from './look.js';
-import { byDay, matchLine } from './match_list.js';
-import { isScheduled } from './match_rules.js';
+import { roundOfMatch } from './shared/cup_words.js';
+import { isCup, leagueEntry, readCup, readLeague } from './shared/league_data.js';
+import { leagueTable } from './tables/league_table.js';
+import { wear } from './shared/look.js';
+import { byDay, matchLine } from './shared/match_list.js';
+import { isScheduled } from './shared/match_rules.js';
 import { empty, instead } from './components/pieces.js';
-import { leaguePath, toLeague } from './route.js';
-import './phrase_rules.js';
+import { leaguePath, toLeague } from './shared/route.js';
+import './shared/phrase_rules.js';
 import './texts/english_pages.js';
 import { translations } from './texts/translations.js';
-import { dayOfSeason, withoutSeason } from './words.js';
+import { dayOfSeason, withoutSeason } from './shared/words.js';
 
 const minuteMs = 60000;
 const listed = 6;
@@ -79,14 +79,14 @@ function Table({ where }) {
   );
 }
 
-/** @type {typeof import('./cup/embedded_views.js') | undefined} */
+/** @type {typeof import('./cups/embedded_views.js') | undefined} */
 let cupViews;
 /** @type {Promise<void> | undefined} */
 let cupViewsLoading;
 
 /** Loads the style sheet too, which a division does not need. */
 async function loadCupViews() {
-  cupViews = await withStyles(() => import('./cup/embedded_views.js'));
+  cupViews = await withStyles(() => import('./cups/embedded_views.js'));
   draw();
 }
 

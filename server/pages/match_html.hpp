@@ -1,4 +1,4 @@
-// Matches as text and as HTML, with the classes of web/match_list.js.
+// Matches as text and as HTML, with the classes of web/shared/match_list.js.
 #pragma once
 
 #include "messages/league/values.hpp"

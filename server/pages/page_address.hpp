@@ -1,4 +1,4 @@
-// The addresses of the web app that the server sees. web/route.js and web/pages.js have the same.
+// The addresses of the web app that the server sees. web/shared/route.js and web/app/pages.js have the same.
 #pragma once
 
 #include <cstdint>

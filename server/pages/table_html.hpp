@@ -1,4 +1,4 @@
-// A table as HTML, with the classes of web/league_table.js.
+// A table as HTML, with the classes of web/tables/league_table.js.
 #pragma once
 
 #include "messages/league/competitions/tables.hpp"

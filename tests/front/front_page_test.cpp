@@ -148,7 +148,7 @@ BOOST_AUTO_TEST_CASE(no_file_of_the_page_names_another_host) {
   };
   // These make links that a visitor may follow: to a map, a calendar, or an address in a notice.
   const std::set<std::string_view> with_links{
-    "/page/site/venue.js", "/page/site/calendar/address.js", "/page/site/plain_text.js"};
+    "/page/team_page/venue.js", "/page/team_page/calendar/address.js", "/page/shared/plain_text.js"};
   for (auto& file : front::page_files()) {
     // Packed files are made of the others.
     if (file.path.find("/vendor/") != std::string_view::npos || with_links.contains(file.path)

@@ -5,7 +5,7 @@ import { read } from '../components/data.js';
 import { Component, details, el, li, p, span, summary, ul } from '../components/elements.js';
 import { texts } from '../components/language.js';
 import { instead } from '../components/pieces.js';
-import { leaguePath } from '../route.js';
+import { leaguePath } from '../shared/route.js';
 import { prizesOf } from './tables.js';
 
 /** The most points in the chart. Each of them needs a forecast of its own. */
@@ -86,7 +86,7 @@ export class Trend extends Component {
   }
 }
 
-/** @param {{where: import('../route.js').Competition}} properties */
+/** @param {{where: import('../shared/route.js').Competition}} properties */
 export function Accuracy({ where }) {
   const words = texts.forecast;
   const content = () => {

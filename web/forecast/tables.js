@@ -1,10 +1,10 @@
 // The forecast's tables: each team's chances, and the chance of each final position.
-import { heat, percent } from '../chances.js';
+import { heat, percent } from './chances.js';
 import { dataTable } from '../components/data_table.js';
 import { a, div, h2, p } from '../components/elements.js';
 import { texts } from '../components/language.js';
-import { crest } from '../league_pieces.js';
-import { toLeague } from '../route.js';
+import { crest } from '../shared/league_pieces.js';
+import { toLeague } from '../shared/route.js';
 
 /** The outcomes that the forecast has chances for, such as the title or relegation. */
 export const prizesOf = teams => Object.keys(teams[0]?.chances ?? {});
@@ -14,7 +14,7 @@ const chanceText = ({ probability, proved }) =>
   proved ? texts.forecast.proved[proved] : percent(probability);
 
 /**
- * @param {import('../route.js').Competition} where
+ * @param {import('../shared/route.js').Competition} where
  * @param {any[]} teams
  * @param {Map<string, string>} keys The teams' keys by their names.
  */

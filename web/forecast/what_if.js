@@ -1,9 +1,9 @@
 // The next matches, whose results the user can assume.
-import { percent } from '../chances.js';
+import { percent } from './chances.js';
 import { button, classes, div, li, p, span, strong, ul } from '../components/elements.js';
 import { texts } from '../components/language.js';
 import { card } from '../components/pieces.js';
-import { day, versus } from '../words.js';
+import { day, versus } from '../shared/words.js';
 
 /** A smaller difference between winning and losing is not mentioned. */
 const leastStake = 0.02;

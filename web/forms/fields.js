@@ -2,21 +2,21 @@
 import { action, areaField, checkField, pair, selectField, textField } from '../components/controls.js';
 import { div, fieldset, legend, option, select, span } from '../components/elements.js';
 import { languages } from '../components/language.js';
-import { audienceNote } from '../office/audience.js';
-import { sendsMail } from '../office/catalogue.js';
-import { hintsOf, inOrder, isAsked, isNeeded, partnerOf } from '../office/form_hints.js';
-import { texts } from '../office/texts.js';
-import { positionNames } from '../words.js';
+import { audienceNote } from '../signed_in/audience.js';
+import { sendsMail } from '../signed_in/catalogue.js';
+import { hintsOf, inOrder, isAsked, isNeeded, partnerOf } from './form_hints.js';
+import { texts } from '../signed_in/texts/office.js';
+import { positionNames } from '../shared/words.js';
 import { isGiven, nameOfChoice, nameOfField } from './names.js';
 import { currencies, isAmount, isFilled } from './values.js';
 
-/** @typedef {import('./operations.js').Field} Field */
+/** @typedef {import('../signed_in/operations.js').Field} Field */
 
 /**
  * @typedef {object} FormState
- * @property {import('./operations.js').Operation} operation
+ * @property {import('../signed_in/operations.js').Operation} operation
  * @property {Record<string, any>} preset Fields that are not asked for.
- * @property {import('../office/form.js').Context} context
+ * @property {import('./form.js').Context} context
  * @property {Record<string, any>} values
  * @property {string} [wrongField] The field that the server has refused.
  * @property {() => any[]} squad The players to choose from.

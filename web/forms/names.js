@@ -1,7 +1,7 @@
 // The names by which a generated form shows fields and choices.
-import { texts as ruleTexts } from '../admin/texts/rules.js';
-import { me } from '../office/catalogue.js';
-import { texts } from '../office/texts.js';
+import { texts as ruleTexts } from '../rules/texts/rules.js';
+import { me } from '../signed_in/catalogue.js';
+import { texts } from '../signed_in/texts/office.js';
 
 export const nameOfField = (name, message = '', group = '') =>
   texts.fields[`${group}.${name}`] ??

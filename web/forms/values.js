@@ -1,6 +1,6 @@
 // Converts between a message's fields and the values of its form.
 
-/** @typedef {import('./operations.js').Field} Field */
+/** @typedef {import('../signed_in/operations.js').Field} Field */
 
 /** Fields in which 0 is a value, rather than the lack of one. */
 const withZero = new Set(['one_report_hours', 'yellow_cards', 'red_card_matches', 'draw', 'loss']);
@@ -87,7 +87,7 @@ export const valuesOf = ({ operation, initial = {} }) =>
 
 /**
  * The message for a form's values: the preset fields, and those that the user has changed.
- * @param {import('./operations.js').Operation} operation
+ * @param {import('../signed_in/operations.js').Operation} operation
  * @param {Record<string, any>} preset
  * @param {Record<string, any>} before The values that the form started with.
  * @param {Record<string, any>} values

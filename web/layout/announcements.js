@@ -2,14 +2,14 @@
 import { read } from '../components/data.js';
 import { div } from '../components/elements.js';
 import { texts } from '../components/language.js';
-import { isCup } from '../league_data.js';
-import { leaguePath } from '../route.js';
-import { tiedWith } from '../table_positions.js';
+import { isCup } from '../shared/league_data.js';
+import { leaguePath } from '../shared/route.js';
+import { tiedWith } from '../shared/table_positions.js';
 
 const quietMs = 8000;
 const last = { words: '', at: 0, results: 0, key: '' };
 
-/** @param {import('../route.js').Competition} where */
+/** @param {import('../shared/route.js').Competition} where */
 function update(where) {
   const table = read(leaguePath(where) + 'table').data;
   if (!table?.rows.length || isCup(where)) return;
@@ -25,7 +25,7 @@ function update(where) {
   }
 }
 
-/** @param {{where: import('../route.js').Where}} properties */
+/** @param {{where: import('../shared/route.js').Where}} properties */
 export function Announcements({ where }) {
   if (where.season) update(where);
   return div({ class: 'unseen', 'aria-live': 'polite', role: 'status' }, last.words);

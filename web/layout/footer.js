@@ -1,7 +1,7 @@
 // The bottom of every page: the league's legal pages, the language and the colours.
 import { a, button, footer, p, span } from '../components/elements.js';
 import { language, languages, speak, texts } from '../components/language.js';
-import { to } from '../route.js';
+import { to } from '../shared/route.js';
 import { isDark, toggleTheme } from './theme.js';
 
 /** @param {{scope: import('./scope.js').Scope}} properties */

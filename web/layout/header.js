@@ -5,11 +5,11 @@ import { a, circle, div, el, header, path, span, strong, svg, unseen } from '../
 import { accountIcon } from '../components/frame.js';
 import { texts } from '../components/language.js';
 import { icon } from '../components/pieces.js';
-import { divisionName } from '../division_heading.js';
-import { Picker } from '../league_picker.js';
-import { adminPages } from '../pages.js';
-import { to } from '../route.js';
-import { todayInWords } from '../words.js';
+import { divisionName } from '../shared/division_heading.js';
+import { Picker } from './league_picker.js';
+import { adminPages } from '../app/pages.js';
+import { to } from '../shared/route.js';
+import { todayInWords } from '../shared/words.js';
 import { MainMenu } from './navigation.js';
 
 /** @typedef {{scope: import('./scope.js').Scope}} Properties */

@@ -3,7 +3,7 @@
 import { holder } from '../components/account.js';
 import { setStreaming } from '../components/data.js';
 import { EventStream } from '../components/events.js';
-import { leagueChanged } from '../league_data.js';
+import { leagueChanged } from '../shared/league_data.js';
 
 /** @type {EventStream | null} */
 let stream = null;

@@ -3,9 +3,9 @@ import { navLink } from '../components/address.js';
 import { classes, nav, span } from '../components/elements.js';
 import { texts } from '../components/language.js';
 import { icon } from '../components/pieces.js';
-import { isCup, readCup } from '../league_data.js';
-import { followedTeam, isFollowed } from '../remembered.js';
-import { to, toLeague } from '../route.js';
+import { isCup, readCup } from '../shared/league_data.js';
+import { followedTeam, isFollowed } from '../shared/remembered.js';
+import { to, toLeague } from '../shared/route.js';
 
 /**
  * @typedef {object} Entry

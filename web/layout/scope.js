@@ -2,25 +2,25 @@
 // none of their own, and keep the last one.
 import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
-import { loadOffice } from '../lazy.js';
-import { entriesOf, pyramidFor } from '../league_data.js';
-import { writtenSite } from '../look.js';
-import { isSignedInPage } from '../pages.js';
-import { rememberLeague } from '../remembered.js';
-import { current } from '../route.js';
-import { firstCompetition, readUsualLeagues, usualLeague } from '../start.js';
+import { loadOffice } from '../shared/lazy.js';
+import { entriesOf, pyramidFor } from '../shared/league_data.js';
+import { writtenSite } from '../shared/look.js';
+import { isSignedInPage } from '../app/pages.js';
+import { rememberLeague } from '../shared/remembered.js';
+import { current } from '../shared/route.js';
+import { firstCompetition, readUsualLeagues, usualLeague } from '../shared/start.js';
 
 /**
  * @typedef {object} Scope
- * @property {import('../route.js').Where} where
+ * @property {import('../shared/route.js').Where} where
  * @property {string} pyramid The league's key, or ''.
- * @property {import('../route.js').Competition | undefined} competition
+ * @property {import('../shared/route.js').Competition | undefined} competition
  * @property {any} site The league's colours and settings, once they are known.
  * @property {any} office The code for people who are signed in, once it is needed and loaded.
  * @property {boolean} isAdmin Whether the signed-in person runs the league.
  */
 
-/** @type {import('../route.js').Competition | undefined} */
+/** @type {import('../shared/route.js').Competition | undefined} */
 let lastCompetition;
 
 /** Entries that were unsent when the page was closed are sent as soon as it opens again. */

@@ -3,7 +3,7 @@ import { isInstalled } from '../components/account.js';
 import { action } from '../components/controls.js';
 import { p } from '../components/elements.js';
 import { card } from '../components/pieces.js';
-import { texts } from '../site/texts/install.js';
+import { texts } from './texts/install.js';
 import { canInstall, install } from './installation.js';
 import { hasWorkers } from './worker.js';
 

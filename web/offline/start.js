@@ -2,10 +2,10 @@
 // this once the first view is on screen.
 import { forget, holder, isInstalled } from '../components/account.js';
 import { clear } from '../components/data.js';
-import { pyramidFor } from '../league_data.js';
-import { loadComingMatches } from '../lazy.js';
-import { lastLeague } from '../remembered.js';
-import { current } from '../route.js';
+import { pyramidFor } from '../shared/league_data.js';
+import { loadComingMatches } from '../shared/lazy.js';
+import { lastLeague } from '../shared/remembered.js';
+import { current } from '../shared/route.js';
 import './installation.js';
 import { deleteSavedReads, savedReads as store } from './saved_reads.js';
 import { watchForUpdates } from './updates.js';

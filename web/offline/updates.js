@@ -48,7 +48,7 @@ async function serverVersion() {
   }
 }
 
-/** Text in the forms that office/unsaved.js does not watch: sign-in, passwords and searches. */
+/** Text in the forms that signed_in/unsaved.js does not watch: sign-in, passwords and searches. */
 const hasTypedText = () =>
   [...document.querySelectorAll('input')].some(
     x => typedInto.has(x) && x.value && !x.closest('[data-unsaved]') && x.form

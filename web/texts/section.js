@@ -2,7 +2,7 @@
 import { texts } from '../components/language.js';
 
 /**
- * Returns the texts in the page's current language. Call it in `site/texts/NAME.js`, and list the
+ * Returns the texts in the page's current language. Call it in `FEATURE/texts/NAME.js`, and list the
  * German in `german/sections.js`.
  * @template {{}} T
  * @param {string} name

@@ -1,5 +1,5 @@
 // What a match is: whether it is still to be played, whether it counts, and how its score reads.
-// Contexts, imports, exports and emails all use these definitions. web/match_rules.js is the page's
+// Contexts, imports, exports and emails all use these definitions. web/shared/match_rules.js is the page's
 // version; tests/data/match_rules.json holds the cases on which both must agree.
 #pragma once
 

@@ -1,6 +1,6 @@
 // German texts of a season's calendar and its scheduling rules.
 
-/** @typedef {typeof import('../../admin/texts/calendar.js').texts} English */
+/** @typedef {typeof import('../../calendar/texts/calendar.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const calendar = {

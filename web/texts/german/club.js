@@ -1,8 +1,8 @@
 // German texts of the pages for club officials and referees.
-import { scoreText } from '../../words.js';
+import { scoreText } from '../../shared/words.js';
 import { many, matches } from './grammar.js';
 
-/** @type {import('./translation.js').Translation<typeof import('../../club/texts.js').texts>} */
+/** @type {import('./translation.js').Translation<typeof import('../../officials/texts/club.js').texts>} */
 export const club = {
   theMatches: 'Ihre Spiele',
   toFixtures: 'Spielplan ansehen',

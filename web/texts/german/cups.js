@@ -1,7 +1,7 @@
 // German texts of Create cup and of a cup's admin page.
 import { listed, many, teams } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/cups.js').texts} English */
+/** @typedef {typeof import('../../cups/admin/texts/cups.js').texts} English */
 
 const leagueMatches = count => many(count, 'Ligaspiel', 'Ligaspiele');
 const ties = count => many(count, 'Begegnung', 'Begegnungen');

@@ -3,7 +3,7 @@ import { many, matches, ofMatches, points } from './grammar.js';
 
 const remaining = count => many(count, 'ausstehendes Spiel wird', 'ausstehende Spiele werden');
 
-/** @typedef {typeof import('../../admin/texts/discipline.js').texts} English */
+/** @typedef {typeof import('../../discipline/texts/discipline.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const discipline = {

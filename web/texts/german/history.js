@@ -1,6 +1,6 @@
 // German texts of the History page.
 
-/** @typedef {typeof import('../../admin/texts/history.js').texts} English */
+/** @typedef {typeof import('../../history/texts/history.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const history = {

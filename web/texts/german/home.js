@@ -1,6 +1,6 @@
 // German texts of a league's home page, its notices and the search.
 
-/** @type {import('./translation.js').Translation<typeof import('../../site/texts/home.js').texts>} */
+/** @type {import('./translation.js').Translation<typeof import('../../home/texts/home.js').texts>} */
 export const home = {
   theLeague: 'die Liga',
   notices: 'Mitteilungen',
@@ -22,7 +22,7 @@ export const home = {
   setUp: 'Saison einrichten'
 };
 
-/** @type {import('./translation.js').Translation<typeof import('../../site/texts/notices.js').texts>} */
+/** @type {import('./translation.js').Translation<typeof import('../../notices/texts/notices.js').texts>} */
 export const notices = {
   title: 'Mitteilungen',
   theNotices: 'die Mitteilungen',
@@ -38,7 +38,7 @@ export const notices = {
   unpublishedHelp: 'Die Liga hat diesen Text nicht veröffentlicht. Bitte wenden Sie sich an die Ligaleitung.'
 };
 
-/** @type {import('./translation.js').Translation<typeof import('../../site/texts/search.js').texts>} */
+/** @type {import('./translation.js').Translation<typeof import('../../home/texts/search.js').texts>} */
 export const search = {
   title: 'Liga oder Mannschaft finden',
   label: 'Liga, Verein oder Mannschaft',

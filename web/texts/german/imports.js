@@ -1,7 +1,7 @@
 // German texts of the import dialog.
 import { many, matches } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/imports.js').texts} English */
+/** @typedef {typeof import('../../imports/texts/imports.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const imports = {

@@ -1,6 +1,6 @@
 // German texts about joining leagues, and about making a league public.
 
-/** @typedef {typeof import('../../admin/texts/joining.js').texts} English */
+/** @typedef {typeof import('../../joining/texts/joining.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const joining = {

@@ -1,10 +1,10 @@
 // German texts of This week, Fixtures and a match's actions.
-import { scoreText } from '../../words.js';
+import { scoreText } from '../../shared/words.js';
 import { clashes, matches as matchCount, matchesWill } from './grammar.js';
 
 const counted = count => (count === 1 ? 'Spiel' : matchCount(count));
 
-/** @typedef {typeof import('../../admin/texts/matches.js').texts} English */
+/** @typedef {typeof import('../../fixtures/texts/matches.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const matches = {

@@ -1,7 +1,7 @@
 // German texts of the Money page.
 import { many } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/money.js').texts} English */
+/** @typedef {typeof import('../../money/texts/money.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const money = {

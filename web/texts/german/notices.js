@@ -1,6 +1,6 @@
 // German texts of the forms for notices, the privacy notice and the legal notice.
 
-/** @typedef {typeof import('../../admin/texts/notices.js').texts} English */
+/** @typedef {typeof import('../../notices/admin/texts/notices.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const notices = {

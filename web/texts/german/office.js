@@ -1,12 +1,12 @@
 // German texts of the generated forms, and of what the signed-in pages share.
-import { scoreText } from '../../words.js';
+import { scoreText } from '../../shared/words.js';
 import { many } from './grammar.js';
 
 const administrators = 'Nicht öffentlich. Nur für Administratoren sichtbar.';
 const account =
   'Nicht öffentlich. Nur für den Kontoinhaber, seinen Verein und Administratoren sichtbar.';
 
-/** @typedef {typeof import('../../office/texts.js').texts} English */
+/** @typedef {typeof import('../../signed_in/texts/office.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const office = {

@@ -1,7 +1,7 @@
 // German texts of the People page.
 import { many } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/people.js').texts} English */
+/** @typedef {typeof import('../../people/texts/people.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const people = {

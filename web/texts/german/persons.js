@@ -1,7 +1,7 @@
 // German texts of the list of all people, a person's page, and erasure.
 import { many } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/persons.js').texts} English */
+/** @typedef {typeof import('../../people/texts/persons.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const persons = {

@@ -3,7 +3,7 @@ import { many, matches } from './grammar.js';
 
 const changes = count => many(count, 'Änderung', 'Änderungen');
 
-/** @typedef {typeof import('../../admin/texts/referees.js').texts} English */
+/** @typedef {typeof import('../../referees/texts/referees.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const referees = {

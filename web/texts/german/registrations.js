@@ -1,7 +1,7 @@
 // German texts about deciding player registrations, and about age limits.
 import { many } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/registrations.js').texts} English */
+/** @typedef {typeof import('../../squads/texts/registrations.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const registrations = {

@@ -1,7 +1,7 @@
 // German texts about erasing people who have left.
 import { many } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/retention.js').texts} English */
+/** @typedef {typeof import('../../people/texts/retention.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const retention = {

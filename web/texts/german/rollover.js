@@ -1,7 +1,7 @@
 // German texts of Start next season, and of ending a season.
 import { listed, many, teams } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/rollover.js').texts} English */
+/** @typedef {typeof import('../../rollover/texts/rollover.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const rollover = {

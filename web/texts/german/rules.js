@@ -21,7 +21,7 @@ const tieBreaks = {
   DRAWING_OF_LOTS: 'Losentscheid'
 };
 
-/** @typedef {typeof import('../../admin/texts/rules.js').texts} English */
+/** @typedef {typeof import('../../rules/texts/rules.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const rules = {

@@ -1,5 +1,5 @@
 // The German texts of the public pages that are loaded on demand, by the name of their module in
-// site/texts/.
+// a feature's texts/.
 import { home, notices, search } from './home.js';
 import { install } from './install.js';
 import { team } from './team.js';

@@ -1,6 +1,6 @@
 // German texts of Settings.
 
-/** @typedef {typeof import('../../admin/texts/settings.js').texts} English */
+/** @typedef {typeof import('../../settings/texts/settings.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const settings = {

@@ -1,7 +1,7 @@
 // German texts of New league, and of the forms that it shares with other pages.
 import { listed, many, matches, teams } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/setup.js').texts} English */
+/** @typedef {typeof import('../../setup/texts/setup.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const setup = {

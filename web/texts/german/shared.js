@@ -1,7 +1,7 @@
 // German texts that several admin pages use.
 import { clashes, listed } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/shared.js').texts} English */
+/** @typedef {typeof import('../../signed_in/texts/shared.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const shared = {

@@ -1,7 +1,7 @@
 // German texts about squads.
 import { many } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/squads.js').texts} English */
+/** @typedef {typeof import('../../squads/texts/squads.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const squads = {

@@ -1,4 +1,4 @@
-// The German texts of site/texts/team.js.
+// The German texts of team_page/texts/team.js.
 import { many, ofMatches } from './grammar.js';
 
 export const team = {

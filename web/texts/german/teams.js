@@ -1,7 +1,7 @@
 // German texts of Teams and clubs.
 import { clashes, listed, many } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/teams.js').texts} English */
+/** @typedef {typeof import('../../teams/texts/teams.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const teams = {

@@ -1,7 +1,7 @@
 // German texts about webhooks.
 import { listed, many } from './grammar.js';
 
-/** @typedef {typeof import('../../admin/texts/webhooks.js').texts} English */
+/** @typedef {typeof import('../../webhooks/texts/webhooks.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const webhooks = {

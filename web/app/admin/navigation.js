@@ -1,0 +1,71 @@
+// The administrator's navigation, by job.
+import { texts } from '../../signed_in/texts/office.js';
+
+const calendar = ['M5 5h14v15H5z', 'M9 3v4', 'M15 3v4'];
+
+/**
+ * By the page's name in the address. A phone's bar has room for five entries, so `office` lists
+ * those that are "wide-only".
+ * @type {Record<string, {room: string, drawing: string[]}>}
+ */
+const jobs = {
+  weekend: { room: '', drawing: [...calendar, 'M8.5 13l2.5 2.5 4.5-5'] },
+  schedule: { room: '', drawing: [...calendar, 'M5 10h14'] },
+  teams: { room: '', drawing: ['M5 4h14v9c0 4-3 6-7 8-4-2-7-4-7-8z'] },
+  cups: {
+    room: 'wide-only',
+    drawing: ['M3 5h5v6H3', 'M8 8h5v8H8', 'M3 13h5v6H3', 'M13 12h8']
+  },
+  people: {
+    room: 'wide-only',
+    drawing: ['M9 5a3.5 3.5 0 1 0 .01 0', 'M3 20c0-4 2.5-6 6-6s6 2 6 6', 'M17 8v6', 'M14 11h6']
+  },
+  notices: { room: 'wide-only', drawing: ['M4 5h16v11H10l-4 4v-4H4z', 'M8 9h8', 'M8 12h5'] },
+  discipline: { room: 'wide-only', drawing: ['M7 3h10v18H7z'] },
+  money: { room: 'wide-only', drawing: ['M3 7h18v10H3z', 'M12 10a2 2 0 1 0 .01 0'] },
+  settings: { room: 'wide-only', drawing: ['M4 7h16', 'M4 17h16', 'M9 4v6', 'M15 14v6'] },
+  history: { room: 'wide-only', drawing: ['M4 12a8 8 0 1 0 3-6.2', 'M4 4v4h4', 'M12 8v5l3 2'] },
+  table: { room: '', drawing: ['M4 6h16', 'M4 12h16', 'M4 18h10'] },
+  scorers: { room: 'wide-only', drawing: ['M8 4h8v6a4 4 0 0 1-8 0z', 'M12 14v4', 'M8 20h8'] },
+  office: { room: 'narrow-only', drawing: ['M4 4h6v6H4z', 'M14 4h6v6h-6z', 'M4 14h6v6H4z', 'M14 14h6v6h-6z'] }
+};
+
+/**
+ * The entries in their order; `short` is for a phone's bar.
+ * @param {any} [due] The entry of the to-do list, for an administrator who runs a team or referees.
+ *   In a phone's bar it takes the room of the table.
+ */
+export const adminEntries = due => [
+  ...(due ? [due] : []),
+  ...Object.entries(jobs).map(([page, job]) => ({
+    page,
+    ...job,
+    ...(due && page === 'table' && { room: 'wide-only' }),
+    words: texts.navigation[page],
+    short: texts.navigation.short[page]
+  }))
+];
+
+/** The entry of each page that has none of its own. */
+const parents = {
+  appointments: 'weekend',
+  fixtures: 'schedule',
+  match: 'schedule',
+  mend: 'schedule',
+  calendar: 'schedule',
+  accounts: 'people',
+  player: 'scorers',
+  ...Object.fromEntries(['rules', 'rollover', 'join', 'site', 'do'].map(x => [x, 'settings']))
+};
+
+/**
+ * The entry that is marked on a page.
+ * @param {string} page
+ * @param {{page: string, room?: string}[]} entries
+ * @param {boolean} isNarrow In a phone's bar.
+ */
+export function adminEntryOf(page, entries, isNarrow) {
+  if (['club', 'referee'].includes(page) && entries[0].page === 'due') return 'due';
+  const entry = parents[page] ?? (Object.hasOwn(jobs, page) ? page : 'table');
+  return isNarrow && entries.some(x => x.page === entry && x.room === 'wide-only') ? 'office' : entry;
+}

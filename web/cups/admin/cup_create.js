@@ -1,0 +1,218 @@
+// Create cup: a name and the teams are enough. Everything else has a default.
+import { pair, problem, textField } from '../../components/controls.js';
+import { read } from '../../components/data.js';
+import { Component, details, div, el, p, summary } from '../../components/elements.js';
+import { stageName } from '../../shared/cup_words.js';
+import { send } from '../../signed_in/outbox.js';
+import { today } from '../../signed_in/weeks.js';
+import { go, leaguePath } from '../../shared/route.js';
+import { dayOfSeason } from '../../shared/words.js';
+import { cupPath, sizeOf, toCupAdmin } from './cup_data.js';
+import { kickOffOn, proposeDates } from './cup_dates.js';
+import { tournamentOf } from './cup_fields.js';
+import { furtherOptions } from './cup_options.js';
+import {
+  cupKey,
+  datesOfCup,
+  formatOf,
+  isSeeded,
+  timeZoneOf,
+  usualAnswers,
+  withDates
+} from './cup_plan.js';
+import { chosenEntrants, cupTeamsField, leagueEntrants, teamRefs } from './cup_teams_field.js';
+import { Form } from '../../signed_in/forms.js';
+import { competitionsOf, cupsOf } from '../../signed_in/league_season.js';
+import { Preview } from '../../fixtures/preview.js';
+import { publishedName } from '../../signed_in/setup_pieces.js';
+import { texts } from './texts/cups.js';
+
+const words = texts.creation;
+
+/** A team's position in its division's table; 0 while that is not known. */
+const positionOf = ({ member }) =>
+  (member &&
+    read(leaguePath(member.division.where) + 'table').data?.rows.find(x => x.team === member.team)
+      ?.position) ??
+  0;
+
+/** Teams by division and position, unless the secretary has put them in another order. */
+function inSeedingOrder(entrants, seeding) {
+  const groups = [...new Set(entrants.map(x => x.group))];
+  const chosen = x => (seeding.includes(x.id) ? seeding.indexOf(x.id) : seeding.length);
+  return [...entrants].sort(
+    (x, y) =>
+      chosen(x) - chosen(y) ||
+      groups.indexOf(x.group) - groups.indexOf(y.group) ||
+      positionOf(x) - positionOf(y)
+  );
+}
+
+/** Properties: `season`, the LeagueSeason; its `teams`, a list of LeagueTeam; its `calendar`. */
+export class CreateCupForm extends Component {
+  constructor(properties) {
+    super(properties);
+    /** Only what was changed, so that teams that are still loading are ticked too. */
+    this.state = { edits: /** @type {Record<string, any>} */ ({}) };
+    this.preview = new Preview(() => this.setState({}));
+    /** @type {any} The latest preview that succeeded. It stays in view while the next one loads. */
+    this.cup = null;
+  }
+
+  get listed() {
+    return leagueEntrants(this.props.teams);
+  }
+
+  /** @returns {import('./cup_plan.js').Answers} */
+  get answers() {
+    const ticked = this.listed.filter(x => !x.member?.isWithdrawn).map(x => x.id);
+    const tournament = { ...usualAnswers.tournament, date: this.proposal(ticked, 1)[0] };
+    const { edits } = this.state;
+    // A tournament has no time for a draw between its rounds.
+    const draw = edits.isTournament ? 'DRAWN_BRACKET' : usualAnswers.draw;
+    return { ...usualAnswers, ticked, tournament, draw, ...edits };
+  }
+
+  entrants(answers) {
+    const chosen = chosenEntrants(this.listed, answers);
+    return isSeeded(answers.draw) ? inSeedingOrder(chosen, answers.seeding) : chosen;
+  }
+
+  /**
+   * @param {string[]} ticked
+   * @param {number} count
+   */
+  proposal(ticked, count) {
+    const { season, calendar } = this.props;
+    const matches = competitionsOf(season)
+      .flatMap(x => x.fixtures)
+      .filter(x => ticked.includes(x.home) || ticked.includes(x.away));
+    const taken = cupsOf(season)
+      .filter(x => x.teams.some(y => ticked.includes(y.team)))
+      .flatMap(x => x.entry.list.cup.format.rounds.flatMap(y => y.dates));
+    return proposeDates({ calendar, taken, matches, after: today() }, count);
+  }
+
+  /** A date for each of `datesOfCup`. */
+  dates(answers, cup) {
+    return this.proposal(answers.ticked, datesOfCup(cup).length).map(
+      (x, i) => answers.dates[i] ?? x
+    );
+  }
+
+  /** The cup.create. Without `cup`, its preview, which tells how many dates the rounds need. */
+  creation(answers, cup) {
+    const { season, calendar } = this.props;
+    const name = cup ? answers.name.trim() : words.example;
+    const where = { league: cupKey(season, cup ? name : ''), season: season.season };
+    const entrants = this.entrants(answers);
+    const format = formatOf(answers, entrants);
+    const timeOn = date => answers.time ?? kickOffOn(calendar, date);
+    const schedule = answers.isTournament
+      ? { format: { ...format, tournament: tournamentOf(season, answers.tournament) } }
+      : cup
+        ? { format: withDates(format, cup, this.dates(answers, cup), timeOn) }
+        : { format, start: today() };
+    const rules = { time_zone: timeZoneOf(season) };
+    return {
+      path: cupPath(where),
+      body: { league_name: name, teams: teamRefs(entrants), rules, ...schedule, preview: !cup }
+    };
+  }
+
+  async save() {
+    const { answers, preview } = this;
+    if (preview.outcome?.ok === false) preview.forget();
+    preview.follow(this.creation(answers));
+    const planned = await preview.answer;
+    // A refused preview is already shown above the button.
+    if (!planned?.ok) return null;
+    return send({ method: 'POST', ...this.creation(answers, planned.body), label: answers.name });
+  }
+
+  dateFields(answers, change, cup) {
+    const dates = this.dates(answers, cup);
+    const planned = datesOfCup(cup);
+    const roundsOn = date =>
+      cup.stages.flatMap((stage, i) => {
+        const own = cup.format.rounds[i].dates;
+        if (!own.includes(date)) return [];
+        return own.length > 1
+          ? words.dateOfRound(stageName(stage), own.indexOf(date) + 1)
+          : stageName(stage);
+      });
+    const field = (date, i) =>
+      textField({
+        label: roundsOn(planned[i]).join(', '),
+        name: `date-${i}`,
+        type: 'date',
+        min: dates[i - 1],
+        value: date,
+        change: x => change({ dates: { ...answers.dates, [i]: x } })
+      });
+    return details(
+      { class: 'cup-dates' },
+      summary({}, words.dates),
+      div(
+        { class: 'stack' },
+        p({ class: 'quiet' }, words.datesHelp),
+        pair(
+          ...dates.map(field),
+          textField({
+            label: texts.round.time,
+            name: 'kick-off',
+            type: 'time',
+            value: answers.time ?? kickOffOn(this.props.calendar, dates[0]),
+            change: time => change({ time })
+          })
+        )
+      )
+    );
+  }
+
+  summary(answers, cup) {
+    const [first] = cup.stages;
+    const rounds = cup.stages.filter(x => x.section === 'MAIN_DRAW').length;
+    const dates = (
+      answers.isTournament ? [answers.tournament.date] : this.dates(answers, cup)
+    ).filter(Boolean);
+    const span = [...new Set([dates[0], dates.at(-1)])].filter(Boolean).map(dayOfSeason);
+    return words.summary(cup.teams.length, rounds, span, stageName(first), sizeOf(cup, first));
+  }
+
+  render({ season }) {
+    const { answers, preview } = this;
+    const change = fields => this.setState(x => ({ edits: { ...x.edits, ...fields } }));
+    preview.follow(this.creation(answers));
+    const { outcome } = preview;
+    if (outcome?.ok) this.cup = outcome.body;
+    const { cup } = this;
+    return el(
+      Form,
+      { save: () => this.save(), done: created => go(toCupAdmin(created)), submit: texts.create },
+      textField({
+        label: texts.name,
+        name: 'name',
+        required: true,
+        pattern: '.*\\S.*',
+        maxlength: 100,
+        placeholder: words.example,
+        value: answers.name,
+        change: name => change({ name }),
+        note: publishedName()
+      }),
+      cupTeamsField(this.listed, answers, change),
+      furtherOptions(season, answers, change, this.entrants(answers)),
+      cup &&
+        !answers.isTournament &&
+        datesOfCup(cup).length > 0 &&
+        this.dateFields(answers, change, cup),
+      outcome?.ok === false
+        ? problem(outcome.body.detail)
+        : p(
+            { class: 'summary-line', role: 'status' },
+            cup ? this.summary(answers, cup) : words.planning
+          )
+    );
+  }
+}

@@ -1,0 +1,116 @@
+// Draws a round, at random or from a hat. One confirmation saves the draw and moves the league
+// matches that give way to it.
+import { action, buttonRow, problem } from '../../components/controls.js';
+import { Component, div, el, li, ol, p, strong } from '../../components/elements.js';
+import { sideName, stageName } from '../../shared/cup_words.js';
+import { roundOf } from '../tree.js';
+import { unsaved } from '../../signed_in/unsaved.js';
+import { versus } from '../../shared/words.js';
+import { cupPath, groupName, roundLine } from './cup_data.js';
+import { drawnSides, fullHat, hatFields, typedDraw } from './cup_hat.js';
+import { Displaced } from '../../fixtures/displaced.js';
+import { Form } from '../../signed_in/forms.js';
+import { Preview } from '../../fixtures/preview.js';
+import { texts } from './texts/cups.js';
+import { texts as shared } from '../../signed_in/texts/shared.js';
+import { Warnings } from '../../signed_in/warnings.js';
+
+const words = texts.draw;
+
+/**
+ * @param {any[][]} entries The CupSides of each tie or group.
+ * @param {boolean} hasGroups
+ */
+function drawList(entries, hasGroups) {
+  const tie = sides => versus(sideName(sides[0]), sides[1] ? sideName(sides[1]) : '…');
+  const group = (sides, i) => [strong({}, groupName(i)), ': ', shared.listed(sides.map(sideName))];
+  return ol(
+    { class: hasGroups ? 'cup-draw plain' : 'cup-draw' },
+    ...entries.map((x, i) => li({ key: i }, hasGroups ? group(x, i) : tie(x)))
+  );
+}
+
+/** Properties: those of a CupFormContext; the CupStage `stage`; `isByHand`. */
+export class DrawForm extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { hat: fullHat };
+    this.preview = new Preview(() => this.setState({}));
+    this.displaced = new Displaced(() => this.setState({}));
+  }
+
+  /** The fields of the cup.draw that is previewed; null while teams are still in the hat. */
+  get wanted() {
+    const { cup, stage, isByHand } = this.props;
+    const typed = isByHand ? typedDraw(cup, stage, this.state.hat) : {};
+    return typed && { stage: stage.stage, ...typed };
+  }
+
+  /** The round as the preview has it. */
+  get drawn() {
+    const { outcome } = this.preview;
+    return outcome?.ok ? outcome.body.stages[this.props.stage.stage - 1] : null;
+  }
+
+  /** The seed repeats the random draw that was shown. */
+  get draw() {
+    const { drawn, wanted } = this;
+    return drawn && (this.props.isByHand ? wanted : { ...wanted, seed: drawn.seed });
+  }
+
+  async save() {
+    const { where, stage } = this.props;
+    if (await this.displaced.isNews()) return null;
+    return this.displaced.sendAfter(where, {
+      method: 'POST',
+      path: `${cupPath(where)}/draws`,
+      body: this.draw,
+      label: words.title(stageName(stage))
+    });
+  }
+
+  confirmation() {
+    const { season, stage, done, close } = this.props;
+    const { drawn, displaced } = this;
+    const moves = displaced.matches.length;
+    return el(
+      Form,
+      {
+        save: () => this.save(),
+        done: answer => done(words.saved(stageName(stage)), answer),
+        cancel: close,
+        submit: moves ? words.confirmAndMove(moves) : words.confirm
+      },
+      drawn.byes.length > 0 && p({ class: 'quiet' }, words.byes(drawn.byes.map(sideName).sort())),
+      displaced.isSearching && p({ class: 'quiet', role: 'status' }, texts.displaced.searching),
+      displaced.view(season),
+      !displaced.isSearching &&
+        !moves &&
+        el(Warnings, { clashes: this.preview.outcome?.body.warnings })
+    );
+  }
+
+  render({ where, cup, stage, isByHand, close }, { hat }) {
+    const { wanted, preview } = this;
+    preview.follow(
+      wanted && { path: `${cupPath(where)}/draws`, body: { ...wanted, preview: true } }
+    );
+    const { drawn, draw } = this;
+    this.displaced.follow(
+      where,
+      draw && { draw: { league: where.league, season: where.season, ...draw } }
+    );
+    const entries = drawn
+      ? [...drawn.ties.map(x => [x.home, x.away]), ...drawn.groups.map(x => x.teams)]
+      : drawnSides(cup, stage, hat);
+    return div(
+      { class: 'stack', ...unsaved(hat.drawn.length > 0) },
+      p({ class: 'quiet' }, roundLine(cup, stage)),
+      isByHand && hatFields(cup, stage, hat, x => this.setState({ hat: x })),
+      entries.length > 0 && drawList(entries, Boolean(roundOf(cup, stage).groups)),
+      wanted && !preview.outcome && p({ class: 'quiet', role: 'status' }, words.drawing),
+      preview.outcome?.ok === false && problem(preview.outcome.body.detail),
+      drawn ? this.confirmation() : buttonRow(action(shared.cancel, close))
+    );
+  }
+}

@@ -1,0 +1,92 @@
+// Chooses a cup's teams: the league's own, by division, and guests.
+import { areaField, checkField } from '../../components/controls.js';
+import { div, fieldset, legend } from '../../components/elements.js';
+import { grouped } from '../../fixtures/league_matches.js';
+import { publishedName } from '../../signed_in/setup_pieces.js';
+import { comparable, uniqueKey } from '../../signed_in/team_names.js';
+import { texts as cupTexts } from './texts/cups.js';
+
+const words = cupTexts.teams;
+
+/**
+ * A team that can enter a cup.
+ * @typedef {object} Entrant
+ * @property {string} id Its key in the cup.
+ * @property {string} name
+ * @property {string} group The name of its division, or of the guests.
+ * @property {import('../../signed_in/league_teams.js').LeagueTeam} [member] Absent for a guest.
+ */
+
+/**
+ * The league's teams. One of a joined league keeps its key unless another team has it.
+ * @param {import('../../signed_in/league_teams.js').LeagueTeam[]} teams
+ * @returns {Entrant[]}
+ */
+export function leagueEntrants(teams) {
+  const keys = new Set(teams.filter(x => x.id === x.team).map(x => x.team));
+  return teams.map(member => ({
+    id: member.id === member.team ? member.team : uniqueKey(member.team, keys, 'team'),
+    name: member.name,
+    group: member.division.name,
+    member
+  }));
+}
+
+/**
+ * The ticked teams, and then the guests. A guest that has a listed team's name is that team.
+ * @param {Entrant[]} listed
+ * @param {{ticked: string[], guests: string}} choice
+ * @returns {Entrant[]}
+ */
+export function chosenEntrants(listed, { ticked, guests }) {
+  const keys = new Set(listed.map(x => x.id));
+  const chosen = listed.filter(x => ticked.includes(x.id));
+  for (const name of guests.split('\n').map(x => x.trim())) {
+    const isNamed = x => comparable(x.name) === comparable(name);
+    if (!name || chosen.some(isNamed)) continue;
+    chosen.push(
+      listed.find(isNamed) ?? { id: uniqueKey(name, keys, 'guest'), name, group: words.guests }
+    );
+  }
+  return chosen;
+}
+
+/** @param {Entrant[]} entrants */
+export const teamRefs = entrants => entrants.map(({ id, name }) => ({ team: id, name }));
+
+/**
+ * @param {Entrant[]} listed
+ * @param {{ticked: string[], guests: string}} choice
+ * @param {(fields: object) => void} change
+ */
+export function cupTeamsField(listed, { ticked, guests }, change) {
+  const box = (name, label, entrants) => {
+    const ids = entrants.map(x => x.id);
+    return checkField({
+      label,
+      name,
+      value: ids.every(x => ticked.includes(x)),
+      change: isOn =>
+        change({ ticked: [...ticked.filter(x => !ids.includes(x)), ...(isOn ? ids : [])] })
+    });
+  };
+  const division = ([name, entrants], i) =>
+    fieldset(
+      { class: 'group cup-division', key: name },
+      legend({}, box(`division-${i}`, name, entrants)),
+      div({ class: 'cup-teams' }, ...entrants.map(x => box(`team-${x.id}`, x.name, [x])))
+    );
+  return [
+    grouped(listed, x => x.group).map(division),
+    areaField({
+      label: words.addGuests,
+      name: 'guests',
+      rows: guests.split('\n').length + 1,
+      autocorrect: 'off',
+      spellcheck: false,
+      value: guests,
+      change: x => change({ guests: x }),
+      note: publishedName()
+    })
+  ];
+}

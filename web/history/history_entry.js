@@ -1,0 +1,111 @@
+// One entry of a league's history. Undo sends the command that the server gave the entry.
+import { action, problem } from '../components/controls.js';
+import { badge } from '../components/pieces.js';
+import { read } from '../components/data.js';
+import { classes, Component, details, div, el, li, p, strong, summary, ul } from '../components/elements.js';
+import { loadStyle } from '../components/load_style.js';
+import { phraseText } from '../components/phrases.js';
+import { Consequences } from '../signed_in/consequences.js';
+import { send } from '../signed_in/outbox.js';
+import { seasonPath } from '../signed_in/league_season.js';
+import { texts } from './texts/history.js';
+import { Warnings } from '../signed_in/warnings.js';
+
+loadStyle('/page/history/history.css');
+
+const pageSize = 50;
+
+/** More lines of details than this are folded away. */
+const mostOpenDetails = 3;
+
+/**
+ * One page of a league's history, as `read` gives it.
+ * @param {Record<string, string>} query Empty values are left out.
+ */
+function readPage(where, query) {
+  const given = Object.entries({ ...query, limit: String(pageSize) }).filter(([, value]) => value);
+  const source = read(`${seasonPath(where)}/history?${new URLSearchParams(given)}`);
+  // A copy from before the last change would offer undo commands that the server refuses.
+  return source.at === 0 ? { ...source, data: null } : source;
+}
+
+/**
+ * The first `count` pages of a league's history, as far as they have arrived.
+ * @param {Record<string, string>} query
+ */
+export function readHistory(where, query, count) {
+  const pages = [readPage(where, query)];
+  while (pages.length < count && pages.at(-1).data?.next)
+    pages.push(readPage(where, { ...query, after: pages.at(-1).data.next }));
+  return pages;
+}
+
+/** @param {{text: string, text_phrase: string}} entry */
+const sentenceOf = entry => phraseText(entry.text_phrase, entry.text);
+
+/** @param {{details: string[], detail_phrases: string[]}} entry */
+function detailsOf(entry) {
+  const lines = entry.details.map((x, i) => phraseText(entry.detail_phrases[i], x));
+  const list = ul({ class: 'quiet' }, ...lines.map((x, i) => li({ key: i }, x)));
+  if (lines.length > mostOpenDetails) return details({}, summary({}, texts.showDetails), list);
+  return lines.length > 0 && list;
+}
+
+/** Properties: `entry`, a HistoryEntry; `context`, texts that stand below its sentence. */
+export class HistoryEntry extends Component {
+  undo() {
+    const { entry } = this.props;
+    const { undo } = entry;
+    if (undo.confirmation && !confirm(phraseText(undo.confirmation_phrase, undo.confirmation))) return;
+    const body = undo.body ? JSON.parse(undo.body) : undefined;
+    this.showOutcome(send({ method: undo.method, path: undo.path, body, label: texts.undoOf(sentenceOf(entry)) }));
+  }
+
+  /** @param {Promise<import('../signed_in/outbox.js').Outcome>} answer */
+  async showOutcome(answer) {
+    const { undo } = this.props.entry;
+    this.setState({ isBusy: true, refused: '', resend: null });
+    const outcome = await answer;
+    this.setState({
+      isBusy: false,
+      // The button stays disabled until the server's list no longer has this command.
+      sent: outcome.ok ? undo : null,
+      refused: outcome.ok ? '' : outcome.body.detail,
+      resend: outcome.confirm,
+      warnings: outcome.body.warnings,
+      notes: outcome.body.notes?.map((x, i) => phraseText(outcome.body.notes_phrases?.[i], x))
+    });
+  }
+
+  render({ entry, context }, { isBusy, sent, refused, resend, warnings, notes = [] }) {
+    const isUndone = entry.state === 'UNDONE';
+    const obstacle =
+      !entry.undoes && (phraseText(entry.obstacle_phrase, entry.obstacle) || texts.obstacles[entry.state]);
+    return li(
+      { class: classes('row history-entry', isUndone && 'undone') },
+      div(
+        { class: 'grow' },
+        strong({}, sentenceOf(entry)),
+        entry.reason && p({}, texts.reason(entry.reason)),
+        detailsOf(entry),
+        p({ class: 'quiet' }, [...context, entry.undoes && texts.undoing].filter(Boolean).join(' · ')),
+        obstacle && p({ class: 'quiet' }, obstacle),
+        ...notes.map(x => p({ role: 'status' }, x)),
+        !resend && problem(refused)
+      ),
+      isUndone && badge(texts.undone),
+      entry.undo &&
+        action(texts.undo, () => this.undo(), 'small', {
+          disabled: isBusy || sent === entry.undo,
+          'aria-label': texts.undoOf(sentenceOf(entry))
+        }),
+      resend &&
+        el(Consequences, {
+          sentence: refused,
+          confirm: () => this.showOutcome(resend()),
+          cancel: () => this.setState({ refused: '', resend: null })
+        }),
+      el(Warnings, { clashes: warnings })
+    );
+  }
+}

@@ -1,0 +1,298 @@
+// The import dialog: a file is previewed, corrected and previewed again until the user imports it.
+import { action, buttonRow, checkField, confirmation, hint, problem } from '../components/controls.js';
+import { classes, Component, div, h2, p, span } from '../components/elements.js';
+import { loadStyle } from '../components/load_style.js';
+import { pyramidOf, refreshLeague, refreshLeagueList } from '../shared/league_data.js';
+import { listedKeys, ownEntries, reserveKey, suggestKey } from '../signed_in/league_key.js';
+import { drawKey } from '../signed_in/outbox.js';
+import { texts as office } from '../signed_in/texts/office.js';
+import { unsaved } from '../signed_in/unsaved.js';
+import { byKey, keyOf, misfitsOf, postFile, withAnswer } from './import_answers.js';
+import { fileButton, pasteForm } from './import_forms.js';
+import { questionFields, questionsIn, questionsToShow } from './import_questions.js';
+import { readingOf } from './import_reading.js';
+import { hasChanges, rowAccount, seasonReports, seasonsIn, textOf } from './import_report.js';
+import { texts } from './texts/imports.js';
+
+loadStyle('/page/imports/import.css');
+
+/** The largest file that the server accepts. */
+const mostBytes = 2 << 20;
+
+const dragEvents = ['dragover', 'dragleave', 'drop'];
+
+/**
+ * @typedef {object} Progress
+ * @property {import('./import_answers.js').Answer[]} answers
+ * @property {any} plan The server's latest report; null if it refused the file.
+ * @property {import('./import_answers.js').Choice[]} choices Kept if a refusal has none.
+ * @property {import('./import_questions.js').Question[]} questions Open and answered.
+ * @property {'' | 'previewing' | 'importing'} busy
+ * @property {string} wrong
+ * @property {boolean} canRetry The preview failed for a reason other than the file.
+ * @property {boolean} wasRefused Once, so that the choices stay open while they are corrected.
+ * @property {number} dropped The answers that the latest change made void.
+ */
+
+/** @type {Progress} */
+const start = {
+  answers: [],
+  plan: null,
+  choices: [],
+  questions: [],
+  busy: '',
+  wrong: '',
+  canRetry: false,
+  wasRefused: false,
+  dropped: 0
+};
+
+const showBox = () => requestAnimationFrame(() => document.querySelector('.drop')?.scrollIntoView());
+
+/**
+ * Keeps the field in use where it was on the screen, although the dialog around it has changed.
+ * @param {Element} field
+ * @param {number} top
+ */
+function keepInPlace(field, top) {
+  const moved = () => field.getBoundingClientRect().top - top;
+  if (Math.abs(moved()) < 1) return;
+  const { style } = /** @type {HTMLElement} */ (field.closest('.import-plan'));
+  style.paddingBottom = '';
+  scrollBy({ top: moved(), behavior: 'instant' });
+  // The page may have become too short to scroll that far.
+  style.paddingBottom = `${Math.max(0, Math.ceil(moved()))}px`;
+  scrollBy({ top: moved(), behavior: 'instant' });
+}
+
+/** Properties: `where`, unless the file is for a new league. */
+export class ImportBox extends Component {
+  /** @type {Progress & {file: File | null, over: boolean}} */
+  state = { ...start, file: null, over: false };
+  /** Counts the requests, so that only the latest one's reply is shown. */
+  requests = 0;
+  /** Identifies the reservations that are made for this file. */
+  attempt = '';
+  /** @type {string[]} Keys that the server has refused to reserve. */
+  refused = [];
+  /** The existing competitions that the user has chosen to update. */
+  updates = new Set();
+  /** The keys that the file itself asks for, by the key that replaces them. */
+  wanted = new Map();
+
+  /** The whole page takes the file: beside the box, the browser would leave the page for it. */
+  componentDidMount() {
+    for (const x of dragEvents) addEventListener(x, this);
+  }
+
+  componentWillUnmount() {
+    for (const x of dragEvents) removeEventListener(x, this);
+  }
+
+  handleEvent(event) {
+    if (!event.dataTransfer?.types.includes('Files')) return;
+    event.preventDefault();
+    this.setState({ over: event.type === 'dragover' });
+    if (event.type === 'drop') this.choose(event.dataTransfer.files[0]);
+  }
+
+  getSnapshotBeforeUpdate() {
+    const field = document.activeElement;
+    return field?.matches('.import-plan :is(input, select)') ? { field, top: field.getBoundingClientRect().top } : null;
+  }
+
+  componentDidUpdate(_properties, _state, before) {
+    if (before?.field.isConnected) keepInPlace(before.field, before.top);
+  }
+
+  close() {
+    ++this.requests;
+    this.setState({ ...start, file: null });
+  }
+
+  async choose(file) {
+    if (!file || this.state.busy === 'importing') return;
+    this.close();
+    if (file.size > mostBytes) {
+      this.setState({ wrong: texts.tooLarge });
+      return;
+    }
+    Object.assign(this, { attempt: drawKey(), refused: [], updates: new Set(), wanted: new Map() });
+    await this.preview([], file);
+    showBox();
+  }
+
+  /** @type {import('./import_fields.js').Dialog['answer']} */
+  answer = (about, value) => {
+    const isListed = () => listedKeys().has(value) || ownEntries().some(x => x.league === value);
+    if (about.parameter === 'into' && !this.props.where && isListed()) this.updates.add(value);
+    this.preview(withAnswer(this.state.answers, about, value, this.state.choices));
+  };
+
+  /**
+   * @param {Progress['answers']} answers
+   * @param {number} dropped
+   */
+  async preview(answers, file = this.state.file, dropped = 0) {
+    if (!file || this.state.busy === 'importing') return;
+    const request = ++this.requests;
+    this.setState({ file, answers, busy: 'previewing' });
+    const { ok, status, body } = await postFile(file, answers, { where: this.props.where, isPreview: true });
+    if (request !== this.requests) return;
+    const misfits = ok ? [] : misfitsOf(answers, body);
+    if (misfits.length > 0) {
+      await this.preview(answers.filter(x => !misfits.includes(x)), file, dropped + misfits.length);
+      return;
+    }
+    const open = questionsIn(body);
+    const wrong = ok ? '' : (body.detail ?? texts.notReached);
+    const choices = body.interpretation?.choices ?? [];
+    const canRetry = !ok && (status === 0 || status === 429 || status >= 500);
+    this.setState(before => ({
+      plan: ok ? body : null,
+      choices: ok || choices.length > 0 ? choices : before.choices,
+      questions: questionsToShow(before.questions, open, answers),
+      busy: '',
+      wrong: open.some(x => wrong.includes(textOf(x, 'question'))) ? '' : wrong,
+      canRetry,
+      wasRefused: before.wasRefused || (!ok && !canRetry && (open.length === 0 || open[0].parameter === 'column')),
+      dropped
+    }));
+  }
+
+  /** @param {File} file */
+  async import(file) {
+    this.setState({ busy: 'importing', wrong: '' });
+    const request = ++this.requests;
+    const outcome =
+      (await this.reserve()) ?? (await postFile(file, this.state.answers, { where: this.props.where, isPreview: false }));
+    if (outcome.ok) {
+      refreshLeagueList();
+      refreshLeague();
+    }
+    if (request !== this.requests) return;
+    if (outcome.ok) this.setState({ ...start, plan: outcome.body }, showBox);
+    else this.setState({ busy: '', wrong: this.takenKey() ? '' : (outcome.body.detail ?? texts.notReached) });
+  }
+
+  /** The seasons whose keys are meant to be those of new leagues. */
+  newSeasons() {
+    const { plan } = this.state;
+    if (this.props.where || !plan?.preview) return [];
+    const seasons = seasonsIn(plan);
+    const updated = new Set([...this.updates].map(pyramidOf));
+    const isUpdated = x => this.updates.has(x.league) || (x.cup && updated.has(pyramidOf(x.league)));
+    return seasons.filter(x => !isUpdated(x));
+  }
+
+  /** A key that the file would write to although it is meant to create a league. */
+  takenKey() {
+    const taken = new Set([...listedKeys(), ...this.refused]);
+    return this.newSeasons().find(x => taken.has(x.league))?.league;
+  }
+
+  /** Reserves the keys of new leagues, and returns the outcome of the first that fails. */
+  async reserve() {
+    const seasons = this.newSeasons();
+    for (const { league, cup, new_teams: names } of seasons) {
+      // A cup among a division's matches belongs to that division's league.
+      if (cup && seasons.some(x => !x.cup && pyramidOf(x.league) === pyramidOf(league))) continue;
+      const outcome = await reserveKey(league, { attempt: this.attempt, names });
+      if (outcome.body.code === 'already-exists') this.refused.push(league);
+      if (!outcome.ok) return outcome;
+    }
+    return null;
+  }
+
+  /** @param {string} key Of the league that exists. */
+  existingLeague(key) {
+    const { plan, choices, busy } = this.state;
+    const target = choices.find(x => x.parameter === 'into' && x.value === key);
+    const separate = () => {
+      const wanted = this.wanted.get(key) ?? key;
+      const free = suggestKey(wanted, [...this.refused, ...seasonsIn(plan).map(x => x.league)]);
+      this.wanted.set(free, wanted);
+      const others = this.state.answers.filter(x => x.parameter !== 'team');
+      this.preview(withAnswer(others, target ?? { parameter: 'into', subject: '' }, free, choices));
+    };
+    const update = () => {
+      this.updates.add(key);
+      this.setState({});
+    };
+    const choice = (text, onClick) => action(text, onClick, '', { disabled: Boolean(busy) });
+    return div(
+      { class: 'league-exists', key: 'exists' },
+      problem(texts.leagueExists(key)),
+      buttonRow(choice(texts.separate, separate), choice(texts.update, update))
+    );
+  }
+
+  /** @param {File} file */
+  buttons(file) {
+    const { plan, answers, busy, wrong, canRetry } = this.state;
+    const corrections = { parameter: 'corrections', subject: '' };
+    const isCorrecting = byKey(answers).has(keyOf(corrections));
+    const isReady = plan && questionsIn(plan).length === 0 && !this.takenKey();
+    return div(
+      { key: 'buttons' },
+      (isCorrecting || (plan && seasonsIn(plan).some(x => x.kept?.length))) &&
+        checkField({
+          label: texts.takeCorrections,
+          name: 'corrections',
+          value: isCorrecting,
+          change: isOn => this.answer(corrections, isOn ? 'true' : null)
+        }),
+      !isReady && !canRetry && p({ class: 'quiet' }, !plan && wrong ? texts.refused : texts.waiting),
+      buttonRow(
+        canRetry
+          ? action(texts.previewAgain, () => this.preview(answers), 'main', { disabled: Boolean(busy) })
+          : action(busy === 'importing' ? office.form.busy : texts.takeIt, () => this.import(file), isReady ? 'main' : '', {
+              disabled: Boolean(busy) || !isReady
+            }),
+        action(texts.leaveIt, () => this.close(), '', { disabled: busy === 'importing' }),
+        span({ class: 'quiet' }, busy === 'previewing' && texts.updating)
+      )
+    );
+  }
+
+  /** @param {File} file */
+  dialog(file) {
+    const { plan, choices, questions, answers, busy, wrong, wasRefused, dropped } = this.state;
+    const dialog = { where: this.props.where, choices, answers: byKey(answers), answer: this.answer };
+    const isDone = plan?.preview === false;
+    const taken = this.takenKey();
+    const keyed = (key, content) => content && div({ key }, content);
+    return div(
+      {
+        class: 'import-plan stack',
+        'aria-busy': String(Boolean(busy)),
+        ...unsaved(!isDone && (answers.length > 0 || questions.length > 0 || (plan && hasChanges(plan))))
+      },
+      keyed('done', isDone && confirmation(office.form.done)),
+      keyed('refused', !plan && problem(wrong)),
+      keyed('dropped', dropped > 0 && hint(texts.dropped(dropped))),
+      taken && this.existingLeague(taken),
+      questionFields(questions, dialog),
+      plan && rowAccount(plan),
+      plan && seasonReports(plan),
+      keyed('nothing', plan && !hasChanges(plan) && questionsIn(plan).length === 0 && p({}, texts.nothing)),
+      readingOf(dialog, { asked: byKey(questions), isOpen: wasRefused, reset: () => this.preview([]) }),
+      keyed('failed', plan && problem(wrong)),
+      !isDone && this.buttons(file)
+    );
+  }
+
+  render({ where }, { file, over, busy, wrong, plan, choices, questions }) {
+    const choose = chosen => this.choose(chosen);
+    const hasReply = plan || wrong || choices.length > 0 || questions.length > 0;
+    return div(
+      { class: classes('card drop', over && 'over') },
+      h2({}, texts.title),
+      p({ class: 'quiet' }, texts.help),
+      fileButton(busy && !hasReply ? office.form.busy : texts.choose, choose),
+      // Pasted lines name no league, so they need a season that exists.
+      where && pasteForm(choose, () => this.close()),
+      file ? hasReply && this.dialog(file) : problem(wrong)
+    );
+  }
+}

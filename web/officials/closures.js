@@ -1,0 +1,56 @@
+// The dates on which a team's ground is closed.
+import { Form } from '../signed_in/forms.js';
+import { pair, problem, row, rowList, textField } from '../components/controls.js';
+import { Component, el, p } from '../components/elements.js';
+import { card } from '../components/pieces.js';
+import { audienceNote } from '../signed_in/audience.js';
+import { latest, refusal, send } from '../signed_in/outbox.js';
+import { texts as office } from '../signed_in/texts/office.js';
+import { today } from '../signed_in/weeks.js';
+import { leaguePath } from '../shared/route.js';
+import { day } from '../shared/words.js';
+import { removeButton } from './remove_button.js';
+import { texts } from './texts/club.js';
+
+const blank = { from: '', to: '', reason: '' };
+
+/** Properties: `own`, a Team. */
+export class ClosuresCard extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = blank;
+  }
+
+  render({ own: { where, team, desk } }, state) {
+    const words = texts.closures;
+    const path = `${leaguePath(where)}teams/${encodeURIComponent(team)}/closed-days`;
+    const days = latest(path)?.shown ?? desk.closed.find(x => x.team === team)?.days ?? [];
+    const save = all => send({ method: 'PUT', path, body: { days: all }, about: path, label: words.title, shown: all });
+    const add = () => {
+      save([...days, { ...state, reason: state.reason.trim() }]);
+      return { ok: true };
+    };
+    const field = (name, label, more) =>
+      textField({ name, label, value: state[name], change: x => this.setState({ [name]: x }), ...more });
+    const closureRow = x =>
+      row(
+        { title: x.to && x.to !== x.from ? `${day(x.from)} – ${day(x.to)}` : day(x.from), detail: x.reason },
+        removeButton(words.remove(day(x.from)), () => save(days.filter(y => y !== x)))
+      );
+    return card(
+      words.title,
+      p({ class: 'quiet' }, words.help),
+      days.length > 0 && rowList(days, closureRow),
+      el(
+        Form,
+        { save: add, done: () => this.setState(blank), submit: words.add },
+        pair(
+          field('from', words.from, { type: 'date', required: true, min: today() }),
+          field('to', words.to, { type: 'date', min: state.from })
+        ),
+        field('reason', office.fields.reason, { maxlength: 300, note: audienceNote('ground.close', 'days', 'reason') })
+      ),
+      problem(refusal(path)?.sentence)
+    );
+  }
+}

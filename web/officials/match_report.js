@@ -1,0 +1,114 @@
+// A match report from the referee or the league: scorers, cards and a note.
+import { action, areaField } from '../components/controls.js';
+import { button, Component, fieldset, form, legend } from '../components/elements.js';
+import { audienceNote } from '../signed_in/audience.js';
+import { squadOf } from '../signed_in/catalogue.js';
+import { pairOf } from '../signed_in/matches.js';
+import { latest, refusal, send } from '../signed_in/outbox.js';
+import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
+import { leaguePath } from '../shared/route.js';
+import { cardFields, cardsDraft, draftedCards } from './cards.js';
+import { aboutMatchReport } from './own_matches.js';
+import { playersFrom } from './players.js';
+import { draftedGoals, goalsToName, scorerFields, scorersDraft } from './scorers.js';
+import { texts } from './texts/club.js';
+
+const longestNote = 4000;
+
+/** The report so far, including one that is still on its way from this device. */
+export const reportSoFar = item =>
+  latest(aboutMatchReport(item))?.shown ?? { goals: item.goals ?? [], cards: [], text: '', ...item.sheet };
+
+/**
+ * Properties: `where`, `match`, `names`, `sheet`, `hasCards` and `close()`. A referee's form also has
+ * their `account`, the `lineUps`, the recorded `goals`, and the `score` that they are reporting.
+ */
+export class ReportForm extends Component {
+  constructor(properties) {
+    super(properties);
+    const { match, score } = properties;
+    // What the server refused can be corrected and sent again.
+    const { goals, cards, text } = refusal(aboutMatchReport(properties))?.shown ?? reportSoFar(properties);
+    this.state = {
+      scorers: [match.home, match.away].map(team => scorersDraft(goals, team)),
+      changedTeams: /** @type {string[]} */ ([]),
+      cards: cardsDraft(cards),
+      text,
+      isChanged: Boolean(score && !latest(aboutMatchReport(properties)))
+    };
+  }
+
+  teams() {
+    const { where, match, names, account, score = match.score, lineUps = [] } = this.props;
+    return [match.home, match.away].map(team => {
+      const lineUp = lineUps.find(x => x.number === match.number && x.team === team)?.players ?? [];
+      return {
+        team,
+        name: names.get(team),
+        scored: account ? goalsToName(match, score, team) : 0,
+        players: playersFrom(lineUp, squadOf(where, team))
+      };
+    });
+  }
+
+  /** The scorers of a recorded result are replaced only for a team whose list was changed. */
+  scoreAndScorers(goals) {
+    const { match, score = match.score } = this.props;
+    const { changedTeams } = this.state;
+    if (!score || (match.score && changedTeams.length === 0)) return {};
+    const sent = goals.filter(x => (!match.score || changedTeams.includes(x.team)) && (x.player || x.own_goal));
+    const emptied = changedTeams.filter(team => sent.every(x => x.team !== team));
+    return { score, goals: sent, ...(emptied.length > 0 && { teams_without_goals: emptied }) };
+  }
+
+  submit(event) {
+    event.preventDefault();
+    const { where, match, names, account, score, close } = this.props;
+    const { text, scorers } = this.state;
+    const teams = this.teams();
+    const goals = teams.flatMap((side, i) => draftedGoals(side, scorers[i]));
+    const cards = draftedCards(teams, this.state.cards);
+    send({
+      method: 'POST',
+      path: leaguePath(where) + 'match-reports',
+      body: { number: match.number, ...(account && { account, ...this.scoreAndScorers(goals) }), cards, text },
+      about: aboutMatchReport(this.props),
+      label: `${pairOf(names, match)}: ${texts.referee.report}`,
+      shown: { score, goals, cards, text }
+    });
+    // `close` may leave the page before the form is drawn again.
+    event.currentTarget.dataset.unsaved = 'no';
+    close();
+  }
+
+  render({ hasCards, account, close }, { scorers, changedTeams, cards, text, isChanged }) {
+    const teams = this.teams();
+    const change = values => this.setState({ ...values, isChanged: true });
+    const changeScorers = i => draft =>
+      change({
+        scorers: scorers.map((x, at) => (at === i ? draft : x)),
+        changedTeams: [...new Set([...changedTeams, teams[i].team])]
+      });
+    return form(
+      { class: 'stack match-report', ...unsaved(isChanged), onSubmit: event => this.submit(event) },
+      ...teams.map((side, i) => scorerFields(side, scorers[i], changeScorers(i))),
+      hasCards &&
+        fieldset(
+          { class: 'group' },
+          legend({}, texts.cards.title),
+          cardFields(teams, cards, draft => change({ cards: draft }))
+        ),
+      areaField({
+        label: texts.referee.text,
+        name: 'text',
+        rows: 3,
+        maxlength: longestNote,
+        value: text,
+        change: value => change({ text: value }),
+        note: audienceNote('match.report', 'text')
+      }),
+      button({ type: 'submit', class: 'button main' }, texts.referee.send),
+      account && action(texts.cancel, event => mayDiscard(event.currentTarget.form.parentNode) && close())
+    );
+  }
+}

@@ -1,0 +1,113 @@
+// A match to which a referee is appointed: to accept or decline, and to report on.
+import { holder } from '../components/account.js';
+import { action, buttonRow, problem } from '../components/controls.js';
+import { Component, div, el, p, section, strong } from '../components/elements.js';
+import { isVoid } from '../shared/match_rules.js';
+import { announce } from '../signed_in/last_change.js';
+import { pairOf, stateText } from '../signed_in/matches.js';
+import { refusal, send } from '../signed_in/outbox.js';
+import { texts as office } from '../signed_in/texts/office.js';
+import { unsaved } from '../signed_in/unsaved.js';
+import { today } from '../signed_in/weeks.js';
+import { leaguePath } from '../shared/route.js';
+import { scoreText } from '../shared/words.js';
+import { cardsLine } from './cards.js';
+import { awaitsResult, isComing } from './due.js';
+import { groundLine, matchHeading } from './match_heading.js';
+import { ReportForm, reportSoFar } from './match_report.js';
+import { aboutAnswer, aboutMatchReport } from './own_matches.js';
+import { draftedScore, scoreDraft, scoreFields } from './score_entry.js';
+import { scorersLine } from './scorers.js';
+import { texts } from './texts/club.js';
+
+/** @typedef {import('./own_matches.js').RefereedMatch} RefereedMatch */
+
+/**
+ * @param {RefereedMatch} item
+ * @param {boolean} accepts
+ */
+function answer(item, accepts) {
+  const { where, match, names } = item;
+  const state = accepts ? 'ACCEPTED' : 'REFUSED';
+  const label = `${pairOf(names, match)}: ${office.referee.states[state]}`;
+  send({
+    method: 'POST',
+    path: `${leaguePath(where)}fixtures/${match.number}/referee/answer`,
+    body: { account: holder()?.account, accepts },
+    about: aboutAnswer(item),
+    label,
+    shown: state
+  });
+  announce({ text: label });
+}
+
+/**
+ * An appointment can be declined until the day before the match, or on the day if it is unanswered.
+ * @param {RefereedMatch} item
+ */
+function appointment(item) {
+  const { match, state } = item;
+  const isUnansweredToday = state === 'APPOINTED' && match.date === today() && !match.score && !item.sent;
+  if (!isUnansweredToday && (!isComing(item) || match.state === 'ABANDONED')) return null;
+  return [
+    p({ role: 'status' }, office.referee.states[state]),
+    buttonRow(
+      state !== 'ACCEPTED' && action(texts.referee.accept, () => answer(item, true), 'main'),
+      action(texts.referee.decline, () => answer(item, false))
+    )
+  ];
+}
+
+/** Properties: `item`, a RefereedMatch; and `task`, as in `matchHeading`. */
+export class RefereeCard extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { draft: null, isWriting: false };
+  }
+
+  report() {
+    const { item } = this.props;
+    const { match, sent } = item;
+    const { isWriting } = this.state;
+    const draft = this.state.draft ?? scoreDraft(refusal(aboutMatchReport(item))?.shown.score);
+    const known = match.score ?? sent?.score;
+    const { score, isComplete } = known ? { score: known, isComplete: true } : draftedScore(item, draft);
+    const takesScore = !known && awaitsResult(item);
+    const write = () => this.setState({ isWriting: true });
+    const close = () => this.setState({ isWriting: false });
+    const reported = known || takesScore ? score : undefined;
+    if (isWriting)
+      return [
+        takesScore && p({}, strong({}, scoreText(score))),
+        el(ReportForm, { ...item, account: holder()?.account, score: match.score ? undefined : reported, close })
+      ];
+    if (takesScore)
+      return div(
+        { class: 'stack result-form', ...unsaved(this.state.draft) },
+        scoreFields(item, draft, changed => this.setState({ draft: changed })),
+        action(texts.referee.goOn(score), write, 'main whole-width', { disabled: !isComplete })
+      );
+    if (!known && match.state !== 'ABANDONED') return null;
+    const { goals, cards } = reportSoFar(item);
+    return [
+      scorersLine(goals),
+      cardsLine(cards),
+      (sent || (item.sheet && !item.sheet.from_clubs)) && p({ role: 'status' }, texts.referee.reported),
+      buttonRow(action(texts.referee.report, write))
+    ];
+  }
+
+  render({ item, task }) {
+    const { match, names, sent } = item;
+    const score = match.score ?? sent?.score;
+    return section(
+      { class: 'card report', 'aria-label': texts.referee.of(pairOf(names, match)) },
+      matchHeading(item, task),
+      groundLine(item),
+      problem((refusal(aboutMatchReport(item)) ?? refusal(aboutAnswer(item)))?.sentence),
+      score ? p({}, strong({}, scoreText(score))) : (isVoid(match) || match.state === 'ABANDONED') && p({}, stateText(match)),
+      appointment(item),
+      this.report()
+    );
+  }
+}

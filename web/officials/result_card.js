@@ -1,0 +1,95 @@
+// A match that has been played: what has been reported, and what the club can still do about it.
+import { action, buttonRow, problem } from '../components/controls.js';
+import { Component, el, p, section } from '../components/elements.js';
+import { isByGoals, isSameScore } from '../shared/match_rules.js';
+import { pairOf } from '../signed_in/matches.js';
+import { refusal } from '../signed_in/outbox.js';
+import { texts as office } from '../signed_in/texts/office.js';
+import { weekdayAndTime } from '../shared/words.js';
+import { cardsLine } from './cards.js';
+import { reportsOf, resultStep } from './due.js';
+import { matchHeading } from './match_heading.js';
+import { aboutClubReport } from './own_matches.js';
+import { clubReportsCards, ownEntries, ResultForm } from './result_form.js';
+import { goalsToName, scorersLine } from './scorers.js';
+import { texts } from './texts/club.js';
+
+/** @param {import('./own_matches.js').TeamMatch} item */
+function statusText(item) {
+  const { match, said } = item;
+  const words = texts.result;
+  const deadline = Number(said?.enough_ms) ? weekdayAndTime(Number(said.enough_ms)) : '';
+  const step = resultStep(item);
+  if (step === 'confirmation') return deadline && words.standsAt(deadline);
+  if (step === 'dispute') return match.score ? words.disputed : words.differs;
+  if (step !== 'waiting') return '';
+  if (match.score || said?.state === 'NOT_RECORDED') return words.leagueDecides;
+  return reportsOf(item).theirs ? '' : words.waits(deadline);
+}
+
+/** Properties: `item`, a TeamMatch; and `task`, as in `matchHeading`. */
+export class ResultCard extends Component {
+  constructor(properties) {
+    super(properties);
+    /** @type {{open: '' | 'score' | 'details' | 'accept'}} */
+    this.state = { open: '' };
+  }
+
+  /** The form that is open, or that the match needs; null if there is none. */
+  form() {
+    const { item } = this.props;
+    const { open } = this.state;
+    const { mine, theirs } = reportsOf(item);
+    const words = texts.result;
+    const close = () => this.setState({ open: '' });
+    const show = more => el(ResultForm, { item, done: close, cancel: open && close, submit: words.report, ...more });
+    const score = mine ?? item.match.score ?? undefined;
+    if (open === 'score') return show({ score });
+    if (open === 'details') return show({ score, isScoreFixed: true, submit: () => words.save });
+    if (theirs && (open === 'accept' || !score))
+      return show({
+        score: theirs.score,
+        isScoreFixed: true,
+        changeScore: !open && words.wasDifferent,
+        submit: x => (isSameScore(x, theirs.score) ? words.confirm : words.report)(x)
+      });
+    return score ? null : show({});
+  }
+
+  buttons() {
+    const { item } = this.props;
+    const { match, team } = item;
+    const { mine, theirs } = reportsOf(item);
+    const score = mine ?? match.score;
+    const words = texts.result;
+    const opens = open => () => this.setState({ open });
+    const scored = goalsToName(match, score, team);
+    const details = scored
+      ? words[ownEntries(item).goals.length < scored ? 'addScorers' : 'editScorers']
+      : clubReportsCards(item) && isByGoals(score) && words.editCards;
+    const isRecorded = match.score && isSameScore(score, match.score);
+    return buttonRow(
+      resultStep(item) === 'dispute' && action(words.accept(theirs.score), opens('accept'), 'main'),
+      details && action(details, opens('details')),
+      action(isRecorded ? words.dispute : words.change, opens('score'))
+    );
+  }
+
+  render({ item, task }) {
+    const { names, match } = item;
+    const { mine, theirs } = reportsOf(item);
+    const { goals, cards } = ownEntries(item);
+    const form = this.form();
+    return section(
+      { class: 'card report', 'aria-label': pairOf(names, match) },
+      matchHeading(item, task),
+      problem(refusal(aboutClubReport(item))?.sentence),
+      match.score && p({}, office.tasks.recorded(match.score)),
+      theirs && p({}, office.tasks.says(theirs.name, theirs.score)),
+      mine && !(match.score && isSameScore(mine, match.score)) && p({}, texts.result.youSaid(mine)),
+      !form && [scorersLine(goals), cardsLine(cards)],
+      p({ role: 'status' }, statusText(item)),
+      form ?? this.buttons()
+    );
+  }
+}

@@ -1,0 +1,118 @@
+// A club's report of one match: the score, its own scorers and, without a referee, its own cards.
+import { action } from '../components/controls.js';
+import { button, Component, details, form, summary } from '../components/elements.js';
+import { isSameScore } from '../shared/match_rules.js';
+import { squadOf } from '../signed_in/catalogue.js';
+import { announce } from '../signed_in/last_change.js';
+import { pairOf } from '../signed_in/matches.js';
+import { latest, refusal, send } from '../signed_in/outbox.js';
+import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
+import { leaguePath } from '../shared/route.js';
+import { scoreText } from '../shared/words.js';
+import { cardFields, cardsDraft, draftedCards } from './cards.js';
+import { lineUpOf } from './due.js';
+import { aboutClubReport } from './own_matches.js';
+import { playersFrom } from './players.js';
+import { draftedScore, scoreDraft, scoreFields } from './score_entry.js';
+import { draftedGoals, goalsToName, scorerFields, scorersDraft } from './scorers.js';
+import { texts } from './texts/club.js';
+
+/** @typedef {import('./own_matches.js').TeamMatch} TeamMatch */
+
+/**
+ * Clubs report their own cards only where neither a referee nor the league does.
+ * @param {TeamMatch} item
+ */
+export const clubReportsCards = ({ desk, match, sheet }) =>
+  Boolean(desk.rules?.cards) &&
+  !desk.appointments.some(x => x.number === match.number && x.state !== 'REFUSED') &&
+  (!sheet || Boolean(sheet.from_clubs));
+
+/**
+ * The club's own scorers and cards, including those that are still on their way from this device.
+ * @param {TeamMatch} item
+ * @returns {{goals: any[], cards: any[]}}
+ */
+export function ownEntries(item) {
+  const { team, match, said, sheet } = item;
+  const isOwn = x => x.team === team;
+  const goals = said?.[match.home === team ? 'home' : 'away']?.goals ?? item.goals;
+  return latest(aboutClubReport(item))?.shown ?? { goals: goals.filter(isOwn), cards: sheet?.cards.filter(isOwn) ?? [] };
+}
+
+/** @param {TeamMatch} item */
+function sendReport(item, score, goals, cards) {
+  const { where, names, match, team } = item;
+  const before = ownEntries(item);
+  const sendsCards = clubReportsCards(item) && JSON.stringify(cards) !== JSON.stringify(before.cards);
+  send({
+    method: 'POST',
+    path: leaguePath(where) + 'reports',
+    body: {
+      team,
+      number: match.number,
+      score,
+      goals,
+      ...(goals.length === 0 && before.goals.length > 0 && { without_goals: true }),
+      ...(sendsCards && (cards.length > 0 ? { cards } : { without_cards: true }))
+    },
+    about: aboutClubReport(item),
+    label: `${pairOf(names, match)}: ${scoreText(score)}`,
+    shown: { score, goals, cards }
+  });
+  announce({ text: texts.result.entered(pairOf(names, match), score) });
+}
+
+/**
+ * Properties: `item`, a TeamMatch; `score`, the score to start from; `submit(score)`, the button's
+ * text; `done()`. Optional: `cancel()`; `isScoreFixed`, and then `changeScore`, the text of a button
+ * that opens the score.
+ */
+export class ResultForm extends Component {
+  constructor(properties) {
+    super(properties);
+    const { item } = properties;
+    // What the server refused can be corrected and sent again.
+    const refused = refusal(aboutClubReport(item))?.shown;
+    const { goals, cards } = refused ?? ownEntries(item);
+    const isNewScore = refused && !(properties.score && isSameScore(refused.score, properties.score));
+    this.state = {
+      score: isNewScore ? scoreDraft(refused.score) : null,
+      scorers: scorersDraft(goals, item.team),
+      cards: cardsDraft(cards),
+      isChanged: false
+    };
+  }
+
+  render({ item, score: given, isScoreFixed, changeScore, submit, done, cancel }, state) {
+    const { where, match, names, team } = item;
+    const draft = state.score ?? (isScoreFixed ? null : scoreDraft(given));
+    const { score, isComplete } = draft ? draftedScore(item, draft) : { score: given, isComplete: true };
+    const side = {
+      team,
+      name: names.get(team),
+      scored: goalsToName(match, score, team),
+      players: playersFrom(lineUpOf(item), squadOf(where, team))
+    };
+    const change = part => value => this.setState({ [part]: value, isChanged: true });
+    const onSubmit = event => {
+      event.preventDefault();
+      sendReport(item, score, draftedGoals(side, state.scorers), draftedCards([side], state.cards));
+      done();
+    };
+    return form(
+      { class: 'stack result-form', ...unsaved(state.isChanged), onSubmit },
+      draft && scoreFields(item, draft, change('score')),
+      scorerFields(side, state.scorers, change('scorers')),
+      clubReportsCards(item) &&
+        details(
+          {},
+          summary({}, texts.cards.own(state.cards.cards.length)),
+          cardFields([side], state.cards, change('cards'))
+        ),
+      button({ type: 'submit', class: 'button main whole-width', disabled: !isComplete }, submit(score)),
+      !draft && changeScore && action(changeScore, () => this.setState({ score: scoreDraft(given) })),
+      cancel && action(texts.cancel, event => mayDiscard(event.currentTarget.form.parentNode) && cancel())
+    );
+  }
+}

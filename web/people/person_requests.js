@@ -1,0 +1,42 @@
+// Requests about people. They read a whole league, so they are made on demand, and never saved offline.
+import { Component } from '../components/elements.js';
+import { pyramidFor, pyramidPath, refreshLeague } from '../shared/league_data.js';
+import { ask } from '../signed_in/outbox.js';
+import { pyramidOf, toLeague } from '../shared/route.js';
+
+const timeout = 120000;
+
+export const personPath = (where, id) => `${pyramidPath(where)}people/${encodeURIComponent(id)}`;
+
+export const personAddress = (where, id, ...more) => toLeague(where, 'people', 'everyone', id, ...more);
+
+/** The page of a player in the division `where`, which may belong to a league that has joined another. */
+export function playerAddress(where, key) {
+  const own = pyramidOf(where.league);
+  return personAddress(where, own === pyramidFor(where) ? key : `${own}~${key}`);
+}
+
+/** @param {object} [body] Without it, the request is a GET. */
+export const askAboutPeople = (path, body) => ask({ method: body ? 'POST' : 'GET', path, body, timeout });
+
+/**
+ * Records that two player keys or accounts are one person, or two.
+ * @param {'merges' | 'distinctions'} decision
+ */
+export async function decide(decision, pyramid, person, other) {
+  const path = `/v1/pyramids/${encodeURIComponent(pyramid)}/identities/${decision}`;
+  const outcome = await askAboutPeople(path, { person, other });
+  refreshLeague();
+  return outcome;
+}
+
+/** A component whose state has a `source`, as `instead` takes it. */
+export class Loading extends Component {
+  /** Resolves to whether it succeeded. Only the latest request is shown. */
+  async load(path, body) {
+    const request = (this.request = askAboutPeople(path, body));
+    const { ok, status, body: data } = await request;
+    if (request === this.request) this.setState({ source: ok ? { data } : { problem: { status, sentence: data.detail } } });
+    return ok;
+  }
+}

@@ -1,0 +1,197 @@
+// Everything that an administrator does to one match, on This week and on the match's page.
+import { action, problem } from '../components/controls.js';
+import { a, button, Component, div, el, fieldset, h2, legend, p, section } from '../components/elements.js';
+import { isByGoals, isOpen, isUnarranged, takesResult } from '../shared/match_rules.js';
+import { note } from '../signed_in/audience.js';
+import { allowsVoid, isCupTie } from '../signed_in/cup_ties.js';
+import { deskOf } from '../signed_in/desk.js';
+import { announce, LastChange, sendAndWarn } from '../signed_in/last_change.js';
+import { ReportForm } from '../officials/match_report.js';
+import { aboutOf, postpone, removeMatch, takeBack } from '../signed_in/matches.js';
+import { drop, refusal, send } from '../signed_in/outbox.js';
+import { texts as office } from '../signed_in/texts/office.js';
+import { mayDiscard } from '../signed_in/unsaved.js';
+import { entryConsequences } from '../signed_in/waiting.js';
+import { go, toLeague } from '../shared/route.js';
+import { ChangeForm } from '../fixtures/change_form.js';
+import { matchesOf, matchKey, titleOf } from '../fixtures/league_matches.js';
+import { competitionsOf, readLeagueSeason } from '../signed_in/league_season.js';
+import { RefereeChoice } from '../referees/referee_choice.js';
+import { AbandonForm, ResultForm, ScorersForm, WalkoverForm } from './result_forms.js';
+import { texts } from '../fixtures/texts/matches.js';
+import { Warnings } from '../signed_in/warnings.js';
+
+const words = texts.menu;
+
+/** @param {Element | null} form On a phone it may have opened below the screen. */
+function reveal(form) {
+  form?.scrollIntoView({ block: 'nearest' });
+}
+
+/**
+ * Properties: `season`, the LeagueSeason; `item`, a LeagueMatch. In a list also `close()`;
+ * `part`, the form that is open at first; and `typed`, a score that is not saved yet.
+ */
+export class MatchMenu extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { part: properties.part ?? '' };
+    /** @type {Element | null} */
+    this.element = null;
+  }
+
+  /** A button that opens one of the forms below its group. */
+  opener(part, label) {
+    const isShown = this.state.part === part;
+    return button(
+      {
+        type: 'button',
+        class: 'choice',
+        key: part,
+        'aria-expanded': String(isShown),
+        onClick: () => mayDiscard(this.element) && this.setState({ part: isShown ? '' : part })
+      },
+      label
+    );
+  }
+
+  /** A button that acts at once. */
+  choice(label, act, kind = '') {
+    const onClick = () => {
+      if (!mayDiscard(this.element)) return;
+      act();
+      this.finish();
+    };
+    return button({ type: 'button', class: 'choice ' + kind, key: label, onClick }, label);
+  }
+
+  finish() {
+    this.setState({ part: '' });
+    this.props.close?.();
+  }
+
+  async remove() {
+    const { item, close } = this.props;
+    const { where, names } = item.division;
+    if (!confirm(words.removeIt(titleOf(item)))) return;
+    const { ok, body } = await send(removeMatch(where, item.match, names));
+    if (ok && !close) go(toLeague(where, 'schedule'));
+    announce(ok ? { text: words.removed(titleOf(item)) } : { text: body.detail, isRefusal: true });
+  }
+
+  form(part) {
+    const { season, item } = this.props;
+    const { where, names } = item.division;
+    const { match } = item;
+    const common = { key: part, item, close: () => this.finish() };
+    const rearrange = () => this.setState({ part: 'move' });
+    switch (part) {
+      case 'result':
+        return el(ResultForm, { ...common, typed: this.props.typed });
+      case 'scorers':
+        return el(ScorersForm, common);
+      case 'walkover':
+        return el(WalkoverForm, common);
+      case 'abandon':
+        return el(AbandonForm, { ...common, rearrange });
+      case 'annul':
+        return el(AbandonForm, { ...common, rearrange, outcome: 'ANNULLED' });
+      case 'report': {
+        const sheet = deskOf(where)?.sheets.find(x => x.number === match.number);
+        return el(ReportForm, { ...common, where, match, names, sheet, hasCards: true });
+      }
+      default:
+        return el(ChangeForm, { ...common, where, season, kind: part, chosen: [item] });
+    }
+  }
+
+  /** A group of buttons, and below it the form that one of them has opened. */
+  group(title, ...buttons) {
+    const { part } = this.state;
+    return div(
+      { class: 'stack', key: title },
+      fieldset({ class: 'choices' }, legend({}, title), div({}, ...buttons)),
+      buttons.some(x => x?.key === part) && div({ class: 'match-form', key: part, ref: reveal }, this.form(part))
+    );
+  }
+
+  render({ item, close }) {
+    const { match } = item;
+    const { where, names, isCup, entry } = item.division;
+    const { score } = match;
+    const mayPostpone = takesResult(match) && !isUnarranged(match);
+    const mayVoid = allowsVoid(entry.list, match);
+    const { verbs } = texts.change;
+    const undoResult = () => sendAndWarn(takeBack(where, match, names));
+    return div(
+      {
+        class: 'match-menu',
+        role: 'group',
+        'aria-label': texts.row.more(titleOf(item)),
+        ref: x => {
+          this.element = x ?? this.element;
+        }
+      },
+      this.group(
+        words.result,
+        this.opener('result', score ? words.correctResult : words.enterResult),
+        score && isByGoals(score) && score.home + score.away > 0 && this.opener('scorers', words.scorers),
+        this.opener('walkover', score && isCupTie(match) ? words.overturn : words.walkover),
+        this.opener('abandon', words.abandon),
+        deskOf(where)?.rules?.cards && this.opener('report', words.report),
+        score && this.choice(words.removeResult, undoResult, 'main'),
+        !score && ['ABANDONED', 'VOID'].includes(match.state) && this.choice(words.reinstate, undoResult)
+      ),
+      mayPostpone &&
+        this.group(
+          words.postponeFor,
+          ...words.reasons.map(x => this.choice(x, () => send(postpone(where, match, names, x)))),
+          this.opener('postpone', words.otherReason)
+        ),
+      mayPostpone && p({}, note(office.audience.chosenReason)),
+      this.group(
+        words.fixture,
+        this.opener('move', verbs.move),
+        isOpen(match) && this.opener('reverse', verbs.reverse),
+        isOpen(match) && mayVoid && this.opener('void', verbs.void),
+        score && mayVoid && this.opener('annul', verbs.void),
+        !score && !isCup && this.choice(words.remove, () => this.remove(), 'main')
+      ),
+      el(RefereeChoice, { season: this.props.season, item }),
+      close &&
+        p(
+          { class: 'more-actions' },
+          a({ href: toLeague(where, 'match', String(match.number)) }, words.matchPage),
+          button(
+            { type: 'button', class: 'link', onClick: () => mayDiscard(this.element) && close() },
+            words.close
+          )
+        )
+    );
+  }
+}
+
+/** The administrator's part of a match's page. */
+export function MatchAdmin({ where, number }) {
+  const season = readLeagueSeason(where).data;
+  const key = matchKey(where.league, number);
+  const item = season && matchesOf(competitionsOf(season)).find(x => x.key === key);
+  if (!item) return null;
+  const refused = refusal(aboutOf(where, item.match));
+  const clashes = season.clashes.filter(x =>
+    x.matches.some(y => matchKey(y.league, y.number) === key)
+  );
+  return [
+    section(
+      { class: 'card match-admin', key },
+      h2({}, words.title),
+      el(Warnings, { clashes }),
+      refused &&
+        (refused.needsConfirmation
+          ? entryConsequences(refused)
+          : div({}, problem(refused.sentence), action(office.dismiss, () => drop(refused), 'small'))),
+      el(MatchMenu, { season, item })
+    ),
+    el(LastChange, { key: 'last' })
+  ];
+}

@@ -1,0 +1,171 @@
+// One match: when and where, who scored, and how both teams stand.
+import { a, div, el, li, p, section, span, strong, ul } from '../components/elements.js';
+import { read } from '../components/data.js';
+import { texts } from '../components/language.js';
+import { placeInCup, roundOfMatch, teamName, verdictText } from '../shared/cup_words.js';
+import { adminPart, loadedOffice } from '../shared/lazy.js';
+import { readCup } from '../shared/league_data.js';
+import { byDay, matchLine, stateOf } from '../shared/match_list.js';
+import { crest, formMarks } from '../shared/league_pieces.js';
+import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
+import { reasonOf } from '../shared/match_reason.js';
+import { isSuperseded, isUnarranged } from '../shared/match_rules.js';
+import { PageTools } from '../shared/page_tools.js';
+import { leaguePath, toLeague } from '../shared/route.js';
+import { texts as teamTexts } from '../team_page/texts/team.js';
+import { readVenue, venueLines } from '../team_page/venue.js';
+import { positionOf, tiedWith } from '../shared/table_positions.js';
+import { day, versus } from '../shared/words.js';
+
+const MatchAdmin = adminPart('MatchAdmin', true);
+
+/** The goals of one side, by minute. */
+const goalsOf = (where, team, goals) =>
+  ul(
+    {},
+    ...goals
+      .filter(x => x.team === team)
+      .sort((x, y) => x.minute - y.minute)
+      .map((x, i) =>
+        li(
+          { key: i },
+          x.minute > 0 && span({ class: 'minute' }, `${x.minute}′ `),
+          // Whoever scored an own goal plays for the other side.
+          x.player && !x.own_goal
+            ? a({ href: toLeague(where, 'player', team, x.player) }, x.player)
+            : x.player || texts.match.unnamed,
+          x.penalty && span({ class: 'quiet' }, ` (${texts.match.penalty})`),
+          x.own_goal && span({ class: 'quiet' }, ` (${texts.match.ownGoal})`)
+        )
+      )
+  );
+
+/** Who played for one side, as far as the league shows them. */
+const playersOf = (where, team, lineUps) =>
+  ul(
+    {},
+    ...(lineUps.find(x => x.team === team)?.players ?? [])
+      .filter(x => x.name)
+      .map((x, i) => li({ key: i }, a({ href: toLeague(where, 'player', team, x.name) }, x.name)))
+  );
+
+function Side({ where, team, names, table, forms }) {
+  const row = table?.rows.find(x => x.team === team);
+  return a(
+    { href: toLeague(where, 'team', team) },
+    crest(team, names.get(team) ?? '', 56),
+    span({}, names.get(team) ?? ''),
+    row && span({ class: 'quiet' }, texts.match.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)),
+    forms.has(team) && formMarks(forms.get(team))
+  );
+}
+
+/** The outcome of a cup match's tie, where the match's own score does not show it. */
+function tieNote(cup, match) {
+  const { tie } = placeInCup(cup, match);
+  if (!tie?.winner || tie.matches.length < 2 || isSuperseded(match)) return '';
+  return [texts.cup.wonBy(teamName(cup, tie.winner)), verdictText(tie)].filter(Boolean).join(' · ');
+}
+
+const cupNotes = (cup, match) => [
+  tieNote(cup, match) && p({ class: 'match-note' }, tieNote(cup, match)),
+  p(
+    { class: 'match-note' },
+    match.group > 0
+      ? a({ class: 'more', href: toLeague(cup, 'groups') }, texts.cup.seeGroups)
+      : a({ class: 'more', href: toLeague(cup, 'table') }, texts.cup.seeBracket)
+  )
+];
+
+const roundOf = (cup, match) =>
+  match.stage > 0 ? cup && roundOfMatch(cup, match) : match.round && texts.round(match.round);
+
+/** The date, the teams and the score. */
+function Summary({ where, match, list, cup, names }) {
+  const words = texts.match;
+  const table = match.tie > 0 ? undefined : read(leaguePath(where) + 'table').data;
+  const stats = read(leaguePath(where) + 'stats').data;
+  const forms = new Map((stats?.teams ?? []).map(x => [x.team, x.form]));
+  const side = team => el(Side, { where, team, names, table, forms });
+  const facts = [
+    match.date ? day(match.date) : !isUnarranged(match) && texts.fixtures.noDay,
+    match.time,
+    cup && cup.league_name,
+    roundOf(cup, match),
+    match.decider && words.decider
+  ];
+  const state = stateOf(where, match);
+  return section(
+    { class: 'card', 'aria-label': words.title },
+    p({ class: 'match-note' }, facts.filter(Boolean).join(' · ')),
+    div(
+      { class: 'face-off' },
+      side(match.home),
+      match.score
+        ? strong({ class: 'big-score' }, `${match.score.home}${texts.dash}${match.score.away}`)
+        : span({ class: 'big-score open' }, match.time || words.versus),
+      side(match.away)
+    ),
+    (state || match.reason) &&
+      p(
+        { class: 'match-note' },
+        strong({}, state),
+        (match.reason || isSuperseded(match)) && span({ class: 'quiet' }, ` ${reasonOf(match, list)}`)
+      ),
+    cup && cupNotes(cup, match)
+  );
+}
+
+function Ground({ where, match, list }) {
+  const venue = readVenue(where, match, list);
+  return venue?.name ? div({ class: 'card' }, venueLines(venue)) : null;
+}
+
+/** The goals and line-ups of a match that has a result. */
+function GoalsAndLineUps({ where, match }) {
+  const words = texts.match;
+  const readPart = name => read(`${leaguePath(where)}${name}?number=${match.number}`).data;
+  const goals = readPart('goals')?.matches[0]?.goals ?? [];
+  const lineUps = readPart('line-ups')?.line_ups ?? [];
+  const bothSides = (title, listOf, items) =>
+    card(title, div({ class: 'goals' }, listOf(where, match.home, items), listOf(where, match.away, items)));
+  return [
+    goals.length > 0 && bothSides(words.goals, goalsOf, goals),
+    lineUps.some(x => x.players.some(y => y.name)) && bothSides(words.lineUps, playersOf, lineUps)
+  ];
+}
+
+function OtherMeetings({ where, match, list, cup, names }) {
+  const pairOf = x => [x.home, x.away].sort().join();
+  const others = list.fixtures
+    .filter(x => x !== match && pairOf(x) === pairOf(match) && !isSuperseded(x))
+    .sort(byDay);
+  const noteOf = x => [x.stage > 0 && roundOf(cup, x), x.date && day(x.date)].filter(Boolean).join(' · ');
+  const lines = others.map(x => matchLine(where, names, x, noteOf(x)));
+  return others.length > 0 && card(texts.match.others, ul({ class: 'matches' }, ...lines));
+}
+
+export function MatchPage({ where }) {
+  const words = texts.match;
+  const source = read(leaguePath(where) + 'fixtures');
+  const missing = instead(source, words.theMatch, 6);
+  if (missing) return div({}, heading(words.title), missing);
+  const list = source.data;
+  const match = list.fixtures.find(x => String(x.number) === where.rest[0]);
+  if (!match) {
+    const next = linkButton(teamTexts.seeFixtures, toLeague(where, 'fixtures'));
+    return div({}, heading(words.title), empty(words.none, words.noneHelp, next));
+  }
+  const names = new Map(list.teams.map(x => [x.team, x.name]));
+  const shown = { where, match, list, names, cup: match.stage > 0 && readCup(where).data };
+  const office = loadedOffice();
+  return div(
+    { class: 'match-page' },
+    heading(versus(names.get(match.home) ?? '', names.get(match.away) ?? ''), el(PageTools, {})),
+    el(Summary, shown),
+    el(Ground, shown),
+    office?.isOfficial(office.me(), where.league) && el(MatchAdmin, { where, number: match.number }),
+    match.score && el(GoalsAndLineUps, shown),
+    el(OtherMeetings, shown)
+  );
+}

@@ -1,0 +1,72 @@
+// Next season's calendar and draft, as they follow from a rollover's plan.
+import { usualMeetings } from '../shared/match_rules.js';
+import { withKnownTeams } from '../calendar/calendar_form.js';
+import { requestDraft } from '../setup/draft_summary.js';
+import { divisionsOf, teamId } from '../signed_in/league_season.js';
+import { fewestTeams } from '../calendar/scheduling_rules.js';
+import { roundsNeeded, usualCalendar } from '../calendar/season_dates.js';
+
+/** A planned team's id in the season that is over; empty for a new team. */
+const presentId = (pyramid, team) =>
+  team.from_team ? teamId(pyramid, team.from_league, team.from_team) : '';
+
+/** The divisions that will have a season. */
+export const playing = plan => plan.divisions.filter(x => x.teams.length > 0);
+
+/** Next season's teams, as a calendar's rules name them. */
+export const plannedTeams = plan =>
+  plan.divisions.flatMap(x => x.teams.map(({ team, name }) => ({ id: team, name })));
+
+/** Dates on which clubs have said that their grounds will be closed, as rules. */
+const closureRules = (season, since) =>
+  divisionsOf(season)
+    .flatMap(({ where, entry }) =>
+      entry.closed.map(({ team, days }) => ({
+        kind: 'NOT_AT_HOME',
+        teams: [teamId(season.league.pyramid, where.league, team)],
+        dates: days.filter(x => (x.to || x.from) >= since).map(x => ({ start: x.from, end: x.to }))
+      }))
+    )
+    .filter(x => x.dates.length > 0);
+
+/**
+ * The server's proposal with the keys that teams and divisions will have, and without the rules
+ * about teams that leave.
+ * @param {any} season The LeagueSeason that is over.
+ * @param {any} proposal Next season's Calendar. It has no dates when last season had none.
+ * @param {any} plan
+ */
+export function proposedCalendar(season, proposal, plan) {
+  const teams = plan.divisions.flatMap(x => x.teams);
+  const rounds = playing(plan).map(x => roundsNeeded(x.teams.length, usualMeetings(x.rules)));
+  const calendar = proposal.start ? proposal : usualCalendar('', Math.max(0, ...rounds), {});
+  const nextId = id =>
+    (teams.find(x => presentId(season.league.pyramid, x) === id) ?? teams.find(x => x.team === id))
+      ?.team ?? [];
+  const nextKey = key => plan.divisions.find(x => x.from_league === key)?.league ?? key;
+  return {
+    ...calendar,
+    division_days: calendar.division_days.map(x => ({ ...x, league: nextKey(x.league) })),
+    rules: [...calendar.rules, ...(proposal.revision ? [] : closureRules(season, calendar.start))]
+      .map(x => ({ ...x, teams: x.teams.flatMap(nextId) }))
+      .filter(x => x.teams.length >= fewestTeams(x.kind))
+  };
+}
+
+/** The calendar without the teams and divisions that the plan has lost since it was proposed. */
+export const fitted = (calendar, plan) =>
+  withKnownTeams(calendar, plannedTeams(plan), plan.divisions);
+
+export const draftNextSeason = (pyramid, plan, calendar) =>
+  requestDraft(pyramid, plan.next_season, {
+    calendar: fitted(calendar, plan),
+    divisions: playing(plan).map(({ league, name, teams, rules }) => ({
+      league,
+      name,
+      teams: teams.map(x => ({ team: x.team, name: x.name })),
+      meetings: rules?.meetings ?? 0,
+      present_ids: Object.fromEntries(
+        teams.map(x => [x.team, presentId(pyramid, x)]).filter(([key, id]) => id && id !== key)
+      )
+    }))
+  });

@@ -1,0 +1,204 @@
+// Splits pasted text into lines, and decides what each line is: a heading, a team or neither.
+import { ageGroupOf, comparable, isTeamSuffix } from '../signed_in/team_names.js';
+import { texts } from './texts/setup.js';
+
+/**
+ * @typedef {'team' | 'whole' | 'list' | 'starts' | 'heading' | 'skip'} Kind
+ * `whole` is a team whose name is the whole line, `list` has several teams, and `starts` is the
+ * first team of a division that has no heading.
+ *
+ * @typedef {object} Line
+ * @property {string} text Without numbering and decoration. Corrections are stored under it.
+ * @property {string} ground From a spreadsheet's column.
+ * @property {Kind} kind
+ * @property {boolean} afterGap It is the first line, or follows a blank one.
+ * @property {boolean} isListed It had a number or a bullet.
+ * @property {'' | 'heading' | 'gap' | 'list' | 'columns'} doubt Why the user should check it.
+ */
+
+const anchors =
+  'division|div|premier|premiership|prem|championship|conference|section|group|league|tier|pool|' +
+  '\\w*liga|\\w*klasse|staffel|gruppe|north|south|east|west|central|northern|southern|eastern|western';
+const fillers =
+  'the|and|one|two|three|four|five|six|seven|eight|nine|ten|first|second|third|fourth|fifth|' +
+  'sixth|\\d+(?:st|nd|rd|th|s|[a-h])?|[a-h]|[ivx]+|[uo]\\d+s?|under|over|boys|girls|mixed|ladies|' +
+  'womens?|mens?|vets|veterans?|senior|junior|youth|reserves?|intermediate|open|age|saturday|' +
+  'sunday|midweek|red|blue|green|yellow|white|gold|silver|bronze|teams';
+const anchor = new RegExp(`^(?:${anchors}|div\\d+)$`, 'u');
+const filler = new RegExp(`^(?:${fillers})$`, 'u');
+const numberedDivision =
+  /\b(?:(?:division|div) (?:\d+|one|two|three|four|five|six)|(?:premier|first|second|third) division)\b/u;
+const hintsAtHeading = /\b(?:division|league|championship|conference|section)\b/u;
+
+/** Whether a text can only be the name of a division. */
+function isHeading(text) {
+  const words = comparable(text).split(' ');
+  return (
+    numberedDivision.test(words.join(' ')) ||
+    (words.every(x => anchor.test(x) || filler.test(x)) &&
+      (words.some(x => anchor.test(x)) || ageGroupOf(text) !== ''))
+  );
+}
+
+const columnTitles = {
+  team: /^(?:teams?|team name|name|mannschaft)$/u,
+  club: /^(?:clubs?|club name|verein)$/u,
+  division: /^(?:division|div|league|age group|section|staffel|liga|altersklasse)$/u,
+  ground: /^(?:home )?(?:ground|venue|pitch|stadium|sportplatz|spielort|stadion)$/u
+};
+
+/** The positions of the columns that a row of titles names; null for another row. */
+function columnsOf(cells) {
+  const at = title => cells.findIndex(x => title.test(comparable(x)));
+  const team = at(columnTitles.team) < 0 ? at(columnTitles.club) : at(columnTitles.team);
+  if (team < 0) return null;
+  return { team, division: at(columnTitles.division), ground: at(columnTitles.ground) };
+}
+
+const isNumberOrContact = cell => /^[\d\s.()+−/:-]*$/u.test(cell) || /\S@\S/u.test(cell);
+
+/** @typedef {{text: string, ground?: string, isTitle?: boolean, hasMore?: boolean}} Row */
+
+/** A spreadsheet with a column for each division becomes one column. */
+function stacked(rows) {
+  const first = rows.findIndex(x => x.filter(Boolean).length > 1);
+  const titles = rows[first] ?? [];
+  if (first < 0 || !titles.filter(Boolean).every(isHeading) || columnsOf(titles)) return rows;
+  const column = i => rows.slice(first).flatMap(x => (x[i] ? [[x[i]]] : []));
+  return [...rows.slice(0, first), ...titles.flatMap((x, i) => (x ? [[''], ...column(i)] : []))];
+}
+
+/** @returns {Row[]} */
+function rowsOf(text) {
+  const cellsOf = line => line.split('\t').map(x => x.replace(/\s+/gu, ' ').trim());
+  const lines = text.replace(/[\u200b\u200e\u200f\ufeff]/gu, '').split(/\r\n|[\r\n\u2028]/u);
+  /** @type {ReturnType<typeof columnsOf>} */
+  let columns = null;
+  let division = '';
+  return stacked(lines.map(cellsOf)).flatMap(cells => {
+    const titles = columnsOf(cells);
+    if (titles) {
+      columns = cells.length > 1 ? titles : null;
+      return [];
+    }
+    const words = cells.filter(x => !isNumberOrContact(x) && !/^[•*]$/u.test(x));
+    if (cells.length === 1) return [{ text: cells[0] }];
+    let [heading, name, ground, more] = ['', ...words];
+    if (columns && cells[columns.team])
+      [heading, name, ground, more] = [columns.division, columns.team, columns.ground, -1].map(
+        x => cells[x] ?? ''
+      );
+    else if (words.length > 1 && isHeading(words[0])) [heading, name, ground, more] = words;
+    else if (words.length > 1 && isHeading(words[1])) [name, heading, ground, more] = words;
+    const team = { text: name ?? '', ground, hasMore: Boolean(more) };
+    if (!heading || heading === division) return [team];
+    division = heading;
+    return [
+      { text: /^\d+$/u.test(heading) ? texts.paste.unnamed(heading) : heading, isTitle: true },
+      team
+    ];
+  });
+}
+
+const numbering = /^[(#]?(\d{1,2})(?:\s?[.):-]\s*|\s+)(?=\D|\d{3})/u;
+const bullet = /^(?:[-–—*+>]\s+|[•·◦▪●‣⚽]\ufe0f?\s*|[-–](?=\p{L}))/u;
+const decorated = /^(?:#+\s+(.+)|[*_=~-]+\s*([^*_=~]+?)\s*:?[*_=~-]+:?|\[(.+)\]|(.+?)\s*:)$/u;
+const isRule = text => /^[-=_*~—\s]*$/u.test(text);
+
+/** The numbers of "1. FC Köln" and "3 Horseshoes" stay, unless the lines around them count on. */
+function withoutNumber(text, neighbours) {
+  const found = numbering.exec(text);
+  if (!found) return text;
+  const rest = text.slice(found[0].length);
+  const counts = neighbours.some(
+    x => Math.abs(Number(numbering.exec(x)?.[1]) - Number(found[1])) === 1
+  );
+  const isMarked = /[.):-]/u.test(found[0]) && !/^1\.\s*\p{Lu}{2,4}\b/u.test(text);
+  const isOrdinal = /^(?:division|\w*liga)$/iu.test(rest);
+  return (counts || isMarked) && !isOrdinal ? rest : text;
+}
+
+/** @returns {Line[]} */
+function cleaned(rows) {
+  const filled = rows
+    .map((row, i) => ({ ...row, afterGap: isRule(rows[i - 1]?.text ?? '') }))
+    .filter(x => !isRule(x.text));
+  return filled.flatMap((row, i) => {
+    const neighbours = [filled[i - 1]?.text ?? '', filled[i + 1]?.text ?? ''];
+    const isDecorated = decorated.test(row.text) && !bullet.test(row.text);
+    const bare = isDecorated ? row.text : withoutNumber(row.text.replace(bullet, ''), neighbours);
+    const title = decorated.exec(bare)?.slice(1).find(Boolean);
+    // A pasted league table has figures after each name.
+    const text = (title ?? bare).replace(/(?:\s+[+−-]?\d+){3,}$|\s*[,;]$/u, '');
+    /** @type {Line} */
+    const line = {
+      text: text.replace(/\s*[(–-]\s*\d+ (?:teams|clubs)\)?$/iu, ''),
+      ground: row.ground ?? '',
+      kind: row.isTitle || title ? 'heading' : 'team',
+      afterGap: row.afterGap,
+      isListed: bare !== row.text,
+      doubt: row.hasMore ? 'columns' : ''
+    };
+    const [, heading, teams] = /^([^:]+):\s*(.+[,;].+)$/u.exec(line.text) ?? [];
+    if (!heading || !isHeading(heading)) return [line];
+    return [
+      { ...line, text: heading, kind: 'heading' },
+      { ...line, text: teams, kind: 'list', afterGap: false }
+    ];
+  });
+}
+
+/** The teams of a line that has several. */
+export const namesInList = text =>
+  text
+    .split(/\s*[,;]\s*/u)
+    .map(x => x.trim())
+    .filter(Boolean);
+
+/** The team and its ground in "Red Lion - The Rec", "Red Lion (The Rec)" and the like. */
+export function teamAndGround(text) {
+  const [, name, ground] =
+    /^(.+?)(?:\s+[-–—@|]\s+|\s*[,;:]\s+)(.+)$/u.exec(text) ??
+    /^(.+?)\s*\(([^()]+)\)$/u.exec(text) ??
+    [];
+  if (!name || isTeamSuffix(ground)) return { name: text, ground: '' };
+  return { name, ground: isNumberOrContact(ground) ? '' : ground };
+}
+
+/** Decides about a line that no decoration marks as a heading. */
+function classify(line, i, lines) {
+  const next = lines[i + 1];
+  const isCapitals = x => x.text === x.text.toUpperCase() && x.text !== x.text.toLowerCase();
+  const others = lines.filter(x => x !== line);
+  const isMostly = test => others.filter(test).length > others.length / 2;
+  const hasGaps = !isMostly(x => x.afterGap);
+  const leadsList = !line.isListed && next?.isListed && isMostly(x => x.isListed);
+  const opensBlock = i === 0 || (line.afterGap && hasGaps);
+  const standsOut =
+    hintsAtHeading.test(comparable(line.text)) || (isCapitals(line) && !isMostly(isCapitals));
+  const followsHeading = lines[i - 1]?.kind === 'heading';
+  const isAlone =
+    (!next || next.afterGap || isHeading(next.text)) && (opensBlock || followsHeading);
+  if (isHeading(line.text)) line.kind = 'heading';
+  else if (isAlone && namesInList(line.text).length > 2)
+    Object.assign(line, { kind: 'list', doubt: 'list' });
+  else if (next && !line.isListed && (leadsList || (opensBlock && standsOut)))
+    Object.assign(line, { kind: 'heading', doubt: 'heading' });
+  else if (hintsAtHeading.test(comparable(line.text))) line.doubt = 'heading';
+  else if (i > 0 && opensBlock && !followsHeading) line.doubt = 'gap';
+}
+
+/**
+ * @param {string} text
+ * @param {Record<string, Kind>} corrections What the user says that a line is, by its text.
+ * @returns {Line[]}
+ */
+export function readLines(text, corrections) {
+  const lines = cleaned(rowsOf(text));
+  lines.forEach((line, i) => {
+    if (Object.hasOwn(corrections, line.text))
+      Object.assign(line, { kind: corrections[line.text], doubt: '' });
+    else if (line.kind === 'team' && !line.ground) classify(line, i, lines);
+  });
+  return lines;
+}

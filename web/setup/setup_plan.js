@@ -1,0 +1,129 @@
+// The league that set-up's answers describe, in the terms of the API.
+import { readRights } from '../signed_in/catalogue.js';
+import { withKnownTeams } from '../calendar/calendar_form.js';
+import { readTeams } from './pasted_teams.js';
+import { consistent, pathProblems, usualPaths } from './promotion.js';
+import { roundsNeeded, seasonOf, usualCalendar } from '../calendar/season_dates.js';
+import { clubsOf, groundsOf, noEdits, pitchNames, repeatedNames } from './team_groups.js';
+import { uniqueKey } from '../signed_in/team_names.js';
+import { texts } from './texts/setup.js';
+
+/** Only what the user has entered or changed; everything else is proposed from it. */
+export const noAnswers = {
+  name: '',
+  pasted: { text: '', corrections: {} },
+  /** Fields of a Division, by its name. */
+  divisions: {},
+  clubs: noEdits,
+  grounds: noEdits,
+  /** Fields of the Calendar. */
+  calendar: {},
+  meetings: 2,
+  separatesClubTeams: false,
+  /** Null until the user chooses; the server's start-up flag is the default. */
+  isPublic: /** @type {boolean | null} */ (null)
+};
+
+/** The oldest age group of children: under 18. */
+const oldestYouth = 18;
+
+/** A sentence for each club that has several teams in one division. */
+const clubsTwice = (clubs, divisions, members) =>
+  divisions.flatMap((division, i) =>
+    clubs
+      .map(club => club.teams.filter(name => members[i].some(x => x.name === name)))
+      .filter(teams => teams.length > 1)
+      .map(teams => texts.groups.together(teams, division.name))
+  );
+
+/**
+ * Until the league has its key, a division's `league` is its name.
+ * @param {typeof noAnswers} answers
+ */
+export function planOf(answers) {
+  const name = answers.name.trim();
+  const reading = readTeams(answers.pasted.text, answers.pasted.corrections);
+  const pasted = reading.divisions.flatMap(x => x.teams);
+  const taken = new Set();
+  const keys = new Map(pasted.map(x => [x.name, uniqueKey(x.name, taken, 'team')]));
+  const named = reading.divisions.map(x => ({
+    league: x.name || name,
+    name: x.name || name,
+    age_group: x.ageGroup,
+    size: x.teams.length
+  }));
+  const divisions = consistent(
+    usualPaths(named).map(x => ({ ...x, ...answers.divisions[x.league] }))
+  );
+  const members = reading.divisions.map(x =>
+    x.teams.map(y => ({ team: keys.get(y.name), name: y.name }))
+  );
+  const teams = [...keys].map(([team, id]) => ({ id: String(id), name: team }));
+  const clubs = clubsOf(pasted, answers.clubs);
+  const grounds = groundsOf(pasted, clubs, answers.grounds);
+  const rounds = Math.max(0, ...members.map(x => roundsNeeded(x.length, answers.meetings)));
+  const calendar = withKnownTeams(usualCalendar(name, rounds, answers.calendar), teams, divisions);
+  const separatesClubTeams = answers.separatesClubTeams && divisions.length > 1;
+  const problems = [
+    ...reading.problems,
+    ...(separatesClubTeams ? clubsTwice(clubs, divisions, members) : []),
+    ...pathProblems(divisions, x => members[divisions.indexOf(x)].length),
+    ...[...repeatedNames(clubs), ...repeatedNames(grounds)].map(texts.groups.repeated)
+  ];
+  const { meetings } = answers;
+  const isPublic = answers.isPublic ?? Boolean(readRights().data?.public_reads);
+  const hasChildren = divisions.some(x => Number(/^U\D*(\d+)/iu.exec(x.age_group)?.[1]) <= oldestYouth);
+  return {
+    hasChildren,
+    name,
+    reading,
+    divisions,
+    members,
+    teams,
+    clubs,
+    grounds,
+    calendar,
+    meetings,
+    isPublic,
+    separatesClubTeams,
+    problems
+  };
+}
+
+/**
+ * The plan with the keys that it has in a league.
+ * @param {ReturnType<typeof planOf>} plan
+ * @param {string} pyramid
+ */
+export function keyed(plan, pyramid) {
+  const divisionKey = name => `${pyramid}.${plan.divisions.findIndex(x => x.league === name) + 1}`;
+  const groups = (all, keyField, more) => {
+    const taken = new Set();
+    return all
+      .filter(x => x.teams.length > 0)
+      .map(x => ({
+        [keyField]: uniqueKey(x.name, taken, keyField.replace('_id', '')),
+        name: x.name.trim(),
+        teams: plan.teams.filter(y => x.teams.includes(y.name)).map(y => y.id),
+        ...more(x)
+      }));
+  };
+  return {
+    pyramid,
+    season: seasonOf(plan.calendar),
+    divisions: plan.divisions.map(x => ({
+      ...x,
+      league: divisionKey(x.league),
+      age_group: x.age_group.trim(),
+      promotion: x.promotion
+        ? { ...x.promotion, league: divisionKey(x.promotion.league) }
+        : undefined
+    })),
+    clubs: groups(plan.clubs, 'club', () => ({})),
+    grounds: groups(plan.grounds, 'ground_id', x => ({ pitches: pitchNames(x.pitches) })),
+    calendar: {
+      ...plan.calendar,
+      division_days: plan.calendar.division_days.map(x => ({ ...x, league: divisionKey(x.league) }))
+    }
+  };
+}

@@ -1,0 +1,93 @@
+// The names of a cup's rounds, teams and matches, and how its ties were decided.
+import { texts } from '../components/language.js';
+import { phraseText } from '../components/phrases.js';
+import { hasShootout, isUnarranged } from './match_rules.js';
+import { dayOfSeason, scoreNote } from './words.js';
+
+/** "Semi-finals". */
+export const stageName = stage => phraseText(stage.phrase, stage.name);
+
+/** "Ash Rovers", "Ash or Bay" or "Winner of Group A". */
+export const sideName = side =>
+  side.vacant ? texts.cup.vacant : phraseText(side.phrase, side.name);
+
+/** The name of a team that has entered. */
+export const teamName = (cup, team) => cup.teams.find(x => x.team === team)?.name ?? '';
+
+/** A replay is listed only after a result, and two legs have an aggregate from their first result. */
+const hasLegs = tie => tie.matches.length > 1 && Boolean(tie.aggregate || !tie.matches[0].score);
+
+/** "1st leg" or "Replay". Empty for a tie's only match, and for the match before a replay. */
+export function legName(tie, match) {
+  if (hasLegs(tie)) return texts.cup.leg(match.leg);
+  return match.leg > 1 ? texts.cup.replay(match.leg - 1) : '';
+}
+
+/** The round and the tie or group of a match. */
+export function placeInCup(cup, match) {
+  const stage = cup.stages[match.stage - 1];
+  return {
+    stage,
+    tie: stage?.ties.find(x => x.number === match.tie),
+    group: stage?.groups[match.group - 1]
+  };
+}
+
+/** A match's place within its round: "Group A", "2nd leg", or nothing. */
+export function partOfRound(cup, match) {
+  const { tie, group } = placeInCup(cup, match);
+  if (group) return texts.cup.group(group.name);
+  return tie ? legName(tie, match) : '';
+}
+
+/** "Group A", "Final" or "Semi-finals, 2nd leg". */
+export function roundOfMatch(cup, match) {
+  const { stage, group } = placeInCup(cup, match);
+  if (!stage) return match.round;
+  return [!group && stageName(stage), partOfRound(cup, match)].filter(Boolean).join(', ');
+}
+
+/** "Sat 3 Oct, 14:00", or why a match has no date. A tournament's matches have time and pitch. */
+export function whenText(cup, match) {
+  const state = isUnarranged(match) ? '' : texts.match.states[match.state];
+  if (state && !match.score) return state;
+  if (!match.date) return match.score ? texts.match.title : texts.match.unarranged;
+  const parts = cup.format.tournament
+    ? [match.time, match.pitch]
+    : [dayOfSeason(match.date), ...(match.score ? [] : [match.time, match.ground])];
+  return parts.filter(Boolean).join(', ');
+}
+
+/** The score of the last match that a tie has played. */
+const lastScore = tie => tie.matches.findLast(x => x.score)?.score;
+
+/** "Walkover" or "Awarded", which leaves the goals of a match that was played. */
+function awardText(tie) {
+  const score = tie.matches.findLast(x => x.score && x.score.award !== 'BY_GOALS')?.score;
+  if (!tie.winner) return texts.cup.bothOut;
+  return score?.home || score?.away ? texts.match.states.AWARDED : texts.cup.walkover;
+}
+
+/** How a tie was decided, unless its goals say it all: "3–3 on aggregate, won on away goals". */
+export function verdictText(tie) {
+  const words = texts.cup;
+  if (tie.decided === 'UNOPPOSED') return tie.winner ? words.unopposed : '';
+  if (tie.decided === 'BY_AWARD') return awardText(tie);
+  const score = lastScore(tie);
+  if (!score || tie.decided === 'UNDECIDED') return '';
+  const winnerFirst = (x, y) => [Math.max(x, y), Math.min(x, y)].join(texts.dash);
+  return [
+    tie.aggregate && words.onAggregate(winnerFirst(tie.aggregate.home, tie.aggregate.away)),
+    score.extra_time && texts.match.extraTime,
+    tie.decided === 'ON_AWAY_GOALS' && words.onAwayGoals,
+    hasShootout(score) && words.onPenalties(winnerFirst(score.shootout_home, score.shootout_away))
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** The same as an abbreviation, for a crowded sheet that shows a shoot-out beside the goals. */
+export function verdictMark(tie) {
+  const mark = texts.cup.marks[tie.decided];
+  return mark ?? scoreNote({ home: 0, away: 0, extra_time: lastScore(tie)?.extra_time });
+}

@@ -1,0 +1,72 @@
+// Matches as lists have them: a line that leads to the match.
+import { a, classes, li, span } from '../components/elements.js';
+import { read } from '../components/data.js';
+import { texts } from '../components/language.js';
+import { crest } from './league_pieces.js';
+import { isByGoals, isStruck, isSuperseded, isUnarranged } from './match_rules.js';
+import { leaguePath, toLeague } from './route.js';
+import { dayOfSeason, scoreNote, shortName, winnerOf } from './words.js';
+
+/** A match that is to come, with its day. */
+export const comingLine = (where, names, x) => matchLine(where, names, x, dayOfSeason(x.date));
+
+/** What has become of a match, when that is not what one expects; or ''. `where.rules` saves a read. */
+export const stateOf = (where, x) => {
+  const { score } = x;
+  const rules = where.rules ?? read(leaguePath(where) + 'fixtures').data?.rules;
+  if (score && rules && isStruck(x, rules)) return texts.match.struck;
+  if (score && !isByGoals(score)) return texts.match.awarded;
+  if (score && scoreNote(score)) return scoreNote(score);
+  if (isUnarranged(x)) return texts.match.unarranged;
+  if (isSuperseded(x)) return texts.match.superseded;
+  return texts.match.states[x.state] ?? '';
+};
+
+/** The names of a season's teams by their keys, including teams that are no longer in its table. */
+export const teamNames = where =>
+  new Map(
+    [
+      ...(read(leaguePath(where) + 'table').data?.rows ?? []),
+      ...(read(leaguePath(where) + 'fixtures').data?.teams ?? [])
+    ].map(x => [x.team, x.name])
+  );
+
+/** By day and time; those without a day are the last. */
+export const byDay = (x, y) =>
+  (x.date || '9').localeCompare(y.date || '9') ||
+  x.time.localeCompare(y.time) ||
+  x.number - y.number;
+
+/** `note` is shown below the teams: the date, in lists that do not say it otherwise, or the ground. */
+export function matchLine(where, names, x, note = '') {
+  const side = (team, isHome) =>
+    span(
+      { class: isHome ? 'home' : 'away' },
+      crest(team, names.get(team) ?? team, 22),
+      span(
+        { class: classes('side', winnerOf(x) === (isHome ? 'home' : 'away') && 'winner') },
+        span({ class: 'long' }, names.get(team) ?? team),
+        span({ class: 'short' }, shortName(names.get(team) ?? team))
+      )
+    );
+  const beside = [x.decider && texts.match.decider, stateOf(where, x), note].filter(Boolean).join(' · ');
+  return li(
+    { class: classes('match', x.score ? 'played' : 'to-come'), key: x.number },
+    a(
+      { href: toLeague(where, 'match', String(x.number)) },
+      side(x.home, true),
+      span(
+        { class: 'score' },
+        x.score
+          ? [
+              span({ class: 'home-goals' }, x.score.home),
+              span({ class: 'dash' }, texts.dash),
+              span({ class: 'away-goals' }, x.score.away)
+            ]
+          : span({ class: 'kick-off' }, x.time || texts.match.versus)
+      ),
+      side(x.away, false),
+      beside && span({ class: 'extra' }, beside)
+    )
+  );
+}

@@ -1,0 +1,130 @@
+// How days, money and names are written, in the language of the page.
+import { dates, number } from '../components/formats.js';
+import { localeOf, texts } from '../components/language.js';
+import { hasShootout, isKnockout } from './match_rules.js';
+
+const dateParts = { day: 'numeric', month: 'short', timeZone: 'UTC' };
+const dayParts = { ...dateParts, weekday: 'short' };
+
+export const ordinal = n => texts.ordinal(n);
+
+const dayIn = (kind, parts, text) => {
+  const at = new Date(text + 'T00:00:00Z');
+  return Number.isNaN(at.getTime()) ? text : dates(kind, parts).format(at);
+};
+
+/** A day of the catalogue, "2023-05-28". */
+export const day = text => dayIn('day', { ...dayParts, year: 'numeric' }, text);
+
+/** Nobody cares which day of the week it was. */
+export const birthday = text => dayIn('birthday', { ...dateParts, year: 'numeric' }, text);
+
+/** Without the year, where the season says it. */
+export const dayOfSeason = text => dayIn('dayOfSeason', dayParts, text);
+
+/** "May 2023" of "2023-05". */
+export const month = text =>
+  dayIn('month', { month: 'long', year: 'numeric', timeZone: 'UTC' }, text + '-01');
+
+/** "15 Jun" of "06-15". */
+export const dayOfYear = text => dayIn('dayOfYear', dateParts, '2000-' + text);
+
+/** "Sun 15:00", in the reader's time zone. */
+export const weekdayAndTime = ms =>
+  dates('weekdayAndTime', { weekday: 'short', hour: '2-digit', minute: '2-digit' }).format(ms);
+
+/** Where the reader is, as it stands on paper. */
+export const todayInWords = () =>
+  dates('today', { day: 'numeric', month: 'long', year: 'numeric' }).format(new Date());
+
+/** Minor units of a currency. 64-bit numbers come as texts. */
+export const money = amount => {
+  if (!amount || !amount.currency) return '–';
+  try {
+    const format = new Intl.NumberFormat(localeOf(), {
+      style: 'currency',
+      currency: amount.currency
+    });
+    const digits = format.resolvedOptions().maximumFractionDigits ?? 0;
+    const value = Number(amount.minor_units) / 10 ** digits;
+    return Math.abs(value) < 1e6
+      ? format.format(value)
+      : new Intl.NumberFormat(localeOf(), {
+          style: 'currency',
+          currency: amount.currency,
+          notation: 'compact',
+          maximumFractionDigits: 2
+        }).format(value);
+  } catch {
+    return `${number(Number(amount.minor_units))} ${amount.currency}`;
+  }
+};
+
+/**
+ * What follows the goals: "a.e.t.", "4–3 pens", both, or nothing.
+ * @param {import('./match_rules.js').Score} score
+ */
+export const scoreNote = score =>
+  [
+    score.extra_time && texts.match.extraTime,
+    hasShootout(score) && texts.match.penalties(score.shootout_home ?? 0, score.shootout_away ?? 0)
+  ]
+    .filter(Boolean)
+    .join(', ');
+
+/**
+ * "2–1", "2–1 (a.e.t.)" or "1–1 (4–3 pens)".
+ * @param {import('./match_rules.js').Score} score
+ */
+export function scoreText(score) {
+  const goals = `${score.home}${texts.dash}${score.away}`;
+  return scoreNote(score) ? `${goals} (${scoreNote(score)})` : goals;
+}
+
+/** "Ash Rovers v Elm Town". */
+export const versus = (home, away) => texts.match.pair(home, away);
+
+/** "Round 3": rounds that the server has named are stored in English. */
+export const roundName = name => texts.round(name);
+
+/** Playing positions, by their codes. */
+export const positionNames = () => texts.player.positions;
+
+export const signed = n => (n > 0 ? '+' : n < 0 ? '−' : '') + Math.abs(n);
+
+const ending = /\s+(FC|AFC|CF|SC|SV|AC)$/u;
+
+/** "Arsenal" of "Arsenal FC": only for labels that have no room for the whole name. */
+export const shortName = name => name.replace(ending, '');
+
+/** Three letters for a team: those of its words, or the first of its only word. */
+export const initials = name => {
+  const parts = shortName(name)
+    .replace(/^(AFC|FC)\s+/u, '')
+    .split(/[\s\-&.]+/u)
+    .filter(x => x && x !== 'and');
+  if (parts.length >= 3) return (parts[0][0] + parts[1][0] + parts[2][0]).toUpperCase();
+  if (parts.length === 2) return (parts[0][0] + parts[1].slice(0, 2)).toUpperCase();
+  return (parts[0] ?? '?').slice(0, 3).toUpperCase();
+};
+
+/** Whom a result was good for: W, D or L for the hosts, or for the visitors. */
+export const outcome = (score, isHome) => {
+  if (score.award === 'TO_NOBODY') return 'L';
+  const won =
+    score.award === 'TO_HOME' ? 1 : score.award === 'TO_AWAY' ? -1 : score.home - score.away;
+  const mine = isHome ? won : -won;
+  return mine > 0 ? 'W' : mine < 0 ? 'L' : 'D';
+};
+
+/** "home" or "away" for the team that won a match, if any. A shoot-out counts in a knock-out match. */
+export function winnerOf(match) {
+  const { score } = match;
+  if (!score) return '';
+  if (outcome(score, true) === 'D' && isKnockout(match) && hasShootout(score))
+    return score.shootout_home > score.shootout_away ? 'home' : 'away';
+  return outcome(score, true) === 'W' ? 'home' : outcome(score, false) === 'W' ? 'away' : '';
+}
+
+/** "Sunday League" of "Sunday League 2026/27": the season stands beside it. */
+export const withoutSeason = name => name.replace(/\s+\d{4}[/-]\d{2,4}$/u, '');

@@ -1,0 +1,60 @@
+// What a result form asks about a cup tie. The server decides the tie, and refuses what cannot be right.
+import { allowsShootout, isVoid } from '../shared/match_rules.js';
+
+/** @typedef {import('../shared/match_rules.js').Score} Score */
+
+/** Whether a match belongs to a knock-out round of a cup. */
+export const isCupTie = match => match.tie > 0;
+
+const rulesOfTie = (list, match) => list.cup.format.rounds[match.stage - 1].rules;
+
+const otherLeg = (list, match) =>
+  list.fixtures.find(
+    x => x.stage === match.stage && x.tie === match.tie && x.leg !== match.leg && !isVoid(x)
+  );
+
+/**
+ * Whether a cup tie is level after its last match, if this match ends with these goals.
+ * @param {any} list The cup's FixtureList.
+ * @param {any} match
+ * @param {Score} goals
+ */
+function endsLevel(list, match, { home, away }) {
+  const rules = rulesOfTie(list, match);
+  if (rules.format === 'REPLAY') return home === away && match.leg > (rules.replays || 1);
+  const other = rules.format === 'TWO_LEGS' && otherLeg(list, match);
+  if (!other) return home === away;
+  if (match.leg === 1 || !other.score) return false;
+  const isLevel = home + other.score.away === away + other.score.home;
+  return isLevel && (!rules.away_goals || away === other.score.away);
+}
+
+/**
+ * Whether a match cannot end with these goals unless it has a shoot-out.
+ * @param {any} list The FixtureList of the match's competition.
+ * @param {any} match
+ * @param {Score} goals
+ */
+export const needsShootout = (list, match, goals) =>
+  isCupTie(match)
+    ? endsLevel(list, match, goals)
+    : Boolean(match.decider) && goals.home === goals.away;
+
+/** Whether a result form offers a shoot-out. The parameters are those of `needsShootout`. */
+export const offersShootout = (list, match, goals) =>
+  isCupTie(match)
+    ? endsLevel(list, match, goals)
+    : goals.home === goals.away && allowsShootout(match, list.rules);
+
+/** Whether a match can go to extra time. A first leg cannot. */
+export function allowsExtraTime(list, match) {
+  if (!isCupTie(match)) return false;
+  const rules = rulesOfTie(list, match);
+  const isFirstLeg = rules.format === 'TWO_LEGS' && match.leg === 1 && otherLeg(list, match);
+  return Boolean(rules.extra_time) && !isFirstLeg;
+}
+
+/** Whether a match can be made void. A tie needs a match that decides it. */
+export const allowsVoid = (list, match) =>
+  !isCupTie(match) ||
+  (rulesOfTie(list, match).format === 'TWO_LEGS' && Boolean(otherLeg(list, match)));

@@ -1,0 +1,68 @@
+// The teams of a whole league, with their divisions, clubs and grounds.
+import { read } from '../components/data.js';
+import { leagueEntry } from '../shared/league_data.js';
+import { leagueOf } from './catalogue.js';
+import { divisionsOf, seasonPath, teamId } from './league_season.js';
+
+/**
+ * @typedef {object} LeagueTeam
+ * @property {string} id As clubs, grounds and calendars name it.
+ * @property {string} team Its key.
+ * @property {string} name
+ * @property {import('./league_season.js').DivisionView} division
+ * @property {any} [club]
+ * @property {any} [ground]
+ * @property {boolean} isListed Its division's fixture list has it.
+ * @property {boolean} isWithdrawn
+ */
+
+/** The league's newest season and a division that has it, if that is later than this season. */
+export function laterSeason(season) {
+  const later = divisionsOf(season).flatMap(({ entry: { division } }) => {
+    const newest = leagueEntry(division.league)?.seasons.at(-1) ?? '';
+    return newest > season.season ? [{ league: division.league, season: newest }] : [];
+  });
+  return later[0];
+}
+
+/**
+ * The teams of a LeagueSeason. In the newest season they include those without matches.
+ * @returns {LeagueTeam[]}
+ */
+export function teamsOf(season) {
+  const isNewest = !laterSeason(season);
+  const divisions = divisionsOf(season).map(division => ({
+    division,
+    members: (isNewest && read(leagueOf(division.where) + 'teams').data?.teams) || []
+  }));
+  const idOf = (division, x) => teamId(season.league.pyramid, division.where.league, x.team);
+  const current = new Set(divisions.flatMap(x => x.members.map(y => idOf(x.division, y))));
+  return divisions.flatMap(({ division, members }) => {
+    const rules = division.entry.list?.rules;
+    const others = division.teams.filter(
+      x => !current.has(idOf(division, x)) && !rules?.moved?.includes(x.team)
+    );
+    return [...members, ...others]
+      .filter(x => !rules?.mergers.some(y => y.duplicate === x.team))
+      .map(x => ({
+        id: idOf(division, x),
+        team: x.team,
+        name: x.name,
+        division,
+        club: season.clubs.find(y => y.teams.includes(idOf(division, x))),
+        ground: season.grounds.find(y => y.teams.includes(idOf(division, x))),
+        isListed: division.names.has(x.team) && !rules?.moved?.includes(x.team),
+        isWithdrawn: Boolean(rules?.withdrawn.some(y => y.team === x.team))
+      }))
+      .sort((x, y) => x.name.localeCompare(y.name));
+  });
+}
+
+/**
+ * A season's stored calendar, or else the one that its fixtures suggest.
+ * @returns {{data: any, problem: any}}
+ */
+export const readCalendar = (where, season) =>
+  season.calendar?.revision
+    ? { data: season.calendar, problem: null }
+    : read(seasonPath(where) + '/calendar/proposal');

@@ -1,0 +1,160 @@
+// What can be said about a match, as commands; and how the match looks when they have arrived.
+import { roundOfMatch } from '../shared/cup_words.js';
+import { readCup } from '../shared/league_data.js';
+import { isUnarranged } from '../shared/match_rules.js';
+import { leaguePath } from '../shared/route.js';
+import { dayOfSeason, scoreText, versus } from '../shared/words.js';
+import { isCupTie } from './cup_ties.js';
+import { latest } from './outbox.js';
+import { texts } from './texts/office.js';
+
+/** @typedef {{league: string, season: string}} Where */
+
+export const aboutOf = (where, x) => `${where.league}/${where.season}/match/${x.number}`;
+
+/** A match as it is once everything that was entered here has arrived. */
+export function expected(where, x) {
+  const last = latest(aboutOf(where, x));
+  return last?.shown && last.shown.revision > x.revision ? { ...x, ...last.shown } : x;
+}
+
+/** "Ash Rovers v Elm Town". */
+export const pairOf = (names, x) => versus(names.get(x.home) ?? x.home, names.get(x.away) ?? x.away);
+
+/** A cup match's round in the language of the page, or as it is stored while the cup is loading. */
+export function roundInCup(where, match) {
+  const cup = readCup(where).data;
+  return cup ? roundOfMatch(cup, match) : match.round;
+}
+
+/** "League Cup, Semi-finals". */
+export const cupRoundOf = (list, match) => `${list.league_name}, ${roundInCup(list, match)}`;
+
+/** Why a match has no date, or no result: "Postponed", "Date to be arranged". */
+export const stateText = match =>
+  isUnarranged(match) ? texts.match.undated : texts.match.states[match.state];
+
+/**
+ * An award without goals of its own. A cup tie that is overturned keeps the goals that were scored.
+ * @param {any} match
+ * @param {string} award
+ */
+export function awardOf(match, award) {
+  const { home = 0, away = 0 } = (isCupTie(match) && award !== 'TO_NOBODY' && match.score) || {};
+  return { home, away, award };
+}
+
+const pathOf = (where, x) => `${leaguePath(where)}fixtures/${x.number}`;
+
+/**
+ * @param {Where} where
+ * @param {any} now The match as expected.
+ * @param {Map<string, string>} names
+ */
+const common = (where, now, names, words, shown) => ({
+  about: aboutOf(where, now),
+  label: `${pairOf(names, now)}: ${words}`,
+  shown: { ...shown, revision: now.revision + 1 }
+});
+
+/** The first result, or another one in its place. */
+function resultOf(where, now, names, words, said, shown) {
+  const isCorrection = Boolean(now.score);
+  return {
+    ...common(where, now, names, words, shown),
+    method: isCorrection ? 'PUT' : 'POST',
+    path: leaguePath(where) + 'results',
+    body: { number: now.number, ...said, ...(isCorrection ? { revision: now.revision } : {}) }
+  };
+}
+
+/** @param {import('../shared/match_rules.js').Score} score */
+export const recordScore = (where, now, names, score, reason = '') =>
+  resultOf(
+    where,
+    now,
+    names,
+    scoreText(score),
+    { score, ...(reason ? { reason } : {}) },
+    { score: { ...score, award: 'BY_GOALS' }, state: 'PLAYED' }
+  );
+
+/** @param {import('../shared/match_rules.js').Score} score With its `award`. */
+export const awardMatch = (where, now, names, score, reason) =>
+  resultOf(
+    where,
+    now,
+    names,
+    texts.match.awarded(score.award, names.get(now.home), names.get(now.away)),
+    { score, reason },
+    { score, state: 'AWARDED', reason }
+  );
+
+/**
+ * @param {'STANDS' | 'TO_BE_REPLAYED' | 'ANNULLED'} abandoned
+ * @param {import('../shared/match_rules.js').Score | null} score When the match ended.
+ */
+export function abandon(where, now, names, abandoned, score, reason) {
+  const state = abandoned === 'ANNULLED' ? 'VOID' : 'ABANDONED';
+  return resultOf(
+    where,
+    now,
+    names,
+    texts.match.states[state],
+    { abandoned, reason, ...(score ? { score } : {}) },
+    { score: abandoned === 'STANDS' ? score : null, state, reason }
+  );
+}
+
+export const setScorers = (where, now, names, goals) =>
+  resultOf(
+    where,
+    now,
+    names,
+    texts.match.scorers,
+    { score: now.score, goals, ...(goals.length ? {} : { without_goals: true }) },
+    { score: now.score }
+  );
+
+export const takeBack = (where, now, names, reason = '') => ({
+  ...common(where, now, names, texts.match.takenBack, {
+    score: null,
+    state: 'SCHEDULED',
+    reason
+  }),
+  method: 'DELETE',
+  path: `${leaguePath(where)}results/${now.number}`,
+  body: { reason, revision: now.revision }
+});
+
+export const postpone = (where, now, names, reason) => ({
+  ...common(where, now, names, texts.match.states.POSTPONED, {
+    state: 'POSTPONED',
+    reason,
+    date: '',
+    time: '',
+    postponed_from: now.date
+  }),
+  method: 'PATCH',
+  path: pathOf(where, now),
+  body: { postponed: true, reason, revision: now.revision }
+});
+
+/** `venue` may have `ground`, `ground_id` and `pitch`. */
+export const move = (where, now, names, { date, time = '', reason = '', ...venue }) => ({
+  ...common(where, now, names, texts.match.moved(dayOfSeason(date), time), {
+    date,
+    time: time || now.time,
+    reason,
+    ...(now.score ? {} : { state: 'SCHEDULED' })
+  }),
+  method: 'PATCH',
+  path: pathOf(where, now),
+  body: { date, ...(time ? { time } : {}), ...venue, reason, revision: now.revision }
+});
+
+export const removeMatch = (where, now, names) => ({
+  method: 'DELETE',
+  path: pathOf(where, now),
+  label: `${pairOf(names, now)}: ${texts.match.states.REMOVED}`
+});

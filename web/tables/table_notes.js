@@ -1,0 +1,75 @@
+// The footnotes of a table: deductions with their reasons, halving, ties and deciders.
+import { a, li, span, ul } from '../components/elements.js';
+import { texts } from '../components/language.js';
+import { phraseText } from '../components/phrases.js';
+import { hasShootout, isByGoals } from '../shared/match_rules.js';
+import { toLeague } from '../shared/route.js';
+import { decisiveTies } from '../shared/table_positions.js';
+import { birthday } from '../shared/words.js';
+
+/** A node of an earlier release sends only the sum. */
+const adjustmentsOf = row =>
+  row.adjustments?.length ? row.adjustments : row.deducted > 0 ? [{ points: -row.deducted }] : [];
+
+/**
+ * The letter that leads from each team with a deduction or an award to its footnote.
+ * @returns {Map<string, string>} By the team's key.
+ */
+export const footnoteMarks = rows =>
+  new Map(
+    rows
+      .filter(x => adjustmentsOf(x).length > 0)
+      .map((x, i) => [x.team, String.fromCharCode(97 + (i % 26)).repeat(1 + Math.floor(i / 26))])
+  );
+
+const adjustmentText = ({ points, date, reason }) =>
+  texts.table.notes.adjusted(points, date && birthday(date)) + (reason ? `: ${reason}` : '');
+
+function deciderNote(where, names, match) {
+  const { home, away, shootout_home, shootout_away } = match.score;
+  const how = hasShootout(match.score)
+    ? texts.match.penalties(shootout_home, shootout_away)
+    : !isByGoals(match.score) && texts.match.awarded;
+  const result = `${names.get(match.home)} ${home}${texts.dash}${away} ${names.get(match.away)}`;
+  return [
+    texts.table.notes.decider,
+    a({ href: toLeague(where, 'match', String(match.number)) }, result + (how ? ` (${how})` : ''))
+  ];
+}
+
+/**
+ * @param {{where: any, data: any, season?: any, stayed: string[]}} known `data` is the table,
+ *   `season` the fixtures, and `stayed` has the teams that did not move although their position says so.
+ */
+export function tableNotes({ where, data, season, stayed }) {
+  const words = texts.table.notes;
+  const marks = footnoteMarks(data.rows);
+  const names = new Map((season?.teams ?? []).map(x => [x.team, x.name]));
+  const split = season?.rules?.split;
+  const isSplit = data.rows.some(x => x.group);
+  const { shootout_win, shootout_loss } = data.points ?? {};
+  const notes = [
+    ...data.rows
+      .filter(x => marks.has(x.team))
+      .map(x => [
+        span({ class: 'footnote-mark' }, marks.get(x.team)),
+        ` ${x.name}: ${adjustmentsOf(x).map(adjustmentText).join('; ')}`
+      ]),
+    data.rows.some(x => x.halved > 0) && words.halved(Boolean(split?.rounded_up)),
+    split && !isSplit && !data.complete && words.willSplit(split.sizes),
+    shootout_win > 0 && words.shootOuts(shootout_win, shootout_loss),
+    ...(data.points?.bonuses ?? []).map(x => words.bonus(x.points, words.bonuses[x.kind](x.goals))),
+    ...(data.complete ? decisiveTies(data, season?.rules) : []).map(x =>
+      words.tied(x.rows.map(row => row.name))
+    ),
+    ...(season?.fixtures ?? [])
+      .filter(x => x.decider && x.score)
+      .map(x => deciderNote(where, names, x)),
+    stayed.length > 0 && words.stayed(stayed.map(x => names.get(x) ?? x)),
+    data.phrase ? phraseText(data.phrase) : data.note && span({ lang: 'en' }, data.note)
+  ].filter(Boolean);
+  return (
+    notes.length > 0 &&
+    ul({ class: 'table-notes', key: 'notes' }, ...notes.map((x, i) => li({ key: i }, x)))
+  );
+}

@@ -1,0 +1,84 @@
+// A team's next match in any competition: when, against whom and where, and its calendar.
+import { a, el, h2, p, section, span, strong } from '../components/elements.js';
+import { hint } from '../components/controls.js';
+import { read } from '../components/data.js';
+import { texts as common } from '../components/language.js';
+import { roundOfMatch } from '../shared/cup_words.js';
+import { hasLaterSeason } from '../shared/later_season.js';
+import { isOpen, isScheduled, isStruck } from '../shared/match_rules.js';
+import { leaguePath, toLeague } from '../shared/route.js';
+import { day, dayOfSeason, versus, withoutSeason } from '../shared/words.js';
+import { Subscribe } from './calendar/subscribe.js';
+import { texts } from './texts/team.js';
+import { readVenue, venueLines } from './venue.js';
+import { stableAddress } from './address.js';
+import { matchesOf } from '../shared/competitions.js';
+
+const dayMs = 86400000;
+
+/**
+ * Today's date at the league's grounds, as "2026-09-05".
+ * @param {string} [timeZone] The reader's own is used if it is empty or unknown to the browser.
+ */
+function todayIn(timeZone) {
+  try {
+    return new Date().toLocaleDateString('sv', { timeZone: timeZone || undefined });
+  } catch {
+    return todayIn();
+  }
+}
+
+function pairOf({ match, list }) {
+  const name = team => list.teams.find(x => x.team === team)?.name ?? '';
+  return versus(name(match.home), name(match.away));
+}
+
+function whenText({ date, time }, today) {
+  const days = (Date.parse(date) - Date.parse(today)) / dayMs;
+  const near = [texts.next.today, texts.next.tomorrow][days];
+  const kickOff = time ? texts.next.kickOff(time) : texts.next.noKickOff;
+  return [near ? `${near}, ${dayOfSeason(date)}` : day(date), ' · ', span({}, kickOff)];
+}
+
+function competitionText({ match, list, cup }) {
+  const round = cup ? roundOfMatch(cup, match) : match.round && common.round(match.round);
+  return [withoutSeason(list.league_name), round].filter(Boolean).join(' · ');
+}
+
+function matchDetails(next, today) {
+  const { match, where, list } = next;
+  const venue = readVenue(where, match, list);
+  return [
+    p({}, strong({ class: 'next-when' }, whenText(match, today))),
+    p({ class: 'next-pair' }, a({ href: toLeague(where, 'match', String(match.number)) }, pairOf(next))),
+    p({ class: 'quiet' }, competitionText(next)),
+    venue && (venue.name ? venueLines(venue) : p({ class: 'quiet' }, texts.next.noGround))
+  ];
+}
+
+/** @param {{where: any, team: any, division: any, cups: any[]}} properties */
+export function NextMatch({ where, team, division, cups }) {
+  // With a list missing, a later match would appear as the next one.
+  const lists = [division, ...cups].filter(Boolean).map(x => read(leaguePath(x) + 'fixtures'));
+  const matches = matchesOf(team.team, division, cups);
+  if (!matches.length || lists.some(x => !x.data && !x.problem)) return null;
+  const today = todayIn(matches[0].list.rules?.time_zone);
+  const open = matches.filter(x => isOpen(x.match) && !isStruck(x.match, x.list.rules ?? {}));
+  const next = open.find(x => isScheduled(x.match) && x.match.date >= today);
+  const postponed = open.filter(
+    ({ match }) =>
+      match.state === 'POSTPONED' &&
+      match.postponed_from >= today &&
+      (!next || match.postponed_from <= next.match.date)
+  );
+  if (!next && hasLaterSeason(where))
+    return hint(a({ href: stableAddress(where, team.team) }, texts.next.laterSeason));
+  return section(
+    { class: 'card next-match', 'aria-label': texts.next.title },
+    h2({}, texts.next.title),
+    postponed.map(x => hint(texts.next.postponed(pairOf(x), dayOfSeason(x.match.postponed_from)))),
+    next ? matchDetails(next, today) : p({ class: 'quiet' }, texts.next.none),
+    // The server has no calendar for a team whose matches have no dates.
+    matches.some(x => x.match.date) && el(Subscribe, { where: division ?? where, team: team.team })
+  );
+}

@@ -1,0 +1,198 @@
+// Teams and clubs: a league's teams by division, its clubs and its grounds. One form is open at a time.
+import { action, buttonRow, confirmation, hint, problem, row } from '../components/controls.js';
+import { a, Component, div, el, h2, li, p, section, ul } from '../components/elements.js';
+import { badge, instead, tabs } from '../components/pieces.js';
+import { phraseText } from '../components/phrases.js';
+import { send } from '../signed_in/outbox.js';
+import { mayDiscard } from '../signed_in/unsaved.js';
+import { toLeague } from '../shared/route.js';
+import { ClubForm, GroundForm } from './club_ground_forms.js';
+import { DivisionDraftForm } from './division_draft.js';
+import { openAfterSave } from '../signed_in/forms.js';
+import { divisionsOf, readLeagueSeason } from '../signed_in/league_season.js';
+import { laterSeason, teamsOf } from '../signed_in/league_teams.js';
+import { clashesWithRemedy, findDatesLink, InlineEditor, page, showFromTop } from '../signed_in/setup_pieces.js';
+import { MoveForm, moveOf, NewTeamsForm, TeamForm } from './team_forms.js';
+import { texts as shared } from '../signed_in/texts/shared.js';
+import { texts } from './texts/teams.js';
+
+const noClub = { name: '', teams: [], revision: 0 };
+const noGround = { ...noClub, ground_id: '', address: '', pitches: [], closed: [] };
+const byName = (x, y) => x.name.localeCompare(y.name);
+
+const namesOf = (ids, teams) =>
+  shared.listed(teams.filter(x => ids.includes(x.id)).map(x => x.name)) || texts.noTeamsInGroup;
+
+/** Whether a team joined after its division's fixtures were made. */
+const lacksMatches = team => team.division.fixtures.length > 0 && !team.isListed;
+
+class Tab extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { form: '', saved: '', next: null, wrong: '' };
+  }
+
+  /** @returns {import('./team_forms.js').Context} */
+  formContext() {
+    const { form: own } = this.state;
+    const closed = () => ({ form: openAfterSave(this.state.form, own) });
+    return {
+      where: this.props.where,
+      season: this.props.season,
+      teams: this.props.teams,
+      open: form => mayDiscard(document) && this.setState({ form, saved: '', wrong: '' }),
+      close: () => this.setState({ form: '' }),
+      done: (saved, next) => this.setState({ ...closed(), saved, next, wrong: '' }, showFromTop)
+    };
+  }
+
+  /** The form of this name, while it is open. */
+  form(name, component, properties) {
+    return (
+      this.state.form === name &&
+      el(InlineEditor, {}, el(component, { ...this.formContext(), ...properties }))
+    );
+  }
+
+  opener(name, words, label = words) {
+    return (
+      this.state.form !== name &&
+      action(words, () => this.formContext().open(name), 'small', { 'aria-label': label })
+    );
+  }
+
+  editButton(name, of) {
+    return this.opener(name, texts.edit, texts.editLabel(of));
+  }
+
+  moved(text) {
+    this.formContext().done(text, findDatesLink(this.props.where));
+  }
+
+  async addMatches(team) {
+    const outcome = await send(moveOf(this.props.where, team, team.division.where.league));
+    if (outcome.ok) this.moved(phraseText(outcome.body.phrase, outcome.body.text));
+    else this.setState({ saved: '', wrong: outcome.body.detail }, showFromTop);
+  }
+
+  team(team, isPast) {
+    const details = [team.ground?.name, lacksMatches(team) && texts.withoutMatches];
+    return li(
+      { key: team.id },
+      row(
+        { title: team.name, detail: details.filter(Boolean).join(' · ') },
+        team.isWithdrawn && badge(texts.withdrawn),
+        lacksMatches(team) && action(texts.addMatches, () => this.addMatches(team), 'small main'),
+        !isPast && this.editButton(`team ${team.id}`, team.name)
+      ),
+      this.form(`team ${team.id}`, TeamForm, { team }),
+      this.form(`move ${team.id}`, MoveForm, { team, moved: text => this.moved(text) })
+    );
+  }
+
+  teams() {
+    const { season, teams } = this.props;
+    const later = laterSeason(season);
+    const card = division => {
+      const { league } = division.where;
+      const own = teams.filter(x => x.division.where.league === league);
+      const needsDraft = own.length > 1 && !division.fixtures.length;
+      return section(
+        { class: 'card', key: league, 'aria-label': division.name },
+        h2({}, division.name),
+        own.length
+          ? ul({ class: 'rows' }, ...own.map(x => this.team(x, later)))
+          : p({ class: 'quiet setup-lead' }, texts.noTeams),
+        !later &&
+          buttonRow(
+            this.opener(`add ${league}`, texts.addTeams, texts.addTeamsTo(division.name)),
+            needsDraft && this.opener(`draft ${league}`, texts.draftFor(division.name))
+          ),
+        this.form(`add ${league}`, NewTeamsForm, { division }),
+        this.form(`draft ${league}`, DivisionDraftForm, { division })
+      );
+    };
+    return [
+      later &&
+        hint(
+          texts.pastSeason,
+          a({ href: toLeague(later, 'teams') }, texts.openNewest(later.season))
+        ),
+      ...divisionsOf(season).map(card)
+    ];
+  }
+
+  clubs() {
+    const { season, teams } = this.props;
+    const alone = teams.filter(x => !x.club).map(x => x.name);
+    const listItem = club =>
+      li(
+        { key: club.club },
+        row(
+          { title: club.name, detail: namesOf(club.teams, teams) },
+          this.editButton(`club ${club.club}`, club.name)
+        ),
+        this.form(`club ${club.club}`, ClubForm, { club })
+      );
+    return div(
+      { class: 'card stack' },
+      p({ class: 'quiet' }, texts.clubsHelp),
+      buttonRow(this.opener('new', texts.addClub)),
+      this.form('new', ClubForm, { club: noClub }),
+      ul({ class: 'rows' }, ...[...season.clubs].sort(byName).map(listItem)),
+      alone.length > 0 && p({ class: 'quiet' }, texts.withoutClub(alone))
+    );
+  }
+
+  grounds() {
+    const { season, teams } = this.props;
+    const listItem = ground => {
+      const details = [
+        namesOf(ground.teams, teams),
+        texts.pitches(ground.pitches.length || 1),
+        ground.address,
+        ground.closed.length > 0 && texts.closures(ground.closed.length)
+      ];
+      const name = `ground ${ground.ground_id}`;
+      return li(
+        { key: name },
+        row(
+          { title: ground.name, detail: details.filter(Boolean).join(' · ') },
+          this.editButton(name, ground.name)
+        ),
+        this.form(name, GroundForm, { ground })
+      );
+    };
+    return div(
+      { class: 'card stack' },
+      p({ class: 'quiet' }, texts.groundsHelp),
+      buttonRow(this.opener('new', texts.addGround)),
+      this.form('new', GroundForm, { ground: noGround }),
+      ul({ class: 'rows' }, ...[...season.grounds].sort(byName).map(listItem))
+    );
+  }
+
+  render({ where, season, teams, tab }, { saved, next, wrong }) {
+    const late = tab === 'teams' ? teams.filter(lacksMatches) : [];
+    const offer = x => action(texts.addMatchesFor(x.name), () => this.addMatches(x), 'small main');
+    return [
+      confirmation(saved, next, ...late.map(offer)),
+      problem(wrong),
+      clashesWithRemedy(where, season.clashes),
+      this[tab]()
+    ];
+  }
+}
+
+export function TeamsPage({ where }) {
+  const source = readLeagueSeason(where, true);
+  const tab = Object.hasOwn(texts.tabs, where.rest[0] ?? '') ? where.rest[0] : 'teams';
+  const link = ([name, words]) =>
+    ({ words, href: toLeague(where, 'teams', ...(name === 'teams' ? [] : [name])), isCurrent: name === tab });
+  return page(
+    texts.title,
+    tabs(texts.title, Object.entries(texts.tabs).map(link)),
+    instead(source, texts.theTeams) ??
+      el(Tab, { where, season: source.data, teams: teamsOf(source.data), tab, key: tab })
+  );
+}
