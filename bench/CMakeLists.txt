@@ -1,7 +1,7 @@
 # Benchmarks: figures that the README claims, measured side by side in one run. bench/README.md names the commands. The tests
 # start each of them for a moment; bench/run and bench/cluster/run build and run them.
 
-# touchline_benchmark(NAME SOURCE LIBRARY...): a program, which tests/bench/benchmarks_test.cpp starts.
+# touchline_benchmark(NAME SOURCE LIBRARY...): a program, which tests/system/bench/benchmarks_test.cpp starts.
 function(touchline_benchmark name source)
   add_executable(${name} ${source})
   target_compile_definitions(${name} PRIVATE TOUCHLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('..', import.meta.url));
 process.env.TOUCHLINE_SOURCE_DIR = root;
 process.env.TOUCHLINE_BINARY_DIR ??= path.join(root, 'build');
-const { RealBrowser, sizes } = await import('../tests/page/real_browser.mjs');
-const { RealFront } = await import('../tests/page/real_front.mjs');
+const { RealBrowser, sizes } = await import('../tests/support/browser/real_browser.mjs');
+const { RealFront } = await import('../tests/support/front/real_front.mjs');
 
 const rounds = 7;
 const line = { offline: false, latency: 150, downloadThroughput: 200000, uploadThroughput: 93750 };

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { freePorts } from '../tests/free_ports.mjs';
+import { freePorts } from '../tests/support/free_ports.mjs';
 
 const password = 'correct horse';
 const clubs = 'Ash Bay Cole Dale Elm Fen Glen Holt Ivy Kirk Lea Moor'.split(' ');

@@ -1,6 +1,6 @@
 # Makes one source of several suites, each in a namespace and a Boost.Test suite of the file's name:
 #
-#   cmake -D OUTPUT=actors_0.cpp -D TESTS="tests/actors/squad_test.cpp;..." -P join_tests.cmake
+#   cmake -D OUTPUT=actors_0.cpp -D TESTS="tests/league/actors/squad_test.cpp;..." -P join_tests.cmake
 #
 # The headers that they include come first, outside of the namespaces.
 cmake_minimum_required(VERSION 3.25)

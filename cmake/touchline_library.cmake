@@ -18,7 +18,7 @@ if(TOUCHLINE_SANITIZE)
   add_link_options(-fsanitize=${TOUCHLINE_SANITIZE})
 endif()
 
-# What libFuzzer goes by. Only the targets in tests/fuzz/ are linked with its main().
+# What libFuzzer goes by. Only the targets in tests/system/fuzz/ are linked with its main().
 if(TOUCHLINE_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)
   add_link_options(-fsanitize=fuzzer-no-link)

@@ -16,7 +16,7 @@ function(touchline_program_of_tests name)
   cmake_parse_arguments(test "" "" "SOURCES;LINKS" ${ARGN})
   # Every program has the same main(): it is compiled once.
   if(NOT TARGET touchline_suite)
-    add_library(touchline_suite OBJECT ${PROJECT_SOURCE_DIR}/tests/suite.cpp)
+    add_library(touchline_suite OBJECT ${PROJECT_SOURCE_DIR}/tests/support/suite.cpp)
     target_link_libraries(touchline_suite PRIVATE touchline_warnings Boost::unit_test_framework)
   endif()
   add_executable(${name} ${test_SOURCES} $<TARGET_OBJECTS:touchline_suite>)
@@ -29,7 +29,7 @@ function(touchline_program_of_tests name)
 endfunction()
 
 # touchline_boost_test(NAME PROGRAM TIMEOUT LABELS ARGUMENT...): a CTest test that runs a Boost.Test program. The program exits with 77
-# if nothing failed but a case was skipped (tests/suite.cpp).
+# if nothing failed but a case was skipped (tests/support/suite.cpp).
 function(touchline_boost_test name program timeout labels)
   add_test(NAME ${name} COMMAND ${program} ${ARGN} --log_level=test_suite --color_output=no)
   touchline_test_properties(${name} "${timeout}" "${labels}")
@@ -37,7 +37,7 @@ function(touchline_boost_test name program timeout labels)
 endfunction()
 
 # touchline_tests_apart(OUT PROGRAM TIMEOUT LABELS NAME...): the cases with the Boost.Test label NAME become the CTest test NAME, so that
-# skipping them does not hide the results of the others (tests/needs.hpp). OUT gets the arguments that leave these cases out.
+# skipping them does not hide the results of the others (tests/support/needs.hpp). OUT gets the arguments that leave these cases out.
 function(touchline_tests_apart out program timeout labels)
   set(names ${ARGN})
   foreach(name IN LISTS names)

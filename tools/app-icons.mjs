@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 process.env.TOUCHLINE_BINARY_DIR ??= path.join(root, 'build');
-const { RealBrowser } = await import('../tests/page/real_browser.mjs');
+const { RealBrowser } = await import('../tests/support/browser/real_browser.mjs');
 
 const drawing = readFileSync(path.join(root, 'web/icon.svg'), 'utf8');
 const colour = /fill="(#\w+)"/u.exec(drawing)[1];

@@ -8,7 +8,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { faults, RegisterWorkload } from '../tests/reads/register_workload.mjs';
+import { faults, RegisterWorkload } from '../tests/runtime/cluster/reads/register_workload.mjs';
 
 const text = { type: 'string' };
 const { values } = parseArgs({ options: { seed: text, rounds: text, consistency: text } });

@@ -2,9 +2,9 @@
 // Arguments, if any, choose the sites: full, empty or bare.
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { pictures, RealBrowser, sizes } from '../tests/page/real_browser.mjs';
-import { everyPage, redrawn } from '../tests/site/every_page.mjs';
-import { sampleSites } from '../tests/site/sample_sites.mjs';
+import { pictures, RealBrowser, sizes } from '../tests/support/browser/real_browser.mjs';
+import { everyPage, redrawn } from '../tests/browser/site/every_page.mjs';
+import { sampleSites } from '../tests/browser/site/sample_sites.mjs';
 
 /** A contact sheet shows each page's top, down to `height`, scaled to `width`. */
 const screens = {

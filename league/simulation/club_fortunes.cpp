@@ -8,7 +8,7 @@ namespace touchline::league {
 
 namespace {
 
-// Fitted to the Premier League from 2010-11 to 2024-25: tests/league/club_fortunes_test.cpp says
+// Fitted to the Premier League from 2010-11 to 2024-25: tests/league/simulation/club_fortunes_test.cpp says
 // how near they come.
 
 /// The worth of a rank falls with its logarithm: the first and the sixth club are further apart

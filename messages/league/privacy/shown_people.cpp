@@ -29,7 +29,7 @@ struct naming_type {
   bool is_person;
 };
 
-/// Whoever adds a message with such a name adds it here: tests/messages/people_test.cpp asks.
+/// Whoever adds a message with such a name adds it here: tests/league/messages/people_test.cpp asks.
 constexpr std::array<naming_type, 10> naming_types{{{"touchline.Player", "name", true},
                                                     {"touchline.PlayerChange", "name", true},
                                                     {"touchline.NamedPlayer", "name", true},

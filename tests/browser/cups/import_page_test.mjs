@@ -1,0 +1,50 @@
+// The page's import box reads a cup.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { password } from '../../support/league/privacy_league.mjs';
+import { RealBrowser } from '../../support/browser/real_browser.mjs';
+import { realCup } from '../../support/league/cup_files.mjs';
+import { startServer } from '../../support/league/town_league.mjs';
+
+const browser = new RealBrowser();
+let front;
+let server;
+
+before(async () => {
+  ({ front, server } = await startServer('cup-import-page'));
+  await browser.start();
+});
+
+after(async () => {
+  await browser.stop();
+  await front.stop();
+});
+
+/** Previews and imports a file as a new league. */
+async function importOnPage(file) {
+  const page = await browser.open();
+  await page.goto(`${front.base}/#/account`);
+  await page.fill('input[name=account]', 'op');
+  await page.fill('input[name=password]', password);
+  await page.keyboard.press('Enter');
+  await page.waitForSelector('a[aria-label^="Account op"]');
+  await page.goto(`${front.base}/#/office/new`);
+  await page.setInputFiles('.drop input[type=file]', file);
+  await page.click('.import-plan button:text-is("Import")');
+  await page.waitForSelector('.import-plan a');
+  return page;
+}
+
+test('a cup is imported with its notes, and the link leads to its bracket', async () => {
+  const page = await importOnPage(realCup('world-cup-2018'));
+  assert.match(await page.textContent('.import-plan .notes'), /Japan above Senegal/);
+  await page.click('.import-plan a');
+  await page.waitForSelector('main :text("Quarter-finals"):visible');
+  assert.equal((await server.must('op', 'GET', '/v1/leagues/world-cup/seasons/2018/cup')).winner, 'france');
+});
+
+test("a cup among a new league's matches becomes that league's cup", async () => {
+  const rows = ['Date,Home,Away,Score,Competition', '2026-09-05,Ash,Bay,1-0,Hill', '2026-09-12,Bay,Cob,3-0,Hill Cup'];
+  await importOnPage({ name: 'Hill 2026-27.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\n')) });
+  assert.equal((await server.must('op', 'GET', '/v1/leagues/hill.101/seasons/2026-27/cup')).winner, 'bay');
+});

@@ -1,0 +1,71 @@
+// The runtime's part of web/ is complete in itself, and says nothing about football.
+import assert from 'node:assert/strict';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+
+const web = fileURLToPath(new URL('../../../web/', import.meta.url));
+
+/** What a file in each of the runtime's folders may refer to. */
+const allowed = {
+  components: ['components', 'vendor'],
+  operator: ['operator', 'components', 'vendor']
+};
+
+const filesIn = folder =>
+  readdirSync(path.join(web, folder), { withFileTypes: true }).flatMap(x =>
+    x.isDirectory() ? filesIn(path.join(folder, x.name)) : [path.join(folder, x.name)]
+  );
+
+const textOf = file => readFileSync(path.join(web, file), 'utf8');
+
+/** The files that a text imports or links to, relative to web/. */
+const referencesOf = (file, text = textOf(file)) => [
+  ...[...text.matchAll(/(?:from|import)[ (]+['"](\.[^'"]+)['"]/gu)].map(x =>
+    path.join(path.dirname(file), x[1])
+  ),
+  ...[...text.matchAll(/['"]\/page\/([^'"]+)['"]/gu)].map(x => x[1])
+];
+
+test('every kind of reference is recognised', () => {
+  const text = `import { a } from './a.js'; import '../b.js'; import('../c/d.js');
+    @import './e.css'; <link href="/page/f.css">`;
+  assert.deepEqual(referencesOf('operator/x.js', text), [
+    'operator/a.js',
+    'b.js',
+    'c/d.js',
+    'operator/e.css',
+    'f.css'
+  ]);
+});
+
+test("the runtime's files refer only to the runtime's files", () => {
+  for (const [folder, others] of Object.entries(allowed))
+    for (const file of filesIn(folder))
+      for (const target of referencesOf(file))
+        assert.ok(others.includes(target.split('/')[0]), `${file} refers to ${target}`);
+});
+
+test('every file that the page refers to exists', () => {
+  const generated = ['shell.html', 'version.txt', 'packed/'];
+  for (const file of filesIn('.').filter(x => !x.startsWith('vendor/')))
+    for (const target of referencesOf(file).filter(x => !generated.includes(x)))
+      assert.ok(existsSync(path.join(web, target)), `${file} refers to the missing ${target}`);
+});
+
+test("the operator's page uses every file of the runtime", () => {
+  const reached = new Set(['operator/index.html']);
+  for (const file of reached)
+    if (!file.startsWith('vendor/')) for (const target of referencesOf(file)) reached.add(target);
+  const unused = Object.keys(allowed)
+    .flatMap(filesIn)
+    .filter(x => !reached.has(x));
+  assert.deepEqual(unused, []);
+});
+
+test("the runtime's files have no football words", () => {
+  const football = /football|league|pyramid|season|\bteams?\b|\bclubs?\b|fixture|referee|scorer/iu;
+  for (const file of Object.keys(allowed).flatMap(filesIn))
+    assert.equal(football.exec(textOf(file))?.[0], undefined, file);
+});

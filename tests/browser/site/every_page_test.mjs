@@ -1,0 +1,86 @@
+// Every page is accessible and readable: on a small phone, with enlarged text, and in German.
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import { after, before, test } from 'node:test';
+import { pictures, RealBrowser, sizes, violationsOf } from '../../support/browser/real_browser.mjs';
+import { everyPage, redrawn } from './every_page.mjs';
+import { layoutFaults, setTextSize, smallPhone } from '../../support/browser/layout_faults.mjs';
+import { sampleSites } from './sample_sites.mjs';
+
+const faultsShown = 3;
+const allRules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
+const browser = new RealBrowser();
+
+before(() => browser.start());
+after(() => browser.stop());
+
+/** The bottom menu is unpinned first, because axe takes a button that it half covers for a small one. */
+async function violations(page) {
+  await page.evaluate(() => document.querySelector('.bottom')?.style.setProperty('position', 'static'));
+  return violationsOf(page, allRules);
+}
+
+/** The page's faults at each size. It starts and ends on a small phone with normal text. */
+async function faultsOf(page, name, withAxe) {
+  const faults = [];
+  const note = async (size, found) => {
+    if (found.length === 0) return;
+    faults.push(`${name}, ${size} (${found.length}): ${found.slice(0, faultsShown).join('; ')}`);
+    await page.screenshot({ path: path.join(pictures, `${name}-${size}.png`), fullPage: true });
+  };
+  const check = async size => {
+    await redrawn(page);
+    await note(size, await page.evaluate(layoutFaults));
+  };
+  await note('phone', [...(await page.evaluate(layoutFaults)), ...(withAxe ? await violations(page) : [])]);
+  await setTextSize(page, '200%');
+  await check('large-text');
+  await setTextSize(page, '');
+  if (withAxe) return faults;
+  await page.setViewportSize(sizes.desktop);
+  await check('desktop');
+  await page.setViewportSize(smallPhone);
+  return faults;
+}
+
+/** `runs` has a browser's locale for each visit of the site, and whether axe checks that visit. */
+async function checkSite(t, kind, fewestPages, runs) {
+  const site = await sampleSites[kind](stop => t.after(stop));
+  const faults = [];
+  for (const [locale, withAxe] of Object.entries(runs)) {
+    let count = 0;
+    for await (const { page, name } of everyPage(browser, site, { locale, viewport: smallPhone })) {
+      assert.equal(await page.getAttribute('html', 'lang').then(x => x.slice(0, 2)), locale.slice(0, 2));
+      faults.push(...(await faultsOf(page, `${kind}-${locale}-${name}`, withAxe)));
+      ++count;
+    }
+    assert.ok(count >= fewestPages, `only ${count} pages were found`);
+  }
+  faults.push(...browser.watched.complaints.splice(0));
+  assert.ok(faults.length === 0, faults.join('\n'));
+}
+
+test('the pages of a full league', t => checkSite(t, 'full', 60, { 'en-GB': true, de: false }));
+
+test('the pages of an empty league', t => checkSite(t, 'empty', 55, { de: true }));
+
+test('the pages of a server without a league', t => checkSite(t, 'bare', 12, { 'en-GB': true }));
+
+test('text that cannot be read is recognised', async () => {
+  const page = await browser.open({ viewport: smallPhone });
+  const long = 'white-space: nowrap; width: 40px';
+  for (const [html, fault] of [
+    ['<p style="width: 400px">Wide</p>', /too wide/u],
+    [`<p style="${long}; overflow: hidden">Northgate Rovers</p>`, /cut off/u],
+    ['<p style="height: 5px; overflow: hidden">Northgate Rovers</p>', /cut off/u],
+    [`<p style="${long}; border: 1px solid">Northgate Rovers</p>`, /sticks out/u],
+    [`<div style="display: flex"><p style="${long}">Northgate Rovers</p><p>12</p></div>`, /overlaps/u],
+    ['<p style="width: 40px; overflow-wrap: anywhere">Northgate</p>', /broken/u],
+    ['<main><p>12</p><p class="button" style="margin-top: -34px; padding-left: 50px">Save</p></main>', /overlaps/u],
+    ['<nav class="bottom"><a>Table</a><br><a>Fixtures</a></nav>', /two rows/u],
+    [`<p style="${long}; overflow: auto">Northgate Rovers</p>`, /^$/u]
+  ]) {
+    await page.setContent(html);
+    assert.match((await page.evaluate(layoutFaults)).join(), fault, html);
+  }
+});

@@ -1,0 +1,111 @@
+// An import that would exceed a limit is refused, like its preview, before it changes anything.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { startServer } from '../../support/league/town_league.mjs';
+import { Importer } from './import_commands.mjs';
+import { postImport, recordsOf } from '../../support/league/import_requests.mjs';
+
+let front;
+let server;
+
+before(async () => ({ front, server } = await startServer('import-limits')));
+after(() => front.stop());
+
+const range = count => [...Array(count).keys()];
+
+/** Names that the import does not take for spellings of each other. */
+const teamName = i => [...(i * 7919 + 100003).toString(26)].map(x => 'bcdfghjklmnpqrstvwxzaeiouy'[parseInt(x, 26)]).join('a') + 'ton';
+
+/** One match for each pair of neighbours. */
+const pairs = (first, teams, date, more = '') => range(teams / 2).map(i => `${date},${teamName(first + 2 * i)},${teamName(first + 2 * i + 1)}${more}`);
+const csv = (rows, headings = 'date,home,away') => [headings, ...rows].join('\n');
+const into = key => [['name', 'Vale League 2026/27'], ['into', key]];
+
+async function accepted(query, body) {
+  const reply = await postImport(server, query, body);
+  assert.equal(reply.status, 200, reply.body.detail);
+}
+
+async function assertRefused(query, body, message) {
+  const records = await recordsOf(server);
+  for (const more of [[['preview', 'true']], []]) {
+    const reply = await postImport(server, [...query, ...more], body);
+    assert.match(reply.body.detail ?? 'accepted', message);
+    assert.equal(reply.status, 422);
+  }
+  assert.equal(await recordsOf(server), records);
+}
+
+test('teams that are registered in the division count', async () => {
+  await accepted(into('vale.1'), csv(pairs(0, 60, '2026-09-05')));
+  await assertRefused(
+    [['name', 'Vale League 2027/28'], ['into', 'vale.1']],
+    csv(pairs(60, 6, '2027-09-04')),
+    /at most 64 teams\. .* has 60, and this would add 6\. Move or remove/
+  );
+  await assertRefused(into('vale.1'), csv(pairs(60, 6, '2026-09-12')), /at most 64 teams in a season\. This one has 60, and this would add 6\./);
+  await accepted(into('vale.1'), csv(pairs(60, 4, '2026-09-12')));
+});
+
+const manySeasons = csv(
+  range(4).flatMap(i => pairs(20 * i, 20, `${2020 + i}-09-05`, `,${2020 + i}-${21 + i}`)),
+  'date,home,away,season'
+);
+
+test('the seasons of one file count together', async () => {
+  await assertRefused([['name', 'Hill League'], ['into', 'hill.1']], manySeasons, /2023.24 cannot be imported.* has 60, and this would add 20/);
+});
+
+test('the command refuses the same, and creates no league', context => {
+  const desk = new Importer(context);
+  const file = desk.file('hill.csv', manySeasons);
+  for (const words of [['import', file, '--preview'], ['import', file], ['replay', file]])
+    assert.match(desk.refusal(...words, '--name', 'Hill League', '--into', 'hill.1'), /has 60, and this would add 20/);
+});
+
+test('divisions, whether described or imported', async () => {
+  const divisions = range(1198).map(i => ({ name: `Division ${i + 1}` }));
+  await server.must('op', 'PATCH', '/v1/pyramids/fa', { settings: { name: 'The FA' }, divisions });
+  await accepted(into('fa.1199'), csv(pairs(0, 2, '2026-09-05')));
+  const two = csv([...pairs(2, 2, '2026-09-05', ',East'), ...pairs(4, 2, '2026-09-05', ',West')], 'date,home,away,division');
+  await assertRefused(
+    [['file', '2026-27.csv'], ['into', 'East=fa.1200'], ['into', 'West=fa.1201']],
+    two,
+    /at most 1200 divisions\. This one has 1199, and this would add 2\. Put/
+  );
+  await accepted(into('fa.7'), csv(pairs(6, 2, '2026-09-05')));
+  await accepted(into('fa.1200'), csv(pairs(8, 2, '2026-09-05')));
+});
+
+test('alternative names', async () => {
+  await accepted(into('moor.1'), csv(['2026-09-05,Ash,Bay']));
+  await server.must('op', 'POST', '/v1/leagues/moor.1/teams/ash/aliases', { add: range(32).map(teamName) });
+  await assertRefused(
+    [...into('moor.1'), ['team', 'Oak=Ash']],
+    csv(['2026-09-12,Bay,Oak', '2026-09-12,Elm,Fir']),
+    /at most 32 alternative names\. Ash have 32, and this would add 1\./
+  );
+});
+
+test('points adjustments', async () => {
+  const cell = team => range(13).map(i => `1 given on 2026-09-06: reason ${team}.${i}`).join(' | ');
+  await assertRefused(
+    into('dale.1'),
+    csv(
+      pairs(0, 20, '2026-09-05').map((x, i) => `${x},1-0,${cell(2 * i)},${cell(2 * i + 1)}`),
+      'date,home,away,score,home_adjustment,away_adjustment'
+    ),
+    /at most 256 points adjustments in a season\. This one has 0, and this would add 260\./
+  );
+});
+
+test('a fixture list that is too large for one command', async () => {
+  const name = i => `${teamName(i)} ${'Wanderers '.repeat(5)}United`;
+  const rows = range(64).flatMap(i =>
+    range(63).map(j => {
+      const date = new Date(Date.UTC(2026, 7, 1 + ((i + 5 * j) % 300))).toISOString().slice(0, 10);
+      return `${date},${name(i)},${name((i + j + 1) % 64)},${teamName(i)} ${'Спортивная '.repeat(8)}`;
+    })
+  );
+  await assertRefused(into('glen.1'), csv(rows, 'date,home,away,ground'), /At most 1048576 bytes .* need \d{7}\. Split/);
+});

@@ -1,0 +1,146 @@
+// Which names visitors see: none of children, of hidden people under any key, or of erased players.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { after, before, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { password, Server } from '../../support/league/privacy_league.mjs';
+import { becomes, season } from '../../support/league/club_league.mjs';
+import { RealCluster } from '../../support/cluster/real_cluster.mjs';
+import { RealFront } from '../../support/front/real_front.mjs';
+import { IdentityLeague } from './identity_league.mjs';
+
+const cluster = new RealCluster({ name: 'shown-names', front: 'public-reads = true\nevents { heartbeat = 200ms }' });
+let server;
+before(async () => {
+  await cluster.start(1);
+  await cluster.account('op', 'operator', password);
+  await cluster.actAs('op', password);
+  server = new Server(cluster.base(1));
+  await server.signIn('op');
+});
+after(() => cluster.stop());
+
+const teamPath = (x, team) => `/v1/leagues/${x.first}/teams/${team}`;
+
+/** Adds a player, whose key is TEAM.3 if they are the first. */
+const enter = (x, team, name, shirt_number = 9) =>
+  x.op('POST', `/v1/leagues/${x.divisionOf(team)}/teams/${team}/players`, { player: { name, shirt_number } });
+
+function score(x, competition, number, team, ...names) {
+  const goals = names.map(player => ({ team, player }));
+  return x.op('POST', x.path(competition, '/results'), { number, score: { home: 5, away: 5 }, goals });
+}
+
+const setSite = (x, body) => x.op('PATCH', `/v1/leagues/${x.first}/site`, body);
+
+/** Waits until an address shows just these of the surnames Adult, Child and Hidden. */
+const shows = (target, expected, who) =>
+  becomes(async () => {
+    const { status, text } = await server.ask(who, 'GET', target);
+    return status === 200 ? ['Adult', 'Child', 'Hidden'].filter(x => text.includes(x)) : status;
+  }, expected);
+
+test('no route, page, event or export names a child until the league opts in', async () => {
+  const x = await new IdentityLeague(server, 'mixed').create(['', 'U12']);
+  await setSite(x, { people: 'FULL_NAMES' });
+  await enter(x, 'ash', 'Al Adult');
+  await enter(x, 'fir', 'Cy Child');
+  await enter(x, 'oak', 'Di Child', 10);
+  await x.setRules(x.second, { line_ups: true });
+  await x.op('POST', x.path(x.second, '/line-ups'), { number: 1, team: 'fir', players: [{ name: 'Cy Child' }] });
+  await score(x, x.first, 1, 'ash', 'Al Adult');
+  await score(x, x.second, 1, 'fir', 'Cy Child');
+  const { transfer } = await x.transfer('oak.3', 'oak', 'pine');
+  const ofSeason = ['/stats', '/goals', '/line-ups'].map(rest => x.path(x.second, rest));
+  const transfers = ['', `/${transfer}`].map(rest => `/v1/leagues/${x.first}/transfers${rest}`);
+  const withChildren = [...ofSeason, ...transfers, teamPath(x, 'fir'), teamPath(x, 'oak')];
+  const official = await x.official('birch');
+  for (const target of withChildren) {
+    await shows(target, ['Child'], official);
+    await shows(target, []);
+  }
+  for (const target of [x.path(x.first, '/stats'), teamPath(x, 'ash')]) await shows(target, ['Adult']);
+  const pages = ['/match/1', '/team/fir', '/scorers'].map(rest => `/league/${x.second}/${season}${rest}`);
+  for (const page of pages) await shows(page, []);
+  const exported = () => cluster.run('', 'export', '--public', '-');
+  for (const text of [await server.readEvents(), await exported()])
+    assert.deepEqual([text.includes('Al Adult'), text.includes('Child')], [true, false]);
+
+  await setSite(x, { youth_names: true });
+  for (const target of withChildren) await shows(target, ['Child']);
+  assert.match(await exported(), /Cy Child/);
+  const { entries } = await x.op('GET', `/v1/pyramids/mixed/seasons/${season}/history?kinds=SITE`);
+  await x.op(entries[0].undo.method, entries[0].undo.path, JSON.parse(entries[0].undo.body));
+  await shows(teamPath(x, 'fir'), []);
+});
+
+test('an age limit makes a youth competition, and its teams stay unnamed in an open cup', async () => {
+  const x = await new IdentityLeague(server, 'limits').create(['U21', 'Over 35']);
+  await enter(x, 'fir', 'Cy Child');
+  await x.addCup(['ash', 'birch', 'fir', 'oak'], { format: { rules: { format: 'TWO_LEGS' } } });
+  await x.draw(['ash fir', 'birch oak']);
+  const goals = [
+    { team: 'ash', player: 'Al Adult' },
+    { team: 'ash', player: 'Cy Child', own_goal: true },
+    { team: 'fir', player: 'Cy Child' }
+  ];
+  await x.op('POST', x.path(x.cup, '/results'), { number: 1, score: { home: 2, away: 1 }, goals });
+  await shows(x.path(x.cup, '/goals'), ['Adult', 'Child']);
+  await x.setRules(x.second, { age_limits: { under: 18 } });
+  await shows(x.path(x.cup, '/goals'), ['Adult']);
+  await shows(teamPath(x, 'fir'), []);
+  await x.setRules(x.second, { age_limits: { under: 19 } });
+  await shows(teamPath(x, 'fir'), ['Child']);
+});
+
+test('a hidden person is hidden under the key and spelling that they are merged with', async () => {
+  const x = await new IdentityLeague(server, 'hide').create();
+  await enter(x, 'ash', 'Jo Hidden');
+  await enter(x, 'fir', 'Joanna Hidden');
+  await score(x, x.second, 1, 'fir', 'Joanna Hidden');
+  await x.op('POST', `/v1/leagues/${x.first}/hidden-people`, { name: 'Jo Hidden', team: 'ash' });
+  const targets = [teamPath(x, 'fir'), x.path(x.second, '/goals')];
+  for (const target of targets) await shows(target, ['Hidden']);
+  await x.merge('ash.3', 'fir.3');
+  for (const target of targets) await shows(target, []);
+  await x.identities('splits', { ids: ['fir.3'] });
+  await shows(targets[1], ['Hidden']);
+});
+
+test("erased players' goals stay public, and come last among the top scorers", async () => {
+  const x = await new IdentityLeague(server, 'gone').create();
+  const removed = 'Removed player';
+  await score(x, x.first, 1, 'ash', removed, removed, 'Al Adult');
+  await x.op('POST', `/v1/leagues/${x.first}/hidden-people`, { name: removed, player: 'ash.2' });
+  await setSite(x, { people: 'SHORT_NAMES' });
+  const scorers = async () => (await server.must(undefined, 'GET', x.path(x.first, '/stats'))).top_scorers;
+  await becomes(async () => (await scorers()).map(y => `${y.player} ${y.goals}`), ['Al A. 1', `${removed} 2`]);
+  const { squad } = await server.must(undefined, 'GET', teamPath(x, 'ash'));
+  assert.deepEqual(squad.map(y => y.player), ['ash.1']);
+});
+
+test('a league that chose full names in 0.2.0 keeps them until it changes the setting', async t => {
+  const front = new RealFront('chosen-names');
+  t.after(() => front.stop());
+  const archive = fileURLToPath(new URL('../../data/stored/2c41290-office.tar.xz', import.meta.url));
+  execFileSync('tar', ['-xJf', archive, '-C', front.folder, '--strip-components=1']);
+  const config = path.join(front.folder, 'front.conf');
+  writeFileSync(config, 'front {\npublic-reads = true\n}\n');
+  await front.start('--config', config);
+  const old = new Server(front.base);
+  await old.signIn('op');
+  const namesOf = x => async () =>
+    (await old.must(undefined, 'GET', `/v1/leagues/${x.key}.9/teams/cubs`).catch(() => ({}))).squad?.length;
+  const [chosen, silent] = ['u12', 'u14'].map(key => new IdentityLeague(old, key));
+  for (const x of [chosen, silent]) {
+    await x.addDivision(`${x.key}.9`, ['cubs colts 09-01']);
+    await x.setRules(`${x.key}.9`, { age_limits: { under: 12 } });
+  }
+  await becomes(namesOf(silent), 0);
+  await becomes(namesOf(chosen), 2);
+  assert.equal((await chosen.op('GET', '/v1/leagues/u12.9/site')).youth_names, true);
+  await chosen.op('PATCH', '/v1/leagues/u12.9/site', { youth_names: false });
+  await becomes(namesOf(chosen), 0);
+});

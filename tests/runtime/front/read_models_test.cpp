@@ -1,0 +1,180 @@
+// What the gateway's read models read from the store, and how they recover.
+#define BOOST_TEST_DYN_LINK
+#include <boost/test/unit_test.hpp>
+
+#include "nodes/access/remote_store.hpp"
+#include "nodes/cluster/admin/query_answer.hpp"
+#include "nodes/cluster/cluster.pb.h"
+#include "tests/support/front/served_node.hpp"
+
+#include <atomic>
+
+using namespace touchline;
+using namespace touchline::testing;
+using nlohmann::json;
+
+namespace {
+
+/// A real node, whose store is read through a channel that counts and can fail.
+class observed_access final : public nodes::league_access, nodes::read_channel {
+public:
+  explicit observed_access(nodes::league_access& node) : node_{node} {}
+
+  /// Queries, and the entries of the lists that they return.
+  std::atomic<std::size_t> reads = 0;
+  /// Queries that name the league "broken" fail.
+  std::atomic<bool> is_broken = false;
+  /// The log has lost every entry that is asked for.
+  std::atomic<bool> loses_entries = false;
+
+  tl::expected<nodes::StoreReply, refusal> ask(uint32_t partition,
+                                               const nodes::StoreQuery& query) override {
+    if (is_broken && query.last_position().address().find("/broken") != std::string::npos)
+      return tl::unexpected{refusal{UNAVAILABLE, "The store is out of reach."}};
+    auto reply = nodes::answer_query(node_.store(), query, partition, routes().partitions());
+    reads += 1 + static_cast<std::size_t>(reply.list().entries_size());
+    return reply;
+  }
+
+  tl::expected<cluster::TailBatch, refusal> tail(const cluster::TailQuery& query) override {
+    auto batch = node_.tail(query);
+    if (batch && loses_entries && !batch->record().empty()) {
+      node_.settle(settle_ms);
+      batch->clear_record();
+      batch->set_lost_entries(1);
+    }
+    return batch;
+  }
+
+  const storage::store& store() const noexcept override { return store_; }
+  caf::actor_system& system() noexcept override { return node_.system(); }
+  const actors::router& routes() const noexcept override { return node_.routes(); }
+  std::optional<uint32_t> partition_without_leader() const override { return std::nullopt; }
+  tl::expected<std::unique_ptr<nodes::credential_signer>, refusal> signer(
+    actors::client& client) override {
+    return node_.signer(client);
+  }
+  void stop_waiting_when(std::function<bool()>) override {}
+  std::optional<refusal> failure() const override { return node_.failure(); }
+  bool settle(int64_t timeout_ms) override { return node_.settle(timeout_ms); }
+  void passivate_all() override { node_.passivate_all(); }
+  answer drop_dead_letter(const std::string& id) override { return node_.drop_dead_letter(id); }
+  std::string summary() const override { return node_.summary(); }
+
+  static constexpr int64_t settle_ms = 60'000;
+
+private:
+  nodes::league_access& node_;
+  nodes::remote_store store_{*this, node_.routes().partitions()};
+};
+
+front::front_configuration open_gateway() {
+  constexpr uint32_t unlimited = 100'000;
+  front::front_configuration config;
+  config.public_reads = true;
+  config.rate.per_second = config.rate.burst = unlimited;
+  config.server.listen.port = 0;
+  return config;
+}
+
+/// Two gateways of one node. Writes go to the first, and reads to the observed one.
+struct two_gateways {
+  void settle() { BOOST_TEST_REQUIRE(access.settle(observed_access::settle_ms)); }
+
+  void start_observed() {
+    settle();
+    observed
+      = std::move(front::front::start(access, node.league().key().value(), open_gateway()).value());
+  }
+
+  void post(const std::string& target, const json& body) {
+    const auto reply = node.ask("POST", target, {bearer(token)}, body.dump());
+    BOOST_TEST_REQUIRE(reply.status / 100 == 2, reply.body);
+  }
+
+  void add_league(const std::string& key) {
+    post("/v1/leagues/" + key + "/seasons/2022-23/fixtures",
+         {{"league_name", "District " + key},
+          {"teams", {{{"team", "ash"}, {"name", "Ash"}}, {{"team", "bay"}, {"name", "Bay"}}}},
+          {"start", "2022-08-01"},
+          {"end", "2023-05-31"}});
+    post("/v1/accounts", {{"account", key + "/sam"}, {"name", "Sam"}, {"role", "VIEWER"}});
+  }
+
+  http_reply get(const std::string& target) const {
+    return http_client{observed->port()}.ask("GET", target, {bearer(token)}, {});
+  }
+
+  bool shows(const std::string& target, const std::string& text) const {
+    const auto reply = get(target);
+    BOOST_TEST(reply.status == 200, target << ": " << reply.body);
+    return reply.body.find(text) != std::string::npos;
+  }
+
+  /// The reads for a new league and for the first look at each list afterwards.
+  std::size_t reads_after_adding(const std::string& key) {
+    settle();
+    BOOST_TEST(shows("/v1/search", "District"));
+    BOOST_TEST(shows("/v1/accounts?global=true", "op"));
+    const std::size_t before = access.reads;
+    add_league(key);
+    settle();
+    for (const auto* list : {"/v1/leagues", "/v1/search?q=ash", "/v1/accounts", "/sitemap.xml"})
+      BOOST_TEST(shows(list, key));
+    BOOST_TEST(shows("/v1/leagues?pyramid=" + key, key));
+    BOOST_TEST(shows("/v1/first-account", "false"));
+    BOOST_TEST(shows("/v1/pyramids/" + key + "/home", "Ash"));
+    return access.reads - before;
+  }
+
+  served_node node{open_gateway()};
+  std::string token = node.make_account("op", OPERATOR);
+  observed_access access{node.league()};
+  std::unique_ptr<front::front> observed;
+};
+
+} // namespace
+
+BOOST_FIXTURE_TEST_CASE(reading_does_not_grow_with_the_number_of_leagues, two_gateways) {
+  constexpr int many = 80;
+  add_league("zz");
+  start_observed();
+  const auto with_one = reads_after_adding("aa-first");
+  for (int i = 0; i < many; ++i)
+    add_league("d" + std::to_string(i));
+  const auto with_many = reads_after_adding("aa-second");
+  BOOST_TEST(with_one > 0u);
+  // A refresh in the background can repeat a read, but one read for each league cannot hide.
+  BOOST_TEST(with_many < with_one + many / 2);
+  const std::size_t before = access.reads;
+  for (const auto* list : {"/v1/leagues", "/v1/search?q=bay", "/v1/accounts", "/sitemap.xml"})
+    BOOST_TEST(shows(list, "aa-first"));
+  BOOST_TEST(access.reads == before);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_league_is_served_before_the_others_have_been_read, two_gateways) {
+  for (const auto* key : {"ash", "bay", "broken", "cove"})
+    add_league(key);
+  access.is_broken = true;
+  start_observed();
+  BOOST_TEST(shows("/v1/leagues?pyramid=cove", "District cove"));
+  BOOST_TEST(shows("/v1/accounts?pyramid=cove", "cove/sam"));
+  BOOST_TEST(shows("/v1/leagues?limit=1", "District ash"));
+  // No list leaves out what it could not read.
+  for (const auto* list : {"/v1/leagues", "/v1/search", "/v1/accounts"})
+    BOOST_TEST(get(list).status == 503, list);
+  access.is_broken = false;
+  for (const auto* list : {"/v1/leagues", "/v1/search", "/v1/accounts"})
+    BOOST_TEST(shows(list, "broken"));
+}
+
+BOOST_FIXTURE_TEST_CASE(the_models_are_built_again_after_a_gap_in_the_log, two_gateways) {
+  add_league("ash");
+  start_observed();
+  BOOST_TEST(shows("/v1/leagues", "District ash"));
+  access.loses_entries = true;
+  add_league("bay");
+  for (const auto* list : {"/v1/leagues", "/v1/search", "/v1/accounts"})
+    for (const auto* key : {"ash", "bay"})
+      BOOST_TEST(shows(list, key), list << " lacks " << key);
+}
