@@ -116,11 +116,20 @@ function(touchline_tests program)
   endforeach()
 endfunction()
 
-# touchline_node_test(NAME FILE NEEDS ... LABELS ...): one CTest test that is driven with Node.js. FILE is below tests, and
-# what it needs, below the build folder or absolute, is fetched by setup/node-tests: without that it is skipped, and says so.
+# touchline_node_test(NAME FILE [NEEDS ...] [LABELS ...]): a CTest test that runs FILE, from the current folder, with Node.js. NEEDS are
+# paths, absolute or below the build folder, that setup/node-tests installs. If one is missing, the test is skipped and says so.
 function(touchline_node_test name file)
   cmake_parse_arguments(test "" "" "NEEDS;LABELS" ${ARGN})
+  file(RELATIVE_PATH file ${PROJECT_SOURCE_DIR}/tests ${CMAKE_CURRENT_SOURCE_DIR}/${file})
   add_test(NAME ${name} COMMAND ${PROJECT_SOURCE_DIR}/tests/run_node_test ${file} ${test_NEEDS})
   touchline_test_properties(${name} 600 "${test_LABELS}")
   set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT "TOUCHLINE_BINARY_DIR=${CMAKE_BINARY_DIR}")
+endfunction()
+
+# touchline_browser_test(NAME FILE [NEEDS ...] [LABELS ...]): a Node.js test that opens Chromium.
+function(touchline_browser_test name file)
+  cmake_parse_arguments(test "" "" "NEEDS;LABELS" ${ARGN})
+  touchline_node_test(${name} ${file}
+    NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell ${test_NEEDS}
+    LABELS page ${test_LABELS})
 endfunction()

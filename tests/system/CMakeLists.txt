@@ -1,3 +1,12 @@
-# Many features and faults together, on real processes.
-touchline_node_test(ledger_test system/ledger_test.mjs LABELS cluster)
-touchline_busy_tests(ledger_test)
+# The product as a whole: real clusters, packages, documents and scripts.
+add_subdirectory(api)
+add_subdirectory(bench)
+add_subdirectory(cluster)
+add_subdirectory(documents)
+add_subdirectory(front)
+add_subdirectory(fuzz)
+add_subdirectory(layers)
+add_subdirectory(library)
+add_subdirectory(packaging)
+add_subdirectory(setup)
+add_subdirectory(upgrade)

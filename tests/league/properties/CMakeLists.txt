@@ -16,6 +16,8 @@ touchline_properties(league_property_test 20 30
 touchline_properties(team_property_test 1000 100 SOURCES team_property_test.cpp LINKS touchline_installed_league)
 touchline_properties(sponsor_property_test 1000 100 SOURCES sponsor_property_test.cpp LINKS touchline_installed_league)
 touchline_properties(pyramid_property_test 500 100 SOURCES pyramid_property_test.cpp LINKS touchline_installed_league)
-touchline_properties(season_property_test 300 60 SOURCES season_model.cpp season_property_test.cpp LINKS touchline_installed_league)
+touchline_properties(season_property_test 300 60
+  SOURCES ${PROJECT_SOURCE_DIR}/tests/support/league/season_model.cpp season_property_test.cpp
+  LINKS touchline_installed_league)
 touchline_properties(cup_property_test 300 100 SOURCES cup_property_test.cpp LINKS touchline_installed_league)
 touchline_joined(league_property_test season_property_test)

@@ -2,4 +2,5 @@
 touchline_tests(scheduling_tests
   TESTS calendar_proposal_test mended_list_test rearrangement_test schedule_draft_test
   LINKS touchline_installed_league)
-touchline_node_test(schedule_routes_test scheduling/schedule_routes_test.mjs)
+
+touchline_node_test(schedule_routes_test schedule_routes_test.mjs)

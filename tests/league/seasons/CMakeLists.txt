@@ -2,6 +2,3 @@
 touchline_tests(rollover_tests
   TESTS divisions_test large_league_test random_leagues_test rollover_node_test rollover_test team_move_test
   LINKS touchline_installed_league touchline_http_client)
-touchline_node_test(thousand_divisions_test rollover/thousand_divisions_test.mjs
-  NEEDS page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell
-  LABELS page)

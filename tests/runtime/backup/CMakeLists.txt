@@ -1,3 +1,11 @@
+# Backups and restores, in folders and in buckets.
+touchline_tests(backup_tests
+  TESTS backup_test bucket_test cluster_backup_test league_rebuild_test
+  LINKS touchline_real_cluster touchline_installed_league
+  NEEDS touchline
+  LABELS cluster
+  TIMEOUT 600)
+
 # Where backups and data are kept: buckets that fail, permissions and owners, and the files of released versions.
 touchline_tests(backup_storage_tests
   TESTS bank_backup_test bucket_faults_test deleted_entities_test private_data_test small_backups_test stored_backups_test
@@ -7,4 +15,5 @@ touchline_tests(backup_storage_tests
   NEEDS bank touchline
   LABELS cluster
   TIMEOUT 600)
-touchline_node_test(backup_clock_test backup/backup_clock_test.mjs LABELS cluster)
+
+touchline_node_test(backup_clock_test backup_clock_test.mjs LABELS cluster)

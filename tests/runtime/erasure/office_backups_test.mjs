@@ -153,7 +153,7 @@ test('a purge of a bucket that refuses deletions says so, and can be repeated', 
   fs.mkdirSync(at('bucket'));
   const fail = (/** @type {object[]} */ faults) => fs.writeFileSync(at('bucket/faults'), JSON.stringify(faults));
   fail([]);
-  started.push(spawn('/usr/bin/python3', [inTests('backup/faulty_bucket.py'), at('bucket')], { stdio: 'ignore' }));
+  started.push(spawn('/usr/bin/python3', [inTests('runtime/backup/faulty_bucket.py'), at('bucket')], { stdio: 'ignore' }));
   const port = () => fs.existsSync(at('bucket/port')) && fs.readFileSync(at('bucket/port'), 'utf8');
   await eventually(port, 'the bucket');
   Object.assign(env, {

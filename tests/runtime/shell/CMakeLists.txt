@@ -7,7 +7,7 @@ touchline_tests(shell_tests
 touchline_tests(shell_program_tests
   PREFIX shell_
   TESTS failure_test script_test terminal_test
-  SOURCES pseudo_terminal.cpp
+  SOURCES ${PROJECT_SOURCE_DIR}/tests/support/pseudo_terminal.cpp
   LINKS touchline_installed_league touchline_real_cluster
   NEEDS touchline
   LABELS cluster

@@ -11,5 +11,4 @@ endforeach()
 touchline_test(catch_up_test SOURCES catch_up_test.cpp LINKS touchline_installed_league)
 
 # The test kit, with an application of its own.
-touchline_catalogue(kit_messages kit.proto)
 touchline_test(kit_test SOURCES kit_test.cpp LINKS kit_messages touchline_testing)

@@ -1,4 +1,4 @@
-# The storage room's suites. crash_writer is a helper that the crash suite kills.
+# The storage engine. crash_writer is a helper that the crash suite kills.
 add_executable(storage_crash_writer crash_writer.cpp)
 set_target_properties(storage_crash_writer PROPERTIES
   RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
@@ -22,15 +22,12 @@ touchline_test(storage_test
   APART storage_full_disk_test storage_btrfs_test storage_xfs_test)
 touchline_joined(storage_test)
 
-touchline_test(storage_archive_test SOURCES archive_test.cpp LINKS touchline_storage)
+touchline_tests(storage_file_tests
+  PREFIX storage_
+  TESTS archive_test compaction_test crash_test damage_test delayed_reader_test
+  APART compaction_full_disk_test
+  LINKS touchline_storage
+  NEEDS storage_crash_writer)
 
-touchline_test(storage_delayed_reader_test SOURCES delayed_reader_test.cpp LINKS touchline_storage)
-
-touchline_test(storage_damage_test SOURCES damage_test.cpp LINKS touchline_storage)
-
+# Replaces pwrite(), so it needs a program of its own.
 touchline_test(storage_lost_meta_page_test SOURCES lost_meta_page_test.cpp LINKS touchline_storage)
-
-touchline_test(storage_crash_test SOURCES crash_test.cpp LINKS touchline_storage)
-add_dependencies(storage_crash_test storage_crash_writer)
-
-touchline_test(storage_compaction_test SOURCES compaction_test.cpp LINKS touchline_storage APART compaction_full_disk_test)

@@ -70,7 +70,7 @@ const metricOf = word =>
     .replaceAll('_', '-');
 
 /** ctest knows a test of tests/system/api/client_test.mjs as api_client_test. */
-const isTest = word => files.includes(`tests/${word.replace('_', '/')}.mjs`);
+const isTest = word => files.includes(`tests/system/${word.replace('_', '/')}.mjs`);
 
 const isKnown = word =>
   names.has(word) ||

@@ -1,6 +1,6 @@
 # What the alerts that page somebody do with series that mean trouble, and with those that do not: "promtool test rules FILE".
 rule_files:
-  - ../../config/prometheus-alerts.yml
+  - ../../../config/prometheus-alerts.yml
 
 evaluation_interval: 15s
 

@@ -1,6 +1,6 @@
 # What is installed, and the Debian package of it, used as on another machine.
 foreach(suite install manual package server_files setup upgrade)
-  touchline_node_test(packaging_${suite}_test packaging/${suite}_test.mjs LABELS packaging)
+  touchline_node_test(packaging_${suite}_test ${suite}_test.mjs LABELS packaging)
 endforeach()
 
 add_test(NAME packaging_bare_root_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bare_root_test ${CMAKE_BINARY_DIR})

@@ -19,7 +19,7 @@ const isForElsewhere = ({ section, text }) =>
   // Building, and other ways to install: install_test and bare_root_test.
   ['Install without the package', 'Run in a container'].includes(section) ||
   text.startsWith('tools/package') ||
-  // A cluster that is described by hand, and a league without a cluster: tests/cluster and tests/nodes.
+  // A cluster that is described by hand, and a league without a cluster: tests/system/cluster and tests/league/commands.
   /cluster\.conf|node1\.example|^touchline .*--data-dir/.test(text);
 
 const skip = whyNoContainer();
@@ -235,7 +235,7 @@ step('the cluster is inspected, and a leader moved', async () => {
   type('cluster', 'Change the nodes', /transfer/);
 });
 
-// Only the lines: tests/cluster makes the conflict itself.
+// Only the lines: tests/system/cluster makes the conflict itself.
 step('the nodes are compared, and one is run by hand', async () => {
   await hasThreeCopies();
   server.run(`sudo systemctl stop touchline ${otherServices}`);

@@ -1,3 +1,4 @@
 # A clock that is wrong, and is corrected.
 touchline_tests(clock_tests TESTS doubted_decisions_test node_clock_test LINKS touchline_installed_league)
-touchline_node_test(wrong_clock_test clock/wrong_clock_test.mjs LABELS cluster)
+
+touchline_node_test(wrong_clock_test wrong_clock_test.mjs LABELS cluster)

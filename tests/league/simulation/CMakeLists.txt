@@ -1,0 +1,13 @@
+# The models of simulated matches, squads and clubs.
+touchline_tests(league_model_tests
+  PREFIX league_
+  TESTS club_fortunes_test counter_draw_test generator_test match_model_test squad_life_test
+  LINKS touchline_league
+  LABELS league)
+
+# Simulated leagues on a node, and their audit.
+touchline_tests(simulated_league_tests
+  TESTS audit_test minute_book_test pyramid_configuration_test pyramid_model_test simulated_pyramid_test
+  LINKS touchline_installed_league touchline_real_cluster
+  NEEDS touchline
+  TIMEOUT 600)

@@ -1,0 +1,4 @@
+# Which layer may use which.
+touchline_test(layers_test SOURCES layers_test.cpp)
+
+include(links_alone.cmake)
