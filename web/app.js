@@ -6,12 +6,21 @@ import { offerLanguages } from './components/language.js';
 import { divisionName, leagueName } from './shared/division_heading.js';
 import { Layout } from './layout/layout.js';
 import { currentScope } from './layout/scope.js';
-import { prepareForOffline } from './shared/lazy.js';
+import { prepareForOffline, setLoaders } from './shared/lazy.js';
 import { isSignedInPage } from './app/pages.js';
 import './shared/phrase_rules.js';
 import { followLinks, mayLeave, settle } from './shared/route.js';
 import { notePage } from './shared/start.js';
 import { translations } from './texts/translations.js';
+
+setLoaders({
+  offline: () => import('./offline/start.js'),
+  comingMatches: () => import('./officials/offline/coming_matches.js'),
+  admin: () => import('./app/admin/pages.js'),
+  office: () => import('./app/office.js'),
+  translations: { de: () => import('./texts/german/parts.js') },
+  pageTexts: () => import('./texts/english_pages.js')
+});
 
 const root = document.createElement('div');
 root.id = 'app';

@@ -8,9 +8,9 @@ import { pyramidOf, refreshLeagueList } from '../shared/league_data.js';
 import { me } from '../signed_in/catalogue.js';
 import { to } from '../shared/route.js';
 import { saveFile } from '../signed_in/save_file.js';
-import { texts as settingsTexts } from '../settings/texts/settings.js';
+import { texts as importTexts } from './texts/imports.js';
 
-const texts = settingsTexts.data;
+const texts = importTexts.leagueFile;
 
 /** Has no timeout, because a large league takes minutes. Throws an Error with a sentence. */
 export async function transfer(path, options, read) {

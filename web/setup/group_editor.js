@@ -90,7 +90,7 @@ function groupFields({ kind, teams, edits, change }, group, i) {
     }),
     kind === 'ground' &&
       pitchesField(`ground-${i}-pitches`, group.pitches, x => set({ pitches: x })),
-    action(setupTexts.remove(title), () => change(withoutGroup(edits, group)), 'small')
+    action(sharedTexts.remove(title), () => change(withoutGroup(edits, group)), 'small')
   );
 }
 

@@ -8,9 +8,27 @@ import { loadStyle, withStyles } from '../components/load_style.js';
 import { loadPhrases } from '../components/phrases.js';
 import { heading } from '../components/pieces.js';
 
+/**
+ * @typedef {object} Loaders The code that is built on this module and is also loaded by it.
+ * @property {() => Promise<typeof import('../offline/start.js')>} offline
+ * @property {() => Promise<unknown>} comingMatches
+ * @property {() => Promise<typeof import('../app/admin/pages.js')>} admin
+ * @property {() => Promise<typeof import('../app/office.js')>} office
+ * @property {Record<string, () => Promise<{parts: object}>>} translations Of the signed-in pages, by language.
+ * @property {() => Promise<unknown>} pageTexts
+ */
+
+/** @type {Loaders} */
+let loaders;
+
+/** @param {Loaders} all app.js provides them, so that imports never form a circle. */
+export function setLoaders(all) {
+  loaders = all;
+}
+
 /** The texts of signed-in pages. They must be there before the pages' modules are imported. */
 export const loadSignedInTexts = () =>
-  Promise.all([loadParts({ de: () => import('../texts/german/parts.js') }), loadPhrases()]);
+  Promise.all([loadParts(loaders.translations), loadPhrases()]);
 
 /** A visitor's first view has the connection to itself for this long. */
 const firstViewMs = 3000;
@@ -21,7 +39,7 @@ let offline;
 
 function loadOffline() {
   if (offline) return offline;
-  offline = import('../offline/start.js').catch(() => (offline = undefined));
+  offline = loaders.offline().catch(() => (offline = undefined));
   setSavedReads(offline.then(x => x?.savedReads));
   return offline;
 }
@@ -34,7 +52,7 @@ export function prepareForOffline() {
 }
 
 export const loadComingMatches = () =>
-  loadSignedInTexts().then(() => import('../officials/offline/coming_matches.js')).catch(() => {});
+  loadSignedInTexts().then(loaders.comingMatches).catch(() => {});
 
 /** An import fails without a connection, or after an upgrade has replaced the server's files. */
 const retryLater = asked =>
@@ -59,7 +77,7 @@ export const loadingPage = () =>
 const loadPage = load =>
   withStyles(() => {
     loadStyle('/page/pages.css');
-    return Promise.all([load(), import('../texts/english_pages.js')]).then(([x]) => x);
+    return Promise.all([load(), loaders.pageTexts()]).then(([x]) => x);
   });
 
 /**
@@ -100,7 +118,7 @@ let adminStyle;
 export const adminPart = (name, isPart) =>
   later(() => {
     adminStyle ??= loadStyle('/page/signed_in/matches.css');
-    const pages = loadSignedInTexts().then(() => import('../app/admin/pages.js'));
+    const pages = loadSignedInTexts().then(loaders.admin);
     return Promise.all([pages, adminStyle]).then(([x]) => x[name]);
   }, isPart);
 
@@ -120,7 +138,7 @@ export function loadOffice() {
       read('/openapi.json');
       read('/v1/accounts/' + encodeURIComponent(holder().account));
     }
-    const code = loadSignedInTexts().then(() => import('../app/office.js'));
+    const code = loadSignedInTexts().then(loaders.office);
     loadPage(() => Promise.all([code, loadStyle('/page/signed_in/office.css')])).then(
       ([found]) => {
         office = found;

@@ -1,5 +1,5 @@
 // The key of a new league. The list of leagues only suggests one; the server decides who gets it.
-import { texts } from '../setup/texts/setup.js';
+import { texts } from './texts/shared.js';
 import { entriesOf, pyramidOf, readFirstLeagues, readLeagueList } from '../shared/league_data.js';
 import { leagueOf, me, pyramidOfAccount } from './catalogue.js';
 import { ask, send } from './outbox.js';
@@ -49,7 +49,7 @@ export async function reserveKey(key, { attempt, names }) {
     method: 'POST',
     path: path + 'reservation',
     body: { attempt, names },
-    label: texts.title
+    label: texts.newLeague
   });
   // A deleted league keeps its key, so that it can be restored.
   if (outcome.body.phrase?.code === 'league.deleted')

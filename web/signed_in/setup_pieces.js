@@ -6,8 +6,7 @@ import { heading, icon, linkButton } from '../components/pieces.js';
 import { note } from './audience.js';
 import { texts as officeTexts } from './texts/office.js';
 import { toLeague } from '../shared/route.js';
-import { texts } from '../setup/texts/setup.js';
-import { texts as teamTexts } from '../teams/texts/teams.js';
+import { texts } from './texts/shared.js';
 import { Warnings } from './warnings.js';
 
 loadStyle('/page/signed_in/setup.css');
@@ -96,7 +95,7 @@ export function teamChooser({ name, of, teams, chosen, change, fewest = 0 }) {
 }
 
 export const findDatesLink = where =>
-  linkButton(teamTexts.findDates, toLeague(where, 'schedule', 'rearrange'), 'main');
+  linkButton(texts.findDates, toLeague(where, 'schedule', 'rearrange'), 'main');
 
 /** The season's clashes, and the way to resolve them. Many are folded, to keep the page in sight. */
 export function clashesWithRemedy(where, clashes) {
@@ -104,9 +103,9 @@ export function clashesWithRemedy(where, clashes) {
   const list = el(Warnings, { clashes });
   return div(
     { class: 'card stack season-clashes' },
-    p({ class: 'summary-line', role: 'status' }, teamTexts.clashes(clashes.length)),
+    p({ class: 'summary-line', role: 'status' }, texts.fixturesClash(clashes.length)),
     buttonRow(findDatesLink(where)),
-    clashes.length > mostClashesShown ? details({}, summary({}, teamTexts.showClashes), list) : list
+    clashes.length > mostClashesShown ? details({}, summary({}, texts.showClashes), list) : list
   );
 }
 

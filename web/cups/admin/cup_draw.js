@@ -12,6 +12,7 @@ import { Displaced } from '../../fixtures/displaced.js';
 import { Form } from '../../signed_in/forms.js';
 import { Preview } from '../../fixtures/preview.js';
 import { texts } from './texts/cups.js';
+import { texts as matchTexts } from '../../fixtures/texts/matches.js';
 import { texts as shared } from '../../signed_in/texts/shared.js';
 import { Warnings } from '../../signed_in/warnings.js';
 
@@ -82,7 +83,7 @@ export class DrawForm extends Component {
         submit: moves ? words.confirmAndMove(moves) : words.confirm
       },
       drawn.byes.length > 0 && p({ class: 'quiet' }, words.byes(drawn.byes.map(sideName).sort())),
-      displaced.isSearching && p({ class: 'quiet', role: 'status' }, texts.displaced.searching),
+      displaced.isSearching && p({ class: 'quiet', role: 'status' }, matchTexts.displaced.searching),
       displaced.view(season),
       !displaced.isSearching &&
         !moves &&

@@ -155,5 +155,24 @@ export const texts = translated('imports', {
       skip: 'Leave out'
     },
     meetings: { 1: 'Once', 2: 'Twice', 3: 'Three times', 4: 'Four times' }
+  },
+  leagueFile: {
+    contents:
+      'The file holds the whole league: every season, team, player and account, and its history. You can load it into another Touchline server under New league.',
+    keepPrivate: 'It contains personal data and password hashes, so keep it private.',
+    download: 'Download league data',
+    downloading: 'Downloading…',
+    downloaded: name => `Downloaded ${name}.`,
+    interrupted: 'The connection was interrupted. Try again.',
+    loadTitle: 'Move a league to this server',
+    loadHelp: 'Choose the file that you downloaded under Settings on the old server.',
+    file: 'League data file',
+    replace: 'Replace a league that has the same key',
+    confirmReplace:
+      'If this server has a league with the same key, all of its present data will be permanently replaced. Download it first if you may need it. Continue?',
+    load: 'Load league',
+    loading: 'Loading… This can take a few minutes.',
+    loaded: 'The league has been loaded. Its users can sign in with their existing passwords.',
+    open: 'Open league'
   }
 });

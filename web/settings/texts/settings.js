@@ -27,26 +27,6 @@ export const texts = translated('settings', {
     delete: ['Delete league', 'Permanently delete the league after 30 days']
   },
 
-  data: {
-    contents:
-      'The file holds the whole league: every season, team, player and account, and its history. You can load it into another Touchline server under New league.',
-    keepPrivate: 'It contains personal data and password hashes, so keep it private.',
-    download: 'Download league data',
-    downloading: 'Downloading…',
-    downloaded: name => `Downloaded ${name}.`,
-    interrupted: 'The connection was interrupted. Try again.',
-    loadTitle: 'Move a league to this server',
-    loadHelp: 'Choose the file that you downloaded under Settings on the old server.',
-    file: 'League data file',
-    replace: 'Replace a league that has the same key',
-    confirmReplace:
-      'If this server has a league with the same key, all of its present data will be permanently replaced. Download it first if you may need it. Continue?',
-    load: 'Load league',
-    loading: 'Loading… This can take a few minutes.',
-    loaded: 'The league has been loaded. Its users can sign in with their existing passwords.',
-    open: 'Open league'
-  },
-
   deletion: {
     whatGoes: name =>
       `Deleting ${name} permanently removes all of its divisions, cups, seasons, teams, players and accounts.`,

@@ -37,9 +37,6 @@ export const texts = translated('setup', {
   ownLeagueHelp:
     'You can add divisions to it. To create a separate league, ask the person who runs this server.',
   addDivision: 'Add a division',
-  remove: name => `Remove ${name}`,
-  addTeam: 'Add a team…',
-  addTeamTo: name => `Add a team to ${name}`,
 
   paste: {
     label: 'Divisions and teams',

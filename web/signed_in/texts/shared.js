@@ -15,5 +15,12 @@ export const texts = translated('shared', {
   findDivision: 'Find a division',
   foundDivisions: (shown, all) => `Showing ${shown} of ${all} divisions. Search by name or age group to see others.`,
   /** "Ash, Bay and Elm". */
-  listed
+  listed,
+  remove: name => `Remove ${name}`,
+  addTeam: 'Add a team…',
+  addTeamTo: name => `Add a team to ${name}`,
+  fixturesClash: count => `The fixtures have ${many(count, 'clash', 'clashes')}.`,
+  showClashes: 'Show the clashes',
+  findDates: 'Find new dates',
+  newLeague: 'New league'
 });

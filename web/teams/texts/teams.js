@@ -12,9 +12,6 @@ export const texts = translated('teams', {
   editLabel: name => `Edit ${name}`,
   saved: name => `${name} saved.`,
   removed: name => `${name} removed.`,
-  clashes: count => `The fixtures have ${many(count, 'clash', 'clashes')}.`,
-  showClashes: 'Show the clashes',
-  findDates: 'Find new dates',
 
   teamName: 'Team name',
   renamed: (before, after) => `${before} is now ${after}. Earlier seasons keep the old name.`,

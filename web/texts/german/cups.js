@@ -151,15 +151,6 @@ export const cups = {
     fillings: { turns: 'Reihum eine Mannschaft pro Gruppe', groups: 'Eine Gruppe nach der anderen' }
   },
 
-  displaced: {
-    label: 'Neue Termine für Ligaspiele',
-    searching: 'Der Spielplan der Liga wird geprüft …',
-    title: count => `${many(count, 'Ligaspiel wird', 'Ligaspiele werden')} dafür verlegt`,
-    problems: 'Nicht alles ließ sich ansetzen',
-    moved: count => `${leagueMatches(count)} verlegt.`,
-    notMoved: why => `Die Ligaspiele wurden nicht verlegt. ${why}`
-  },
-
   cancelDraw: {
     open: 'Auslosung aufheben',
     help: 'Die Spiele der Runde werden entfernt, und Sie können sie neu auslosen. Dafür verlegte Ligaspiele behalten ihre neuen Termine.',

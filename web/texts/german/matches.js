@@ -1,7 +1,8 @@
 // German texts of This week, Fixtures and a match's actions.
 import { scoreText } from '../../shared/words.js';
-import { clashes, matches as matchCount, matchesWill } from './grammar.js';
+import { clashes, many, matches as matchCount, matchesWill } from './grammar.js';
 
+const leagueMatches = count => many(count, 'Ligaspiel', 'Ligaspiele');
 const counted = count => (count === 1 ? 'Spiel' : matchCount(count));
 
 /** @typedef {typeof import('../../fixtures/texts/matches.js').texts} English */
@@ -261,5 +262,14 @@ export const matches = {
     files: { 'table.csv': 'Tabelle', 'fixtures.csv': 'Spielplan', 'results.csv': 'Ergebnisse' },
     notDownloaded:
       'Die Datei konnte nicht heruntergeladen werden. Prüfen Sie Ihre Verbindung und versuchen Sie es erneut.'
-  }
+  },
+  displaced: {
+    label: 'Neue Termine für Ligaspiele',
+    searching: 'Der Spielplan der Liga wird geprüft …',
+    title: count => `${many(count, 'Ligaspiel wird', 'Ligaspiele werden')} dafür verlegt`,
+    problems: 'Nicht alles ließ sich ansetzen',
+    moved: count => `${leagueMatches(count)} verlegt.`,
+    notMoved: why => `Die Ligaspiele wurden nicht verlegt. ${why}`
+  },
+  createCup: 'Pokal anlegen'
 };

@@ -29,26 +29,6 @@ export const settings = {
     delete: ['Liga löschen', 'Die Liga nach 30 Tagen endgültig löschen']
   },
 
-  data: {
-    contents:
-      'Die Datei enthält die ganze Liga: alle Saisons, Mannschaften, Spieler und Konten sowie den Verlauf. Auf einem anderen Touchline-Server können Sie sie unter „Neue Liga“ laden.',
-    keepPrivate: 'Sie enthält personenbezogene Daten und Passwort-Hashes. Bewahren Sie sie vertraulich auf.',
-    download: 'Ligadaten herunterladen',
-    downloading: 'Wird heruntergeladen …',
-    downloaded: name => `${name} wurde heruntergeladen.`,
-    interrupted: 'Die Verbindung wurde unterbrochen. Versuchen Sie es noch einmal.',
-    loadTitle: 'Liga auf diesen Server umziehen',
-    loadHelp: 'Wählen Sie die Datei, die Sie auf dem alten Server in den Einstellungen heruntergeladen haben.',
-    file: 'Datei mit den Ligadaten',
-    replace: 'Liga mit demselben Schlüssel ersetzen',
-    confirmReplace:
-      'Wenn es auf diesem Server eine Liga mit demselben Schlüssel gibt, werden alle ihre Daten endgültig ersetzt. Laden Sie sie zuerst herunter, falls Sie sie noch brauchen. Fortfahren?',
-    load: 'Liga laden',
-    loading: 'Wird geladen … Das kann einige Minuten dauern.',
-    loaded: 'Die Liga wurde geladen. Alle können sich mit ihren bisherigen Passwörtern anmelden.',
-    open: 'Liga öffnen'
-  },
-
   deletion: {
     whatGoes: name =>
       `Wenn Sie ${name} löschen, werden alle Staffeln, Pokale, Saisons, Mannschaften, Spieler und Konten endgültig entfernt.`,

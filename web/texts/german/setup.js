@@ -39,9 +39,6 @@ export const setup = {
   ownLeagueHelp:
     'Sie können dieser Liga Staffeln hinzufügen. Für eine eigenständige Liga wenden Sie sich an den Betreiber dieses Servers.',
   addDivision: 'Staffel hinzufügen',
-  remove: name => `${name} entfernen`,
-  addTeam: 'Mannschaft hinzufügen …',
-  addTeamTo: name => `Mannschaft zu ${name} hinzufügen`,
 
   paste: {
     label: 'Staffeln und Mannschaften',

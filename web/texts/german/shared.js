@@ -17,5 +17,12 @@ export const shared = {
     `${shown} von ${all} Staffeln werden angezeigt. Weitere finden Sie über den Namen oder die Altersklasse.`,
   cancel: 'Abbrechen',
   failed: 'Das Speichern ist fehlgeschlagen. Versuchen Sie es erneut.',
-  listed
+  listed,
+  remove: name => `${name} entfernen`,
+  addTeam: 'Mannschaft hinzufügen …',
+  addTeamTo: name => `Mannschaft zu ${name} hinzufügen`,
+  fixturesClash: count => `Der Spielplan hat ${clashes(count)}.`,
+  showClashes: 'Terminkonflikte anzeigen',
+  findDates: 'Neue Termine finden',
+  newLeague: 'Neue Liga'
 };

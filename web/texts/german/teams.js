@@ -1,5 +1,5 @@
 // German texts of Teams and clubs.
-import { clashes, listed, many } from './grammar.js';
+import { listed, many } from './grammar.js';
 
 /** @typedef {typeof import('../../teams/texts/teams.js').texts} English */
 
@@ -14,9 +14,6 @@ export const teams = {
   editLabel: name => `${name} bearbeiten`,
   saved: name => `${name} gespeichert.`,
   removed: name => `${name} entfernt.`,
-  clashes: count => `Der Spielplan hat ${clashes(count)}.`,
-  showClashes: 'Terminkonflikte anzeigen',
-  findDates: 'Neue Termine finden',
 
   teamName: 'Name der Mannschaft',
   renamed: (before, after) =>

@@ -141,15 +141,6 @@ export const texts = translated('cups', {
     fillings: { turns: 'One team for each group in turn', groups: 'One group at a time' }
   },
 
-  displaced: {
-    label: 'New dates for league matches',
-    searching: 'Checking the league’s fixtures…',
-    title: count => `${leagueMatches(count)} will move to make room`,
-    problems: 'Not everything could be arranged',
-    moved: count => `${leagueMatches(count)} moved.`,
-    notMoved: why => `The league matches were not moved. ${why}`
-  },
-
   cancelDraw: {
     open: 'Cancel the draw',
     help: 'The round’s matches are removed, and you can draw it again. League matches that moved for it keep their new dates.',
