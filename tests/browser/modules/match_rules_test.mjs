@@ -7,7 +7,7 @@ const textOf = path => readFileSync(new URL(path, import.meta.url), 'utf8');
 
 // Node would read a .js file as CommonJS.
 const page = await import(
-  'data:text/javascript,' + encodeURIComponent(textOf('../../../web/match_rules.js'))
+  'data:text/javascript,' + encodeURIComponent(textOf('../../../web/shared/match_rules.js'))
 );
 const { rules, matches, scores } = JSON.parse(textOf('../../data/match_rules.json'));
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 // Node would read a .js file as CommonJS.
-const source = readFileSync(new URL('../../../web/admin/referee_plan.js', import.meta.url), 'utf8');
+const source = readFileSync(new URL('../../../web/referees/referee_plan.js', import.meta.url), 'utf8');
 const { findingsOf, suggestReferees } = await import('data:text/javascript,' + encodeURIComponent(source));
 
 /** Matches whose keys begin with the same letter overlap. */

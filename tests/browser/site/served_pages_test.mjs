@@ -159,7 +159,7 @@ test('addresses that lead nowhere are 404, and every page of the app is not', as
     assert.equal((await get(path)).status, 404, path);
   assert.match(await textOf('/tabel'), /<title>Page not found/u);
   assert.match((await get('/v1/nope')).headers.get('content-type'), /json/u);
-  const source = readFileSync(new URL('../../../web/pages.js', import.meta.url), 'utf8');
+  const source = readFileSync(new URL('../../../web/app/pages.js', import.meta.url), 'utf8');
   const lists = source.matchAll(/const (?:admin|officials|shared)Pages = \[(.*?)\];/gsu);
   const names = [...lists].flatMap(x => [...x[1].matchAll(/'([\w-]+)'/gu)].map(y => y[1]));
   assert.ok(names.includes('weekend') && names.includes('referee'));
