@@ -318,9 +318,10 @@ void real_cluster::require_caught_up(const std::vector<uint32_t>& nodes, const c
     return std::ranges::all_of(
       now.partitions, [&](auto& x) { return is_whole(x, nodes, replicas, index, commits); });
   };
-  if (eventually(is_healthy))
+  if (eventually(is_healthy, shape_.recovery_timeout))
     return;
-  BOOST_TEST_MESSAGE(ask({"nodes"}).out << ask({"partitions"}).out
+  // Only the JSON shows which replicas are voters, and which are installing a snapshot.
+  BOOST_TEST_MESSAGE(ask({"nodes"}).out << ask({"partitions"}).out << partitions_now() << '\n'
                                         << last_words(*this, shape_.nodes));
   BOOST_FAIL("the cluster does not become healthy");
 }

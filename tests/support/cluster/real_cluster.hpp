@@ -6,6 +6,7 @@
 #include "tests/support/eventually.hpp"
 #include "tests/support/process.hpp"
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -37,6 +38,8 @@ struct cluster_shape {
   std::function<void(uint32_t)> in_child = {};
   /// What every command and client shows itself with.
   nodes::tls_files client = {};
+  /// How long to wait for the cluster to become healthy.
+  std::chrono::seconds recovery_timeout = test_patience;
 };
 
 /// Nodes 1 to N of a configuration in a folder of its own. They end with the test, however it ends.

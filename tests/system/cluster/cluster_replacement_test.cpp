@@ -95,6 +95,9 @@ BOOST_AUTO_TEST_CASE(members_are_replaced_one_after_another_under_full_load) {
   // What is copied grows with every second.
   cluster_shape shape;
   shape.partitions = 2;
+  // The last rounds copy hundreds of megabytes. On a slow disk the log moves on meanwhile, and the
+  // copy has to be repeated.
+  shape.recovery_timeout = std::chrono::minutes{5};
   real_cluster cluster{shape};
   cluster.start_all();
   recording_client writer{cluster, "probe"};
