@@ -3,13 +3,17 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "actors/runtime/entities/tenant_loader.hpp"
+#include "actors/runtime/subscriptions/subscription_list.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "nodes/records/message_fields.hpp"
+#include "storage/write_batch.hpp"
 #include "tests/support/actors/small_pyramid.hpp"
 #include "tests/support/actors/test_node.hpp"
 
 #include <google/protobuf/text_format.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -18,14 +22,12 @@ using namespace touchline::testing;
 
 namespace {
 
-/// Messages up to this number must have an example here. Later ones are covered by the tests of
-/// their own context, and by the case that sends every message with nothing but its address.
-constexpr uint32_t last_listed_number = 149;
-
 /// A command or a read, written down as Protobuf's text.
 struct example {
   std::string message;
   std::string text;
+  /// Returns further fields, whose values depend on what the node has stored.
+  std::string (*stored_fields)(test_node&) = nullptr;
 };
 
 std::shared_ptr<google::protobuf::Message> make(const example& x) {
@@ -52,6 +54,169 @@ const std::string small_picture = "\\211PNG\\r\\n\\032\\n\\000\\000\\000\\rIHDR"
 
 const std::string cup_text = "league: 'it.101' season: '2022-23' ";
 const std::string below_text = "league: 'nl.2' season: '2022-23' ";
+
+const std::string sunday_text = "pyramid: 'sun' season: '2026-27' ";
+const std::string premier_text = "league: 'sun.1' season: '2026-27' ";
+const std::string feed_text = "feed: 'tenant/sun' ";
+
+/// A season in which the teams meet once.
+example short_season(const std::string& league, const std::vector<std::string>& teams) {
+  auto text = "league: '" + league
+              + "' season: '2026-27' league_name: 'Sunday' start: '2026-09-06' end: '2027-04-25' "
+                "rules { meetings: 1 tie_breaks: FAIR_PLAY } ";
+  for (const auto& team : teams)
+    text += "teams { team: '" + team + "' name: '" + team + "' } ";
+  return {"fixturelist.generate", text};
+}
+
+std::string removal_of_last_match(test_node& node) {
+  FixtureListGet get;
+  get.set_league("sun.1");
+  get.set_season("2026-27");
+  const auto list = node.read<FixtureList>(get);
+  BOOST_TEST_REQUIRE(!list.fixtures().empty());
+  auto match = *std::ranges::max_element(list.fixtures(), {}, &Fixture::number);
+  match.set_state(REMOVED);
+  return "matches { fixture { " + match.ShortDebugString() + " } }";
+}
+
+/// One season of a league that a second league joins, from its set-up to the rollover.
+std::vector<example> league_commands() {
+  const std::string divisions = "divisions { league: 'sun.1' name: 'Premier' tier: 1 } "
+                                "divisions { league: 'sun.2' name: 'One' tier: 2 "
+                                "promotion { league: 'sun.1' up: 1 down: 1 } } ";
+  const std::string one_text = "league: 'sun.2' season: '2026-27' ";
+  const std::string two_text = "league: 'mon' season: '2026-27' ";
+  return {
+    {"pyramid.update",
+     "pyramid: 'sun' settings { name: 'Sunday League' separate_club_teams: true } " + divisions},
+    {"team.create", "league: 'mon' team: 'ivy' name: 'ivy'"},
+    {"team.create", "league: 'sun.1' team: 'ash' name: 'ash' "
+                    "squad { name: 'A' position: 'GK' shirt_number: 1 }"},
+    {"sponsor.create", "league: 'mon' sponsor: 'ink' name: 'Ink' "
+                       "amount_per_season { minor_units: 10 currency: 'GBP' }"},
+    short_season("sun.1", {"ash", "bay", "cob", "dun"}),
+    short_season("sun.2", {"elm", "fig"}),
+    short_season("mon", {"ivy", "oak"}),
+    {"calendar.set", sunday_text + "calendar { start: '2026-09-06' end: '2027-04-25' }"},
+    {"pyramid.update", "pyramid: 'sun' " + divisions
+                         + "divisions { league: 'mon' name: 'Two' tier: 3 "
+                           "promotion { league: 'sun.2' up: 1 down: 1 } }"},
+    {"pyramid.join", "pyramid: 'mon' joined_to: 'sun'"},
+    {"account.create", "account: 'sun/secretary' name: 'Secretary' role: TEAM_OWNER "
+                       "teams: 'ash'"},
+    {"club.create", "pyramid: 'sun' club: 'ash' name: 'Ash' teams: 'ash'"},
+    {"club.update", "pyramid: 'sun' club: 'ash' name: 'Ash FC' add_officials: 'sun/secretary'"},
+    {"club.create", "pyramid: 'sun' club: 'bay' name: 'Bay'"},
+    {"club.remove", "pyramid: 'sun' club: 'bay'"},
+    {"ground.create", "pyramid: 'sun' ground_id: 'park' name: 'Park' teams: 'ash'"},
+    {"ground.update", "pyramid: 'sun' ground_id: 'park' ground { name: 'Old Park' } mask: 'name'"},
+    {"ground.create", "pyramid: 'sun' ground_id: 'marsh' name: 'Marsh'"},
+    {"ground.remove", "pyramid: 'sun' ground_id: 'marsh'"},
+    {"availability.set", "pyramid: 'sun' account: 'sun/ref' unavailable { start: '2026-12-24' }"},
+    {"fixtures.change", premier_text + "matches { number: 1 date: '2027-03-03' }"},
+    {"schedule.change", sunday_text
+                          + "divisions { league: 'sun.1' matches { number: 2 postpone: true } } "
+                            "divisions { league: 'mon' matches { number: 1 postpone: true } }"},
+    {"schedule.undo", sunday_text + "change: 1"},
+    {"team.move", sunday_text + "team: 'dun' to_league: 'sun.2'"},
+    {"cup.create", "league: 'sun.101' season: '2026-27' league_name: 'Cup' start: '2026-09-05' "
+                   "teams { team: 'ash' name: 'ash' } teams { team: 'bay' name: 'bay' } "
+                   "teams { team: 'cob' name: 'cob' } teams { team: 'elm' name: 'elm' } "
+                   "format { rounds { groups { count: 1 advance: 2 } } }"},
+    {"cup.draw", "league: 'sun.101' season: '2026-27' seed: 1"},
+    {"desk.update", premier_text + "rules { cards: true line_ups: true age_limits { under: 12 } }"},
+    {"fixture.add", premier_text + "home: 'ash' away: 'bay' date: '2027-03-10'"},
+    {"season.restore", premier_text, removal_of_last_match},
+    {"season.close", premier_text + "how: WITHOUT_RESULT"},
+    {"result.create", one_text + "number: 1 score { home: 1 }"},
+    {"result.create", one_text + "number: 2 score { home: 1 } date: '2027-03-02'"},
+    {"result.create", one_text + "number: 3 score { home: 1 } date: '2027-03-03'"},
+    {"desk.update", two_text + "rules { cards: true }"},
+    {"result.create", two_text + "number: 1 score { home: 2 away: 1 }"},
+    {"result.report", two_text
+                        + "team: 'ivy' number: 1 score { home: 2 away: 1 } "
+                          "goals { team: 'ivy' player: 'Ivo' } "
+                          "cards { team: 'ivy' name: 'Ivo' kind: YELLOW }"},
+    {"rollover.confirm", sunday_text},
+    {"retention.set", "pyramid: 'sun' months: 12"},
+    {"retention.review", "pyramid: 'sun' months: 12 people { ids: 'ash.1' left_ms: 1000 }"},
+    {"retention.extend", "pyramid: 'sun' person: 'ash.1' months: 6"},
+    {"retention.release", "pyramid: 'sun' accounts: 'sun/leaver'"}};
+}
+
+std::string webhook_version(test_node& node) {
+  SubscriptionGet get;
+  get.set_feed("tenant/sun");
+  get.set_name("hook");
+  return " version: " + std::to_string(node.read<Subscription>(get).webhook().status().version());
+}
+
+/// The field `loader` for the partition of an entity.
+std::string loader_text(const std::string& address) {
+  const auto partitions = test_node::quick_options().partitions;
+  return "loader: '" + actors::loader_key(actors::partition_of(address, partitions), partitions)
+         + "' ";
+}
+
+const std::string loaded_entity = "team-manager/loaded";
+
+/// Creates the entities that `runtime_commands` deletes. A deleted entity forgets its earlier
+/// commands, so these are sent only once.
+std::vector<example> commands_before_deletion() {
+  return {{"account.create", "account: 'sun/leaver' name: 'Leaver' role: VIEWER"},
+          {"club.create", "pyramid: 'gone' name: 'Gone'"}};
+}
+
+/// Subscriptions, deletion, erasure and loading.
+std::vector<example> runtime_commands() {
+  return {
+    {"feed.subscribe", feed_text + "subscription { name: 'pull' owner: 'chief' }"},
+    {"feed.extend", feed_text + "ends { address: 'team-manager/sun' position: 2 }"},
+    {"feed.seek", feed_text + "name: 'pull' position: 1"},
+    {"feed.unsubscribe", feed_text + "name: 'pull'"},
+    {"feed.subscribe", feed_text + "subscription { name: 'hook' owner: 'chief' webhook {} }"},
+    {"webhook.change", feed_text + "name: 'hook' url: 'https://example.org/hook'"},
+    {"webhook.claim", feed_text + "name: 'hook' lease: 'first' lease_ms: 60000", webhook_version},
+    {"webhook.report",
+     feed_text + "name: 'hook' lease: 'first' deliveries { status: 410 error: STATUS }"},
+    {"account.delete", "account: 'sun/leaver'"},
+    {"entity.delete", "kind: 'club-manager' key: 'gone'"},
+    {"tenant.mark", "tenant: 'gone' marker: '0' deleted: true"},
+    {"erasure.order", "erasure { tenant: 'sun' "
+                      "subject { id: 'first' person_ids: 'ash.1' replacement: 'Erased' } }"},
+    {"erasure.advance", "id: 'first' stage: ERASURE_REWRITTEN"},
+    {"tenant.lock", loader_text(loaded_entity) + "tenants: 'loaded' job: 'a' stage: LOAD_CLEARING"},
+    {"tenant.lock", loader_text(loaded_entity) + "tenants: 'loaded' job: 'a' stage: LOAD_WRITING"},
+    {"tenant.lock", "loader: '0' tenants: 'other' job: 'b' stage: LOAD_CLEARING"},
+    {"tenant.lock", "loader: '0' tenants: 'other' job: 'b' stage: LOAD_WRITING"},
+    {"tenant.lock", "loader: '0' tenants: 'other' job: 'b' stage: LOAD_UNLOCKED"},
+    {"pyramid.delete", "pyramid: 'fr' confirm: 'fr' grace_days: 0"},
+    {"deletion.advance", "pyramid: 'fr' completed: GRACE_PERIOD"}};
+}
+
+/// A command that a partition carries out on an entity's stored records. Its id is not recorded, so
+/// the partition recognises a retry by the records.
+struct storage_command {
+  example command;
+  std::string address;
+};
+
+std::vector<storage_command> storage_commands() {
+  Record record;
+  record.set_position(1);
+  record.mutable_cause()->set_message(number_of<TenantLoad>);
+  storage::write_batch batch;
+  batch.append(loaded_entity, 1, record.SerializeAsString());
+  TenantLoad load;
+  load.set_job("a");
+  load.set_batch(batch.encode());
+  const std::string club = "club-manager/sun";
+  return {{{"tenant.load", loader_text(loaded_entity) + load.ShortDebugString()}, loaded_entity},
+          {{"entity.redact", loader_text(club) + "address: '" + club
+                               + "' renames { account: 'sun/secretary' pseudonym: 'sun/former' }"},
+           club}};
+}
 
 /// The commands, each after what it needs.
 std::vector<example> commands() {
@@ -218,6 +383,8 @@ std::vector<example> commands() {
     for (auto& team : tier.teams())
       all.push_back({"team.create", "league: '" + tier.league() + "' " + team.ShortDebugString()});
   all.push_back({"pyramid.create", pyramid.ShortDebugString()});
+  for (const auto& more : {league_commands(), runtime_commands()})
+    all.insert(all.end(), more.begin(), more.end());
   return all;
 }
 
@@ -255,20 +422,33 @@ std::vector<example> reads() {
           {"account.challenge", account_text},
           {"emailindex.get", "digest: '0123'"},
           {"mail.get", "pyramid: 'en'"},
+          {"pyramid.describe", "pyramid: 'sun'"},
+          {"team.carried", "league: 'mon'"},
+          {"youth.get", "league: 'sun.1'"},
+          {"club.list", "pyramid: 'sun'"},
+          {"ground.list", "pyramid: 'sun'"},
+          {"calendar.get", sunday_text},
+          {"availability.get", "pyramid: 'sun' account: 'sun/ref'"},
+          {"availability.list", "pyramid: 'sun'"},
+          {"retention.get", "pyramid: 'sun'"},
+          {"erasure.list", ""},
+          {"tenant.locks", loader_text(loaded_entity)},
+          {"feed.subscription", feed_text + "name: 'hook'"},
+          {"feed.subscriptions", feed_text},
           {"token.check", account_text + "token: '00112233445566778899aabbccddeeff'"}};
 }
 
 /// The same message for the same receiver, but for one field: a text, a number or a part.
 std::shared_ptr<google::protobuf::Message> with_another_content(const example& x) {
   using google::protobuf::FieldDescriptor;
-  static const std::set<std::string> of_the_address{"league",  "season", "account",
-                                                    "pyramid", "team",   "digest"};
+  auto of_the_address = nodes::receiver_fields(*catalogue_data::find(x.message));
+  of_the_address.emplace_back("kind");
   auto result = make(x);
   const auto& type = *result->GetDescriptor();
   const auto& reflection = *result->GetReflection();
   for (int i = 0; i < type.field_count(); ++i) {
     const auto* field = type.field(i);
-    if (field->is_repeated() || of_the_address.contains(field->name()))
+    if (field->is_repeated() || std::ranges::count(of_the_address, field->name()) > 0)
       continue;
     if (field->cpp_type() == FieldDescriptor::CPPTYPE_STRING)
       reflection.SetString(result.get(), field, "another");
@@ -305,7 +485,11 @@ struct played_node {
   std::vector<answer> first;
 
   played_node() {
+    for (const auto& x : commands_before_deletion())
+      BOOST_TEST(send(node, "once/" + x.message, x).ok(), x.message);
     for (size_t i = 0; i < sent.size(); ++i) {
+      if (sent[i].stored_fields != nullptr)
+        sent[i].text += sent[i].stored_fields(node);
       first.push_back(send(node, id_of(sent[i], i), sent[i]));
       BOOST_TEST(first.back().ok(), sent[i].message << ": " << first.back().text);
       BOOST_TEST(node.settle());
@@ -339,8 +523,10 @@ BOOST_AUTO_TEST_CASE(there_is_an_example_of_every_message_that_comes_from_outsid
     with_example.insert(x.message);
   for (auto& x : reads())
     with_example.insert(x.message);
+  for (const auto& x : storage_commands())
+    with_example.insert(x.command.message);
   for (auto& message : catalogue_data::messages())
-    if (message.number <= last_listed_number && message.is_sent_by("outside"))
+    if (message.is_sent_by("outside"))
       BOOST_TEST(with_example.contains(message.name), message.name << " has no example");
 }
 
@@ -363,6 +549,30 @@ BOOST_AUTO_TEST_CASE(every_command_has_one_effect_however_often_it_comes_and_als
   played.send_all_again();
   played.node.restart();
   played.send_all_again();
+}
+
+BOOST_AUTO_TEST_CASE(a_command_on_stored_records_has_one_effect_and_also_after_a_restart) {
+  played_node played;
+  for (const auto& x : storage_commands()) {
+    const auto stored = [&] {
+      std::string text;
+      for (const auto& record : played.node.records(x.address))
+        text += record.DebugString();
+      return text;
+    };
+    const auto stored_after_sending = [&] {
+      const auto reply = send(played.node, id_of(x.command, 0), x.command);
+      BOOST_TEST(reply.ok(), x.command.message << ": " << reply.text);
+      BOOST_TEST(played.node.settle());
+      return stored();
+    };
+    const auto before = stored();
+    const auto after = stored_after_sending();
+    BOOST_TEST(after != before, x.command.message << " had no effect");
+    BOOST_TEST(stored_after_sending() == after);
+    played.node.restart();
+    BOOST_TEST(stored_after_sending() == after);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(every_command_is_refused_when_its_id_was_used_for_another_one) {
@@ -429,6 +639,9 @@ BOOST_AUTO_TEST_CASE(every_message_between_entities_is_handled_once_by_each_of_i
                                       "player { name: 'Nobody' } date: '2022-07-01'"});
   BOOST_TEST(!refused.ok());
   BOOST_TEST(node.settle());
+  BOOST_TEST(send(node, "cards", {"desk.update", season_text + "rules { cards: true }"}).ok());
+  for (const auto& x : storage_commands())
+    BOOST_TEST(send(node, id_of(x.command, 0), x.command).ok());
   BOOST_TEST(send(node, "an action", {"audit.record", "who: 'chief' what: 'drain node 2'"}).ok());
   BOOST_TEST(node.settle());
   std::set<std::string> handled;
@@ -446,8 +659,10 @@ BOOST_AUTO_TEST_CASE(every_message_between_entities_is_handled_once_by_each_of_i
     BOOST_TEST(count == 1, std::get<0>(what) << " handled a message of " << std::get<1>(what) << " "
                                              << count << " times");
   // season.follow is sent only while an upgrade is unfinished; rollover_test covers it.
+  // A deletion leaves a tombstone instead of a record.
+  const std::set<std::string> without_record{"deadline.passed", "season.follow", "account.delete",
+                                             "entity.delete"};
   for (auto& message : catalogue_data::messages())
-    if (message.number <= last_listed_number && message.mode != message_mode::read
-        && message.name != "deadline.passed" && message.name != "season.follow")
+    if (message.mode != message_mode::read && !without_record.contains(message.name))
       BOOST_TEST(handled.contains(message.name), message.name << " was not handled");
 }
