@@ -76,6 +76,7 @@ std::string node_watch::why_leaderless(const seen_cluster& x, uint32_t partition
     if (auto node = consensus::node_of(id);
         node != x.self && std::ranges::find(x.others, node, &seen_node::id) == x.others.end())
       missing.push_back(node);
+  std::ranges::sort(missing);
   if (2 * (servers.size() - missing.size()) <= servers.size())
     return "there is no quorum, because " + enumerate("node", missing)
            + (missing.size() == 1 ? " is" : " are") + " not connected";
