@@ -8,6 +8,8 @@ function(touchline_page output_variable)
   cmake_parse_arguments(page "PACKED" "FUNCTION;INDEX" "FILES" ${ARGN})
   set(folder ${PROJECT_SOURCE_DIR}/web)
   set(scripts ${PROJECT_SOURCE_DIR}/cmake)
+  # Only the type check reads these.
+  list(FILTER page_FILES EXCLUDE REGEX "\\.d\\.m?ts$|^tsconfig\\.json$")
   list(TRANSFORM page_FILES PREPEND ${folder}/ OUTPUT_VARIABLE sources)
   set(esbuild "")
   if(page_PACKED AND TOUCHLINE_ESBUILD)

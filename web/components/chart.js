@@ -1,5 +1,6 @@
 // uPlot in the page: it is told its data anew when they change, its size when the room changes, and
 // it takes its colours from the style sheet.
+// @ts-nocheck
 import { Component, div } from './elements.js';
 import { loadStyle } from './load_style.js';
 

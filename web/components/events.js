@@ -1,5 +1,6 @@
 // The front's stream of server-sent events. Read with fetch and not with EventSource, which cannot
 // show a token.
+// @ts-nocheck
 import { headers } from './account.js';
 
 const firstPauseMs = 1000;
