@@ -26,8 +26,7 @@ const [, , league = '', what = ''] = location.pathname.split('/').map(decodeURIC
 const query = new URLSearchParams(location.search);
 const theme = query.get('theme');
 if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme;
-const isDark = () =>
-  (theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')) === 'dark';
+const isDark = () => (theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')) === 'dark';
 
 const leagueOf = `/v1/leagues/${encodeURIComponent(league)}/`;
 
@@ -37,9 +36,7 @@ function Matches({ where, cup }) {
   if (missing) return missing;
   const team = query.get('team');
   const names = new Map(source.data.teams.map(x => [x.team, x.name]));
-  const own = source.data.fixtures
-    .filter(x => !team || x.home === team || x.away === team)
-    .sort(byDay);
+  const own = source.data.fixtures.filter(x => !team || x.home === team || x.away === team).sort(byDay);
   const coming = own.filter(isScheduled).slice(0, listed);
   const played = own
     .filter(x => x.score)
@@ -47,21 +44,13 @@ function Matches({ where, cup }) {
     .reverse();
   if (!coming.length && !played.length)
     return empty(texts.fixtures.none, cup ? texts.cup.noMatchesHelp : texts.fixtures.noneHelp);
-  const noteOf = x =>
-    [cup && roundOfMatch(cup, x), !x.score && dayOfSeason(x.date)].filter(Boolean).join(' · ');
+  const noteOf = x => [cup && roundOfMatch(cup, x), !x.score && dayOfSeason(x.date)].filter(Boolean).join(' · ');
   const part = (title, list) =>
     list.length > 0 && [
       h2({ key: title }, title),
-      ul(
-        { key: title + 's', class: 'matches' },
-        ...list.map(x => matchLine(where, names, x, noteOf(x)))
-      )
+      ul({ key: title + 's', class: 'matches' }, ...list.map(x => matchLine(where, names, x, noteOf(x))))
     ];
-  return div(
-    { class: 'inset' },
-    part(texts.table.next, coming),
-    part(texts.table.latest, played)
-  );
+  return div({ class: 'inset' }, part(texts.table.next, coming), part(texts.table.latest, played));
 }
 
 function Table({ where }) {
@@ -103,10 +92,7 @@ function Cup({ where }) {
 const titled = (where, name, content) =>
   div(
     { class: 'card flush' },
-    h1(
-      { class: 'embedded-title' },
-      a({ href: toLeague(where, 'table') }, `${withoutSeason(name)} ${where.season}`)
-    ),
+    h1({ class: 'embedded-title' }, a({ href: toLeague(where, 'table') }, `${withoutSeason(name)} ${where.season}`)),
     el(content, { where })
   );
 

@@ -56,14 +56,12 @@ async function fillCache(isSignedIn) {
   if (isSignedIn) await cache.put(signedInMark, new Response());
   const queue = files.filter(([, , isPublic]) => isPublic || isSignedIn).values();
   const work = async () => {
-    for (const [path, hash] of queue)
-      if (!(await cached(path))) await cache.put(path, await download(path, hash));
+    for (const [path, hash] of queue) if (!(await cached(path))) await cache.put(path, await download(path, hash));
   };
   await Promise.all(Array.from({ length: parallelDownloads }, work));
   if (await cached(shell)) return;
   const reply = await fetch(shell);
-  if (!(await reply.clone().text()).includes(version))
-    throw new Error(`${shell} is not part of version ${version}.`);
+  if (!(await reply.clone().text()).includes(version)) throw new Error(`${shell} is not part of version ${version}.`);
   await cache.put(shell, reply);
 }
 

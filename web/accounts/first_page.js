@@ -2,17 +2,10 @@
 import { div, el, input, p } from '../components/elements.js';
 import { isInstalled, postSecret, signIn } from '../components/account.js';
 import { heading } from '../components/pieces.js';
-import {
-  fewestLetters,
-  field,
-  makeFirst,
-  passwordField,
-  SecretForm
-} from '../components/secret_form.js';
+import { fewestLetters, field, makeFirst, passwordField, SecretForm } from '../components/secret_form.js';
 import { texts } from '../signed_in/texts/office.js';
 
-const newPassword = () =>
-  passwordField(texts.first.password, texts.first.passwordHelp(fewestLetters));
+const newPassword = () => passwordField(texts.first.password, texts.first.passwordHelp(fewestLetters));
 
 /** @param {string} submit */
 const wordsOf = (submit, done = texts.form.done) => ({
@@ -23,14 +16,7 @@ const wordsOf = (submit, done = texts.form.done) => ({
 });
 
 const page = (title, properties, ...children) =>
-  div(
-    { class: 'narrow' },
-    heading(title),
-    div(
-      { class: 'card' },
-      el(SecretForm, properties, ...children)
-    )
-  );
+  div({ class: 'narrow' }, heading(title), div({ class: 'card' }, el(SecretForm, properties, ...children)));
 
 /** #/first/CODE, as the start of the program prints it. */
 export const FirstAccountPage = ({ code, entered }) =>

@@ -21,10 +21,7 @@ export const accountPath = account => '/v1/accounts/' + encodeURIComponent(accou
 
 /** The tenants of a League: its own, and those of the leagues that joined it. */
 export const tenantsOf = league => [
-  ...new Set([
-    league.pyramid,
-    ...league.divisions.flatMap(x => [x.league, ...x.former_keys]).map(pyramidOf)
-  ])
+  ...new Set([league.pyramid, ...league.divisions.flatMap(x => [x.league, ...x.former_keys]).map(pyramidOf)])
 ];
 
 /**
@@ -52,9 +49,7 @@ export function clubsOf(season) {
   const alone = teams
     .filter(x => !season.clubs.some(y => y.teams.includes(x.id)))
     .map(x => ({ key: 'team/' + x.id, name: x.name, teams: [x] }));
-  return [...clubs, ...alone]
-    .filter(x => x.teams.length > 0)
-    .sort((x, y) => x.name.localeCompare(y.name));
+  return [...clubs, ...alone].filter(x => x.teams.length > 0).sort((x, y) => x.name.localeCompare(y.name));
 }
 
 /** Whether an account acts for a team of a ClubView, under the key that it has or had. */
@@ -64,9 +59,7 @@ export function actsFor(account, { pyramid, team }) {
     const [from, key] = id.includes('/') ? id.split('/') : [own, id];
     if (from === pyramid) return key === team;
     const carried = read(`/v1/leagues/${encodeURIComponent(from)}/carried-teams`).data?.teams ?? [];
-    return carried.some(
-      x => x.team === key && x.to_team === team && pyramidOf(x.to_league) === pyramid
-    );
+    return carried.some(x => x.team === key && x.to_team === team && pyramidOf(x.to_league) === pyramid);
   });
 }
 

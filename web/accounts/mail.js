@@ -27,8 +27,7 @@ import { send } from '../signed_in/outbox.js';
 import { texts } from '../signed_in/texts/office.js';
 
 /** What somebody typed as a way to reach a person is where the league writes to him, if it can. */
-export const mailIn = contact =>
-  !sendsMail() ? {} : { mail: /^[^@\s]+@[^@\s]+$/u.test(contact) ? contact : '' };
+export const mailIn = contact => (!sendsMail() ? {} : { mail: /^[^@\s]+@[^@\s]+$/u.test(contact) ? contact : '' });
 
 /** A new account gets its emails in the language of the page on which it is created. */
 export const emailLanguage = () => (sendsMail() && language !== 'en' ? { language } : {});
@@ -47,10 +46,7 @@ const languageField = chosen =>
     select(
       { name: 'language' },
       ...languages().map(([tag, name]) =>
-        option(
-          { key: tag, value: storedLanguage(tag), defaultSelected: storedLanguage(tag) === chosen },
-          name
-        )
+        option({ key: tag, value: storedLanguage(tag), defaultSelected: storedLanguage(tag) === chosen }, name)
       )
     )
   );
@@ -100,9 +96,7 @@ export class MailForm extends Component {
     const { elements } = event.currentTarget;
     const own = me();
     // Only changes are sent, because a cluster refuses new fields and kinds during an upgrade.
-    const changed = optionalKinds(own).filter(
-      kind => elements[kind].checked === own.without_mail.includes(kind)
-    );
+    const changed = optionalKinds(own).filter(kind => elements[kind].checked === own.without_mail.includes(kind));
     this.setState({ busy: true, said: '', wrong: '' });
     const outcome = await send({
       method: 'PATCH',
@@ -203,10 +197,7 @@ function failedMail(path, failed) {
         li(
           { key: x.letter, class: 'row' },
           withReason(x),
-          button(
-            { type: 'button', class: 'button small', onClick: () => again(x.letter) },
-            texts.mail.again
-          )
+          button({ type: 'button', class: 'button small', onClick: () => again(x.letter) }, texts.mail.again)
         )
       )
     )

@@ -90,8 +90,7 @@ function competitionPage(where) {
 function OfficePage({ where, office }) {
   if (!office) return loadingPage();
   const code = where.rest[0] ?? '';
-  if (where.area === 'first')
-    return el(office.FirstAccountPage, { code, entered: () => go('#/office/new') });
+  if (where.area === 'first') return el(office.FirstAccountPage, { code, entered: () => go('#/office/new') });
   if (where.area === 'invitation') return el(office.InvitationPage, { code, entered: () => go('/') });
   if (where.area === 'office' && where.page === 'next') {
     queueMicrotask(() => replace(to('league', where.rest[0], where.rest[1], 'rollover')));

@@ -10,8 +10,7 @@ const midweekEvening = { weekday: 3, kick_offs: ['19:30'] };
 const weekendAfternoon = { weekday: 6, kick_offs: ['15:00'] };
 const usualMinutes = 120;
 
-const folded = (title, ...children) =>
-  details({}, summary({}, title), div({ class: 'stack' }, ...children));
+const folded = (title, ...children) => details({}, summary({}, title), div({ class: 'stack' }, ...children));
 
 function divisionDays(calendar, { league, name }, usual, change) {
   const own = calendar.division_days.find(x => x.league === league);
@@ -25,8 +24,7 @@ function divisionDays(calendar, { league, name }, usual, change) {
       value: own,
       change: isOn => set(isOn ? [usual] : null)
     }),
-    own &&
-      matchDays({ name: league, days: own.days, add: texts.addDay, usual, fewest: 1, change: set })
+    own && matchDays({ name: league, days: own.days, add: texts.addDay, usual, fewest: 1, change: set })
   );
 }
 

@@ -35,7 +35,10 @@ export class CalendarPage extends Component {
           save: () => {
             this.setState({ isSaved: false });
             // A large league's other teams and divisions are not known here, and keep their rules.
-            return saveCalendar(where, season.omitted_competitions ? calendar : withKnownTeams(calendar, teams, divisions));
+            return saveCalendar(
+              where,
+              season.omitted_competitions ? calendar : withKnownTeams(calendar, teams, divisions)
+            );
           },
           done: saved => {
             change(saved);
@@ -48,11 +51,7 @@ export class CalendarPage extends Component {
       texts.title,
       confirmation(isSaved && texts.saved),
       clashesWithRemedy(where, season.clashes),
-      p(
-        { class: 'quiet setup-lead' },
-        !season.calendar?.revision && texts.proposed + ' ',
-        texts.help
-      ),
+      p({ class: 'quiet setup-lead' }, !season.calendar?.revision && texts.proposed + ' ', texts.help),
       div({ class: 'card' }, el(Editing, { initial: stored.data, draw }))
     );
   }

@@ -55,8 +55,7 @@ export function matchDay({ name, day, change }) {
       value: times[i],
       change: value => setTimes(replaced(times, i, value))
     });
-  const other = i =>
-    removable(texts.otherKickOff, () => setTimes(without(times, i)), time(i, texts.otherKickOff));
+  const other = i => removable(texts.otherKickOff, () => setTimes(without(times, i)), time(i, texts.otherKickOff));
   return [
     pair(
       selectField({

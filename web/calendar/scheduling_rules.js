@@ -36,10 +36,7 @@ function teamFields(name, title, rule, teams, change) {
       name: `${name}-team-${i}`,
       required: true,
       value: both[i],
-      options: [
-        ['', texts.choose],
-        ...teams.filter(x => x.id !== both[1 - i]).map(x => [x.id, x.name])
-      ],
+      options: [['', texts.choose], ...teams.filter(x => x.id !== both[1 - i]).map(x => [x.id, x.name])],
       change: id => change(replaced(both, i, id))
     })
   );
@@ -72,8 +69,7 @@ export function schedulingRules({ rules, teams, usualDay, change }) {
           fewest: 1,
           change: dates => set({ dates })
         }),
-      rule.kind === 'HOME_DAY' &&
-        matchDay({ name, day: rule.home_day, change: home_day => set({ home_day }) }),
+      rule.kind === 'HOME_DAY' && matchDay({ name, day: rule.home_day, change: home_day => set({ home_day }) }),
       checkField({
         label: texts.preference,
         name: `${name}-preference`,

@@ -13,8 +13,7 @@ export const weekdayOf = date => new Date(date + 'T00:00:00Z').getUTCDay() || su
 const onOrAfter = (date, weekday) => later(date, (weekday - weekdayOf(date) + week) % week);
 
 /** The weekday, from 1, that a league's name mentions; 0 for none. */
-const weekdayIn = (name, weekdays) =>
-  weekdays.findIndex(x => name.toLowerCase().includes(x.toLowerCase())) + 1;
+const weekdayIn = (name, weekdays) => weekdays.findIndex(x => name.toLowerCase().includes(x.toLowerCase())) + 1;
 
 /** "2026-27" for a season that runs into the next year, else "2026". */
 export function seasonOf({ start, end }) {
@@ -55,8 +54,7 @@ function winterBreaks(start, end) {
  */
 export function usualCalendar(name, rounds, entered) {
   const named = weekdayIn(name, weekdayNames()) || weekdayIn(name, weekdayNames('en'));
-  const weekday =
-    entered.days?.[0].weekday ?? (entered.start ? weekdayOf(entered.start) : named || saturday);
+  const weekday = entered.days?.[0].weekday ?? (entered.start ? weekdayOf(entered.start) : named || saturday);
   const start = entered.start || usualStart(weekday);
   const end = entered.end || usualEnd(start, rounds);
   const kickOff = { [saturday]: '15:00', [sunday]: '10:30' }[weekday] ?? '19:30';

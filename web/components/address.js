@@ -11,9 +11,7 @@ const decoded = x => {
 
 /** Old links have everything behind #, and lead where they did. */
 export const place = () =>
-  location.hash.length > 1
-    ? location.hash.replace(/^#\/?/, '/')
-    : location.pathname + location.search;
+  location.hash.length > 1 ? location.hash.replace(/^#\/?/, '/') : location.pathname + location.search;
 
 /** The decoded segments of the current path, and its query. */
 export function currentAddress() {

@@ -51,12 +51,7 @@ export const numberField = field =>
 
 /** @param {Field} field Several lines of text. */
 export const areaField = ({ label: words, change, note, ...rest }) =>
-  labelled(
-    rest.name,
-    words,
-    textarea({ rows: 4, ...rest, onInput: event => change(event.currentTarget.value) }),
-    note
-  );
+  labelled(rest.name, words, textarea({ rows: 4, ...rest, onInput: event => change(event.currentTarget.value) }), note);
 
 /** @param {Field} field `options` is a list of [value, text]. */
 export const selectField = ({ label: words, change, note, options, ...rest }) =>

@@ -42,10 +42,7 @@ export function dataTable({ name, columns, rows, keyOf, rowClass, ...more }) {
     table(
       { class: more.class },
       caption({ class: 'unseen' }, more.caption ?? name),
-      thead(
-        {},
-        tr({}, ...columns.map(x => th({ scope: 'col', class: x.class, title: x.help }, x.title)))
-      ),
+      thead({}, tr({}, ...columns.map(x => th({ scope: 'col', class: x.class, title: x.help }, x.title)))),
       tbody({}, ...rows.map((x, i) => tr({ key: keyOf(x), class: rowClass?.(x) }, ...cells(x, i))))
     )
   );

@@ -31,11 +31,7 @@ export function Banner() {
   const asOf = shownAsOf();
   return div(
     { class: 'banner', role: 'alert' },
-    span(
-      {},
-      strong({}, connection.sentence),
-      asOf < Infinity ? texts.frame.isFrom(dayAndTime(asOf)) : ''
-    ),
+    span({}, strong({}, connection.sentence), asOf < Infinity ? texts.frame.isFrom(dayAndTime(asOf)) : ''),
     // The clock is for eyes: read aloud each second it would drown everything else.
     span({ class: 'retry', 'aria-hidden': 'true' }, texts.frame.next, el(Countdown, {})),
     button({ type: 'button', class: 'button', onClick: () => refresh() }, texts.frame.now)
@@ -52,11 +48,7 @@ export class Guard extends Component {
   render({ children }, { broken }) {
     return broken === undefined || broken !== children
       ? children
-      : div(
-          {},
-          heading(texts.frame.broken),
-          notice('bad', texts.frame.brokenTitle, texts.frame.brokenHelp)
-        );
+      : div({}, heading(texts.frame.broken), notice('bad', texts.frame.brokenTitle, texts.frame.brokenHelp));
   }
 }
 

@@ -30,9 +30,7 @@ export let texts = all[language];
 
 /** What the browser has of a language says how its region writes days: "de-AT". */
 export const localeOf = () =>
-  language === 'en'
-    ? texts.locale
-    : (navigator.languages.find(x => x.startsWith(language + '-')) ?? texts.locale);
+  language === 'en' ? texts.locale : (navigator.languages.find(x => x.startsWith(language + '-')) ?? texts.locale);
 
 /** @param {string} tag If its texts cannot be loaded, the language stays as it is. */
 async function use(tag) {

@@ -31,7 +31,7 @@ function closingBrace(text, open) {
  */
 function chosenBranch(branches, names) {
   let other = '';
-  for (let at = 0, open; (open = branches.indexOf('{', at)) >= 0; ) {
+  for (let at = 0, open; (open = branches.indexOf('{', at)) >= 0;) {
     const name = branches.slice(at, open).trim();
     const close = closingBrace(branches, open);
     const branch = branches.slice(open + 1, close);

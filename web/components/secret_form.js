@@ -62,10 +62,7 @@ export class SecretForm extends Component {
       children,
       problem(wrong),
       isDone && p({ role: 'status' }, words.done),
-      button(
-        { class: 'button main', type: 'submit', disabled: busy },
-        busy ? words.busy : words.submit
-      )
+      button({ class: 'button main', type: 'submit', disabled: busy }, busy ? words.busy : words.submit)
     );
   }
 }
@@ -79,7 +76,5 @@ export async function makeFirst({ code, name, account, password }) {
     password: password.value
   });
   // The token of the answer expires after a quarter of an hour.
-  await signIn(answer.account, password.value).catch(() =>
-    keep(answer.account, answer.token, answer.id)
-  );
+  await signIn(answer.account, password.value).catch(() => keep(answer.account, answer.token, answer.id));
 }

@@ -96,7 +96,11 @@ export class SignInPage extends Component {
           { class: 'stack', onSubmit, onInput },
           userField(),
           field('password', words.password, password),
-          label({ class: 'check' }, input({ name: 'stays', type: 'checkbox', defaultChecked: isInstalled() }), words.stay),
+          label(
+            { class: 'check' },
+            input({ name: 'stays', type: 'checkbox', defaultChecked: isInstalled() }),
+            words.stay
+          ),
           problem(wrong),
           choices.length > 0
             ? this.choiceList()

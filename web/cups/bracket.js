@@ -25,13 +25,7 @@ import { sideLabel, tieCard } from './tie.js';
 import { currentStage, hasGroups, roundOf, treesOf } from './tree.js';
 import './style.js';
 
-const trophy = [
-  'M8 4h8v6a4 4 0 0 1-8 0z',
-  'M12 14v6',
-  'M8 20h8',
-  'M8 6H4c0 3 1.5 5 4 5',
-  'M16 6h4c0 3-1.5 5-4 5'
-];
+const trophy = ['M8 4h8v6a4 4 0 0 1-8 0z', 'M12 14v6', 'M8 20h8', 'M8 6H4c0 3 1.5 5 4 5', 'M16 6h4c0 3-1.5 5-4 5'];
 
 /** The winner and the other honours, as far as they are decided. */
 function honours(cup) {
@@ -42,9 +36,7 @@ function honours(cup) {
     div(
       { class: 'card honours' },
       cup.winner && icon(...trophy),
-      ...decided.map(x =>
-        p({ key: x, class: x }, span({}, words[x]), ' ', strong({}, teamName(cup, cup[x])))
-      )
+      ...decided.map(x => p({ key: x, class: x }, span({}, words[x]), ' ', strong({}, teamName(cup, cup[x]))))
     )
   );
 }
@@ -91,10 +83,7 @@ function placeItem(context, place) {
     },
     tie
       ? tieCard({ ...context, tie })
-      : div(
-          { class: 'cup-tie' },
-          div({ class: 'tie-side' }, sideLabel(context, bye), span({}, texts.cup.bye))
-        )
+      : div({ class: 'cup-tie' }, div({ class: 'tie-side' }, sideLabel(context, bye), span({}, texts.cup.bye)))
   );
 }
 
@@ -104,8 +93,7 @@ const tiesIn = (cup, stage) => (stage.drawn ? stage.ties.length : roundOf(cup, s
 function column(context, tree, { stage, places }) {
   const { cup, chosen } = context;
   const blanks = stage.drawn ? 0 : tiesIn(cup, stage);
-  const blank = (_, i) =>
-    li({ key: i, class: 'blank' }, div({ class: 'cup-tie' }, texts.cup.toBeDrawn));
+  const blank = (_, i) => li({ key: i, class: 'blank' }, div({ class: 'cup-tie' }, texts.cup.toBeDrawn));
   return div(
     { key: stage.stage, class: classes('cup-round', stage === chosen && 'chosen') },
     h3({}, span({}, stageName(stage)), ' ', span({ class: 'quiet' }, datesOf(cup, stage))),
@@ -124,10 +112,7 @@ function treeSection(context, tree) {
   return section(
     { key: tree.columns[0].stage.stage, class: classes('cup-section', isChosen && 'chosen') },
     h2({ class: tree.section === 'PLATE' ? '' : 'unseen' }, name),
-    scroller(
-      name,
-      div({ class: 'cup-tree' }, ...tree.columns.map(x => column(context, tree, x)))
-    )
+    scroller(name, div({ class: 'cup-tree' }, ...tree.columns.map(x => column(context, tree, x))))
   );
 }
 
@@ -212,11 +197,7 @@ class Rounds extends Component {
         ul(
           { class: 'round-notes' },
           ...notes.map(x =>
-            li(
-              { key: x.stage.stage, class: classes(x.stage === chosen && 'chosen') },
-              strong({}, x.name),
-              x.text
-            )
+            li({ key: x.stage.stage, class: classes(x.stage === chosen && 'chosen') }, strong({}, x.name), x.text)
           )
         )
     );

@@ -28,8 +28,7 @@ function tableOf(cup, { name, rows, matches, zoneOf }) {
   });
 }
 
-const card = (name, content) =>
-  div({ class: 'card flush cup-group', key: name }, h3({}, name), content);
+const card = (name, content) => div({ class: 'card flush cup-group', key: name }, h3({}, name), content);
 
 function groupCard(cup, stage, group) {
   const name = texts.cup.group(group.name);
@@ -38,9 +37,7 @@ function groupCard(cup, stage, group) {
   const { advance } = roundOf(cup, stage).groups;
   const isUnderWay = !group.complete && group.matches.some(x => x.score);
   const zoneOf = row =>
-    group.qualified.includes(row.team)
-      ? 'qualified'
-      : isUnderWay && group.table.indexOf(row) < advance && 'qualifying';
+    group.qualified.includes(row.team) ? 'qualified' : isUnderWay && group.table.indexOf(row) < advance && 'qualifying';
   return card(name, tableOf(cup, { name, rows: group.table, matches: group.matches, zoneOf }));
 }
 

@@ -17,8 +17,7 @@ import { Schedule } from './schedule.js';
 import './style.js';
 import { currentStage, hasGroups } from './tree.js';
 
-const titled = (where, title, ...content) =>
-  div({}, divisionHeading(where, title, el(PageTools, {})), ...content);
+const titled = (where, title, ...content) => div({}, divisionHeading(where, title, el(PageTools, {})), ...content);
 
 function bracketPage({ where, site }, cup) {
   const { frame } = texts;
@@ -69,8 +68,7 @@ function schedulePage({ where, site }, cup) {
     ),
     team && h2({ class: 'on-paper-only' }, teamName(cup, team)),
     el(Schedule, { cup, team }),
-    site?.shown_elsewhere &&
-      el(EmbedHelp, { where, path: 'fixtures', title: texts.frame.schedule })
+    site?.shown_elsewhere && el(EmbedHelp, { where, path: 'fixtures', title: texts.frame.schedule })
   );
 }
 
@@ -104,8 +102,7 @@ function fixturesPage(properties, cup) {
   });
 }
 
-const forecastPage = ({ where }, cup) =>
-  titled(where, texts.cup.forecast.title, el(Forecast, { cup }));
+const forecastPage = ({ where }, cup) => titled(where, texts.cup.forecast.title, el(Forecast, { cup }));
 
 /** By the name in the address. The bracket stands in for the table and the positions. */
 export const cupPages = { groups: groupsPage, fixtures: fixturesPage, forecast: forecastPage };

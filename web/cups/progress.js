@@ -11,9 +11,8 @@ const hasLostTie = (stage, team) =>
 
 /** Whether a team's group is over and it has not qualified, and cannot as a best-placed team. */
 const isOutOfGroup = (stage, team) =>
-  stage.groups.some(
-    x => x.complete && x.teams.some(y => y.team === team) && !x.qualified.includes(team)
-  ) && !stage.best_placed.some(x => x.team === team);
+  stage.groups.some(x => x.complete && x.teams.some(y => y.team === team) && !x.qualified.includes(team)) &&
+  !stage.best_placed.some(x => x.team === team);
 
 /**
  * The honour that a team has won, or else its last round and whether it is still playing.
@@ -27,8 +26,7 @@ export function progressOf(cup, team) {
   if (honour) return { title: honours[honour], detail: '', isGood: true };
   const stage = cup.stages.findLast(x => isIn(x, team)) ?? cup.stages[0];
   const title = stageName(stage);
-  if (cup.withdrawn.some(x => x.team === team))
-    return { title, detail: progress.withdrew, isGood: false };
+  if (cup.withdrawn.some(x => x.team === team)) return { title, detail: progress.withdrew, isGood: false };
   if (!stage.complete && !hasLostTie(stage, team) && !isOutOfGroup(stage, team))
     return { title, detail: progress.playing, isGood: true };
   const tie = stage.ties.find(x => hasTeam(x, team));

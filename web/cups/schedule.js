@@ -1,17 +1,5 @@
 // A one-day tournament's matches by time and pitch.
-import {
-  a,
-  caption,
-  div,
-  p,
-  span,
-  table,
-  tbody,
-  td,
-  th,
-  thead,
-  tr
-} from '../components/elements.js';
+import { a, caption, div, p, span, table, tbody, td, th, thead, tr } from '../components/elements.js';
 import { texts } from '../components/language.js';
 import { scroller } from '../components/pieces.js';
 import { isVoid } from '../shared/match_rules.js';
@@ -87,17 +75,12 @@ export function Schedule({ cup, team }) {
     return tr(
       { key: slot },
       th({ scope: 'row' }, [otherDay, match.date && match.time].filter(Boolean).join(', ')),
-      ...columns.map(pitch =>
-        td({}, ...own.filter(x => x.match.pitch === pitch).map(x => matchCell(cup, x)))
-      )
+      ...columns.map(pitch => td({}, ...own.filter(x => x.match.pitch === pitch).map(x => matchCell(cup, x))))
     );
   };
   return div(
     { class: 'schedule', style: { '--pitches': columns.length } },
-    p(
-      { class: 'schedule-facts' },
-      [day(date), ground, words.length(match_minutes)].filter(Boolean).join(' · ')
-    ),
+    p({ class: 'schedule-facts' }, [day(date), ground, words.length(match_minutes)].filter(Boolean).join(' · ')),
     slots.length === 0
       ? p({ class: 'quiet' }, texts.cup.noMatchesHelp)
       : div(
@@ -109,11 +92,7 @@ export function Schedule({ cup, team }) {
               caption({ class: 'unseen' }, words.caption),
               thead(
                 {},
-                tr(
-                  {},
-                  th({ scope: 'col' }, words.time),
-                  ...columns.map(x => th({ scope: 'col' }, x || words.noPitch))
-                )
+                tr({}, th({ scope: 'col' }, words.time), ...columns.map(x => th({ scope: 'col' }, x || words.noPitch)))
               ),
               tbody({}, ...slots.map(row))
             )

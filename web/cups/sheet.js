@@ -39,8 +39,7 @@ function largestFitting(points, emsAt) {
  */
 export function fitToSheet(trees, notes) {
   const widthEms = points => sheet.widthMm / (points * mmPerPoint);
-  const notesEms = points =>
-    sum(notes.map(x => Math.ceil((x.length * characterEms) / widthEms(points)) * noteLineEms));
+  const notesEms = points => sum(notes.map(x => Math.ceil((x.length * characterEms) / widthEms(points)) * noteLineEms));
   const widest = Math.max(...trees.map(x => x.columns), 1);
   const byWidth = sheet.widthMm / (widest * columnEms * mmPerPoint);
   for (const { layout, tieEms, smallestPoints } of treeLayouts) {

@@ -21,21 +21,12 @@ function goalsOf(tie, side) {
   const hasAggregate = tie.aggregate && played.length > 1;
   return [
     ...played.map(x =>
-      figure(
-        x !== last || hasAggregate ? 'earlier' : '',
-        legName(tie, x),
-        own(x, x.score.home, x.score.away)
-      )
+      figure(x !== last || hasAggregate ? 'earlier' : '', legName(tie, x), own(x, x.score.home, x.score.away))
     ),
-    hasAggregate &&
-      figure('', texts.cup.aggregate, side === tie.home ? tie.aggregate.home : tie.aggregate.away),
+    hasAggregate && figure('', texts.cup.aggregate, side === tie.home ? tie.aggregate.home : tie.aggregate.away),
     last &&
       hasShootout(last.score) &&
-      figure(
-        'shoot-out',
-        texts.cup.penalties,
-        `(${own(last, last.score.shootout_home, last.score.shootout_away)})`
-      )
+      figure('shoot-out', texts.cup.penalties, `(${own(last, last.score.shootout_home, last.score.shootout_away)})`)
   ];
 }
 

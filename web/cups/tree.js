@@ -40,8 +40,7 @@ function treeOf(stages) {
   const placed = new Set();
   let rows = 0;
 
-  const isFromTree = side =>
-    side.source === 'WINNER_OF_TIE' && side.from_stage >= stages[0].stage;
+  const isFromTree = side => side.source === 'WINNER_OF_TIE' && side.from_stage >= stages[0].stage;
 
   /** @type {(at: number, side: any) => Place[]} The place in column `at` that a side comes from. */
   const origin = (at, side) => {

@@ -86,8 +86,7 @@ export class AwardForm extends DisciplineForm {
             options: [['', texts.choose], ...Object.entries(winners), ['TO_NOBODY', words.nobody]]
           })
         ),
-      award !== 'TO_NOBODY' &&
-        numberField(this.bound('goals', words.goals, { maxlength: 2, note: words.goalsNote })),
+      award !== 'TO_NOBODY' && numberField(this.bound('goals', words.goals, { maxlength: 2, note: words.goalsNote })),
       this.reasonField('result.create')
     );
   }
@@ -116,11 +115,7 @@ export class SuspensionForm extends DisciplineForm {
       squad.length > 0 &&
         selectField(
           this.bound('player', words.player, {
-            options: [
-              ['', texts.choose],
-              ...squad.map(x => [x.player, x.name]),
-              [otherPlayer, words.other]
-            ]
+            options: [['', texts.choose], ...squad.map(x => [x.player, x.name]), [otherPlayer, words.other]]
           })
         ),
       (!squad.length || player === otherPlayer) && textField(this.bound('typedName', words.name)),

@@ -139,12 +139,21 @@ export class DisciplinePage extends Component {
     const pages = readHistory(where, { kinds: 'FINE' }, finePages);
     const fines = pages.flatMap(x => x.data?.entries ?? []).filter(x => x.state !== 'UNDONE' && !x.undoes);
     const lists = [
-      listed(texts.points.list, ofAll((x, place) => this.pointRows(x, place))),
-      listed(texts.suspension.list, ofAll((x, place) => this.suspensionRows(x, place))),
+      listed(
+        texts.points.list,
+        ofAll((x, place) => this.pointRows(x, place))
+      ),
+      listed(
+        texts.suspension.list,
+        ofAll((x, place) => this.suspensionRows(x, place))
+      ),
       listed(
         texts.award.list,
         awarded.map(x =>
-          row(titleOf(x), line(outcomeOf(x), reasonOf(x.match, x.division.entry.list), dateOf(x.match), placeOf(x.division)))
+          row(
+            titleOf(x),
+            line(outcomeOf(x), reasonOf(x.match, x.division.entry.list), dateOf(x.match), placeOf(x.division))
+          )
         )
       ),
       listed(
@@ -193,8 +202,7 @@ export class DisciplinePage extends Component {
               preset,
               teams: teamsFor(form, divisions),
               names: divisions.flatMap(x => [...x.names.values()]),
-              done: sentence =>
-                this.setState({ form: openAfterSave(this.state.form, form), saved: sentence }),
+              done: sentence => this.setState({ form: openAfterSave(this.state.form, form), saved: sentence }),
               cancel: () => this.setState({ form: '' })
             })
           )

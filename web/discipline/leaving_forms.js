@@ -81,8 +81,7 @@ export class MergerForm extends LeavingForm {
     // After a refused name only the renaming is tried again.
     if (!this.withdrawn) {
       if (staying === leaving) return refused(words.same);
-      if (this.props.names.some(x => x === name && x !== staying.name))
-        return refused(words.nameTaken(name));
+      if (this.props.names.some(x => x === name && x !== staying.name)) return refused(words.nameTaken(name));
       const outcome = await this.withdraw(leaving, words.reason(name));
       if (!outcome.ok) return outcome;
       this.withdrawn = leaving;
@@ -106,9 +105,7 @@ export class MergerForm extends LeavingForm {
       p({ class: 'quiet' }, words.help),
       this.teamField('staying', words.stays),
       !this.withdrawn && this.teamField('leaving', words.leaves, { results: '' }),
-      textField(
-        this.bound('name', words.name, { value: typed, note: audienceNote('team.update', 'name') })
-      ),
+      textField(this.bound('name', words.name, { value: typed, note: audienceNote('team.update', 'name') })),
       !this.withdrawn && this.resultsField(leaving, words.results),
       staying &&
         leaving &&

@@ -11,9 +11,7 @@ export const percent = x =>
     ? texts.forecast.percent('<' + number(0.1))
     : x > 0.999
       ? texts.forecast.percent('>' + number(99.9))
-      : texts.forecast.percent(
-          x < 0.01 || x > 0.99 ? number(Math.round(1000 * x) / 10) : Math.round(100 * x)
-        );
+      : texts.forecast.percent(x < 0.01 || x > 0.99 ? number(Math.round(1000 * x) / 10) : Math.round(100 * x));
 
 /**
  * The class by which the style sheet colours a chance: "heat-0" to "heat-10".

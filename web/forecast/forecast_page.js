@@ -63,7 +63,11 @@ export class ForecastPage extends Component {
     if (missing) return div({}, divisionHeading(where, texts.forecast.title), missing);
     const { played, matches, teams, runs, too_few_results } = source.data;
     const keys = new Map((positions?.teams ?? []).map(x => [x.name, x.team]));
-    const head = divisionHeading(where, texts.forecast.title, span({ class: 'quiet' }, texts.forecast.after(played, matches)));
+    const head = divisionHeading(
+      where,
+      texts.forecast.title,
+      span({ class: 'quiet' }, texts.forecast.after(played, matches))
+    );
     if (too_few_results)
       return div({}, head, empty(texts.forecast.tooFew, texts.forecast.tooFewHelp, nextStep(where, 'results')));
     // What is chosen stays in the list, though it is assumed to be played.
@@ -77,10 +81,7 @@ export class ForecastPage extends Component {
           { class: 'hint', role: 'status' },
           texts.forecast.assumed(count),
           ' ',
-          button(
-            { type: 'button', class: 'link', onClick: () => this.setState({ chosen: {} }) },
-            texts.forecast.forget
-          )
+          button({ type: 'button', class: 'link', onClick: () => this.setState({ chosen: {} }) }, texts.forecast.forget)
         ),
       awaitsSplit(where) && hint(texts.forecast.beforeSplit),
       chancesCard(where, teams, keys),

@@ -29,10 +29,7 @@ const chartOptions = teams => ({
   legend: { show: false },
   cursor: { show: false },
   scales: { x: { time: false }, y: { range: () => [0, 1] } },
-  axes: [
-    axis({ grid: { show: false }, size: 34 }),
-    axis({ size: 48, values: (_, at) => at.map(share) })
-  ],
+  axes: [axis({ grid: { show: false }, size: 34 }), axis({ size: 48, values: (_, at) => at.map(share) })],
   series: [{}, ...teams.map((x, i) => ({ label: x, stroke: colourOf(`--line-${i + 1}`), width: 2.5 }))]
 });
 

@@ -10,8 +10,7 @@ import { toLeague } from '../shared/route.js';
 export const prizesOf = teams => Object.keys(teams[0]?.chances ?? {});
 
 /** An outcome that is mathematically certain or impossible is shown in words. */
-const chanceText = ({ probability, proved }) =>
-  proved ? texts.forecast.proved[proved] : percent(probability);
+const chanceText = ({ probability, proved }) => (proved ? texts.forecast.proved[proved] : percent(probability));
 
 /**
  * @param {import('../shared/route.js').Competition} where
@@ -21,12 +20,7 @@ const chanceText = ({ probability, proved }) =>
 export function chancesCard(where, teams, keys) {
   const words = texts.forecast;
   const teamLink = ({ team }) =>
-    a(
-      { href: toLeague(where, 'team', keys.get(team) ?? '') },
-      crest(keys.get(team) ?? team, team, 18),
-      ' ',
-      team
-    );
+    a({ href: toLeague(where, 'team', keys.get(team) ?? '') }, crest(keys.get(team) ?? team, team, 18), ' ', team);
   const columns = [
     { title: words.club, class: 'team sticky', cell: teamLink },
     ...prizesOf(teams).map(prize => ({

@@ -57,8 +57,5 @@ export const nextMatchesCard = (matches, chosen, choose) =>
   card(
     texts.forecast.next,
     p({ class: 'quiet' }, texts.forecast.whatIf),
-    ul(
-      { class: 'rows' },
-      ...matches.map(x => nextMatch(x, chosen[matchOf(x)], outcome => choose(matchOf(x), outcome)))
-    )
+    ul({ class: 'rows' }, ...matches.map(x => nextMatch(x, chosen[matchOf(x)], outcome => choose(matchOf(x), outcome))))
   );

@@ -16,9 +16,7 @@ import { pairOf } from '../signed_in/matches.js';
 
 /** "number=12" of the address as fields; numbers stay texts, as paths have them. */
 const presetOf = parts =>
-  Object.fromEntries(
-    parts.map(x => [x.slice(0, x.indexOf('=')), x.slice(x.indexOf('=') + 1)]).filter(x => x[0])
-  );
+  Object.fromEntries(parts.map(x => [x.slice(0, x.indexOf('=')), x.slice(x.indexOf('=') + 1)]).filter(x => x[0]));
 
 /** What the fields of a league choose from. */
 export function contextOf(where) {
@@ -49,14 +47,11 @@ function presentOf(operation, preset) {
   }
   if (operation.name === 'sponsor.update') {
     const list = read(filled.replace(/\/[^/]*$/u, ''));
-    return list.data
-      ? { data: list.data.sponsors.find(x => x.sponsor === preset.sponsor) ?? {} }
-      : list;
+    return list.data ? { data: list.data.sponsors.find(x => x.sponsor === preset.sponsor) ?? {} } : list;
   }
   if (operation.name === 'fixture.update') {
     const list = read(filled.replace(/\/[^/]*$/u, ''));
-    const { date, time, ground, round } =
-      list.data?.fixtures.find(x => String(x.number) === preset.number) ?? {};
+    const { date, time, ground, round } = list.data?.fixtures.find(x => String(x.number) === preset.number) ?? {};
     return list.data ? { data: { date, time, ground, round } } : list;
   }
   if (operation.name === 'season.update') {
@@ -78,9 +73,7 @@ const shownPreset = (preset, context) =>
       if (name === 'sponsor') return context.sponsors.find(x => x[name] === value)?.name ?? value;
       const known =
         context.teams.find(x => x.team === value)?.name ??
-        (name === 'number'
-          ? context.matches.find(x => String(x.number) === value)?.words
-          : undefined);
+        (name === 'number' ? context.matches.find(x => String(x.number) === value)?.words : undefined);
       return `${nameOfField(name)}: ${known ?? value}`;
     })
     .join(' · ');

@@ -40,16 +40,14 @@ const amountInput = { inputmode: 'decimal', pattern: '[0-9]+([.,][0-9]{1,2})?', 
 
 const valueAt = (values, path) => path?.reduce((at, name) => at?.[name], values);
 
-const group = ({ name, label }, ...children) =>
-  fieldset({ class: 'group', key: name }, legend({}, label), ...children);
+const group = ({ name, label }, ...children) => fieldset({ class: 'group', key: name }, legend({}, label), ...children);
 
 /**
  * The options of a field that refers to something in the league, as [value, text].
  * @param {Slot} slot
  */
 function knownValues({ form: { operation, context, preset, squad }, field: { name, kind } }) {
-  if (name === hintsOf(operation).fromSquad)
-    return squad().map(x => [x[name], `${x.shirt_number} ${x.name}`]);
+  if (name === hintsOf(operation).fromSquad) return squad().map(x => [x[name], `${x.shirt_number} ${x.name}`]);
   if (teamFields.has(name) && kind === 'text')
     return context.teams.filter(x => x.team !== preset.team).map(x => [x.team, x.name]);
   if (name === 'sponsor') return context.sponsors?.map(x => [x.sponsor, x.name]);
@@ -218,9 +216,12 @@ function controlOf(form, field, path) {
 }
 
 /** @returns {any[]} */
-const controlsOf = (form, fields, path) =>
-  inOrder(fields).map(x => controlOf(form, x, [...path, x.name]));
+const controlsOf = (form, fields, path) => inOrder(fields).map(x => controlOf(form, x, [...path, x.name]));
 
 /** @param {FormState} form */
 export const fieldsOf = form =>
-  controlsOf(form, form.operation.fields.filter(x => !(x.name in form.preset)), []);
+  controlsOf(
+    form,
+    form.operation.fields.filter(x => !(x.name in form.preset)),
+    []
+  );

@@ -38,9 +38,7 @@ export class CatalogueForm extends Component {
     if (same(was, is)) return;
     this.before = is;
     this.setState(({ values }) => ({
-      values: Object.fromEntries(
-        Object.entries(values).map(([name, x]) => [name, same(x, was[name]) ? is[name] : x])
-      )
+      values: Object.fromEntries(Object.entries(values).map(([name, x]) => [name, same(x, was[name]) ? is[name] : x]))
     }));
   }
 
@@ -63,8 +61,7 @@ export class CatalogueForm extends Component {
     at[path.at(-1)] = value;
     // Number 9 of another club is somebody else.
     const { fromSquad } = hintsOf(this.props.operation);
-    if (fromSquad && ['team', 'buys', values.buys && 'with'].includes(path[0]))
-      values[fromSquad] = undefined;
+    if (fromSquad && ['team', 'buys', values.buys && 'with'].includes(path[0])) values[fromSquad] = undefined;
     // A confirmation would send what the form held before this edit.
     this.setState({ values, ...(this.state.resend ? { resend: null, problem: null } : {}) });
   }

@@ -19,8 +19,7 @@ const order = words(`
   red_card_matches suspension_scope yellow_card_fine red_card_fine
   teams contact mail promoted play_offs relegated`);
 
-const placeOf = ({ name }) =>
-  order.includes(name) ? order.indexOf(name) : order.length + Number(name === 'reason');
+const placeOf = ({ name }) => (order.includes(name) ? order.indexOf(name) : order.length + Number(name === 'reason'));
 
 /** @param {import('../signed_in/operations.js').Field[]} fields */
 export const inOrder = (fields = []) => [...fields].sort((x, y) => placeOf(x) - placeOf(y));

@@ -36,8 +36,7 @@ const minorOf = amount => String(Math.round(Number(String(amount).replace(',', '
 const moneyOf = ({ amount = '', currency = currencies[0] } = {}) =>
   amount === '' ? undefined : { minor_units: minorOf(amount), currency };
 
-const amountOf = x =>
-  x?.currency ? { amount: String(Number(x.minor_units) / 100), currency: x.currency } : {};
+const amountOf = x => (x?.currency ? { amount: String(Number(x.minor_units) / 100), currency: x.currency } : {});
 
 /**
  * @param {Field} field
@@ -72,8 +71,7 @@ function toForm(field, value) {
   if (value === undefined || value === null) return undefined;
   if (field.kind === 'money') return amountOf(value);
   if (isAmount(field)) return Number(value) ? String(Number(value) / 100) : '';
-  if (field.kind === 'integer')
-    return Number(value) || withZero.has(field.name) ? String(value) : '';
+  if (field.kind === 'integer') return Number(value) || withZero.has(field.name) ? String(value) : '';
   if (field.kind === 'choice') return value === field.choices?.[0] ? '' : value;
   const { item } = field;
   if (item?.kind === 'group') return value.map(x => toForm(item, x));
@@ -106,9 +104,7 @@ export function messageOf({ fields }, preset, before, values) {
     if (has('without_' + name) && !isFilled(value)) message['without_' + name] = true;
     // The mask lists the parts that have changed, including those that are now empty.
     if (field.fields && has('mask'))
-      message.mask = field.fields
-        .map(x => x.name)
-        .filter(x => !same(values[name]?.[x], before[name]?.[x]));
+      message.mask = field.fields.map(x => x.name).filter(x => !same(values[name]?.[x], before[name]?.[x]));
   }
   return message;
 }

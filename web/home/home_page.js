@@ -19,8 +19,7 @@ const mostListedTeams = 16;
 const mostTables = 4;
 
 /** @param {any} competition */
-const nameOf = ({ name, age_group }) =>
-  (name.includes(age_group) ? '' : age_group + ' ') + withoutSeason(name);
+const nameOf = ({ name, age_group }) => (name.includes(age_group) ? '' : age_group + ' ') + withoutSeason(name);
 
 /**
  * @param {string} href
@@ -57,9 +56,16 @@ function teamFinder(competitions) {
 function matchCard(title, matches, competitions) {
   const isMixed = competitions.length > 1;
   const line = ({ league, season, fixture, home_name, away_name }) => {
-    const names = new Map([[fixture.home, home_name], [fixture.away, away_name]]);
+    const names = new Map([
+      [fixture.home, home_name],
+      [fixture.away, away_name]
+    ]);
     const note = isMixed ? nameOf(competitions.find(x => x.league === league)) : '';
-    return el(Fragment, { key: league + fixture.number }, matchLine({ league, season, rules: {} }, names, fixture, note));
+    return el(
+      Fragment,
+      { key: league + fixture.number },
+      matchLine({ league, season, rules: {} }, names, fixture, note)
+    );
   };
   const days = [...new Set(matches.map(x => x.fixture.date))].map(date => [
     date && h3({ class: 'day' }, dayOfSeason(date)),
@@ -79,7 +85,11 @@ function tableCard(division) {
     { class: 'card flush', key: division.league },
     h2({ class: 'inset' }, nameOf(division), ' ', span({ class: 'day' }, division.season)),
     leagueTable({ where: division, data: table, isPlain: true }),
-    p({ class: 'legend home-links' }, more(toLeague(division, 'table'), all), more(toLeague(division, 'fixtures'), texts.allMatches))
+    p(
+      { class: 'legend home-links' },
+      more(toLeague(division, 'table'), all),
+      more(toLeague(division, 'fixtures'), texts.allMatches)
+    )
   );
 }
 
@@ -88,7 +98,10 @@ const cupLine = cup =>
   li(
     { class: 'home-cup' },
     more(toLeague(cup, 'table'), nameOf(cup)),
-    span({ class: 'quiet' }, cup.winner ? texts.wonBy(cup.winner.name) : phraseText(cup.round_phrase, cup.round) || texts.finished)
+    span(
+      { class: 'quiet' },
+      cup.winner ? texts.wonBy(cup.winner.name) : phraseText(cup.round_phrase, cup.round) || texts.finished
+    )
   );
 
 /**
@@ -109,7 +122,8 @@ function otherLinks(pyramid, problem) {
 export function HomePage({ where, office }) {
   const source = read(`/v1/pyramids/${encodeURIComponent(where.pyramid)}/home`);
   const missing = instead(source, texts.theLeague, 12);
-  if (missing) return div({}, heading('Touchline'), missing, source.problem && otherLinks(where.pyramid, source.problem));
+  if (missing)
+    return div({}, heading('Touchline'), missing, source.problem && otherLinks(where.pyramid, source.problem));
   const { pyramid, name, notices, competitions, more_competitions: hidden } = source.data;
   const who = office?.me();
   const isAdmin = office?.isOfficial(who, pyramid);
@@ -122,9 +136,21 @@ export function HomePage({ where, office }) {
     { class: 'league-home' },
     // Clubs may have notices that are not public.
     heading(withoutSeason(name), who && notices.length === 0 && toNotices),
-    notices.length > 0 && card(texts.notices, notices.map(x => noticeView(x, 'h3')), toNotices),
-    competitions.length === 0 && empty(texts.noSeason, texts.noSeasonHelp, maySetUp && linkButton(texts.setUp, '#/office/new')),
-    hidden > 0 ? card(texts.findTeam, p({}, texts.more(hidden + competitions.length - tables.length - cups.length)), linkButton(texts.search, to('search'), 'main')) : teamFinder(competitions),
+    notices.length > 0 &&
+      card(
+        texts.notices,
+        notices.map(x => noticeView(x, 'h3')),
+        toNotices
+      ),
+    competitions.length === 0 &&
+      empty(texts.noSeason, texts.noSeasonHelp, maySetUp && linkButton(texts.setUp, '#/office/new')),
+    hidden > 0
+      ? card(
+          texts.findTeam,
+          p({}, texts.more(hidden + competitions.length - tables.length - cups.length)),
+          linkButton(texts.search, to('search'), 'main')
+        )
+      : teamFinder(competitions),
     div(
       { class: 'home-columns' },
       matchCard(texts.next, source.data.fixtures, competitions),

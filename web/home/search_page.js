@@ -34,7 +34,11 @@ function resultRow(x) {
  * @param {any[]} results
  */
 const resultCard = (title, results) =>
-  results.length > 0 && card(title, rowList(results, resultRow, x => `${x.pyramid}/${x.team}`));
+  results.length > 0 &&
+  card(
+    title,
+    rowList(results, resultRow, x => `${x.pyramid}/${x.team}`)
+  );
 
 export class SearchPage extends Component {
   constructor(properties) {
@@ -93,7 +97,12 @@ export class SearchPage extends Component {
   }
 
   nothingFound() {
-    if (this.query) return empty(texts.nothing, texts.nothingHelp, action(texts.showAll, () => this.search('')));
+    if (this.query)
+      return empty(
+        texts.nothing,
+        texts.nothingHelp,
+        action(texts.showAll, () => this.search(''))
+      );
     return empty(texts.noLeagues, texts.noLeaguesHelp, !holder() && linkButton(texts.signIn, '#/account'));
   }
 
@@ -110,8 +119,14 @@ export class SearchPage extends Component {
     };
     return [
       p({ class: 'unseen', role: 'status' }, !waiting && texts.found(all.length, hasMore)),
-      resultCard(texts.leagues, all.filter(x => !x.team)),
-      resultCard(texts.teams, all.filter(x => x.team)),
+      resultCard(
+        texts.leagues,
+        all.filter(x => !x.team)
+      ),
+      resultCard(
+        texts.teams,
+        all.filter(x => x.team)
+      ),
       !hasMore && all.length === 0 && this.nothingFound(),
       waiting && (waiting.problem || all.length === 0) && instead(waiting, texts.theResults, 4),
       hasMore && pages.length > 0 && action(texts.more, showMore)

@@ -141,7 +141,11 @@ export class ImportBox extends Component {
     if (request !== this.requests) return;
     const misfits = ok ? [] : misfitsOf(answers, body);
     if (misfits.length > 0) {
-      await this.preview(answers.filter(x => !misfits.includes(x)), file, dropped + misfits.length);
+      await this.preview(
+        answers.filter(x => !misfits.includes(x)),
+        file,
+        dropped + misfits.length
+      );
       return;
     }
     const open = questionsIn(body);
@@ -165,7 +169,8 @@ export class ImportBox extends Component {
     this.setState({ busy: 'importing', wrong: '' });
     const request = ++this.requests;
     const outcome =
-      (await this.reserve()) ?? (await postFile(file, this.state.answers, { where: this.props.where, isPreview: false }));
+      (await this.reserve()) ??
+      (await postFile(file, this.state.answers, { where: this.props.where, isPreview: false }));
     if (outcome.ok) {
       refreshLeagueList();
       refreshLeague();
@@ -246,9 +251,14 @@ export class ImportBox extends Component {
       buttonRow(
         canRetry
           ? action(texts.previewAgain, () => this.preview(answers), 'main', { disabled: Boolean(busy) })
-          : action(busy === 'importing' ? office.form.busy : texts.takeIt, () => this.import(file), isReady ? 'main' : '', {
-              disabled: Boolean(busy) || !isReady
-            }),
+          : action(
+              busy === 'importing' ? office.form.busy : texts.takeIt,
+              () => this.import(file),
+              isReady ? 'main' : '',
+              {
+                disabled: Boolean(busy) || !isReady
+              }
+            ),
         action(texts.leaveIt, () => this.close(), '', { disabled: busy === 'importing' }),
         span({ class: 'quiet' }, busy === 'previewing' && texts.updating)
       )

@@ -81,7 +81,8 @@ function targetOptions({ subject, value, basis }, { where, choices }) {
   const existing = (where ? competitionEntries(where) : ownEntries())
     .filter(x => may('fixturelist.generate', x))
     .map(x => [x.league, entryName(x)]);
-  if (!existing.some(([key]) => key === value) && !leagueEntry(value)) return [[value, where ? texts.newTarget : texts.newLeague], ...existing];
+  if (!existing.some(([key]) => key === value) && !leagueEntry(value))
+    return [[value, where ? texts.newTarget : texts.newLeague], ...existing];
   if (!where) return basis === 'stated' ? [['', texts.newLeague], ...existing] : existing;
   const isCup = choices.some(x => x.parameter === 'kind' && x.value === 'cup' && (!subject || x.subject === subject));
   const isUsed = key => leagueEntry(key) || choices.some(x => x.parameter === 'into' && x.value === key);

@@ -195,7 +195,10 @@ export function readingOf(dialog, { asked, isOpen, reset }) {
   const groups = groupsOf(dialog);
   const guesses = groups.flatMap(x => guessesOf(x, dialog)).filter(x => !asked.has(keyOf(x)));
   const isAlone = groups.filter(x => x.key.startsWith('competition')).length === 1;
-  const unused = groups.flatMap(x => x.items).filter(isUnused).map(choiceName);
+  const unused = groups
+    .flatMap(x => x.items)
+    .filter(isUnused)
+    .map(choiceName);
   return [
     unused.length > 0 &&
       !isOpen &&

@@ -85,16 +85,30 @@ export function seasonReports(plan) {
     const warnings = [...linesOf(season, 'notes'), ...linesOf(season, 'left_out')].filter(x => !told.has(x));
     for (const x of warnings) told.add(x);
     const changes = kind =>
-      details({ key: kind, class: kind }, summary({}, texts.kinds[kind](season[kind].length)), plainList(linesOf(season, kind)));
+      details(
+        { key: kind, class: kind },
+        summary({}, texts.kinds[kind](season[kind].length)),
+        plainList(linesOf(season, kind))
+      );
     return div(
       { class: 'import-season stack', key: `season-${index}` },
       h3({}, name, ' ', span({ class: 'quiet' }, season.season)),
       target && target !== name && p({ class: 'quiet' }, texts.goesInto(target)),
-      div({ class: 'parts quiet' }, longList(own, x => partLine(x, season.cup))),
+      div(
+        { class: 'parts quiet' },
+        longList(own, x => partLine(x, season.cup))
+      ),
       ...kinds.filter(x => season[x]?.length).map(changes),
-      warnings.length > 0 && div({ class: 'warnings notes', key: 'notes' }, longList(warnings, x => x)),
+      warnings.length > 0 &&
+        div(
+          { class: 'warnings notes', key: 'notes' },
+          longList(warnings, x => x)
+        ),
       !plan.preview &&
-        p({}, a({ href: to('league', season.league, season.season, 'table') }, season.cup ? texts.lookAtCup : texts.look))
+        p(
+          {},
+          a({ href: to('league', season.league, season.season, 'table') }, season.cup ? texts.lookAtCup : texts.look)
+        )
     );
   });
 }

@@ -1,36 +1,10 @@
 // Joins a separate league to this one as a division, and separates it again.
-import {
-  action,
-  confirmation,
-  numberField,
-  pair,
-  problem,
-  selectField,
-  textField
-} from '../components/controls.js';
-import {
-  Component,
-  div,
-  el,
-  fieldset,
-  h2,
-  legend,
-  li,
-  p,
-  section,
-  strong,
-  ul
-} from '../components/elements.js';
+import { action, confirmation, numberField, pair, problem, selectField, textField } from '../components/controls.js';
+import { Component, div, el, fieldset, h2, legend, li, p, section, strong, ul } from '../components/elements.js';
 import { postSecret } from '../components/account.js';
 import { heading, instead } from '../components/pieces.js';
 import { refreshLeague, refreshLeagueList } from '../shared/league_data.js';
-import {
-  isOfficial,
-  me,
-  pyramidOf,
-  pyramidOfAccount,
-  refreshAccounts
-} from '../signed_in/catalogue.js';
+import { isOfficial, me, pyramidOf, pyramidOfAccount, refreshAccounts } from '../signed_in/catalogue.js';
 import { ownEntries } from '../signed_in/league_key.js';
 import { ask } from '../signed_in/outbox.js';
 import { failureText } from '../signed_in/failure.js';
@@ -72,7 +46,7 @@ function candidatesIn(entries, own) {
 async function fetchEntries(pyramid, token) {
   const entries = [];
   if (!pyramid) return entries;
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     const url = '/v1/leagues?' + new URLSearchParams({ pyramid, after });
     const { leagues = [], next } = await (await fetch(url, { headers: { Authorization: 'Bearer ' + token } })).json();
     entries.push(...leagues);
@@ -144,9 +118,7 @@ class JoinForm extends Component {
   constructor(properties) {
     super(properties);
     const { season, candidate } = properties;
-    const lowest = divisionsOf(season).reduce((x, y) =>
-      y.entry.division.tier >= x.entry.division.tier ? y : x
-    );
+    const lowest = divisionsOf(season).reduce((x, y) => (y.entry.division.tier >= x.entry.division.tier ? y : x));
     const moving = String(lowest.entry.list?.rules?.relegated || usualTeamsMoving);
     this.state = {
       rows: candidate.divisions.map((x, i, all) => ({
@@ -198,8 +170,7 @@ class JoinForm extends Component {
       label: texts[name],
       name: `${name}-${index}`,
       value: row[name],
-      change: value =>
-        this.setState({ rows: rows.map(x => (x === row ? { ...x, [name]: value } : x)) })
+      change: value => this.setState({ rows: rows.map(x => (x === row ? { ...x, [name]: value } : x)) })
     });
     const above = [...this.props.season.league.divisions, ...rows.slice(0, index)];
     return fieldset(
@@ -211,14 +182,8 @@ class JoinForm extends Component {
         options: [...above.map(x => [x.league, texts.below(x.name)]), ['', texts.noPromotion]]
       }),
       row.upper
-        ? pair(
-            numberField({ ...field('up'), required: true }),
-            numberField({ ...field('down'), required: true })
-          )
-        : pair(
-            numberField({ ...field('tier'), required: true }),
-            textField({ ...field('age_group'), maxlength: 20 })
-          )
+        ? pair(numberField({ ...field('up'), required: true }), numberField({ ...field('down'), required: true }))
+        : pair(numberField({ ...field('tier'), required: true }), textField({ ...field('age_group'), maxlength: 20 }))
     );
   }
 
@@ -281,9 +246,7 @@ export class JoinPage extends Component {
 
   addCard(season) {
     const { league } = season;
-    const candidates = candidatesIn(ownEntries(), league.pyramid).filter(
-      x => isOfficial(me(), x.pyramid)
-    );
+    const candidates = candidatesIn(ownEntries(), league.pyramid).filter(x => isOfficial(me(), x.pyramid));
     const { choice } = this.state;
     // An account of no league administers all of them.
     const needsSecondAccount = Boolean(pyramidOfAccount(me()?.account ?? ''));
@@ -320,8 +283,7 @@ export class JoinPage extends Component {
 
   render({ where }, { saved }) {
     const season = readLeagueSeason(where, true);
-    if (!season.data)
-      return div({ class: 'narrow' }, heading(texts.title), instead(season, texts.theLeague, 6));
+    if (!season.data) return div({ class: 'narrow' }, heading(texts.title), instead(season, texts.theLeague, 6));
     const joined = this.joinedCard(season.data.league);
     return div(
       { class: 'narrow' },

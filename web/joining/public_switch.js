@@ -39,22 +39,15 @@ export class PublicSwitch extends Component {
   }
 
   componentDidUpdate() {
-    if (this.state.wanted !== null && this.state.wanted === this.stored)
-      this.setState({ wanted: null });
+    if (this.state.wanted !== null && this.state.wanted === this.stored) this.setState({ wanted: null });
   }
 
   render({ where }, { wanted, refused, isCopied }) {
     const season = readLeagueSeason(where);
     const tenants = season.data ? tenantsOf(season.data.league) : [];
-    const missing = [season, readRights(), ...tenants.map(x => read(rulesPath(x)))].find(
-      x => !x.data
-    );
+    const missing = [season, readRights(), ...tenants.map(x => read(rulesPath(x)))].find(x => !x.data);
     const card = (...content) =>
-      section(
-        { class: 'card stack public-switch', 'aria-label': words.title },
-        h2({}, words.title),
-        ...content
-      );
+      section({ class: 'card stack public-switch', 'aria-label': words.title }, h2({}, words.title), ...content);
     if (missing) return card(instead(missing, words.theSetting, 2));
     const closed = tenants.filter(x => !isPublic(x));
     const isMixed = closed.length > 0 && closed.length < tenants.length;

@@ -6,7 +6,17 @@ import { entriesOf, pyramidOfEntry, readFirstLeagues } from '../shared/league_da
 import { go, to } from '../shared/route.js';
 
 /** Admin pages that show all divisions at once, so that only the league is chosen. */
-const ofWholeLeague = ['weekend', 'schedule', 'office', 'teams', 'settings', 'calendar', 'rollover', 'cups', 'appointments'];
+const ofWholeLeague = [
+  'weekend',
+  'schedule',
+  'office',
+  'teams',
+  'settings',
+  'calendar',
+  'rollover',
+  'cups',
+  'appointments'
+];
 
 /** With more leagues than this, only the current one is listed, and the search finds the others. */
 const mostLeagues = 12;
@@ -42,8 +52,7 @@ export function Picker({ where, page }) {
     leagues.some(isShown) ? leagues : [...leagues, { league: where.league, seasons: [where.season] }]
   );
   const shown = divisions.find(isShown);
-  const open = (division, season) =>
-    go(to('league', division.keys.get(season) ?? division.league, season, page));
+  const open = (division, season) => go(to('league', division.keys.get(season) ?? division.league, season, page));
   const choose = event => {
     if (event.currentTarget.value === searchValue) return go(to('search'));
     const chosen = divisions.find(x => x.league === event.currentTarget.value);
@@ -57,7 +66,10 @@ export function Picker({ where, page }) {
   const options = listed.map(([key, all]) => {
     const name = all[0].pyramid_name || nameOf(all[0]);
     const one = (x, words) => option({ key: x.league, value: x.league }, words);
-    if ((ofWholeLeague.includes(page) && all.length <= mostShownAtOnce) || (all.length === 1 && name === nameOf(all[0])))
+    if (
+      (ofWholeLeague.includes(page) && all.length <= mostShownAtOnce) ||
+      (all.length === 1 && name === nameOf(all[0]))
+    )
       return one(all.includes(shown) ? shown : all[0], name);
     return el('optgroup', { key, label: name }, ...all.map(x => one(x, nameOf(x))));
   });
@@ -77,9 +89,7 @@ export function Picker({ where, page }) {
       unseen(texts.frame.season),
       select(
         { value: where.season, onChange: event => open(shown, event.currentTarget.value) },
-        ...[...new Set([...shown.keys.keys(), where.season])].map(x =>
-          option({ key: x, value: x }, x)
-        )
+        ...[...new Set([...shown.keys.keys(), where.season])].map(x => option({ key: x, value: x }, x))
       )
     )
   );

@@ -50,8 +50,7 @@ export function currentScope() {
   const pyramid = named || last || defaultLeague(office);
   const entries = entriesOf(pyramid);
   const competition = pyramid === last ? lastCompetition : firstCompetition(entries, pyramid);
-  if ((where.season || where.pyramid) && entries.some(x => x.pyramid === pyramid))
-    rememberLeague(pyramid);
+  if ((where.season || where.pyramid) && entries.some(x => x.pyramid === pyramid)) rememberLeague(pyramid);
   const key = where.pyramid || competition?.league;
   const site = key && (read(`/v1/leagues/${encodeURIComponent(key)}/site`).data ?? writtenSite(key));
   const isAdmin = Boolean(office?.isOfficial(who, competition?.league ?? pyramid));

@@ -1,21 +1,6 @@
 // Money, one division at a time: balances and fines, sponsors, and transfers if the league has them.
 import { selectField } from '../components/controls.js';
-import {
-  a,
-  div,
-  el,
-  h2,
-  li,
-  p,
-  section,
-  table,
-  tbody,
-  td,
-  th,
-  thead,
-  tr,
-  ul
-} from '../components/elements.js';
+import { a, div, el, h2, li, p, section, table, tbody, td, th, thead, tr, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { number } from '../components/formats.js';
 import { heading, instead, scroller } from '../components/pieces.js';
@@ -32,8 +17,7 @@ import { texts } from './texts/money.js';
 /** Amounts added up by currency, as text. */
 function sumOf(amounts) {
   const sums = new Map();
-  for (const x of amounts)
-    sums.set(x.currency, (sums.get(x.currency) ?? 0) + Number(x.minor_units));
+  for (const x of amounts) sums.set(x.currency, (sums.get(x.currency) ?? 0) + Number(x.minor_units));
   return (
     [...sums]
       .filter(([, sum]) => sum !== 0)
@@ -52,11 +36,7 @@ const columns = {
     ),
   wages: teams =>
     number(
-      Number(
-        fromMinorUnits(
-          teams.flatMap(x => x.squad).reduce((sum, x) => sum + Number(x.wage_minor_units ?? 0), 0)
-        )
-      )
+      Number(fromMinorUnits(teams.flatMap(x => x.squad).reduce((sum, x) => sum + Number(x.wage_minor_units ?? 0), 0)))
     ),
   balance: teams => sumOf(teams.flatMap(x => x.balances))
 };
@@ -92,9 +72,7 @@ function balances({ where, teams: members }) {
         ),
         tbody(
           {},
-          ...teams.map(x =>
-            row(a({ href: toLeague(where, 'team', x.team, 'ledger') }, x.name), [x])
-          ),
+          ...teams.map(x => row(a({ href: toLeague(where, 'team', x.team, 'ledger') }, x.name), [x])),
           row(texts.total, teams)
         )
       )
@@ -128,8 +106,7 @@ export function MoneyPage({ where }) {
   const season = readLeagueSeason(where);
   const divisions = season.data ? divisionsOf(season.data) : [];
   const division = divisions.find(x => x.where.league === where.league) ?? divisions[0];
-  if (!division)
-    return div({ class: 'middle' }, heading(texts.title), instead(season, texts.theLeague, 6));
+  if (!division) return div({ class: 'middle' }, heading(texts.title), instead(season, texts.theLeague, 6));
   return div(
     { class: 'middle' },
     heading(texts.title),

@@ -1,14 +1,5 @@
 // A division's sponsors, and the form for a deal.
-import {
-  action,
-  confirmation,
-  hint,
-  pair,
-  panel,
-  problem,
-  selectField,
-  textField
-} from '../components/controls.js';
+import { action, confirmation, hint, pair, panel, problem, selectField, textField } from '../components/controls.js';
 import { a, Component, div, el, h2, li, p, section, strong, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead } from '../components/pieces.js';
@@ -22,22 +13,9 @@ import { amountField, fromMinorUnits, toMinorUnits } from '../signed_in/amounts.
 import { Form, openAfterSave } from '../signed_in/forms.js';
 import { texts } from './texts/money.js';
 
-const commonCurrencies = [
-  'GBP',
-  'EUR',
-  'USD',
-  'CHF',
-  'AUD',
-  'CAD',
-  'NZD',
-  'SEK',
-  'NOK',
-  'DKK',
-  'PLN'
-];
+const commonCurrencies = ['GBP', 'EUR', 'USD', 'CHF', 'AUD', 'CAD', 'NZD', 'SEK', 'NOK', 'DKK', 'PLN'];
 
-const sponsorPath = (where, deal) =>
-  `${leagueOf(where)}sponsors/${encodeURIComponent(deal.sponsor)}`;
+const sponsorPath = (where, deal) => `${leagueOf(where)}sponsors/${encodeURIComponent(deal.sponsor)}`;
 
 /** A sponsor may have deals with several divisions, so its name alone is not unique. */
 const newSponsorKey = name =>
@@ -53,13 +31,7 @@ const newSponsorKey = name =>
 class SponsorForm extends Component {
   constructor(properties) {
     super(properties);
-    const {
-      name = '',
-      team = '',
-      start = '',
-      end = '',
-      amount_per_season: amount
-    } = properties.deal ?? {};
+    const { name = '', team = '', start = '', end = '', amount_per_season: amount } = properties.deal ?? {};
     const currency = amount?.currency ?? properties.currency;
     this.state = {
       name,
@@ -129,10 +101,7 @@ class SponsorForm extends Component {
           options: [...new Set([...commonCurrencies, state.currency])].map(x => [x, x])
         })
       ),
-      pair(
-        textField({ ...field('start'), type: 'date' }),
-        textField({ ...field('end'), type: 'date' })
-      ),
+      pair(textField({ ...field('start'), type: 'date' }), textField({ ...field('end'), type: 'date' })),
       p({ class: 'quiet' }, texts.whenPaid)
     );
   }
@@ -143,10 +112,7 @@ const termsOf = (deal, names) =>
     texts.deal(money(deal.amount_per_season), names.get(deal.team)),
     deal.end && texts.until(birthday(deal.end)),
     deal.paid_seasons > 0 &&
-      texts.paid(
-        money({ ...deal.amount_per_season, minor_units: deal.paid_minor_units }),
-        deal.paid_seasons
-      )
+      texts.paid(money({ ...deal.amount_per_season, minor_units: deal.paid_minor_units }), deal.paid_seasons)
   ]
     .filter(Boolean)
     .join(' · ');
@@ -173,8 +139,7 @@ export class Sponsors extends Component {
     if (!source.data) return instead(source, texts.theSponsors, 3);
     const deals = source.data.sponsors.filter(x => !x.team || names.has(x.team));
     const show = key => event =>
-      mayDiscard(event.currentTarget.closest('section')) &&
-      this.setState({ open: key, saved: '', refused: '' });
+      mayDiscard(event.currentTarget.closest('section')) && this.setState({ open: key, saved: '', refused: '' });
     const form = {
       division,
       currency: source.data.sponsors[0]?.amount_per_season.currency ?? commonCurrencies[0],
@@ -188,11 +153,7 @@ export class Sponsors extends Component {
         { key: deal.sponsor },
         div(
           { class: 'row' },
-          div(
-            { class: 'grow' },
-            strong({}, deal.name),
-            p({ class: 'quiet' }, termsOf(deal, names))
-          ),
+          div({ class: 'grow' }, strong({}, deal.name), p({ class: 'quiet' }, termsOf(deal, names))),
           open !== deal.sponsor &&
             action(texts.edit, show(deal.sponsor), 'small', {
               'aria-label': texts.editSponsor(deal.name)
@@ -216,12 +177,8 @@ export class Sponsors extends Component {
       { class: 'card stack', 'aria-label': texts.sponsors },
       h2({}, texts.sponsors),
       confirmation(saved),
-      deals.length > 0
-        ? ul({ class: 'rows' }, ...deals.map(row))
-        : p({ class: 'quiet' }, texts.noSponsors),
-      open === ''
-        ? panel(el(SponsorForm, form))
-        : action(texts.addSponsor, show(''))
+      deals.length > 0 ? ul({ class: 'rows' }, ...deals.map(row)) : p({ class: 'quiet' }, texts.noSponsors),
+      open === '' ? panel(el(SponsorForm, form)) : action(texts.addSponsor, show(''))
     );
   }
 }

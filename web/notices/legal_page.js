@@ -15,6 +15,8 @@ export function LegalPage({ where }) {
     { class: 'middle' },
     heading(texts[where.area]),
     instead(source, texts.theText) ??
-      (text ? [div({ class: 'card' }, plainText(text)), toHome] : empty(texts.unpublished, texts.unpublishedHelp, toHome))
+      (text
+        ? [div({ class: 'card' }, plainText(text)), toHome]
+        : empty(texts.unpublished, texts.unpublishedHelp, toHome))
   );
 }

@@ -50,7 +50,8 @@ export const EarlierResults = ({ items }) =>
 /** @param {{own: Team}} properties */
 export function ClubOfficials({ own: { where, team } }) {
   const people = (accountsOf(pyramidOf(where.league)).data?.accounts ?? []).filter(x => x.teams.includes(team));
-  const detailOf = x => [office.roles[x.role], x.contact, !x.active && office.accounts.invited].filter(Boolean).join(' · ');
+  const detailOf = x =>
+    [office.roles[x.role], x.contact, !x.active && office.accounts.invited].filter(Boolean).join(' · ');
   return card(
     texts.club.people,
     rowList(people, x => row({ title: x.name, detail: detailOf(x) })),

@@ -53,7 +53,9 @@ export function ClubPage({ where }) {
   const other = readMatches(pyramidOf(where.league), { season: where.season, team: named });
   if (!other.data) return withoutTeam(instead(other, texts.theMatches, 6));
   const [team] = teamsIn(other.data.competitions);
-  return team ? el(TeamPage, { where, own: team, teams: [], key: named }) : noTeam(texts.club.notHere, texts.club.notHereHelp);
+  return team
+    ? el(TeamPage, { where, own: team, teams: [], key: named })
+    : noTeam(texts.club.notHere, texts.club.notHereHelp);
 }
 
 /** @param {Team} own */

@@ -35,7 +35,8 @@ export class ComingMatches extends Component {
     if (requestsOf(item).length > 0 || latest(aboutOwnRequest(item))) return badge(texts.coming.requested, 'under-way');
     if (!match.date && !isUnarranged(match)) return null;
     const isMoving = this.state.moving === key;
-    const toggle = event => mayDiscard(event.currentTarget.closest('.coming')) && this.setState({ moving: isMoving ? '' : key });
+    const toggle = event =>
+      mayDiscard(event.currentTarget.closest('.coming')) && this.setState({ moving: isMoving ? '' : key });
     const words = texts.coming;
     return action(match.date ? words.rearrange : words.proposeDate, toggle, 'small', {
       'aria-expanded': String(isMoving),

@@ -78,8 +78,7 @@ export const requestsOf = item =>
       key: `${aboutRequest(item.where, request)}/${item.team}`,
       request,
       reply:
-        latest(aboutRequest(item.where, request))?.shown ??
-        item.desk.consents.find(x => x.request === request.request)
+        latest(aboutRequest(item.where, request))?.shown ?? item.desk.consents.find(x => x.request === request.request)
     }));
 
 export const needsReply = ({ request, reply, team }) => request.team !== team && !reply;
@@ -93,9 +92,7 @@ export const aboutLineUp = item => `${item.key}/line-up`;
  * @returns {any[]}
  */
 export const lineUpOf = item =>
-  latest(aboutLineUp(item))?.shown ??
-  item.desk.line_ups.find(x => x.number === item.match.number)?.players ??
-  [];
+  latest(aboutLineUp(item))?.shown ?? item.desk.line_ups.find(x => x.number === item.match.number)?.players ?? [];
 
 /** @param {TeamMatch} item */
 export const takesLineUp = ({ desk, match }) =>
@@ -146,7 +143,10 @@ function tasksOfTeam(own) {
   const lineUps = own.matches.filter(x => (x === next || x.match.date < today()) && needsLineUp(x));
   return [
     ...own.matches.map(x => task(resultStep(x), x)).filter(x => kinds.includes(x.kind)),
-    ...own.matches.flatMap(requestsOf).filter(needsReply).map(x => task('request', x)),
+    ...own.matches
+      .flatMap(requestsOf)
+      .filter(needsReply)
+      .map(x => task('request', x)),
     ...lineUps.map(x => ({ ...task('lineUp', x), key: aboutLineUp(x) })),
     ...(next && suspensionsIn(next).length > 0 ? [task('suspension', { ...next, key: `${key}/suspensions` })] : []),
     ...openOffers(own.where, own.team)

@@ -98,7 +98,9 @@ function ownPages(teams, appointments) {
   const refereed = appointments.at(-1);
   const links = [
     ...teams.map(x => ({ title: x.name, detail: texts.due.clubHelp, href: toLeague(x.where, 'club', x.team) })),
-    ...(refereed ? [{ title: texts.referee.title, detail: texts.due.refereeHelp, href: toLeague(refereed.where, 'referee') }] : [])
+    ...(refereed
+      ? [{ title: texts.referee.title, detail: texts.due.refereeHelp, href: toLeague(refereed.where, 'referee') }]
+      : [])
   ];
   return links.length > 0 && card(texts.due.pages, rowList(links, linkRow));
 }
@@ -122,7 +124,11 @@ export function DuePage() {
   ].sort(byKickOff);
   const managed = isOfficial(me(), pyramid) && firstCompetition(entriesOf(pyramid), pyramid);
   return page(
-    managed && div({ class: 'card' }, linkRow({ title: words.admin, detail: words.adminHelp, href: toLeague(managed, 'weekend') })),
+    managed &&
+      div(
+        { class: 'card' },
+        linkRow({ title: words.admin, detail: words.adminHelp, href: toLeague(managed, 'weekend') })
+      ),
     tasks.length === 0 && nothing(hasRoles ? words.allDone : words.noRoles),
     el(Tasks, { tasks }),
     hasRoles && el(ComingMatches, { items: coming }),

@@ -32,7 +32,9 @@ function objectionTo(item, player) {
   const tied = desk.cup_tied?.find(x => x.player === player.player);
   if (tied) return texts.lineUp.cupTied(names.get(tied.team));
   const isRegistered = desk.registrations.some(x => x.player === player.player && x.state === 'REGISTERED');
-  return desk.rules.registration && !isRegistered ? texts.lineUp.notRegistered : ageProblem(desk, player.player) || flagged;
+  return desk.rules.registration && !isRegistered
+    ? texts.lineUp.notRegistered
+    : ageProblem(desk, player.player) || flagged;
 }
 
 /** Properties: `item`, a TeamMatch; and `isFolded`, to show the squad only after a tap. */
@@ -49,7 +51,14 @@ export class LineUpCard extends Component {
     const players = chosen.map(({ player, name, shirt_number }) => ({ player, name, shirt_number }));
     const label = texts.lineUp.of(pairOf(names, match));
     const body = { team, number: match.number, players };
-    send({ method: 'POST', path: leaguePath(where) + 'line-ups', body, about: aboutLineUp(item), label, shown: players });
+    send({
+      method: 'POST',
+      path: leaguePath(where) + 'line-ups',
+      body,
+      about: aboutLineUp(item),
+      label,
+      shown: players
+    });
     this.setState({ chosen: null });
     if (isFolded) announce({ text: texts.lineUp.saved });
   }
@@ -94,7 +103,9 @@ export class LineUpCard extends Component {
       problem(refusal(aboutLineUp(item))?.sentence),
       isOpen
         ? this.squad()
-        : buttonRow(action(texts.lineUp.choose(item.names.get(item.team)), () => this.setState({ isOpen: true }), 'main'))
+        : buttonRow(
+            action(texts.lineUp.choose(item.names.get(item.team)), () => this.setState({ isOpen: true }), 'main')
+          )
     );
   }
 }

@@ -25,7 +25,12 @@ function matchCards(item) {
     step || match.score || awaitsResult(item)
       ? el(ResultCard, { item })
       : requests.length === 0 &&
-        card(pairOf(names, match), matchLine(item), groundLine(item), decided && p({}, texts.requests.decided[decided.state])),
+        card(
+          pairOf(names, match),
+          matchLine(item),
+          groundLine(item),
+          decided && p({}, texts.requests.decided[decided.state])
+        ),
     takesLineUp(item) && el(LineUpCard, { item })
   ];
 }

@@ -11,7 +11,8 @@ import { texts } from './texts/club.js';
 export const competitionText = ({ list, match }) => (match.stage > 0 ? cupRoundOf(list, match) : list.league_name);
 
 /** "Sun 3 Jan, 10:30". */
-export const kickOffText = match => [match.date ? dayOfSeason(match.date) : stateText(match), match.time].filter(Boolean).join(', ');
+export const kickOffText = match =>
+  [match.date ? dayOfSeason(match.date) : stateText(match), match.time].filter(Boolean).join(', ');
 
 /** The ground with a link to a map; nothing if it is not known, or if the match has been played. */
 export function groundLine({ where, match, list }) {

@@ -105,7 +105,9 @@ export class RefereeCard extends Component {
       matchHeading(item, task),
       groundLine(item),
       problem((refusal(aboutMatchReport(item)) ?? refusal(aboutAnswer(item)))?.sentence),
-      score ? p({}, strong({}, scoreText(score))) : (isVoid(match) || match.state === 'ABANDONED') && p({}, stateText(match)),
+      score
+        ? p({}, strong({}, scoreText(score)))
+        : (isVoid(match) || match.state === 'ABANDONED') && p({}, stateText(match)),
       appointment(item),
       this.report()
     );

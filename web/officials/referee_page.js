@@ -29,7 +29,11 @@ export function RefereePage({ where }) {
     { class: 'middle club' },
     heading(words.title),
     where.query.has('match') &&
-      el(Linked, { key: where.query.get('match') }, linked ? card(linked) : empty(words.notAppointed, words.notAppointedHelp)),
+      el(
+        Linked,
+        { key: where.query.get('match') },
+        linked ? card(linked) : empty(words.notAppointed, words.notAppointedHelp)
+      ),
     all.length === 0 && empty(words.none, words.noneYet, linkButton(texts.toFixtures, toLeague(where, 'fixtures'))),
     others.filter(x => !isFinished(x)).map(card),
     el(Availability, { account: holder()?.account, pyramid: pyramidFor(where) }),

@@ -55,6 +55,9 @@ export function RejectionsCard({ own }) {
     texts.registrations.rejected(own.name),
     rowList(rejected, registrationRow(own.desk)),
     p({ class: 'quiet' }, texts.registrations.rejectedHelp),
-    buttonRow(squadLink(own), action(texts.registrations.askAgain, () => ask(own, rejected)))
+    buttonRow(
+      squadLink(own),
+      action(texts.registrations.askAgain, () => ask(own, rejected))
+    )
   );
 }

@@ -37,7 +37,9 @@ export function ownEntries(item) {
   const { team, match, said, sheet } = item;
   const isOwn = x => x.team === team;
   const goals = said?.[match.home === team ? 'home' : 'away']?.goals ?? item.goals;
-  return latest(aboutClubReport(item))?.shown ?? { goals: goals.filter(isOwn), cards: sheet?.cards.filter(isOwn) ?? [] };
+  return (
+    latest(aboutClubReport(item))?.shown ?? { goals: goals.filter(isOwn), cards: sheet?.cards.filter(isOwn) ?? [] }
+  );
 }
 
 /** @param {TeamMatch} item */

@@ -8,7 +8,8 @@ import { suspensionsIn } from './due.js';
 import { kickOffText } from './match_heading.js';
 import { texts } from './texts/club.js';
 
-const suspensionRow = x => row({ title: x.name, detail: texts.suspensions.left(x.left, phraseText(x.phrase, x.reason)) });
+const suspensionRow = x =>
+  row({ title: x.name, detail: texts.suspensions.left(x.left, phraseText(x.phrase, x.reason)) });
 
 /**
  * The players who miss a team's next match.

@@ -45,8 +45,7 @@ export function keepReadingAhead(reader) {
     }
   };
   // Signing in clears the page's data just after the event.
-  for (const type of ['touchline-connected', 'touchline-signed-in'])
-    addEventListener(type, () => setTimeout(run));
+  for (const type of ['touchline-connected', 'touchline-signed-in']) addEventListener(type, () => setTimeout(run));
   document.addEventListener('visibilitychange', run);
   setInterval(run, freshMs);
   run();

@@ -90,8 +90,7 @@ async function trim(cache) {
   for (const request of [...(await cache.keys())].reverse()) {
     const saved = await cache.match(request);
     bytes += Number(saved?.headers.get('Saved-Bytes') ?? 0);
-    if (++count > maxSavedReads || bytes > maxSavedBytes || (saved && isExpired(saved)))
-      await cache.delete(request);
+    if (++count > maxSavedReads || bytes > maxSavedBytes || (saved && isExpired(saved))) await cache.delete(request);
   }
 }
 
@@ -127,11 +126,17 @@ async function find(url) {
 export const savedReads = {
   save: source => save(source).catch(ignore),
   find: url => find(url).catch(ignore),
-  remove: url => ownStore().then(x => x.cache.delete(url)).catch(ignore)
+  remove: url =>
+    ownStore()
+      .then(x => x.cache.delete(url))
+      .catch(ignore)
 };
 
 /**
  * Deletes what was saved for a sign-in.
  * @param {string} token
  */
-export const deleteSavedReads = token => nameOf(token).then(x => caches.delete(x)).catch(ignore);
+export const deleteSavedReads = token =>
+  nameOf(token)
+    .then(x => caches.delete(x))
+    .catch(ignore);

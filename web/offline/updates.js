@@ -115,8 +115,7 @@ export function watchForUpdates() {
   };
   for (const type of ['input', 'click']) document.addEventListener(type, markUsed, true);
   // The page may have been used before this module was loaded.
-  for (const field of document.querySelectorAll('input'))
-    if (field.value !== field.defaultValue) typedInto.add(field);
+  for (const field of document.querySelectorAll('input')) if (field.value !== field.defaultValue) typedInto.add(field);
   for (const type of ['touchline-moved', 'popstate'])
     addEventListener(type, () => {
       usedAt = 0;

@@ -9,8 +9,7 @@ const longestWaitMs = 5000;
 export const hasWorkers = 'serviceWorker' in navigator;
 
 /** The version of the code that is running. */
-export const ownVersion =
-  document.querySelector('meta[name=version]')?.getAttribute('content') ?? '';
+export const ownVersion = document.querySelector('meta[name=version]')?.getAttribute('content') ?? '';
 
 /** The page's only Trusted Types policy. It accepts no address but the worker's. */
 const policy = hasWorkers
@@ -39,11 +38,12 @@ const reached = (worker, ...states) =>
 export async function installWorker(version) {
   if (!hasWorkers) return undefined;
   try {
-    const registration = await navigator.serviceWorker.register(
-      policy?.createScriptURL(address) ?? address
-    );
+    const registration = await navigator.serviceWorker.register(policy?.createScriptURL(address) ?? address);
     // A worker caches the shell last.
-    const isInstalled = await caches.match('/page/shell.html', { cacheName: 'touchline-page-' + version, ignoreVary: true });
+    const isInstalled = await caches.match('/page/shell.html', {
+      cacheName: 'touchline-page-' + version,
+      ignoreVary: true
+    });
     if (!isInstalled && !registration.installing) await registration.update();
     await reached(registration.installing, 'installed', 'activating', 'activated');
     return registration;

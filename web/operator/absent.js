@@ -4,11 +4,7 @@ import { notice } from '../components/pieces.js';
 /** What is missing in an answer of the cluster. */
 export const absent = (unreached, partitions = []) => [
   unreached?.length > 0 &&
-    notice(
-      'warn',
-      'Some nodes are unreachable',
-      `This list has no data from these nodes: ${unreached.join(', ')}.`
-    ),
+    notice('warn', 'Some nodes are unreachable', `This list has no data from these nodes: ${unreached.join(', ')}.`),
   partitions.length > 0 &&
     notice(
       'warn',

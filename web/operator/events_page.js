@@ -1,16 +1,5 @@
 // The events that are committed while this page is open, newest first.
-import {
-  Component,
-  details,
-  div,
-  el,
-  li,
-  p,
-  span,
-  strong,
-  summary,
-  ul
-} from '../components/elements.js';
+import { Component, details, div, el, li, p, span, strong, summary, ul } from '../components/elements.js';
 import { redraw } from '../components/data.js';
 import { EventStream } from '../components/events.js';
 import { timeOfDay } from '../components/formats.js';

@@ -2,13 +2,7 @@
 import { div, el, p } from '../components/elements.js';
 import { texts } from '../components/language.js';
 import { heading } from '../components/pieces.js';
-import {
-  fewestLetters,
-  field,
-  makeFirst,
-  passwordField,
-  SecretForm
-} from '../components/secret_form.js';
+import { fewestLetters, field, makeFirst, passwordField, SecretForm } from '../components/secret_form.js';
 
 /** @param {{code: string, entered: () => void}} properties */
 export function FirstAccountPage({ code, entered }) {

@@ -43,15 +43,11 @@ const chartOptions = colour => ({
       grid: { show: false },
       size: 32,
       gap: 10,
-      values: (u, at) =>
-        at.map(x => (x === u.scales.x.max ? 'now' : `−${Math.round(u.scales.x.max - x)} s`))
+      values: (u, at) => at.map(x => (x === u.scales.x.max ? 'now' : `−${Math.round(u.scales.x.max - x)} s`))
     }),
     axis({ size: 44 })
   ],
-  series: [
-    {},
-    { stroke: colourOf(colour), width: 2, fill: colourOf(colour) + '22', points: { show: false } }
-  ]
+  series: [{}, { stroke: colourOf(colour), width: 2, fill: colourOf(colour) + '22', points: { show: false } }]
 });
 
 /** @param {number} lag The current lag. */

@@ -38,8 +38,7 @@ function SignedOut({ area, rest }) {
 function Page() {
   const [area, ...rest] = currentAddress().names;
   if (!holder()) return el(SignedOut, { area, rest });
-  if (area === 'account')
-    return div({ class: 'narrow' }, heading(texts.account.title), accountCard());
+  if (area === 'account') return div({ class: 'narrow' }, heading(texts.account.title), accountCard());
   const [page = 'overview', ...more] = area === 'cluster' ? rest : [];
   return el(ClusterPage, {
     where: { page, rest: more },
@@ -88,9 +87,7 @@ const draw = oncePerFrame(show);
 
 function moved() {
   show();
-  document
-    .querySelector('.tabs [aria-current]')
-    ?.scrollIntoView({ block: 'nearest', inline: 'center' });
+  document.querySelector('.tabs [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
   // Screen readers then announce the new page.
   document.getElementById('heading')?.focus({ preventScroll: true });
   scrollTo(0, 0);

@@ -12,17 +12,13 @@ export const lagLimits = { warn: 10, bad: 100 };
 export function lagOf(partition) {
   const leader = partition.replicas[partition.leader];
   if (!leader) return 0;
-  return Math.max(
-    0,
-    ...Object.values(partition.replicas).map(x => leader.commit_index - x.applied_index)
-  );
+  return Math.max(0, ...Object.values(partition.replicas).map(x => leader.commit_index - x.applied_index));
 }
 
 const roleMarks = { leader: 'L', follower: 'F', candidate: 'C', stopped: '×' };
 
 function replicaMark(replica) {
-  if (!replica)
-    return span({ class: 'quiet' }, unseen('no replica'), span({ 'aria-hidden': 'true' }, '–'));
+  if (!replica) return span({ class: 'quiet' }, unseen('no replica'), span({ 'aria-hidden': 'true' }, '–'));
   const { role, installing, failure } = replica;
   const words = failure || (installing ? role + ', installing a snapshot' : role);
   return span(
@@ -34,11 +30,7 @@ function replicaMark(replica) {
 
 function legend() {
   const entry = (role, words = role, more = '') =>
-    span(
-      {},
-      span({ class: classes('role', role, more), 'aria-hidden': 'true' }, roleMarks[role]),
-      ' ' + words
-    );
+    span({}, span({ class: classes('role', role, more), 'aria-hidden': 'true' }, roleMarks[role]), ' ' + words);
   return p(
     { class: 'legend' },
     entry('leader'),

@@ -21,11 +21,7 @@ export const searchForm = ({ words, submit, search, ...box }, ...beside) =>
         search(event.currentTarget.elements[box.name].value.trim());
       }
     },
-    label(
-      { class: 'field grow' },
-      unseen(words),
-      input({ type: 'search', autocomplete: 'off', ...box })
-    ),
+    label({ class: 'field grow' }, unseen(words), input({ type: 'search', autocomplete: 'off', ...box })),
     button({ class: 'button', type: 'submit' }, submit),
     ...beside
   );

@@ -57,9 +57,7 @@ const tight = { column: 136, margin: 68, times: 58, letters: 18 };
 const twoLines = (address, letters) => {
   const slash = address.indexOf('/');
   const cut = x => (x.length > letters ? x.slice(0, letters - 1) + '…' : x);
-  return slash < 0
-    ? [cut(address), '']
-    : [cut(address.slice(0, slash)), cut(address.slice(slash + 1))];
+  return slash < 0 ? [cut(address), ''] : [cut(address.slice(0, slash)), cut(address.slice(slash + 1))];
 };
 
 /** `x` gives the position of a column. */
@@ -95,10 +93,7 @@ function arrow(one, row, { x, margin, times }) {
         )
       : path({
           class: 'head',
-          d:
-            own || back
-              ? `M${right + 3} ${top + (own ? 8 : 0)}l9 -4.5v9z`
-              : `M${right - 3} ${top}l-9 -4.5v9z`
+          d: own || back ? `M${right + 3} ${top + (own ? 8 : 0)}l9 -4.5v9z` : `M${right - 3} ${top}l-9 -4.5v9z`
         }),
     circle({ cx: left, cy: own ? top - 8 : top, r: 3 }),
     text(

@@ -30,10 +30,7 @@ export class PersonForm extends Component {
     this.state = { name: properties.person?.name ?? '', contact: properties.person?.contact ?? '' };
   }
 
-  render(
-    { save, done, cancel, submit, nameLabel = texts.name, isNameOptional },
-    { name, contact }
-  ) {
+  render({ save, done, cancel, submit, nameLabel = texts.name, isNameOptional }, { name, contact }) {
     return el(
       Form,
       { save: () => save({ name: name.trim(), contact: contact.trim() }), done, cancel, submit },
@@ -62,16 +59,12 @@ export class PersonForm extends Component {
 }
 
 /** A new link, until it is closed. */
-export const linkPanel = (account, close) =>
-  panel(el(InvitationLink, { account }), action(texts.close, close));
+export const linkPanel = (account, close) => panel(el(InvitationLink, { account }), action(texts.close, close));
 
 const stateTag = x =>
   x.suspended
     ? badge(texts.states.suspended, 'bad')
-    : span(
-        { class: x.active ? 'tag good' : 'tag under-way' },
-        x.active ? texts.states.active : texts.states.invited
-      );
+    : span({ class: x.active ? 'tag good' : 'tag under-way' }, x.active ? texts.states.active : texts.states.invited);
 
 /** Properties: `where`, `account`, and optionally `remark`, and the `club` of the league `pyramid`. */
 export class AccountRow extends Component {
@@ -94,8 +87,7 @@ export class AccountRow extends Component {
     const { where, account, pyramid, club } = this.props;
     const { account: key, name } = account;
     const path = accountPath(key);
-    const command = (method, to, body) => () =>
-      this.run(sendAboutAccounts({ method, path: to, body, label: name }));
+    const command = (method, to, body) => () => this.run(sendAboutAccounts({ method, path: to, body, label: name }));
     const follows = club?.officials.includes(key);
     return buttonRow(
       action(
@@ -125,8 +117,7 @@ export class AccountRow extends Component {
         'small'
       ),
       account.locks.length > 0 && action(texts.unlock, command('DELETE', path + '/locks'), 'small'),
-      canBeDeleted(account) &&
-        action(office.deleteAccount.open, () => this.setState({ open: 'delete' }), 'small')
+      canBeDeleted(account) && action(office.deleteAccount.open, () => this.setState({ open: 'delete' }), 'small')
     );
   }
 
@@ -134,8 +125,7 @@ export class AccountRow extends Component {
     const { account: key, name } = account;
     const form = { done: body => this.finish(body), cancel: () => this.finish() };
     const manage = event =>
-      mayDiscard(event.currentTarget.closest('li')) &&
-      this.setState({ open: open ? '' : 'manage', link: null });
+      mayDiscard(event.currentTarget.closest('li')) && this.setState({ open: open ? '' : 'manage', link: null });
     return li(
       { class: 'person' },
       div(

@@ -93,9 +93,7 @@ function linkList(links) {
     p({ class: 'quiet' }, texts.linksHelp),
     ul(
       { class: 'rows' },
-      ...links.map(x =>
-        li({ key: x.link }, row({ title: x.name }, el(LinkButtons, { ...x, small: true })))
-      )
+      ...links.map(x => li({ key: x.link }, row({ title: x.name }, el(LinkButtons, { ...x, small: true }))))
     ),
     details(
       {},
@@ -137,26 +135,18 @@ export class ClubOfficials extends Component {
   }
 
   render({ where, pyramid, clubs, accounts }, { links, isBusy, refused }) {
-    const uninvited = clubs.filter(
-      x => !officialsOf(x, accounts).length && !links.some(y => y.key === x.key)
-    );
+    const uninvited = clubs.filter(x => !officialsOf(x, accounts).length && !links.some(y => y.key === x.key));
     return section(
       { class: 'card stack' },
       h2({}, texts.clubs),
       p({ class: 'quiet' }, texts.clubsHelp),
       (isBusy || uninvited.length > 1) &&
-        action(
-          isBusy ? texts.creating : texts.inviteAll(uninvited.length),
-          () => this.inviteAll(uninvited),
-          'main',
-          { disabled: isBusy }
-        ),
+        action(isBusy ? texts.creating : texts.inviteAll(uninvited.length), () => this.inviteAll(uninvited), 'main', {
+          disabled: isBusy
+        }),
       problem(refused),
       links.length > 0 && linkList(links),
-      ul(
-        { class: 'rows' },
-        ...clubs.map(view => el(ClubRow, { key: view.key, where, pyramid, view, accounts }))
-      )
+      ul({ class: 'rows' }, ...clubs.map(view => el(ClubRow, { key: view.key, where, pyramid, view, accounts })))
     );
   }
 }

@@ -1,18 +1,5 @@
 // People: the clubs' officials and the league's administrators, squads, referees, and everyone by name.
-import {
-  a,
-  Component,
-  details,
-  div,
-  el,
-  h2,
-  li,
-  p,
-  section,
-  strong,
-  summary,
-  ul
-} from '../components/elements.js';
+import { a, Component, details, div, el, h2, li, p, section, strong, summary, ul } from '../components/elements.js';
 import { action, hint, linkRow, panel, selectField } from '../components/controls.js';
 import { empty, heading, instead, tabs } from '../components/pieces.js';
 import { accountsOf, may, me, pyramidOfAccount } from '../signed_in/catalogue.js';
@@ -37,9 +24,7 @@ import { texts as squads } from '../squads/texts/squads.js';
 const accountList = (where, accounts, remarkOn) =>
   ul(
     { class: 'rows' },
-    ...accounts.map(account =>
-      el(AccountRow, { key: account.account, where, account, remark: remarkOn?.(account) })
-    )
+    ...accounts.map(account => el(AccountRow, { key: account.account, where, account, remark: remarkOn?.(account) }))
   );
 
 /** The accounts of one role. Properties: `where`, `pyramid`, `accounts`, `role`, `title`, `invite`, `help`. */
@@ -97,9 +82,7 @@ function readAccounts(league) {
 function otherAccounts(where, accounts, listed) {
   const all = pyramidOfAccount(me()?.account ?? '') ? null : accountsOf();
   const others = accounts
-    .filter(
-      x => x.role === 'SPONSOR' || (x.role === 'TEAM_OWNER' && !isUnclaimed(x) && !listed.has(x))
-    )
+    .filter(x => x.role === 'SPONSOR' || (x.role === 'TEAM_OWNER' && !isUnclaimed(x) && !listed.has(x)))
     .concat(all?.data?.accounts ?? []);
   return section(
     { class: 'card stack' },
@@ -117,8 +100,7 @@ function officialsTab(where, season, { accounts, next }) {
   const listed = new Set(clubs.flatMap(x => officialsOf(x, accounts)));
   return div(
     {},
-    may('mail.repeat', where) &&
-      tenantsOf(season.league).map(x => el(FailedMail, { key: x, pyramid: x })),
+    may('mail.repeat', where) && tenantsOf(season.league).map(x => el(FailedMail, { key: x, pyramid: x })),
     clubs.length > 0 && el(ClubOfficials, { where, pyramid, clubs, accounts }),
     el(RoleCard, {
       where,
@@ -179,10 +161,7 @@ function squadsTab(where, season) {
         label: squads.team,
         name: 'squad-team',
         value: chosen.address,
-        options: teams.map(x => [
-          x.address,
-          divisions.length > 1 ? `${x.name} (${x.division.name})` : x.name
-        ]),
+        options: teams.map(x => [x.address, divisions.length > 1 ? `${x.name} (${x.division.name})` : x.name]),
         change: go
       })
     ),
@@ -197,7 +176,11 @@ function squadsTab(where, season) {
 
 function everyoneTab(where) {
   const draw = x => linkRow({ title: x.name, detail: personDetail(x), href: personAddress(where, x.id) });
-  return div({}, el(Duplicates, { where }), div({ class: 'card' }, el(PeopleSearch, { key: where.league, where, draw })));
+  return div(
+    {},
+    el(Duplicates, { where }),
+    div({ class: 'card' }, el(PeopleSearch, { key: where.league, where, draw }))
+  );
 }
 
 function tabContent(tab, where) {

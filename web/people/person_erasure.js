@@ -16,7 +16,11 @@ const pollMs = 1000;
 const listOf = (title, items = []) =>
   items.length > 0 && div({ key: title }, h2({}, title), ul({}, ...items.map(x => li({}, x))));
 
-const wordsIn = text => text.split(',').map(x => x.trim()).filter(Boolean);
+const wordsIn = text =>
+  text
+    .split(',')
+    .map(x => x.trim())
+    .filter(Boolean);
 
 /** Properties: `where` and `id`. Give it a `key` that changes with the id. */
 export class ErasurePage extends Loading {

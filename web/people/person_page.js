@@ -103,12 +103,21 @@ export class PersonPage extends Loading {
 
   mergePart({ person, duplicates }) {
     const { isMerging, saved, refused } = this.state;
-    const search = { where: this.props.where, name: person.name.split(' ').at(-1), draw: x => this.candidate(x, false) };
+    const search = {
+      where: this.props.where,
+      name: person.name.split(' ').at(-1),
+      draw: x => this.candidate(x, false)
+    };
     return part(
       duplicates.length > 0 ? texts.duplicates : texts.mergeTitle,
       p({ class: 'quiet' }, texts.mergeHelp),
       confirmation(saved.merge),
-      duplicates.length > 0 && rowList(duplicates, x => this.candidate(x, true), x => x.id),
+      duplicates.length > 0 &&
+        rowList(
+          duplicates,
+          x => this.candidate(x, true),
+          x => x.id
+        ),
       isMerging
         ? panel(el(PeopleSearch, search))
         : buttonRow(action(texts.findOther, () => this.setState({ isMerging: true }))),

@@ -36,7 +36,8 @@ export class Loading extends Component {
   async load(path, body) {
     const request = (this.request = askAboutPeople(path, body));
     const { ok, status, body: data } = await request;
-    if (request === this.request) this.setState({ source: ok ? { data } : { problem: { status, sentence: data.detail } } });
+    if (request === this.request)
+      this.setState({ source: ok ? { data } : { problem: { status, sentence: data.detail } } });
     return ok;
   }
 }

@@ -27,8 +27,7 @@ function periodText(months) {
 }
 
 /** The people with a notice, the earliest first. */
-const dueOf = retention =>
-  retention.people.filter(x => Number(x.erase_ms) > 0).sort((x, y) => x.erase_ms - y.erase_ms);
+const dueOf = retention => retention.people.filter(x => Number(x.erase_ms) > 0).sort((x, y) => x.erase_ms - y.erase_ms);
 
 /** Not sent through the queue of unsent entries, which could deliver it days later. */
 async function change(where, method, suffix, body) {
@@ -95,7 +94,11 @@ class RetainedPeople extends Component {
   render({ people }, { count, failure }) {
     return [
       problem(failure),
-      rowList(people.slice(0, count), x => this.personRow(x), x => x.person),
+      rowList(
+        people.slice(0, count),
+        x => this.personRow(x),
+        x => x.person
+      ),
       people.length > count &&
         action(texts.showMore(people.length - count), () => this.setState({ count: count + peoplePerRequest }))
     ];

@@ -114,7 +114,11 @@ class MatchdayForm extends Component {
           div({ class: 'grow' }, progress(covered, open.length, texts.progress(covered, open.length))),
           hasReferees && unfilled > 0 && action(texts.suggest, () => this.suggest(unfilled))
         ),
-        rowList(open, x => this.matchRow(x, choices, changed.includes(x)), x => x.key)
+        rowList(
+          open,
+          x => this.matchRow(x, choices, changed.includes(x)),
+          x => x.key
+        )
       ),
       hasReferees && el(RefereeList, { where, season, matchday, choices }),
       (changed.length > 0 || told || failed) &&

@@ -82,9 +82,7 @@ export class UnavailableDates extends Component {
       });
     return div(
       { class: 'stack' },
-      all.length > 0
-        ? rowList(all, x => row({ title: datesText(x) }, remove(x)))
-        : p({}, texts.none),
+      all.length > 0 ? rowList(all, x => row({ title: datesText(x) }, remove(x))) : p({}, texts.none),
       entered?.state === 'waiting' &&
         p({ class: 'quiet', role: 'status' }, lost() ? refereeTexts.waiting : refereeTexts.saving),
       problem(refusal(path) && refereeTexts.notSaved(refusal(path)?.sentence)),
@@ -103,8 +101,4 @@ export class UnavailableDates extends Component {
  * @param {Referee} referee
  */
 export const Availability = referee =>
-  card(
-    texts.title,
-    p({ class: 'quiet' }, texts.help, ' ', texts.appointed),
-    el(UnavailableDates, referee)
-  );
+  card(texts.title, p({ class: 'quiet' }, texts.help, ' ', texts.appointed), el(UnavailableDates, referee));

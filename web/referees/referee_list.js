@@ -41,7 +41,11 @@ export class RefereeList extends Component {
     const listed = matchday.referees.filter(x => x.isRegular || matchesToday(x, choices) > 0);
     return card(
       texts.referees,
-      rowList(listed, x => this.refereeRow(x), x => x.account),
+      rowList(
+        listed,
+        x => this.refereeRow(x),
+        x => x.account
+      ),
       buttonRow(linkButton(texts.invite, toLeague(where, 'people', 'referees')))
     );
   }

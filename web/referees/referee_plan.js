@@ -38,8 +38,7 @@ export function findingsOf(match, { account, isUnavailable }, choices) {
   if (isUnavailable) found.push({ kind: 'unavailable' });
   if (match.declined.includes(account)) found.push({ kind: 'declined' });
   if (match.connected.has(account)) found.push({ kind: 'connected', about: match.connected.get(account) });
-  for (const key of match.overlaps)
-    if (choices.get(key) === account) found.push({ kind: 'busy', about: key });
+  for (const key of match.overlaps) if (choices.get(key) === account) found.push({ kind: 'busy', about: key });
   return found;
 }
 
@@ -48,8 +47,7 @@ export function findingsOf(match, { account, isUnavailable }, choices) {
  * @param {PlanReferee} referee
  * @param {Choices} choices
  */
-export const matchesToday = ({ account }, choices) =>
-  [...choices.values()].filter(x => x === account).length;
+export const matchesToday = ({ account }, choices) => [...choices.values()].filter(x => x === account).length;
 
 /**
  * Fewest matches on this matchday first, then fewest in the season.

@@ -6,8 +6,7 @@ import { matchKey } from '../fixtures/league_matches.js';
  * The key of that match; empty if the address names none.
  * @param {import('../shared/route.js').Where} where
  */
-export const linkedKey = ({ league, query }) =>
-  query.has('match') ? matchKey(league, query.get('match')) : '';
+export const linkedKey = ({ league, query }) => (query.has('match') ? matchKey(league, query.get('match')) : '');
 
 /**
  * Brings the linked match into view, once: its first task, or its row if it has no task. Draw it

@@ -30,8 +30,7 @@ export class MatchDetails extends Component {
           },
           name || texts.referee.appoint
         ),
-      isAppointing &&
-        el(RefereeChoice, { season, item, done: () => this.setState({ isAppointing: false }) })
+      isAppointing && el(RefereeChoice, { season, item, done: () => this.setState({ isAppointing: false }) })
     );
   }
 }

@@ -162,10 +162,7 @@ export class MatchMenu extends Component {
         p(
           { class: 'more-actions' },
           a({ href: toLeague(where, 'match', String(match.number)) }, words.matchPage),
-          button(
-            { type: 'button', class: 'link', onClick: () => mayDiscard(this.element) && close() },
-            words.close
-          )
+          button({ type: 'button', class: 'link', onClick: () => mayDiscard(this.element) && close() }, words.close)
         )
     );
   }
@@ -178,9 +175,7 @@ export function MatchAdmin({ where, number }) {
   const item = season && matchesOf(competitionsOf(season)).find(x => x.key === key);
   if (!item) return null;
   const refused = refusal(aboutOf(where, item.match));
-  const clashes = season.clashes.filter(x =>
-    x.matches.some(y => matchKey(y.league, y.number) === key)
-  );
+  const clashes = season.clashes.filter(x => x.matches.some(y => matchKey(y.league, y.number) === key));
   return [
     section(
       { class: 'card match-admin', key },
@@ -189,7 +184,11 @@ export function MatchAdmin({ where, number }) {
       refused &&
         (refused.needsConfirmation
           ? entryConsequences(refused)
-          : div({}, problem(refused.sentence), action(office.dismiss, () => drop(refused), 'small'))),
+          : div(
+              {},
+              problem(refused.sentence),
+              action(office.dismiss, () => drop(refused), 'small')
+            )),
       el(MatchMenu, { season, item })
     ),
     el(LastChange, { key: 'last' })

@@ -55,7 +55,8 @@ function Side({ where, team, names, table, forms }) {
     { href: toLeague(where, 'team', team) },
     crest(team, names.get(team) ?? '', 56),
     span({}, names.get(team) ?? ''),
-    row && span({ class: 'quiet' }, texts.match.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)),
+    row &&
+      span({ class: 'quiet' }, texts.match.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)),
     forms.has(team) && formMarks(forms.get(team))
   );
 }
@@ -137,9 +138,7 @@ function GoalsAndLineUps({ where, match }) {
 
 function OtherMeetings({ where, match, list, cup, names }) {
   const pairOf = x => [x.home, x.away].sort().join();
-  const others = list.fixtures
-    .filter(x => x !== match && pairOf(x) === pairOf(match) && !isSuperseded(x))
-    .sort(byDay);
+  const others = list.fixtures.filter(x => x !== match && pairOf(x) === pairOf(match) && !isSuperseded(x)).sort(byDay);
   const noteOf = x => [x.stage > 0 && roundOf(cup, x), x.date && day(x.date)].filter(Boolean).join(' · ');
   const lines = others.map(x => matchLine(where, names, x, noteOf(x)));
   return others.length > 0 && card(texts.match.others, ul({ class: 'matches' }, ...lines));

@@ -86,8 +86,7 @@ export class MatchRow extends Component {
   /** A decider or a cup tie cannot end level, so its shoot-out is asked for first. */
   record(score) {
     const { match, division } = this;
-    if (needsShootout(division.entry.list, match, score))
-      this.setState({ menu: { part: 'result', typed: score } });
+    if (needsShootout(division.entry.list, match, score)) this.setState({ menu: { part: 'result', typed: score } });
     else send(recordScore(division.where, match, division.names, score));
   }
 

@@ -38,8 +38,7 @@ export const goalsOf = score => (score && isByGoals(score) ? score : null);
 /** A telephone number or an address as a link. */
 function reach(contact) {
   if (/^[^@\s]+@[^@\s]+$/u.test(contact)) return a({ href: 'mailto:' + contact }, contact);
-  if (/^[+\d][\d\s/()-]{4,}$/u.test(contact))
-    return a({ href: 'tel:' + contact.replace(/[^\d+]/gu, '') }, contact);
+  if (/^[+\d][\d\s/()-]{4,}$/u.test(contact)) return a({ href: 'tel:' + contact.replace(/[^\d+]/gu, '') }, contact);
   return contact;
 }
 
@@ -60,11 +59,7 @@ export function reminder({ division: { where, names }, match }) {
   );
   return (
     official &&
-    span(
-      { class: 'entry-ask' },
-      words.ask(official.name),
-      official.contact && [' ', reach(official.contact)]
-    )
+    span({ class: 'entry-ask' }, words.ask(official.name), official.contact && [' ', reach(official.contact)])
   );
 }
 
@@ -121,8 +116,7 @@ export function status(row) {
   if (refusal(about)) return refused(row, refusal(about));
   if (latest(about)?.state === 'waiting')
     return span({ class: 'entry-waits' }, lost() ? words.waitsHere : words.saving);
-  if (row.typing.isHalf && !row.typing.isLong)
-    return span({ class: 'entry-half' }, words.oneSide);
+  if (row.typing.isHalf && !row.typing.isLong) return span({ class: 'entry-half' }, words.oneSide);
   const goals = goalsOf(match.score);
   if (goals && !scoreNote(goals)) {
     const openResult = () => row.setState({ menu: { part: 'result' } });
@@ -132,8 +126,7 @@ export function status(row) {
   }
   const outcome = outcomeOf({ division, match });
   const date = match.state === 'POSTPONED' && match.postponed_from;
-  const restore = () =>
-    sendAndWarn(move(where, match, names, { date, time: usualTime(fixtures, date) }));
+  const restore = () => sendAndWarn(move(where, match, names, { date, time: usualTime(fixtures, date) }));
   return (
     outcome &&
     span(

@@ -18,8 +18,7 @@ import { titleOf } from '../fixtures/league_matches.js';
 const matchLengthMs = 2 * 60 * 60 * 1000;
 
 /** @param {{date: string, time: string}} match */
-const isOver = ({ date, time }) =>
-  date < today() || Date.parse(`${date}T${time}`) + matchLengthMs < Date.now();
+const isOver = ({ date, time }) => date < today() || Date.parse(`${date}T${time}`) + matchLengthMs < Date.now();
 
 /** @param {LeagueMatch} item */
 function teamsWithoutReport({ division, match }) {

@@ -6,13 +6,7 @@ import { instead } from '../components/pieces.js';
 import { hasShootout, isByGoals } from '../shared/match_rules.js';
 import { audienceNote } from '../signed_in/audience.js';
 import { squadOf, teamPath } from '../signed_in/catalogue.js';
-import {
-  allowsExtraTime,
-  allowsVoid,
-  isCupTie,
-  needsShootout,
-  offersShootout
-} from '../signed_in/cup_ties.js';
+import { allowsExtraTime, allowsVoid, isCupTie, needsShootout, offersShootout } from '../signed_in/cup_ties.js';
 import { abandon, aboutOf, awardMatch, awardOf, recordScore, setScorers } from '../signed_in/matches.js';
 import { latest, send } from '../signed_in/outbox.js';
 import { texts as office } from '../signed_in/texts/office.js';
@@ -164,8 +158,7 @@ export class WalkoverForm extends Component {
         ]
       }),
       isCupTie(match) && p({ class: 'quiet' }, words.decidesTie),
-      asksGoals &&
-        scoreBoxes(item, 'goals', words.awardedScore, goals, x => this.setState({ goals: x })),
+      asksGoals && scoreBoxes(item, 'goals', words.awardedScore, goals, x => this.setState({ goals: x })),
       reasonField(reason, x => this.setState({ reason: x }))
     );
   }
@@ -187,8 +180,7 @@ export class AbandonForm extends Component {
     const words = texts.result;
     const { match, division } = item;
     const score = goals.home === '' ? null : numbersOf(goals);
-    const save = () =>
-      queue(abandon(division.where, match, division.names, outcome, score, reason.trim()));
+    const save = () => queue(abandon(division.where, match, division.names, outcome, score, reason.trim()));
     return el(
       Form,
       {
@@ -206,8 +198,7 @@ export class AbandonForm extends Component {
           ([x]) => x !== 'ANNULLED' || allowsVoid(division.entry.list, match)
         )
       }),
-      outcome === 'STANDS' &&
-        scoreBoxes(item, 'goals', words.scoreThen, goals, x => this.setState({ goals: x }), true),
+      outcome === 'STANDS' && scoreBoxes(item, 'goals', words.scoreThen, goals, x => this.setState({ goals: x }), true),
       reasonField(reason, x => this.setState({ reason: x }))
     );
   }
@@ -227,8 +218,7 @@ export class ScorersForm extends Component {
   save(goals) {
     const { division, match } = this.props.item;
     const scorerOf = ({ key, player }) =>
-      ({ [ownGoal]: texts.result.ownGoal, [otherPlayer]: this.state.typed[key]?.trim() })[player] ??
-      player;
+      ({ [ownGoal]: texts.result.ownGoal, [otherPlayer]: this.state.typed[key]?.trim() })[player] ?? player;
     const scored = goals
       .filter(x => x.player)
       .map(x =>

@@ -33,22 +33,13 @@ import { Warnings } from '../signed_in/warnings.js';
 const words = texts.attention;
 
 const act = (label, command, kind = '') =>
-  button(
-    { type: 'button', class: 'choice ' + kind, key: label, onClick: () => sendAndWarn(command()) },
-    label
-  );
+  button({ type: 'button', class: 'choice ' + kind, key: label, onClick: () => sendAndWarn(command()) }, label);
 
 const taskItem = (properties, title, body, ...choices) =>
-  li(
-    properties,
-    strong({}, title),
-    typeof body === 'string' ? body && p({}, body) : body,
-    buttonRow(...choices)
-  );
+  li(properties, strong({}, title), typeof body === 'string' ? body && p({}, body) : body, buttonRow(...choices));
 
 /** One entry of the list "Needs attention": a title, a sentence or elements, and buttons. */
-export const task = (key, title, body, ...choices) =>
-  taskItem({ class: 'task', key }, title, body, ...choices);
+export const task = (key, title, body, ...choices) => taskItem({ class: 'task', key }, title, body, ...choices);
 
 /** @param {LeagueMatch} item */
 const isLinked = item => item.key === linkedKey(current());
@@ -69,8 +60,7 @@ function reportTask(item, report) {
   const all = saidOf(names, match, report);
   const sentence = all.map(x => office.tasks.says(x.name, x.score)).join(' ');
   const keep = label => act(label, () => dropReports(where, match, names));
-  const accept = label => x =>
-    act(label(x.score), () => recordScore(where, match, names, x.score), 'good');
+  const accept = label => x => act(label(x.score), () => recordScore(where, match, names, x.score), 'good');
   const different = all.filter((x, i) => all.findIndex(y => isSameScore(y.score, x.score)) === i);
   if (report.state === 'RESULT_DISPUTED' && match.score)
     return matchTask(
@@ -152,7 +142,11 @@ function ineligibleTask(item, lineUp) {
       {},
       p({}, players.map(sentenceAbout).join(' ')),
       failedAgeCheck.length > 0 &&
-        rowList(failedAgeCheck, candidate => el(PlayerDecision, { where, candidate }), x => x.player)
+        rowList(
+          failedAgeCheck,
+          candidate => el(PlayerDecision, { where, candidate }),
+          x => x.player
+        )
     ),
     match.score &&
       act(office.match.awarded(award, names.get(match.home), names.get(match.away)), () =>
@@ -213,26 +207,23 @@ export function tasksOf(season, division, all) {
   const { where } = division;
   const desk = division.fixtures.length > 0 ? deskOf(where) : null;
   const items = new Map(all.filter(x => x.division === division).map(x => [x.match.number, x]));
-  const isSettled = ({ match }) =>
-    isAnswered(aboutOf(where, match)) || isAnswered(aboutReport(where, match));
-  const each = (list, make) =>
-    (list ?? []).map(x => items.has(x.number) && make(items.get(x.number), x));
+  const isSettled = ({ match }) => isAnswered(aboutOf(where, match)) || isAnswered(aboutReport(where, match));
+  const each = (list, make) => (list ?? []).map(x => items.has(x.number) && make(items.get(x.number), x));
   return [
-    ...each(
-      desk?.reports,
-      (item, x) => undecided.has(x.state) && !isSettled(item) && reportTask(item, x)
-    ),
+    ...each(desk?.reports, (item, x) => undecided.has(x.state) && !isSettled(item) && reportTask(item, x)),
     ...each(
       division.entry.list?.requests,
       (item, x) =>
         x.state === 'OPEN' &&
         !isAnswered(aboutRequest(where, x)) &&
-        requestTask(item, x, desk?.consents.find(y => y.request === x.request), all)
+        requestTask(
+          item,
+          x,
+          desk?.consents.find(y => y.request === x.request),
+          all
+        )
     ),
-    ...each(
-      desk?.line_ups,
-      (item, x) => isCurrent(item) && !isSettled(item) && ineligibleTask(item, x)
-    ),
+    ...each(desk?.line_ups, (item, x) => isCurrent(item) && !isSettled(item) && ineligibleTask(item, x)),
     ...each(desk?.sheets, (item, x) => x.unread && noteTask(item, x)),
     ...registrationTasks(division, desk?.registrations ?? []),
     ...each(

@@ -98,21 +98,14 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
         'late',
         attention.missing(late.length),
         '',
-        link(
-          attention.enterResults,
-          toLeague(where, 'weekend', otherWeeks.find(x => x.items.some(isLate)).monday)
-        )
+        link(attention.enterResults, toLeague(where, 'weekend', otherWeeks.find(x => x.items.some(isLate)).monday))
       )
   ].filter(Boolean);
   return div(
     {},
     ...playing.filter(x => !x.isCup).map(x => el(Ties, { where: x.where, key: x.where.league })),
     tasks.length > 0 &&
-      section(
-        { class: 'card tasks', 'aria-label': attention.title },
-        h2({}, attention.title),
-        ul({}, ...tasks)
-      )
+      section({ class: 'card tasks', 'aria-label': attention.title }, h2({}, attention.title), ul({}, ...tasks))
   );
 }
 

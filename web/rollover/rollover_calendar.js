@@ -7,15 +7,13 @@ import { fewestTeams } from '../calendar/scheduling_rules.js';
 import { roundsNeeded, usualCalendar } from '../calendar/season_dates.js';
 
 /** A planned team's id in the season that is over; empty for a new team. */
-const presentId = (pyramid, team) =>
-  team.from_team ? teamId(pyramid, team.from_league, team.from_team) : '';
+const presentId = (pyramid, team) => (team.from_team ? teamId(pyramid, team.from_league, team.from_team) : '');
 
 /** The divisions that will have a season. */
 export const playing = plan => plan.divisions.filter(x => x.teams.length > 0);
 
 /** Next season's teams, as a calendar's rules name them. */
-export const plannedTeams = plan =>
-  plan.divisions.flatMap(x => x.teams.map(({ team, name }) => ({ id: team, name })));
+export const plannedTeams = plan => plan.divisions.flatMap(x => x.teams.map(({ team, name }) => ({ id: team, name })));
 
 /** Dates on which clubs have said that their grounds will be closed, as rules. */
 const closureRules = (season, since) =>
@@ -41,8 +39,7 @@ export function proposedCalendar(season, proposal, plan) {
   const rounds = playing(plan).map(x => roundsNeeded(x.teams.length, usualMeetings(x.rules)));
   const calendar = proposal.start ? proposal : usualCalendar('', Math.max(0, ...rounds), {});
   const nextId = id =>
-    (teams.find(x => presentId(season.league.pyramid, x) === id) ?? teams.find(x => x.team === id))
-      ?.team ?? [];
+    (teams.find(x => presentId(season.league.pyramid, x) === id) ?? teams.find(x => x.team === id))?.team ?? [];
   const nextKey = key => plan.divisions.find(x => x.from_league === key)?.league ?? key;
   return {
     ...calendar,
@@ -54,8 +51,7 @@ export function proposedCalendar(season, proposal, plan) {
 }
 
 /** The calendar without the teams and divisions that the plan has lost since it was proposed. */
-export const fitted = (calendar, plan) =>
-  withKnownTeams(calendar, plannedTeams(plan), plan.divisions);
+export const fitted = (calendar, plan) => withKnownTeams(calendar, plannedTeams(plan), plan.divisions);
 
 export const draftNextSeason = (pyramid, plan, calendar) =>
   requestDraft(pyramid, plan.next_season, {

@@ -17,13 +17,7 @@ import { Form } from '../signed_in/forms.js';
 import { PartNotice } from '../signed_in/large_league.js';
 import { cupsOf, readLeagueSeason, seasonPath } from '../signed_in/league_season.js';
 import { laterSeason } from '../signed_in/league_teams.js';
-import {
-  draftNextSeason,
-  fitted,
-  plannedTeams,
-  playing,
-  proposedCalendar
-} from './rollover_calendar.js';
+import { draftNextSeason, fitted, plannedTeams, playing, proposedCalendar } from './rollover_calendar.js';
 import { mostIssues, RolloverTeams } from './rollover_teams.js';
 import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
 import { Editing, inTurn, page, refused, showFromTop } from '../signed_in/setup_pieces.js';
@@ -218,7 +212,13 @@ class Rollover extends Component {
       }),
       this.seasonName(),
       blocking.length > 0 &&
-        p({ class: 'bad-words setup-lead' }, blocking.slice(0, mostIssues).map(x => phraseText(x.phrase, x.text)).join(' ')),
+        p(
+          { class: 'bad-words setup-lead' },
+          blocking
+            .slice(0, mostIssues)
+            .map(x => phraseText(x.phrase, x.text))
+            .join(' ')
+        ),
       !isDrafted && hint(texts.basicFixtures, ' ', texts.cannotBeUndone),
       buttonRow(
         action(isDrafted ? texts.toDates : start, proceed, 'main', { disabled: blocking.length > 0 || Boolean(busy) }),
@@ -265,12 +265,7 @@ class Rollover extends Component {
       problem(wrong),
       buttonRow(
         action(start, () => this.confirm(), 'main', disabled),
-        action(
-          busy === 'draft' ? words.making : words.again,
-          () => this.draftAgain(),
-          '',
-          disabled
-        ),
+        action(busy === 'draft' ? words.making : words.again, () => this.draftAgain(), '', disabled),
         action(words.back, () => this.goTo(1), '', disabled)
       )
     );
@@ -280,7 +275,8 @@ class Rollover extends Component {
     const hasChanges = step > 1 || request.placements.length > 0 || Object.keys(dates).length > 0;
     return div(
       unsaved(hasChanges && !isDone),
-      (!plan || playing(plan).length <= mostDrafted) && p({ class: 'summary-line setup-lead' }, texts.step(step + 1, texts.steps[step])),
+      (!plan || playing(plan).length <= mostDrafted) &&
+        p({ class: 'summary-line setup-lead' }, texts.step(step + 1, texts.steps[step])),
       div({ key: step }, [this.teamsStep, this.datesStep, this.fixturesStep][step].call(this))
     );
   }

@@ -1,17 +1,6 @@
 // The first step of a rollover: next season's divisions, and the secretary's changes to them.
 import { action, buttonRow, hint, row, selectField, textField } from '../components/controls.js';
-import {
-  a,
-  classes,
-  Component,
-  div,
-  el,
-  h2,
-  li,
-  section,
-  span,
-  ul
-} from '../components/elements.js';
+import { a, classes, Component, div, el, h2, li, section, span, ul } from '../components/elements.js';
 import { notice } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { mayDiscard } from '../signed_in/unsaved.js';
@@ -30,8 +19,7 @@ export const mostIssues = 20;
 
 const moveOrder = ['RELEGATED', 'PROMOTED', 'MOVED', 'JOINS', 'STAYS'];
 
-const newcomersFirst = (x, y) =>
-  moveOrder.indexOf(x.move) - moveOrder.indexOf(y.move) || x.position - y.position;
+const newcomersFirst = (x, y) => moveOrder.indexOf(x.move) - moveOrder.indexOf(y.move) || x.position - y.position;
 
 /** Whether a Placement is about a PlannedTeam. A new team has only its name. */
 const isAbout = (placement, team) =>
@@ -45,10 +33,7 @@ const issueNotice = (issue, season) =>
     issue.blocks ? texts.blocked : texts.check,
     phraseText(issue.phrase, issue.text),
     issue.kind === 'UNDECIDED_TIE' &&
-      a(
-        { class: 'button', href: toLeague({ league: issue.league, season }, 'table') },
-        texts.openTable
-      )
+      a({ class: 'button', href: toLeague({ league: issue.league, season }, 'table') }, texts.openTable)
   );
 
 /**
@@ -99,21 +84,16 @@ export class RolloverTeams extends Component {
       const { from_league, from_team } = team;
       return [...others, { from_league, team: from_team, name: name.trim(), to_league }];
     };
-    return this.form(
-      { to_league: league, name: team.name },
-      texts.apply,
-      placementsOf,
-      (values, change) => [
-        selectField({
-          label: texts.playsIn(team.name),
-          name: 'division',
-          value: values.to_league,
-          options: [...plan.divisions.map(x => [x.league, x.name]), ['', texts.leaves]],
-          change: to_league => change({ to_league })
-        }),
-        values.to_league && this.nameField(texts.rename, values, change)
-      ]
-    );
+    return this.form({ to_league: league, name: team.name }, texts.apply, placementsOf, (values, change) => [
+      selectField({
+        label: texts.playsIn(team.name),
+        name: 'division',
+        value: values.to_league,
+        options: [...plan.divisions.map(x => [x.league, x.name]), ['', texts.leaves]],
+        change: to_league => change({ to_league })
+      }),
+      values.to_league && this.nameField(texts.rename, values, change)
+    ]);
   }
 
   team(team, league) {
@@ -127,8 +107,7 @@ export class RolloverTeams extends Component {
           title: team.name,
           detail: from && team.position > 0 && texts.finished(ordinal(team.position), from.name)
         },
-        texts.moves[team.move] &&
-          span({ class: classes('tag', tagColours[team.move]) }, texts.moves[team.move]),
+        texts.moves[team.move] && span({ class: classes('tag', tagColours[team.move]) }, texts.moves[team.move]),
         !isOpen &&
           action(texts.change, () => this.open(id), 'small', {
             'aria-label': texts.changeLabel(team.name)
@@ -140,17 +119,11 @@ export class RolloverTeams extends Component {
 
   division({ league, name, teams }) {
     const id = `add ${league}`;
-    const placementsOf = values => [
-      ...this.props.placements,
-      { name: values.name.trim(), to_league: league }
-    ];
+    const placementsOf = values => [...this.props.placements, { name: values.name.trim(), to_league: league }];
     return section(
       { class: 'card', key: league, 'aria-label': name },
       h2({}, texts.division(name, teams.length)),
-      ul(
-        { class: 'rows' },
-        ...[...teams].sort(newcomersFirst).map(x => this.team(x, league))
-      ),
+      ul({ class: 'rows' }, ...[...teams].sort(newcomersFirst).map(x => this.team(x, league))),
       this.state.form === id
         ? this.form({ name: '' }, texts.add, placementsOf, (values, change) => [
             this.nameField(texts.newTeam, values, change)

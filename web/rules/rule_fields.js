@@ -104,9 +104,7 @@ export function formatFields(values, set, { rules, teams }) {
   return group(
     texts.format,
     selectField({ ...bound(values, set, 'meetings', texts.meetings), options: timesOptions(1, 2, 3, 4) }),
-    rules.groups.length === 0 &&
-      teams.length >= 4 &&
-      checkField(bound(values, set, 'hasSplit', texts.splits)),
+    rules.groups.length === 0 && teams.length >= 4 && checkField(bound(values, set, 'hasSplit', texts.splits)),
     values.hasSplit && [
       textField({
         ...bound(values, set, 'sizes', texts.sizes),

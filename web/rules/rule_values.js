@@ -68,9 +68,7 @@ export const rulesOf = x => ({
  * @returns {Record<string, any>}
  */
 export const differences = (before, wanted) =>
-  Object.fromEntries(
-    Object.entries(wanted).filter(([name, x]) => JSON.stringify(x) !== JSON.stringify(before[name]))
-  );
+  Object.fromEntries(Object.entries(wanted).filter(([name, x]) => JSON.stringify(x) !== JSON.stringify(before[name])));
 
 /** The body of a season.update that sets these fields, and clears those that are null. */
 export const updateOf = changes => ({

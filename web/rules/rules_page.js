@@ -12,13 +12,7 @@ import { dayOfSeason, scoreText, versus } from '../shared/words.js';
 import { Form } from '../signed_in/forms.js';
 import { competitionsOf, readLeagueSeason } from '../signed_in/league_season.js';
 import { addMatches, missingMatches } from './missing_matches.js';
-import {
-  bonusFields,
-  formatFields,
-  pointsFields,
-  tieBreakFields,
-  withdrawalFields
-} from './rule_fields.js';
+import { bonusFields, formatFields, pointsFields, tieBreakFields, withdrawalFields } from './rule_fields.js';
 import { differences, rulesOf, updateOf, valuesOf } from './rule_values.js';
 import { refused } from '../signed_in/setup_pieces.js';
 import { texts } from './texts/rules.js';
@@ -207,10 +201,7 @@ class RulesForm extends Component {
             submit: texts.review.confirm
           },
           ...review.map(reviewOf),
-          button(
-            { type: 'button', class: 'link', onClick: () => this.setState({ review: null }) },
-            texts.review.back
-          )
+          button({ type: 'button', class: 'link', onClick: () => this.setState({ review: null }) }, texts.review.back)
         )
       );
     const values = { ...this.stored(), ...edits };

@@ -1,13 +1,5 @@
 // Tells the administrator about a tie that decides a season, and arranges its decider.
-import {
-  action,
-  buttonRow,
-  confirmation,
-  numberField,
-  pair,
-  selectField,
-  textField
-} from '../components/controls.js';
+import { action, buttonRow, confirmation, numberField, pair, selectField, textField } from '../components/controls.js';
 import { linkButton } from '../components/pieces.js';
 import { read } from '../components/data.js';
 import { Component, div, el, h2, p, section } from '../components/elements.js';
@@ -116,17 +108,13 @@ class DeciderResult extends FieldsInState {
   }
 
   render({ home, away, cancel }) {
-    const goals = (name, label) =>
-      numberField({ ...this.field(name, label), required: true, maxlength: 2 });
+    const goals = (name, label) => numberField({ ...this.field(name, label), required: true, maxlength: 2 });
     return el(
       Form,
       { save: () => this.save(), submit: words.saveResult, cancel },
       pair(goals('home', home), goals('away', away)),
       this.isDrawn() &&
-        pair(
-          goals('shootout_home', words.penalties(home)),
-          goals('shootout_away', words.penalties(away))
-        )
+        pair(goals('shootout_home', words.penalties(home)), goals('shootout_away', words.penalties(away)))
     );
   }
 }
@@ -197,8 +185,7 @@ export class Ties extends Component {
     if (!list) return null;
     const names = new Map(list.teams.map(x => [x.team, x.name]));
     const open = list.fixtures.filter(x => x.decider && isOpen(x));
-    const isArranged = ({ rows }) =>
-      open.some(x => [x.home, x.away].every(key => rows.some(row => row.team === key)));
+    const isArranged = ({ rows }) => open.some(x => [x.home, x.away].every(key => rows.some(row => row.team === key)));
     const ties = decisiveTies(table, list.rules).filter(x => !isArranged(x));
     if (!saved && !open.length && !ties.length) return null;
     return div(

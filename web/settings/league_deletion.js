@@ -67,9 +67,7 @@ export class DeletionForm extends Component {
     const { pyramid, settings } = season.league;
     const name = settings?.name || pyramid;
     const save = () =>
-      tidy(typed) === tidy(name)
-        ? change(where, 'POST', { confirm: pyramid })
-        : refused(texts.wrongName(name));
+      tidy(typed) === tidy(name) ? change(where, 'POST', { confirm: pyramid }) : refused(texts.wrongName(name));
     const field = textField({
       label: texts.typeName(name),
       name: 'confirm',
@@ -83,10 +81,7 @@ export class DeletionForm extends Component {
       { class: 'card stack' },
       p({}, texts.whatGoes(name)),
       p({}, a({ href: toLeague(where, 'settings', 'data') }, texts.keepCopy)),
-      !isRequested(deletion.data) && [
-        p({}, texts.gracePeriod),
-        el(Form, { save, done, submit: texts.submit }, field)
-      ]
+      !isRequested(deletion.data) && [p({}, texts.gracePeriod), el(Form, { save, done, submit: texts.submit }, field)]
     );
   }
 }

@@ -1,12 +1,5 @@
 // The forms of Settings that change the league itself: its details and its divisions.
-import {
-  action,
-  buttonRow,
-  checkField,
-  confirmation,
-  selectField,
-  textField
-} from '../components/controls.js';
+import { action, buttonRow, checkField, confirmation, selectField, textField } from '../components/controls.js';
 import { linkButton } from '../components/pieces.js';
 import { Component, div, el, fieldset, h2, legend } from '../components/elements.js';
 import { refreshLeagueList } from '../shared/league_data.js';
@@ -149,14 +142,20 @@ export class DivisionsForm extends LeagueForm {
     const wasRead = new Set(divisionsOf(season).map(x => x.where.league));
     // Not a number for a division that a large league's season leaves out.
     const sizeOf = ({ league: key }) =>
-      season.omitted_competitions && !wasRead.has(key) ? NaN : teams.filter(x => x.division.where.league === key).length;
+      season.omitted_competitions && !wasRead.has(key)
+        ? NaN
+        : teams.filter(x => x.division.where.league === key).length;
     const { divisions } = league;
     const save = async () => {
       const problems = pathProblems(divisions, sizeOf);
       return problems.length ? refused(problems.join(' ')) : this.update({ divisions });
     };
     const added = answer => {
-      const link = linkButton(texts.addTeams, toLeague(season.omitted_competitions ? { ...where, league: answer.divisions.at(-1).league } : where, 'teams'), 'main');
+      const link = linkButton(
+        texts.addTeams,
+        toLeague(season.omitted_competitions ? { ...where, league: answer.divisions.at(-1).league } : where, 'teams'),
+        'main'
+      );
       this.setState({ newName: '' });
       this.finish(answer, texts.added(newName.trim()), link);
     };

@@ -22,9 +22,7 @@ const order = ['desk.update', 'league.update', 'team.merge', 'season.close', 'se
 
 /** Whether a message can be started with nothing but the division and the season. */
 const isOfDivision = x =>
-  x.method !== 'GET' &&
-  x.inPath.includes('league') &&
-  x.inPath.every(y => y === 'league' || y === 'season');
+  x.method !== 'GET' && x.inPath.includes('league') && x.inPath.every(y => y === 'league' || y === 'season');
 
 /** A cup refuses these, or its own page has them. */
 const ofDivisionsOnly = ['team.merge', 'season.close', 'season.reopen', 'season.remove'];
@@ -71,8 +69,7 @@ export class OtherActions extends Component {
             name: 'actions-division',
             value: where.league,
             options: divisions.map(x => [x.where.league, x.name]),
-            change: x =>
-              this.setState(mayDiscard(document.getElementById('other-actions')) ? { league: x } : {})
+            change: x => this.setState(mayDiscard(document.getElementById('other-actions')) ? { league: x } : {})
           }),
         ul(
           { class: 'actions' },

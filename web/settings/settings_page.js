@@ -67,8 +67,7 @@ export function SettingsPage({ where }) {
     return page(
       texts.links[name][0],
       (name === 'ages' || name === 'end') && el(PartNotice, { where }),
-      instead(source, texts.theSettings) ??
-        el(subPages[name], { where, season: source.data, key: name }),
+      instead(source, texts.theSettings) ?? el(subPages[name], { where, season: source.data, key: name }),
       p({}, a({ class: 'more', href: toLeague(where, 'settings') }, texts.back))
     );
   return page(

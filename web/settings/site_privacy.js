@@ -17,8 +17,12 @@ export class HiddenPeople extends SiteSender {
   /** @param {string} people */
   showNames(people) {
     // Only hiding spreads to joined leagues: each must be made public separately.
-    return this.send('site', { people, ...(this.props.site.youth_names && { youth_names: true }) }, 'PATCH',
-      people === 'NO_NAMES' ? { people } : undefined);
+    return this.send(
+      'site',
+      { people, ...(this.props.site.youth_names && { youth_names: true }) },
+      'PATCH',
+      people === 'NO_NAMES' ? { people } : undefined
+    );
   }
 
   /** @param {boolean} youth_names */
@@ -30,8 +34,7 @@ export class HiddenPeople extends SiteSender {
     event.preventDefault();
     const { elements } = event.currentTarget;
     const name = elements.person.value.trim();
-    if (await this.send('hidden-people', { name, team: elements.team.value }, 'POST'))
-      elements.person.value = '';
+    if (await this.send('hidden-people', { name, team: elements.team.value }, 'POST')) elements.person.value = '';
   }
 
   hideForm() {
@@ -105,7 +108,11 @@ export class StruckTexts extends SiteSender {
     /** @type {string[]} */
     const struck = peopleRules(where)?.struck ?? [];
     const restore = text => this.send('struck-texts', { text, restore: true }, 'POST');
-    const struckRow = text => row({ title: text }, action(words.struck.restore, () => restore(text), 'small'));
+    const struckRow = text =>
+      row(
+        { title: text },
+        action(words.struck.restore, () => restore(text), 'small')
+      );
     return section(
       { class: 'card stack', 'aria-label': words.struck.title },
       h2({}, words.struck.title),

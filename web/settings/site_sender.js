@@ -23,8 +23,7 @@ export class SiteSender extends Component {
     const { where, joined } = this.props;
     try {
       await postSecret(leagueOf(where) + path, body, method);
-      for (const league of elsewhere ? joined : [])
-        await postSecret(leagueOf({ league }) + path, elsewhere, method);
+      for (const league of elsewhere ? joined : []) await postSecret(leagueOf({ league }) + path, elsewhere, method);
       this.setState({ outcome: texts.form.done, hasFailed: false });
       refreshLeague();
       return true;

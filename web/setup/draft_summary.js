@@ -1,18 +1,5 @@
 // A draft of several divisions' fixtures: asking for one, and showing it before it is accepted.
-import {
-  Component,
-  details,
-  div,
-  el,
-  h2,
-  h3,
-  li,
-  p,
-  section,
-  span,
-  summary,
-  ul
-} from '../components/elements.js';
+import { Component, details, div, el, h2, h3, li, p, section, span, summary, ul } from '../components/elements.js';
 import { notice } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { ask, drawKey, longPatienceMs } from '../signed_in/outbox.js';
@@ -98,13 +85,11 @@ export function DraftSummary({ draft, divisions, children }) {
     { class: 'stack' },
     div(
       { class: 'card stack draft-top' },
-      dates.length > 0 &&
-        p({ class: 'summary-line' }, texts.total(matches.length, day(dates[0]), day(dates.at(-1)))),
+      dates.length > 0 && p({ class: 'summary-line' }, texts.total(matches.length, day(dates[0]), day(dates.at(-1)))),
       !problems.length && !warnings.length && p({}, texts.noProblems),
       problems.length > 0 && problemList(problems),
       el(Warnings, { clashes: warnings }),
-      spare.length > 0 &&
-        details({}, summary({}, texts.spare(spare.length)), spare.map(dayOfSeason).join(' · ')),
+      spare.length > 0 && details({}, summary({}, texts.spare(spare.length)), spare.map(dayOfSeason).join(' · ')),
       children
     ),
     ...lists.map(list =>

@@ -1,17 +1,6 @@
 // Set-up's clubs and grounds: what is proposed, and the fields to change it.
 import { action, buttonRow, selectField, textField } from '../components/controls.js';
-import {
-  details,
-  div,
-  fieldset,
-  h2,
-  legend,
-  li,
-  p,
-  strong,
-  summary,
-  ul
-} from '../components/elements.js';
+import { details, div, fieldset, h2, legend, li, p, strong, summary, ul } from '../components/elements.js';
 import { drawKey } from '../signed_in/outbox.js';
 import { numberOptions, publishedName, teamChooser } from '../signed_in/setup_pieces.js';
 import { withGroup, withMembers, withoutGroup } from './team_groups.js';
@@ -88,8 +77,7 @@ function groupFields({ kind, teams, edits, change }, group, i) {
       chosen: group.teams,
       change: choose
     }),
-    kind === 'ground' &&
-      pitchesField(`ground-${i}-pitches`, group.pitches, x => set({ pitches: x })),
+    kind === 'ground' && pitchesField(`ground-${i}-pitches`, group.pitches, x => set({ pitches: x })),
     action(sharedTexts.remove(title), () => change(withoutGroup(edits, group)), 'small')
   );
 }
@@ -99,9 +87,7 @@ export function groupEditor(properties) {
   const { kind, groups, edits, change } = properties;
   const isAdded = group => group.id.startsWith('added ');
   const shared = groups.filter(x => x.teams.length > 1 && !isAdded(x));
-  const proposed = groups.filter(
-    x => !isAdded(x) && (kind === 'ground' || x.teams.length > 1 || x.isEdited)
-  );
+  const proposed = groups.filter(x => !isAdded(x) && (kind === 'ground' || x.teams.length > 1 || x.isEdited));
   const added = groups.filter(isAdded);
   const fields = group => groupFields(properties, group, groups.indexOf(group));
   const line = x =>
@@ -119,11 +105,7 @@ export function groupEditor(properties) {
     !shared.length && !added.length && p({}, words[kind].none),
     kind === 'ground' && p({ class: 'quiet' }, texts.groundsHelp),
     proposed.length > 0 &&
-      details(
-        {},
-        summary({}, words[kind].change),
-        div({ class: 'stack' }, ...proposed.map(fields))
-      ),
+      details({}, summary({}, words[kind].change), div({ class: 'stack' }, ...proposed.map(fields))),
     properties.option,
     added.map(fields),
     buttonRow(action(words[kind].add, add, 'small'))

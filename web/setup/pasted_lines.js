@@ -35,8 +35,7 @@ function isHeading(text) {
   const words = comparable(text).split(' ');
   return (
     numberedDivision.test(words.join(' ')) ||
-    (words.every(x => anchor.test(x) || filler.test(x)) &&
-      (words.some(x => anchor.test(x)) || ageGroupOf(text) !== ''))
+    (words.every(x => anchor.test(x) || filler.test(x)) && (words.some(x => anchor.test(x)) || ageGroupOf(text) !== ''))
   );
 }
 
@@ -85,18 +84,13 @@ function rowsOf(text) {
     if (cells.length === 1) return [{ text: cells[0] }];
     let [heading, name, ground, more] = ['', ...words];
     if (columns && cells[columns.team])
-      [heading, name, ground, more] = [columns.division, columns.team, columns.ground, -1].map(
-        x => cells[x] ?? ''
-      );
+      [heading, name, ground, more] = [columns.division, columns.team, columns.ground, -1].map(x => cells[x] ?? '');
     else if (words.length > 1 && isHeading(words[0])) [heading, name, ground, more] = words;
     else if (words.length > 1 && isHeading(words[1])) [name, heading, ground, more] = words;
     const team = { text: name ?? '', ground, hasMore: Boolean(more) };
     if (!heading || heading === division) return [team];
     division = heading;
-    return [
-      { text: /^\d+$/u.test(heading) ? texts.paste.unnamed(heading) : heading, isTitle: true },
-      team
-    ];
+    return [{ text: /^\d+$/u.test(heading) ? texts.paste.unnamed(heading) : heading, isTitle: true }, team];
   });
 }
 
@@ -110,9 +104,7 @@ function withoutNumber(text, neighbours) {
   const found = numbering.exec(text);
   if (!found) return text;
   const rest = text.slice(found[0].length);
-  const counts = neighbours.some(
-    x => Math.abs(Number(numbering.exec(x)?.[1]) - Number(found[1])) === 1
-  );
+  const counts = neighbours.some(x => Math.abs(Number(numbering.exec(x)?.[1]) - Number(found[1])) === 1);
   const isMarked = /[.):-]/u.test(found[0]) && !/^1\.\s*\p{Lu}{2,4}\b/u.test(text);
   const isOrdinal = /^(?:division|\w*liga)$/iu.test(rest);
   return (counts || isMarked) && !isOrdinal ? rest : text;
@@ -158,9 +150,7 @@ export const namesInList = text =>
 /** The team and its ground in "Red Lion - The Rec", "Red Lion (The Rec)" and the like. */
 export function teamAndGround(text) {
   const [, name, ground] =
-    /^(.+?)(?:\s+[-–—@|]\s+|\s*[,;:]\s+)(.+)$/u.exec(text) ??
-    /^(.+?)\s*\(([^()]+)\)$/u.exec(text) ??
-    [];
+    /^(.+?)(?:\s+[-–—@|]\s+|\s*[,;:]\s+)(.+)$/u.exec(text) ?? /^(.+?)\s*\(([^()]+)\)$/u.exec(text) ?? [];
   if (!name || isTeamSuffix(ground)) return { name: text, ground: '' };
   return { name, ground: isNumberOrContact(ground) ? '' : ground };
 }
@@ -174,14 +164,11 @@ function classify(line, i, lines) {
   const hasGaps = !isMostly(x => x.afterGap);
   const leadsList = !line.isListed && next?.isListed && isMostly(x => x.isListed);
   const opensBlock = i === 0 || (line.afterGap && hasGaps);
-  const standsOut =
-    hintsAtHeading.test(comparable(line.text)) || (isCapitals(line) && !isMostly(isCapitals));
+  const standsOut = hintsAtHeading.test(comparable(line.text)) || (isCapitals(line) && !isMostly(isCapitals));
   const followsHeading = lines[i - 1]?.kind === 'heading';
-  const isAlone =
-    (!next || next.afterGap || isHeading(next.text)) && (opensBlock || followsHeading);
+  const isAlone = (!next || next.afterGap || isHeading(next.text)) && (opensBlock || followsHeading);
   if (isHeading(line.text)) line.kind = 'heading';
-  else if (isAlone && namesInList(line.text).length > 2)
-    Object.assign(line, { kind: 'list', doubt: 'list' });
+  else if (isAlone && namesInList(line.text).length > 2) Object.assign(line, { kind: 'list', doubt: 'list' });
   else if (next && !line.isListed && (leadsList || (opensBlock && standsOut)))
     Object.assign(line, { kind: 'heading', doubt: 'heading' });
   else if (hintsAtHeading.test(comparable(line.text))) line.doubt = 'heading';
@@ -196,8 +183,7 @@ function classify(line, i, lines) {
 export function readLines(text, corrections) {
   const lines = cleaned(rowsOf(text));
   lines.forEach((line, i) => {
-    if (Object.hasOwn(corrections, line.text))
-      Object.assign(line, { kind: corrections[line.text], doubt: '' });
+    if (Object.hasOwn(corrections, line.text)) Object.assign(line, { kind: corrections[line.text], doubt: '' });
     else if (line.kind === 'team' && !line.ground) classify(line, i, lines);
   });
   return lines;

@@ -70,9 +70,7 @@ function separateAgeGroups(divisions) {
   const all = divisions.flatMap(({ ageGroup, teams }) =>
     teams.map(team => ({ team, ageGroup, id: comparable(team.name) }))
   );
-  const renamed = all.filter(
-    x => x.ageGroup && all.some(y => y.id === x.id && y.ageGroup !== x.ageGroup)
-  );
+  const renamed = all.filter(x => x.ageGroup && all.some(y => y.id === x.id && y.ageGroup !== x.ageGroup));
   for (const { team, ageGroup } of renamed) team.name += ` ${ageGroup}`;
   return renamed.map(x => x.team.name);
 }

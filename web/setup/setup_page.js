@@ -98,9 +98,7 @@ class Setup extends Component {
     const { answers, drafted, progress } = this.work;
     this.setState({ busy: 'create', wrong: '' });
     const plan = { ...planOf(answers), ...drafted.shown };
-    const outcome = await storeLeague(plan, drafted.draft.lists, { ...progress }, x =>
-      this.keep({ progress: x })
-    );
+    const outcome = await storeLeague(plan, drafted.draft.lists, { ...progress }, x => this.keep({ progress: x }));
     if (!outcome.ok) return this.setState({ busy: '', wrong: outcome.body.detail });
     remember(null);
     refreshLeagueList();
@@ -151,27 +149,14 @@ class Setup extends Component {
       el(
         DraftSummary,
         drafted,
-        p(
-          { class: 'quiet', ...unsaved(!this.isKept) },
-          isBegun ? texts.interrupted : texts.draft.notSaved
-        ),
+        p({ class: 'quiet', ...unsaved(!this.isKept) }, isBegun ? texts.interrupted : texts.draft.notSaved),
         problem(wrong),
         buttonRow(
-          action(
-            busy === 'create' ? texts.creating : create,
-            () => this.create(),
-            'main',
-            disabled
-          ),
+          action(busy === 'create' ? texts.creating : create, () => this.create(), 'main', disabled),
           isBegun
             ? action(texts.startAgain, () => confirm(texts.abandon) && leave(fresh()))
             : [
-                action(
-                  busy === 'draft' ? texts.draft.making : texts.draft.again,
-                  () => this.draft(),
-                  '',
-                  disabled
-                ),
+                action(busy === 'draft' ? texts.draft.making : texts.draft.again, () => this.draft(), '', disabled),
                 action(texts.draft.back, () => leave({ drafted: null }), '', disabled)
               ]
         )
@@ -213,23 +198,13 @@ function ownLeague({ league, seasons, pyramid_name: name }) {
 export function SetupPage() {
   const account = holder()?.account;
   if (account && !me())
-    return page(
-      texts.title,
-      instead(read('/v1/accounts/' + encodeURIComponent(account)), texts.yourAccount)
-    );
+    return page(texts.title, instead(read('/v1/accounts/' + encodeURIComponent(account)), texts.yourAccount));
   if (!isOfficial(me()))
     return page(
       texts.title,
-      notice(
-        'sign',
-        texts.signIn,
-        texts.forAdministrators,
-        linkButton(officeTexts.signIn, '#/account')
-      )
+      notice('sign', texts.signIn, texts.forAdministrators, linkButton(officeTexts.signIn, '#/account'))
     );
-  const existing = entriesOf(ownPyramid()).find(
-    x => x.seasons.length > 0 && pyramidOf(x.league) === ownPyramid()
-  );
+  const existing = entriesOf(ownPyramid()).find(x => x.seasons.length > 0 && pyramidOf(x.league) === ownPyramid());
   // Read ahead, so that the first key that is tried is likely to be free.
   listedKeys();
   return el(Setup, { existing, key: account });

@@ -52,12 +52,8 @@ export function planOf(answers) {
     age_group: x.ageGroup,
     size: x.teams.length
   }));
-  const divisions = consistent(
-    usualPaths(named).map(x => ({ ...x, ...answers.divisions[x.league] }))
-  );
-  const members = reading.divisions.map(x =>
-    x.teams.map(y => ({ team: keys.get(y.name), name: y.name }))
-  );
+  const divisions = consistent(usualPaths(named).map(x => ({ ...x, ...answers.divisions[x.league] })));
+  const members = reading.divisions.map(x => x.teams.map(y => ({ team: keys.get(y.name), name: y.name })));
   const teams = [...keys].map(([team, id]) => ({ id: String(id), name: team }));
   const clubs = clubsOf(pasted, answers.clubs);
   const grounds = groundsOf(pasted, clubs, answers.grounds);
@@ -115,9 +111,7 @@ export function keyed(plan, pyramid) {
       ...x,
       league: divisionKey(x.league),
       age_group: x.age_group.trim(),
-      promotion: x.promotion
-        ? { ...x.promotion, league: divisionKey(x.promotion.league) }
-        : undefined
+      promotion: x.promotion ? { ...x.promotion, league: divisionKey(x.promotion.league) } : undefined
     })),
     clubs: groups(plan.clubs, 'club', () => ({})),
     grounds: groups(plan.grounds, 'ground_id', x => ({ pitches: pitchNames(x.pitches) })),

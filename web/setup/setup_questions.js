@@ -28,11 +28,7 @@ function promotion(answers, { divisions }, change) {
     { class: 'card stack promotion' },
     h2({}, texts.promotion.title),
     pathSummary(divisions),
-    details(
-      {},
-      summary({}, texts.promotion.change),
-      div({ class: 'stack' }, ...divisions.map(fields))
-    )
+    details({}, summary({}, texts.promotion.change), div({ class: 'stack' }, ...divisions.map(fields)))
   );
 }
 

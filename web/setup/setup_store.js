@@ -29,8 +29,7 @@ export const timeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone |
 export const ownPyramid = () => pyramidOfAccount(me()?.account ?? '');
 
 /** The key that a new league will probably get. */
-export const likelyKey = (name, taken = []) =>
-  ownPyramid() || suggestKey(uniqueKey(name, new Set(), 'league'), taken);
+export const likelyKey = (name, taken = []) => ownPyramid() || suggestKey(uniqueKey(name, new Set(), 'league'), taken);
 
 const pathOf = pyramid => `/v1/pyramids/${encodeURIComponent(pyramid)}`;
 const command = (method, path, body) => send({ method, path, body, label: texts.title });
@@ -41,9 +40,7 @@ async function describe(plan, pyramid, progress, save) {
   const { divisions } = keyed(plan, pyramid);
   const names = ownPyramid() ? plan.teams.map(x => x.name) : [];
   const reserved = await inTurn(
-    [pyramid, ...divisions.map(x => x.league)].map(
-      key => () => reserveKey(key, { attempt: progress.attempt, names })
-    )
+    [pyramid, ...divisions.map(x => x.league)].map(key => () => reserveKey(key, { attempt: progress.attempt, names }))
   );
   if (!reserved.ok) return reserved;
   const isOurs = progress.pyramid === pyramid || ownPyramid();
@@ -79,17 +76,13 @@ async function claim(plan, progress, save) {
 /** Creates a club or a ground, or updates the one that an earlier attempt created. */
 async function createOrUpdate(path, key, fields, changes) {
   const outcome = await command('POST', path, fields);
-  return outcome.body.code === 'already-exists'
-    ? command('PATCH', `${path}/${key}`, changes)
-    : outcome;
+  return outcome.body.code === 'already-exists' ? command('PATCH', `${path}/${key}`, changes) : outcome;
 }
 
 function storeDetails({ pyramid, season, clubs, grounds, calendar }) {
   const base = pathOf(pyramid);
   return inTurn([
-    ...clubs.map(
-      x => () => createOrUpdate(`${base}/clubs`, x.club, x, { name: x.name, add_teams: x.teams })
-    ),
+    ...clubs.map(x => () => createOrUpdate(`${base}/clubs`, x.club, x, { name: x.name, add_teams: x.teams })),
     ...grounds.map(x => () => createOrUpdate(`${base}/grounds`, x.ground_id, x, { ground: x })),
     () => command('PUT', `${base}/seasons/${season}/calendar`, { calendar })
   ]);
@@ -100,9 +93,7 @@ export async function storeFixtures(where, list) {
   const path = leaguePath(where) + 'fixtures';
   const outcome = await command('POST', path, { ...list, ...where, create_only: true });
   // A cluster does not know this field until its upgrade is finished.
-  return isUnsupported(outcome)
-    ? command('POST', path, { ...list, ...where, create_only: false })
-    : outcome;
+  return isUnsupported(outcome) ? command('POST', path, { ...list, ...where, create_only: false }) : outcome;
 }
 
 /**
@@ -157,7 +148,5 @@ export async function storeLeague(plan, lists, progress, remember) {
         : undefined,
     ...divisions.map((x, i) => () => storeList(x, i))
   ]);
-  return outcome.ok
-    ? { ok: true, body: { league: divisions[0].league, season, isUpgrading } }
-    : outcome;
+  return outcome.ok ? { ok: true, body: { league: divisions[0].league, season, isUpgrading } } : outcome;
 }

@@ -1,17 +1,6 @@
 // The field that teams are pasted into, and how its text was read.
 import { action, areaField, buttonRow, problem, selectField } from '../components/controls.js';
-import {
-  Component,
-  details,
-  div,
-  el,
-  h3,
-  li,
-  p,
-  span,
-  summary,
-  ul
-} from '../components/elements.js';
+import { Component, details, div, el, h3, li, p, span, summary, ul } from '../components/elements.js';
 import { publishedName } from '../signed_in/setup_pieces.js';
 import { texts as setupTexts } from './texts/setup.js';
 
@@ -42,11 +31,7 @@ const divisionAsRead = ({ name, teams }) =>
     h3({}, texts.division(name, teams.length)),
     p(
       {},
-      ...teams.map((x, i) => [
-        i > 0 && ' · ',
-        x.name,
-        x.ground && span({ class: 'quiet' }, ` (${texts.at(x.ground)})`)
-      ])
+      ...teams.map((x, i) => [i > 0 && ' · ', x.name, x.ground && span({ class: 'quiet' }, ` (${texts.at(x.ground)})`)])
     )
   );
 
@@ -79,8 +64,7 @@ class Corrections extends Component {
  * @param {(pasted: {text: string, corrections: object}) => void} properties.change
  */
 export function teamsField({ label, help, example, pasted, reading, change }) {
-  const correct = (line, kind) =>
-    change({ ...pasted, corrections: { ...pasted.corrections, [line.text]: kind } });
+  const correct = (line, kind) => change({ ...pasted, corrections: { ...pasted.corrections, [line.text]: kind } });
   // Problems would be announced after every key while the first names are typed.
   const hasStarted = reading.lines.length > 2;
   return div(

@@ -50,9 +50,7 @@ export function divisionOf(where, team, current) {
  */
 export function cupsOf(where, team) {
   const others = siblingsOf(where).filter(x => x.cup && x.league !== where.league);
-  return [...(isCup(where) ? [where] : []), ...others]
-    .map(x => readCup(x).data)
-    .filter(x => hasTeam(x?.teams, team));
+  return [...(isCup(where) ? [where] : []), ...others].map(x => readCup(x).data).filter(x => hasTeam(x?.teams, team));
 }
 
 /**

@@ -8,8 +8,7 @@ import { dayOfSeason, scoreNote } from './words.js';
 export const stageName = stage => phraseText(stage.phrase, stage.name);
 
 /** "Ash Rovers", "Ash or Bay" or "Winner of Group A". */
-export const sideName = side =>
-  side.vacant ? texts.cup.vacant : phraseText(side.phrase, side.name);
+export const sideName = side => (side.vacant ? texts.cup.vacant : phraseText(side.phrase, side.name));
 
 /** The name of a team that has entered. */
 export const teamName = (cup, team) => cup.teams.find(x => x.team === team)?.name ?? '';

@@ -10,12 +10,6 @@ export function EmbedHelp({ where, path, title }) {
     { class: 'card embed-help' },
     summary({}, words[path.split('?')[0]]),
     p({ class: 'quiet' }, words.help),
-    p(
-      {},
-      code(
-        { class: 'address' },
-        `<iframe src="${address}" title="${title}" width="100%" height="640"></iframe>`
-      )
-    )
+    p({}, code({ class: 'address' }, `<iframe src="${address}" title="${title}" width="100%" height="640"></iframe>`))
   );
 }

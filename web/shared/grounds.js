@@ -13,8 +13,7 @@ export const groundOf = (grounds, match, homeGround) =>
   (match.ground ? grounds.find(x => x.name === match.ground) : homeGround);
 
 /** "Northgate Park, Pitch 2"; empty when nothing is known. */
-export const venueText = (match, ground) =>
-  [ground?.name ?? match.ground, match.pitch].filter(Boolean).join(', ');
+export const venueText = (match, ground) => [ground?.name ?? match.ground, match.pitch].filter(Boolean).join(', ');
 
 /** For the public pages: gives a function from a division's match to its ground. */
 export function readGrounds(where) {

@@ -27,8 +27,7 @@ export function setLoaders(all) {
 }
 
 /** The texts of signed-in pages. They must be there before the pages' modules are imported. */
-export const loadSignedInTexts = () =>
-  Promise.all([loadParts(loaders.translations), loadPhrases()]);
+export const loadSignedInTexts = () => Promise.all([loadParts(loaders.translations), loadPhrases()]);
 
 /** A visitor's first view has the connection to itself for this long. */
 const firstViewMs = 3000;
@@ -52,7 +51,9 @@ export function prepareForOffline() {
 }
 
 export const loadComingMatches = () =>
-  loadSignedInTexts().then(loaders.comingMatches).catch(() => {});
+  loadSignedInTexts()
+    .then(loaders.comingMatches)
+    .catch(() => {});
 
 /** An import fails without a connection, or after an upgrade has replaced the server's files. */
 const retryLater = asked =>
@@ -67,11 +68,7 @@ const retryLater = asked =>
   }, retryMs);
 
 export const loadingPage = () =>
-  div(
-    {},
-    heading('\u00a0'),
-    div({ class: 'loading', role: 'status' }, texts.missing.loading(texts.frame.thePage))
-  );
+  div({}, heading('\u00a0'), div({ class: 'loading', role: 'status' }, texts.missing.loading(texts.frame.thePage)));
 
 /** @param {() => Promise<any>} load */
 const loadPage = load =>

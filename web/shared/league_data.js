@@ -10,7 +10,8 @@ const isOfLeague = url => url.startsWith('/v1/leagues') || url.startsWith('/v1/p
 
 setPathRules({
   isStreamed: isOfLeague,
-  isSlow: x => /^\/v1\/pyramids\/[^/]+\/home$/u.test(x.url) || (x.url.startsWith(listPath) && x.data?.leagues.length > 0)
+  isSlow: x =>
+    /^\/v1\/pyramids\/[^/]+\/home$/u.test(x.url) || (x.url.startsWith(listPath) && x.data?.leagues.length > 0)
 });
 
 /** A league has changed: what is in sight of it is asked for at once, the rest when it is shown. */
@@ -44,7 +45,7 @@ export { pyramidOf };
  */
 export function readLeagueList(query) {
   const leagues = [];
-  for (let after = ''; ; ) {
+  for (let after = ''; ;) {
     const page = read(listPath + query + after);
     // No league has an invalid key.
     if (page.problem?.body.field === 'pyramid') return { data: { leagues }, problem: null };

@@ -24,19 +24,12 @@ export const crest = (key, name, size = 26) => {
   const [ground, stripe] = colours(key);
   const kind = hue(key + '/') % 3;
   const shield = 'M3 3h18v10c0 5-4 7.5-9 9-5-1.5-9-4-9-9z';
-  const mark = [
-    'M12 3h9v10c0 5-4 7.5-9 9z',
-    'M3 3h18v4.5H3z',
-    'M3 3h5l13 11.5a12 12 0 0 1-3 4.5L3 6z'
-  ][kind];
+  const mark = ['M12 3h9v10c0 5-4 7.5-9 9z', 'M3 3h18v4.5H3z', 'M3 3h5l13 11.5a12 12 0 0 1-3 4.5L3 6z'][kind];
   return svg(
     { class: 'crest', viewBox: '0 0 24 24', width: size, height: size, 'aria-hidden': 'true' },
     path({ d: shield, fill: ground }),
     path({ d: mark, fill: stripe }),
-    text(
-      { x: 12, y: 15.2, 'text-anchor': 'middle', 'font-size': 7.5, class: 'crest-letters' },
-      initials(name)
-    )
+    text({ x: 12, y: 15.2, 'text-anchor': 'middle', 'font-size': 7.5, class: 'crest-letters' }, initials(name))
   );
 };
 
@@ -50,9 +43,7 @@ export const formMarks = letters => {
     { class: 'form' },
     unseen(words),
     ...fill.map((_, i) => span({ class: 'mark none', 'aria-hidden': 'true', key: 'n' + i }, '·')),
-    ...all.map((x, i) =>
-      span({ class: 'mark ' + x, 'aria-hidden': 'true', key: i }, form.letters[x])
-    )
+    ...all.map((x, i) => span({ class: 'mark ' + x, 'aria-hidden': 'true', key: i }, form.letters[x]))
   );
 };
 
@@ -69,9 +60,7 @@ export const movement = places =>
           : rect({ x: 1, y: 4, width: 8, height: 2 })
     ),
     places !== 0 && span({ 'aria-hidden': 'true' }, Math.abs(places)),
-    unseen(
-      places > 0 ? texts.form.up(places) : places < 0 ? texts.form.down(-places) : texts.form.same
-    )
+    unseen(places > 0 ? texts.form.up(places) : places < 0 ? texts.form.down(-places) : texts.form.same)
   );
 
 export const progress = (value, most, words) =>

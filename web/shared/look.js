@@ -12,8 +12,7 @@ const colourOf = text => {
   return digits && [parseInt(digits[1], 16), parseInt(digits[2], 16), parseInt(digits[3], 16)];
 };
 
-const textOf = colour =>
-  '#' + colour.map(x => Math.round(x).toString(16).padStart(2, '0')).join('');
+const textOf = colour => '#' + colour.map(x => Math.round(x).toString(16).padStart(2, '0')).join('');
 
 const luminance = colour => {
   const [red, green, blue] = colour.map(x => {
@@ -33,11 +32,7 @@ const white = /** @type {Colour} */ ([255, 255, 255]);
 const ink = /** @type {Colour} */ ([16, 22, 18]);
 
 /** @param {Colour} x @param {Colour} y @returns {Colour} */
-const mixed = ([a, b, c], y, part) => [
-  a + (y[0] - a) * part,
-  b + (y[1] - b) * part,
-  c + (y[2] - c) * part
-];
+const mixed = ([a, b, c], y, part) => [a + (y[0] - a) * part, b + (y[1] - b) * part, c + (y[2] - c) * part];
 
 /** The colour, as much darker or lighter as it takes to be read on the ground. */
 export function readable(colour, ground) {

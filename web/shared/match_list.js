@@ -33,9 +33,7 @@ export const teamNames = where =>
 
 /** By day and time; those without a day are the last. */
 export const byDay = (x, y) =>
-  (x.date || '9').localeCompare(y.date || '9') ||
-  x.time.localeCompare(y.time) ||
-  x.number - y.number;
+  (x.date || '9').localeCompare(y.date || '9') || x.time.localeCompare(y.time) || x.number - y.number;
 
 /** `note` is shown below the teams: the date, in lists that do not say it otherwise, or the ground. */
 export function matchLine(where, names, x, note = '') {

@@ -13,15 +13,13 @@ export const isOpen = match => !match.score && !isVoid(match);
 export const isKnockout = match => Boolean(match.play_off || match.tie > 0);
 
 /** Whether a cup match is still waiting for its first date. Its state is POSTPONED until then. */
-export const isUnarranged = match =>
-  match.stage > 0 && match.state === 'POSTPONED' && !match.postponed_from;
+export const isUnarranged = match => match.stage > 0 && match.state === 'POSTPONED' && !match.postponed_from;
 
 /** Whether a cup match was cancelled because an earlier result or the draw changed. */
 export const isSuperseded = match => isVoid(match) && match.cause === 'BRACKET_CHANGED';
 
 /** Whether a match is open and has not been postponed. */
-export const takesResult = match =>
-  isOpen(match) && (match.state !== 'POSTPONED' || isUnarranged(match));
+export const takesResult = match => isOpen(match) && (match.state !== 'POSTPONED' || isUnarranged(match));
 
 /** Whether a match is open but has no date to be played on. An abandoned one keeps its old date. */
 export const needsDate = match => isOpen(match) && (!match.date || match.state === 'ABANDONED');
@@ -36,14 +34,13 @@ export const usualMeetings = rules => rules?.meetings || 2;
 const isExpelled = (rules, team) =>
   Boolean(
     rules.expelled?.includes(team) ||
-      rules.moved?.includes(team) ||
-      rules.withdrawn?.some(x => x.team === team && !x.results_stand) ||
-      rules.mergers?.some(x => x.duplicate === team)
+    rules.moved?.includes(team) ||
+    rules.withdrawn?.some(x => x.team === team && !x.results_stand) ||
+    rules.mergers?.some(x => x.duplicate === team)
   );
 
 /** Whether a match counts for nobody because of one of its teams. */
-export const isStruck = (match, rules) =>
-  isExpelled(rules, match.home) || isExpelled(rules, match.away);
+export const isStruck = (match, rules) => isExpelled(rules, match.home) || isExpelled(rules, match.away);
 
 /** Whether a match's result counts in the table, or will once it has one. */
 export const countsInTable = (match, rules) =>
@@ -60,9 +57,7 @@ export const hasShootout = score => Boolean(score.shootout_home || score.shootou
 
 /** Whether a level match may be decided by a shoot-out under a season's rules. */
 export const allowsShootout = (match, rules) =>
-  Boolean(
-    isKnockout(match) || match.decider || rules?.points?.shootout_win || rules?.points?.shootout_loss
-  );
+  Boolean(isKnockout(match) || match.decider || rules?.points?.shootout_win || rules?.points?.shootout_loss);
 
 /**
  * @param {Score} x
@@ -71,6 +66,4 @@ export const allowsShootout = (match, rules) =>
 export const isSameScore = (x, y) =>
   (x.award ?? 'BY_GOALS') === (y.award ?? 'BY_GOALS') &&
   Boolean(x.extra_time) === Boolean(y.extra_time) &&
-  ['home', 'away', 'shootout_home', 'shootout_away'].every(
-    part => (x[part] ?? 0) === (y[part] ?? 0)
-  );
+  ['home', 'away', 'shootout_home', 'shootout_away'].every(part => (x[part] ?? 0) === (y[part] ?? 0));

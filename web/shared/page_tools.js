@@ -35,21 +35,8 @@ export class PageTools extends Component {
       { class: 'page-tools' },
       span({ role: 'status', class: 'quiet' }, isCopied ? texts.frame.copied : ''),
       // Without HTTPS a browser gives no page either of them.
-      isSecureContext &&
-        tool(
-          texts.frame.share,
-          () => this.share(),
-          'M12 3v12',
-          'M8 7l4-4 4 4',
-          'M6 11H5v9h14v-9h-1'
-        ),
-      tool(
-        texts.frame.print,
-        () => print(),
-        'M7 8V4h10v4',
-        'M7 17H4V8h16v9h-3',
-        'M7 14h10v6H7z'
-      )
+      isSecureContext && tool(texts.frame.share, () => this.share(), 'M12 3v12', 'M8 7l4-4 4 4', 'M6 11H5v9h14v-9h-1'),
+      tool(texts.frame.print, () => print(), 'M7 8V4h10v4', 'M7 17H4V8h16v9h-3', 'M7 14h10v6H7z')
     );
   }
 }

@@ -5,8 +5,7 @@ import { loadStyle } from '../components/load_style.js';
 loadStyle('/page/shared/site.css');
 
 /** Punctuation that ends a sentence is not part of an address. */
-const address =
-  /((?:https?:\/\/|\bwww\.)[^\s<>"]*[^\s<>".,;:!?)\]'’”…]|\b[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+)/iu;
+const address = /((?:https?:\/\/|\bwww\.)[^\s<>"]*[^\s<>".,;:!?)\]'’”…]|\b[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+)/iu;
 
 /** @param {string} text */
 function link(text) {
@@ -18,7 +17,10 @@ function link(text) {
 export const plainText = text =>
   div(
     { class: 'plain-text' },
-    text
-      .split(/\n\s*\n/u)
-      .map(paragraph => p({}, paragraph.split(address).map((x, i) => (i % 2 ? link(x) : x))))
+    text.split(/\n\s*\n/u).map(paragraph =>
+      p(
+        {},
+        paragraph.split(address).map((x, i) => (i % 2 ? link(x) : x))
+      )
+    )
   );

@@ -49,7 +49,8 @@ export function readUsualLeagues() {
   const sources = [lastLeague(), ...own].filter(Boolean).map(readLeague);
   const leagues = sources.flatMap(x => x.data?.leagues ?? []);
   return (
-    sources.find(x => !x.data && !x.problem) ?? (leagues.length ? { data: { leagues }, problem: null } : readFirstLeagues())
+    sources.find(x => !x.data && !x.problem) ??
+    (leagues.length ? { data: { leagues }, problem: null } : readFirstLeagues())
   );
 }
 
@@ -109,9 +110,7 @@ function startAddress(entries, office) {
 function tableAddress(entries, key) {
   const played = entries.filter(x => x.seasons.length > 0);
   const entry = played.find(x => x.former_keys?.includes(key)) ?? played.find(x => x.league === key);
-  const where = entry
-    ? { league: entry.league, season: entry.seasons.at(-1) ?? '' }
-    : firstCompetition(entries, key);
+  const where = entry ? { league: entry.league, season: entry.seasons.at(-1) ?? '' } : firstCompetition(entries, key);
   return where ? toLeague(where, 'table') : '';
 }
 
@@ -139,8 +138,6 @@ export function StartPage({ where, office }) {
   return div(
     {},
     heading(name || words.nothing),
-    name
-      ? empty(words.noSeason, words.noSeasonHelp(name), search)
-      : empty(words.nowhere, words.nowhereHelp, search)
+    name ? empty(words.noSeason, words.noSeasonHelp(name), search) : empty(words.nowhere, words.nowhereHelp, search)
   );
 }

@@ -7,21 +7,17 @@
  * @returns {any[]}
  */
 export const tiedWith = (table, row) =>
-  table.results > 0 && row.place > 0
-    ? table.rows.filter(x => x.place === row.place && x.group === row.group)
-    : [row];
+  table.results > 0 && row.place > 0 ? table.rows.filter(x => x.place === row.place && x.group === row.group) : [row];
 
 /** The position of a row as a number: the shared one if it is tied. */
 export const positionOf = (table, row) =>
   table.results > 0 ? row.place || row.position : ranking(table, row).indexOf(row) + 1;
 
 /** "1", or "1=" for a tied team. */
-export const positionText = (table, row) =>
-  positionOf(table, row) + (tiedWith(table, row).length > 1 ? '=' : '');
+export const positionText = (table, row) => positionOf(table, row) + (tiedWith(table, row).length > 1 ? '=' : '');
 
 /** Whether the groups of a table stand side by side, each with a winner of its own. */
-const hasParallelGroups = table =>
-  table.rows.some(x => x.group && x.place === 1 && x.group !== table.rows[0].group);
+const hasParallelGroups = table => table.rows.some(x => x.group && x.place === 1 && x.group !== table.rows[0].group);
 
 /** The rows among which a row is ranked. The sections of a split are one ranking. */
 export const ranking = (table, row) =>
@@ -50,8 +46,7 @@ function prizesAt(position, teams, { promoted = 0, play_offs = 0, relegated = 0 
  *   teams will get.
  */
 export function prizesOf(table, row, rules) {
-  if (!rules || !table.results || rules.ending === 'WITHOUT_RESULT')
-    return { certain: [], undecided: [] };
+  if (!rules || !table.results || rules.ending === 'WITHOUT_RESULT') return { certain: [], undecided: [] };
   const all = ranking(table, row);
   const each = tiedWith(table, row).map(x => prizesAt(all.indexOf(x) + 1, all.length, rules));
   const possible = [...new Set(each.flat())];

@@ -11,9 +11,7 @@ export const amountField = field =>
   });
 
 const minorUnitsIn = currency =>
-  10 **
-  (new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions()
-    .maximumFractionDigits ?? 2);
+  10 ** (new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2);
 
 /** "12.50" in minor units, as the API writes them. */
 export const toMinorUnits = (text, currency = 'GBP') =>

@@ -75,9 +75,7 @@ export const readTeam = (where, team) => read(teamPath(where, team));
 
 /** The players of a club by their numbers; none until they are known. */
 export const squadOf = (where, team) =>
-  [...((team && readTeam(where, team).data?.squad) || [])].sort(
-    (x, y) => x.shirt_number - y.shirt_number
-  );
+  [...((team && readTeam(where, team).data?.squad) || [])].sort((x, y) => x.shirt_number - y.shirt_number);
 
 export { pyramidOf };
 
@@ -86,8 +84,7 @@ const settingsOf = where => read(pyramidPath(where) + 'league').data?.settings;
 export const pyramidOfAccount = account => (account.includes('/') ? account.split('/')[0] : '');
 
 /** The signed-in account's Rights, as `read` gives them. */
-export const readRights = () =>
-  read(`/v1/accounts/${encodeURIComponent(holder()?.account ?? '')}/rights`);
+export const readRights = () => read(`/v1/accounts/${encodeURIComponent(holder()?.account ?? '')}/rights`);
 
 /**
  * The leagues in which the signed-in account acts: its own, and those joined with it.
@@ -122,13 +119,11 @@ export const usesWages = (where, players) =>
  * @param {{league: string}} where
  */
 export const usesTransfers = where =>
-  Boolean(settingsOf(where)?.uses_transfers) ||
-  read(leagueOf(where) + 'rules').data?.windows.length > 0;
+  Boolean(settingsOf(where)?.uses_transfers) || read(leagueOf(where) + 'rules').data?.windows.length > 0;
 
 /** Whether an account runs leagues: all, or those of its pyramid. */
 export const isOfficial = (who, league = '') =>
-  who?.role === 'OPERATOR' ||
-  (who?.role === 'LEAGUE_ADMINISTRATOR' && (!league || belongsTo(who, league)));
+  who?.role === 'OPERATOR' || (who?.role === 'LEAGUE_ADMINISTRATOR' && (!league || belongsTo(who, league)));
 
 /**
  * Whether the one who is signed in may send a message about these. What is not offered here is

@@ -19,10 +19,7 @@ export const Consequences = ({ sentence, confirm, cancel, isRevealed = true }) =
     strong({}, texts.consequences.title),
     p({}, sentence),
     buttonRow(
-      button(
-        { type: 'button', class: 'button main', onClick: confirm },
-        texts.consequences.confirm
-      ),
+      button({ type: 'button', class: 'button main', onClick: confirm }, texts.consequences.confirm),
       button({ type: 'button', class: 'button', onClick: cancel }, texts.consequences.cancel)
     )
   );

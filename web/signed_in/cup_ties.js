@@ -9,9 +9,7 @@ export const isCupTie = match => match.tie > 0;
 const rulesOfTie = (list, match) => list.cup.format.rounds[match.stage - 1].rules;
 
 const otherLeg = (list, match) =>
-  list.fixtures.find(
-    x => x.stage === match.stage && x.tie === match.tie && x.leg !== match.leg && !isVoid(x)
-  );
+  list.fixtures.find(x => x.stage === match.stage && x.tie === match.tie && x.leg !== match.leg && !isVoid(x));
 
 /**
  * Whether a cup tie is level after its last match, if this match ends with these goals.
@@ -36,15 +34,11 @@ function endsLevel(list, match, { home, away }) {
  * @param {Score} goals
  */
 export const needsShootout = (list, match, goals) =>
-  isCupTie(match)
-    ? endsLevel(list, match, goals)
-    : Boolean(match.decider) && goals.home === goals.away;
+  isCupTie(match) ? endsLevel(list, match, goals) : Boolean(match.decider) && goals.home === goals.away;
 
 /** Whether a result form offers a shoot-out. The parameters are those of `needsShootout`. */
 export const offersShootout = (list, match, goals) =>
-  isCupTie(match)
-    ? endsLevel(list, match, goals)
-    : goals.home === goals.away && allowsShootout(match, list.rules);
+  isCupTie(match) ? endsLevel(list, match, goals) : goals.home === goals.away && allowsShootout(match, list.rules);
 
 /** Whether a match can go to extra time. A first leg cannot. */
 export function allowsExtraTime(list, match) {
@@ -56,5 +50,4 @@ export function allowsExtraTime(list, match) {
 
 /** Whether a match can be made void. A tie needs a match that decides it. */
 export const allowsVoid = (list, match) =>
-  !isCupTie(match) ||
-  (rulesOfTie(list, match).format === 'TWO_LEGS' && Boolean(otherLeg(list, match)));
+  !isCupTie(match) || (rulesOfTie(list, match).format === 'TWO_LEGS' && Boolean(otherLeg(list, match)));

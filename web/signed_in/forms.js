@@ -73,10 +73,7 @@ export class Form extends Component {
       confirm
         ? el(Consequences, { sentence: refused, confirm, cancel: () => this.setState(unconfirmed) })
         : buttonRow(
-            button(
-              { type: 'submit', class: 'button main', disabled: isBusy },
-              isBusy ? texts.saving : submit
-            ),
+            button({ type: 'submit', class: 'button main', disabled: isBusy }, isBusy ? texts.saving : submit),
             cancel && action(texts.cancel, leave)
           )
     );

@@ -14,7 +14,10 @@ export function PartNotice({ where }) {
   const season = readLeagueSeason(where).data;
   const omitted = season?.omitted_competitions;
   if (!omitted) return null;
-  return hint(texts.part(season.divisions.length, season.divisions.length + omitted), season.incomplete_clashes && ' ' + texts.partClashes);
+  return hint(
+    texts.part(season.divisions.length, season.divisions.length + omitted),
+    season.incomplete_clashes && ' ' + texts.partClashes
+  );
 }
 
 /** The keys of the divisions that best match a search; null for an empty one. */
@@ -36,7 +39,10 @@ function keysMatching(divisions, query) {
 export class DivisionFinder extends Component {
   render({ divisions, first, draw }, { query = '', found }) {
     if (divisions.length <= mostListed) return draw(divisions);
-    const start = Math.max(0, divisions.findIndex(x => x.league === first));
+    const start = Math.max(
+      0,
+      divisions.findIndex(x => x.league === first)
+    );
     const shown = found
       ? found.flatMap(key => divisions.filter(x => x.league === key))
       : divisions.slice(start, start + mostFound);

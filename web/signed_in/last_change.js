@@ -33,8 +33,7 @@ export function announce(change) {
  */
 export async function sendAndWarn(command, text = command.label) {
   const outcome = await send(command);
-  if (outcome.ok && outcome.body.warnings?.length)
-    announce({ text, warnings: outcome.body.warnings });
+  if (outcome.ok && outcome.body.warnings?.length) announce({ text, warnings: outcome.body.warnings });
   return outcome;
 }
 
@@ -54,15 +53,11 @@ export function LastChange() {
   if (!last) return null;
   const { text, warnings, undo, isRefusal, confirm } = last;
   if (confirm)
-    return div(
-      { class: 'last-change' },
-      el(Consequences, { sentence: text, confirm, cancel: () => announce(null) })
-    );
+    return div({ class: 'last-change' }, el(Consequences, { sentence: text, confirm, cancel: () => announce(null) }));
   return div(
     { class: 'confirmation last-change', role: isRefusal ? 'alert' : 'status' },
     p({ class: isRefusal ? 'bad-words' : '' }, text),
-    undo &&
-      button({ type: 'button', class: 'button', onClick: () => undoLast(send(undo)) }, texts.lastChange.undo),
+    undo && button({ type: 'button', class: 'button', onClick: () => undoLast(send(undo)) }, texts.lastChange.undo),
     button(
       {
         type: 'button',

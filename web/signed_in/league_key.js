@@ -58,7 +58,5 @@ export async function reserveKey(key, { attempt, names }) {
   // A cluster takes no reservations until its upgrade is finished. Asking is the next best thing.
   const found = await ask({ method: 'GET', path: path + 'teams' });
   if (!found.ok && found.status !== 404) return found;
-  return found.body.season
-    ? { ok: false, status: 409, body: { code: 'already-exists' } }
-    : { ...found, ok: true };
+  return found.body.season ? { ok: false, status: 409, body: { code: 'already-exists' } } : { ...found, ok: true };
 }

@@ -22,8 +22,7 @@ export { pyramidFor, pyramidPath, teamId };
  * "/v1/pyramids/P/seasons/S", without a slash at the end.
  * @param {Where} where
  */
-export const seasonPath = where =>
-  `${pyramidPath(where)}seasons/${encodeURIComponent(where.season)}`;
+export const seasonPath = where => `${pyramidPath(where)}seasons/${encodeURIComponent(where.season)}`;
 
 /** The paths of seasons that the server gives only in part, because their league is large. */
 const partialSeasons = new Set();

@@ -39,9 +39,7 @@ export function teamsOf(season) {
   const current = new Set(divisions.flatMap(x => x.members.map(y => idOf(x.division, y))));
   return divisions.flatMap(({ division, members }) => {
     const rules = division.entry.list?.rules;
-    const others = division.teams.filter(
-      x => !current.has(idOf(division, x)) && !rules?.moved?.includes(x.team)
-    );
+    const others = division.teams.filter(x => !current.has(idOf(division, x)) && !rules?.moved?.includes(x.team));
     return [...members, ...others]
       .filter(x => !rules?.mergers.some(y => y.duplicate === x.team))
       .map(x => ({
@@ -63,6 +61,4 @@ export function teamsOf(season) {
  * @returns {{data: any, problem: any}}
  */
 export const readCalendar = (where, season) =>
-  season.calendar?.revision
-    ? { data: season.calendar, problem: null }
-    : read(seasonPath(where) + '/calendar/proposal');
+  season.calendar?.revision ? { data: season.calendar, problem: null } : read(seasonPath(where) + '/calendar/proposal');

@@ -31,8 +31,7 @@ export function roundInCup(where, match) {
 export const cupRoundOf = (list, match) => `${list.league_name}, ${roundInCup(list, match)}`;
 
 /** Why a match has no date, or no result: "Postponed", "Date to be arranged". */
-export const stateText = match =>
-  isUnarranged(match) ? texts.match.undated : texts.match.states[match.state];
+export const stateText = match => (isUnarranged(match) ? texts.match.undated : texts.match.states[match.state]);
 
 /**
  * An award without goals of its own. A cup tie that is overturned keeps the goals that were scored.

@@ -51,8 +51,7 @@ function fieldOf(document, name, schema, depth = 0) {
   const parts = Object.entries(whole.properties ?? {});
   if (parts.length === 2 && whole.properties.minor_units) return { name, kind: 'money' };
   // Nothing that people fill in is deeper.
-  const fields =
-    depth > 3 ? [] : parts.map(([part, inner]) => fieldOf(document, part, inner, depth + 1));
+  const fields = depth > 3 ? [] : parts.map(([part, inner]) => fieldOf(document, part, inner, depth + 1));
   return { name, kind: 'group', fields };
 }
 

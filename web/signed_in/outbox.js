@@ -66,9 +66,7 @@ function readStored() {
     return;
   }
   const own = new Map(entries.map(x => [x.key, x]));
-  const shared = stored
-    .filter(x => own.get(x.key)?.state !== 'done')
-    .map(x => Object.assign(own.get(x.key) ?? {}, x));
+  const shared = stored.filter(x => own.get(x.key)?.state !== 'done').map(x => Object.assign(own.get(x.key) ?? {}, x));
   // If another tab has sent an entry whose caller is here, repeating it fetches the same answer.
   const kept = entries.filter(x => !shared.includes(x) && (x.state === 'done' || callers.has(x.key)));
   entries = [...kept, ...shared];
@@ -121,8 +119,7 @@ const isOwn = entry => entry.account === holder()?.account;
 export const open = () => unfinished().filter(isOwn);
 
 /** What was said last about a thing, while the league's own data may be older. */
-export const latest = about =>
-  entries.filter(x => isOwn(x) && x.about === about && x.state !== 'refused').at(-1);
+export const latest = about => entries.filter(x => isOwn(x) && x.about === about && x.state !== 'refused').at(-1);
 
 /** Why the last thing that was said about something was refused. */
 export const refusal = about => {
@@ -161,8 +158,7 @@ export function send(command) {
   if (lost()) delayed.add(entry);
   change(() => {
     // What waits stays, and goes first: a correction rests on the result before it.
-    if (command.about)
-      entries = entries.filter(x => !isOwn(x) || x.about !== command.about || x.state === 'waiting');
+    if (command.about) entries = entries.filter(x => !isOwn(x) || x.about !== command.about || x.state === 'waiting');
     entries.push(entry);
   });
   soon(0);

@@ -35,10 +35,7 @@ export const removable = (name, remove, ...fields) =>
     { class: 'setup-row' },
     div({ class: 'grow stack' }, ...fields),
     remove &&
-      button(
-        { type: 'button', class: 'icon-button', 'aria-label': texts.remove(name), onClick: remove },
-        cross()
-      )
+      button({ type: 'button', class: 'icon-button', 'aria-label': texts.remove(name), onClick: remove }, cross())
   );
 
 export const replaced = (list, at, item) => list.map((x, i) => (i === at ? item : x));
@@ -94,8 +91,7 @@ export function teamChooser({ name, of, teams, chosen, change, fewest = 0 }) {
   );
 }
 
-export const findDatesLink = where =>
-  linkButton(texts.findDates, toLeague(where, 'schedule', 'rearrange'), 'main');
+export const findDatesLink = where => linkButton(texts.findDates, toLeague(where, 'schedule', 'rearrange'), 'main');
 
 /** The season's clashes, and the way to resolve them. Many are folded, to keep the page in sight. */
 export function clashesWithRemedy(where, clashes) {

@@ -20,11 +20,12 @@ export function SignedInPage({ where, page, banner, isForAdmins }) {
   }
   const own = read('/v1/accounts/' + encodeURIComponent(now.account));
   const leagues = where.league ? readLeague(where.league) : readUsualLeagues();
-  if (!catalogue().size || !own.data)
-    return only(instead(own.data ? read('/openapi.json') : own, words.theOffice, 8));
+  if (!catalogue().size || !own.data) return only(instead(own.data ? read('/openapi.json') : own, words.theOffice, 8));
   // The list says which league a division has joined, and so who runs it.
   if (!leagues.data && !leagues.problem) return only(instead(leagues, words.theOffice, 8));
   if (isForAdmins && !isOfficial(own.data, where.league))
-    return only(empty(texts.form.notAllowed, texts.form.askOfficial, linkButton(frameTexts.missing.another, '#/account')));
+    return only(
+      empty(texts.form.notAllowed, texts.form.askOfficial, linkButton(frameTexts.missing.another, '#/account'))
+    );
   return [banner && el(banner, { where }), el(page, { where })];
 }

@@ -38,8 +38,7 @@ const suffixAtEnd = new RegExp(`[\\s,-]+[('"‘“]*(?:${suffixes})[.)'"’”]*
 const onlySuffix = new RegExp(`^(?:${suffixes}|saturday|sunday|sat|sun)$`, 'u');
 
 /** Whether a text tells the teams of one club apart, as "Reserves", "B" and "U12" do. */
-export const isTeamSuffix = text =>
-  onlySuffix.test(comparable(text)) || age.exec(text)?.index === 0;
+export const isTeamSuffix = text => onlySuffix.test(comparable(text)) || age.exec(text)?.index === 0;
 
 /** "Red Lion" for "Red Lion Reserves", "Red Lion 'B'" and "Red Lion U12 Blues". */
 export function clubNameOf(team) {

@@ -30,20 +30,14 @@ export const mayDiscard = within => !within || !hasUnsaved(within) || confirm(te
  * @returns {HTMLInputElement | HTMLTextAreaElement | null} The target, if its length is limited.
  */
 const limitedField = ({ target }) =>
-  (target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement) &&
-  target.maxLength > 0
-    ? target
-    : null;
+  (target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement) && target.maxLength > 0 ? target : null;
 
 document.addEventListener('input', event => {
   const form = event.target instanceof Element && event.target.closest('form');
   // Passwords and searches are not worth a question.
-  if (form && !form.querySelector('[type=password], [type=search], [autocomplete=username]'))
-    edited.add(form);
+  if (form && !form.querySelector('[type=password], [type=search], [autocomplete=username]')) edited.add(form);
   const field = limitedField(event);
-  field?.setCustomValidity(
-    field.value.length > field.maxLength ? texts.unsaved.tooLong(field.maxLength) : ''
-  );
+  field?.setCustomValidity(field.value.length > field.maxLength ? texts.unsaved.tooLong(field.maxLength) : '');
 });
 
 document.addEventListener('submit', event => edited.delete(/** @type {Element} */ (event.target)), {

@@ -52,11 +52,7 @@ const waitingPart = entries => [
  * @param {Entry[]} entries
  */
 const heldPart = entries => [
-  details(
-    {},
-    countAnd(entries, holder() ? texts.outbox.otherAccount : texts.outbox.signIn),
-    discardButton(entries)
-  ),
+  details({}, countAnd(entries, holder() ? texts.outbox.otherAccount : texts.outbox.signIn), discardButton(entries)),
   !holder() && linkButton(texts.signIn, '#/account', 'small')
 ];
 
@@ -68,9 +64,7 @@ function refusedPart(entries) {
     li(
       { key: x.key },
       strong({}, x.label),
-      x.needsConfirmation
-        ? entryConsequences(x, false)
-        : [p({}, x.sentence), smallButton(texts.dismiss, () => drop(x))]
+      x.needsConfirmation ? entryConsequences(x, false) : [p({}, x.sentence), smallButton(texts.dismiss, () => drop(x))]
     );
   return details({}, summary({}, strong({}, title(entries.length))), ul({}, ...entries.map(item)));
 }

@@ -48,24 +48,20 @@ export function weeksOf(items) {
     const timeOf = x => x.time || usualTime(matches, dayOf(x));
     week.items.sort(
       ({ match: x }, { match: y }) =>
-        dayOf(x).localeCompare(dayOf(y)) ||
-        timeOf(x).localeCompare(timeOf(y)) ||
-        x.number - y.number
+        dayOf(x).localeCompare(dayOf(y)) || timeOf(x).localeCompare(timeOf(y)) || x.number - y.number
     );
   }
   return [...found.values()].sort((x, y) => x.monday.localeCompare(y.monday));
 }
 
 /** The week that is worked on: the last one that has begun. */
-export const currentWeek = (weeks, day = today()) =>
-  Math.max(0, weeks.filter(x => x.first <= day).length - 1);
+export const currentWeek = (weeks, day = today()) => Math.max(0, weeks.filter(x => x.first <= day).length - 1);
 
 /** When matches of a day begin, of most of them. */
 export function usualTime(fixtures, date) {
   /** @type {Map<string, number>} */
   const counts = new Map();
-  for (const x of fixtures)
-    if (x.time) counts.set(x.time, (counts.get(x.time) ?? 0) + (x.date === date ? 1000 : 1));
+  for (const x of fixtures) if (x.time) counts.set(x.time, (counts.get(x.time) ?? 0) + (x.date === date ? 1000 : 1));
   return [...counts].sort((x, y) => y[1] - x[1])[0]?.[0] ?? '';
 }
 

@@ -28,8 +28,7 @@ export const ageLimitsNote = desk =>
  * @returns {string}
  */
 export function ageProblem(desk, player) {
-  if (!desk.rules.age_limits || desk.registrations.some(x => x.player === player && x.dispensation))
-    return '';
+  if (!desk.rules.age_limits || desk.registrations.some(x => x.player === player && x.dispensation)) return '';
   const finding = desk.ages.find(x => x.player === player)?.finding ?? 'NO_DATE_OF_BIRTH';
   return texts.findings[finding] ?? '';
 }

@@ -80,8 +80,7 @@ export class AgeLimitsForm extends Component {
     const toggle = event =>
       mayDiscard(event.currentTarget.closest('.card')) &&
       this.setState({ open: isOpen ? '' : where.league, saved: '' });
-    const done = () =>
-      this.setState({ open: openAfterSave(this.state.open, where.league), saved: texts.saved(name) });
+    const done = () => this.setState({ open: openAfterSave(this.state.open, where.league), saved: texts.saved(name) });
     return div(
       {},
       row(
@@ -92,9 +91,7 @@ export class AgeLimitsForm extends Component {
             'aria-expanded': String(isOpen)
           })
       ),
-      isOpen &&
-        rules &&
-        panel(el(LimitsForm, { competition, rules, done, cancel: () => this.setState({ open: '' }) }))
+      isOpen && rules && panel(el(LimitsForm, { competition, rules, done, cancel: () => this.setState({ open: '' }) }))
     );
   }
 
@@ -108,7 +105,11 @@ export class AgeLimitsForm extends Component {
       div(
         { class: 'card' },
         p({ class: 'quiet' }, texts.help),
-        rowList(all, x => this.competitionRow(x), x => x.where.league)
+        rowList(
+          all,
+          x => this.competitionRow(x),
+          x => x.where.league
+        )
       )
     );
   }

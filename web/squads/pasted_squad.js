@@ -35,10 +35,7 @@ const columnWords = {
   born: /^(?:d\.?o\.?b\.?|date of birth|birth ?date|birthday|born|geburts(?:datum|tag)|geboren)$/iu
 };
 
-const months =
-  'january february march april may june july august september october november december'.split(
-    ' '
-  );
+const months = 'january february march april may june july august september october november december'.split(' ');
 const monthWord = months.map(x => `${x.slice(0, 3)}(?:${x.slice(3)})?`).join('|') + '|sept';
 const ordinal = '(?:st|nd|rd|th)?';
 
@@ -129,11 +126,9 @@ function addWords(cell, parts) {
     if (shirtNumber.test(words[0] ?? '')) parts.numbers.push(words.shift());
     if (shirtNumber.test(words.at(-1) ?? '')) parts.numbers.push(words.pop());
     // "Sam Forward" and "CM Jones" are names.
-    if (words.length > 3 && positionOf(words.slice(-2).join(' ')))
-      parts.positions.push(words.splice(-2).join(' '));
+    if (words.length > 3 && positionOf(words.slice(-2).join(' '))) parts.positions.push(words.splice(-2).join(' '));
     const last = words.at(-1) ?? '';
-    if (positionOf(last) && (words.length !== 2 || /^[A-Z]{2,3}$/u.test(last)))
-      parts.positions.push(words.pop());
+    if (positionOf(last) && (words.length !== 2 || /^[A-Z]{2,3}$/u.test(last))) parts.positions.push(words.pop());
     if (words.length > 2 && positionOf(words[0])) parts.positions.push(words.shift());
   }
   if (words.length > 0) parts.names.push(words.join(' '));
@@ -168,8 +163,7 @@ function problemOf(parts, born) {
   const [unknown] = [...parts.unknown, ...extra];
   if (!name) return problems.noName;
   if (unknown) return problems.unknown(unknown);
-  if (!/^\p{L}[\p{L}\p{M} .,'’"-]*$/u.test(name) || name.length > longestName)
-    return problems.notAName(name);
+  if (!/^\p{L}[\p{L}\p{M} .,'’"-]*$/u.test(name) || name.length > longestName) return problems.notAName(name);
   if (parts.date && !born) return problems.date;
   const number = Number(shirtNumber.exec(parts.numbers[0] ?? '1')?.[1]);
   return number >= 1 && number <= highestShirtNumber ? '' : problems.number(highestShirtNumber);
@@ -185,8 +179,7 @@ const comparable = name =>
     .join(' ');
 
 /** Two players of one name are different people only if their dates of birth differ. */
-const isSamePlayer = (x, y) =>
-  comparable(x.name) === comparable(y.name) && !(x.born && y.born && x.born !== y.born);
+const isSamePlayer = (x, y) => comparable(x.name) === comparable(y.name) && !(x.born && y.born && x.born !== y.born);
 
 /** Flags duplicates and numbers that are taken, and gives out the free numbers. */
 function fitIntoSquad(players, squad) {
@@ -230,20 +223,15 @@ export function readSquad(text, { squad, today, isMonthFirst }) {
   }
   // "1. 2. 3." counts the lines of a list.
   const isList =
-    entries.length > 1 &&
-    entries.every((x, i) => new RegExp(`^\\s*${i + 1}[.)](?!\\d)`, 'u').test(x.line));
+    entries.length > 1 && entries.every((x, i) => new RegExp(`^\\s*${i + 1}[.)](?!\\d)`, 'u').test(x.line));
   const parsed = entries.map(({ line }) =>
-    headings
-      ? partsByColumn(line, headings)
-      : partsByContent(isList ? line.replace(/^\s*\d+[.)]/u, '') : line)
+    headings ? partsByColumn(line, headings) : partsByContent(isList ? line.replace(/^\s*\d+[.)]/u, '') : line)
   );
   const numeric = parsed.flatMap(x => (x.date?.a ? [x.date] : []));
   const [hasDayFirst, hasMonthFirst] = ['a', 'b'].map(x => numeric.some(y => Number(y[x]) > 12));
   const isSettled = hasDayFirst !== hasMonthFirst;
   const players = parsed.map((parts, i) => {
-    const born = parts.date
-      ? birthDate(parts.date, isSettled ? hasMonthFirst : isMonthFirst, today)
-      : '';
+    const born = parts.date ? birthDate(parts.date, isSettled ? hasMonthFirst : isMonthFirst, today) : '';
     return {
       line: entries[i].line,
       name: parts.names[0] ?? '',

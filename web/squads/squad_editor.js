@@ -12,20 +12,7 @@ import {
   selectField,
   textField
 } from '../components/controls.js';
-import {
-  a,
-  Component,
-  div,
-  el,
-  h2,
-  h3,
-  li,
-  p,
-  section,
-  span,
-  strong,
-  ul
-} from '../components/elements.js';
+import { a, Component, div, el, h2, h3, li, p, section, span, strong, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead } from '../components/pieces.js';
 import { audienceNote, note } from '../signed_in/audience.js';
@@ -41,9 +28,7 @@ import '../signed_in/people_style.js';
 import { texts } from './texts/squads.js';
 
 const detailsOf = (position, born) =>
-  [position && texts.positions[position], born && texts.bornOn(birthday(born))]
-    .filter(Boolean)
-    .join(', ');
+  [position && texts.positions[position], born && texts.bornOn(birthday(born))].filter(Boolean).join(', ');
 
 const playerLine = (number, name, details, ...more) =>
   div(
@@ -140,8 +125,7 @@ class PasteForm extends Component {
       const player = { name, shirt_number: number, position, date_of_birth: born };
       const command = { method: 'POST', path: this.props.path, body: { player }, label: name };
       const outcome = await send(command);
-      if (!outcome.ok)
-        return { ok: false, body: { detail: texts.stoppedAt(name, outcome.body.detail) } };
+      if (!outcome.ok) return { ok: false, body: { detail: texts.stoppedAt(name, outcome.body.detail) } };
     }
     return { ok: true };
   }
@@ -199,16 +183,8 @@ class PasteForm extends Component {
               li(
                 {},
                 x.problem
-                  ? playerLine(
-                      0,
-                      x.line,
-                      p({ class: x.isDuplicate ? 'quiet' : 'bad-words' }, x.problem)
-                    )
-                  : playerLine(
-                      x.number,
-                      x.name,
-                      p({ class: 'quiet' }, detailsOf(x.position, x.born))
-                    )
+                  ? playerLine(0, x.line, p({ class: x.isDuplicate ? 'quiet' : 'bad-words' }, x.problem))
+                  : playerLine(x.number, x.name, p({ class: 'quiet' }, detailsOf(x.position, x.born)))
               )
             )
           )
@@ -253,8 +229,7 @@ export class SquadEditor extends Component {
     const squad = squadOf(where, team);
     const path = teamPath(where, team) + '/players';
     const show = part => event =>
-      mayDiscard(event.currentTarget.closest('.squad-editor')) &&
-      this.setState({ open: part, saved: '', refused: '' });
+      mayDiscard(event.currentTarget.closest('.squad-editor')) && this.setState({ open: part, saved: '', refused: '' });
     const shared = {
       path,
       squad,
@@ -274,8 +249,7 @@ export class SquadEditor extends Component {
           x.shirt_number,
           addressOf ? a({ href: addressOf(x.player) }, x.name) : x.name,
           p({ class: 'quiet' }, detailsOf(x.position, x.date_of_birth)),
-          open !== x.player &&
-            action(texts.edit, show(x.player), 'small', { 'aria-label': texts.editPlayer(x.name) })
+          open !== x.player && action(texts.edit, show(x.player), 'small', { 'aria-label': texts.editPlayer(x.name) })
         ),
         x.date_of_birth && duplicateNote(where, team, x),
         open === x.player &&
@@ -295,9 +269,7 @@ export class SquadEditor extends Component {
             action(texts.paste, show('paste'), squad.length ? '' : 'main'),
             action(texts.register, show('register'))
           ),
-      squad.length > 0
-        ? ul({ class: 'rows' }, ...squad.map(row))
-        : !isAdding && p({ class: 'quiet' }, texts.noPlayers)
+      squad.length > 0 ? ul({ class: 'rows' }, ...squad.map(row)) : !isAdding && p({ class: 'quiet' }, texts.noPlayers)
     );
   }
 }

@@ -40,9 +40,7 @@ export class TeamRegistrations extends Component {
         ),
       buttonRow(
         !isOpen && action(texts.review, () => this.setState({ isOpen: true }), 'small'),
-        isOpen &&
-          plain.length > 1 &&
-          action(approveWords(plain.length), approveAll, 'small')
+        isOpen && plain.length > 1 && action(approveWords(plain.length), approveAll, 'small')
       )
     );
   }

@@ -38,8 +38,7 @@ class MovingRows extends Component {
   getSnapshotBeforeUpdate() {
     if (isCalm() || !this.body) return null;
     const places = new Map();
-    for (const row of this.body.rows)
-      places.set(row.dataset.team, { top: row.offsetTop, points: row.dataset.points });
+    for (const row of this.body.rows) places.set(row.dataset.team, { top: row.offsetTop, points: row.dataset.points });
     return places;
   }
 
@@ -49,10 +48,10 @@ class MovingRows extends Component {
       const old = places.get(row.dataset.team);
       if (!old) continue;
       if (old.top !== row.offsetTop)
-        row.animate(
-          [{ transform: `translateY(${old.top - row.offsetTop}px)` }, { transform: 'none' }],
-          { duration: 450, easing: 'cubic-bezier(.2,.8,.2,1)' }
-        );
+        row.animate([{ transform: `translateY(${old.top - row.offsetTop}px)` }, { transform: 'none' }], {
+          duration: 450,
+          easing: 'cubic-bezier(.2,.8,.2,1)'
+        });
       if (old.points !== row.dataset.points)
         row.animate([{ backgroundColor: 'var(--accent-soft)' }, { backgroundColor: 'transparent' }], {
           duration: 1600
@@ -105,11 +104,7 @@ const tableRow = (where, row, { columns, position, zone, zoneName, mark, form, m
       'data-points': `${row.played}/${row.points}`,
       class: zone ? 'zone ' + zone : ''
     },
-    td(
-      { class: 'place' },
-      span({ class: 'place-number' }, position),
-      zone && unseen(`, ${zoneName(zone)}`)
-    ),
+    td({ class: 'place' }, span({ class: 'place-number' }, position), zone && unseen(`, ${zoneName(zone)}`)),
     !isPlain && td({ class: 'moved' }, movement(moved)),
     th(
       { scope: 'row', class: 'team' },
@@ -128,8 +123,7 @@ const tableRow = (where, row, { columns, position, zone, zoneName, mark, form, m
   );
 
 /** A heading of a column: short, with the whole word for those who point at it. */
-export const column = ([name, whole], kind) =>
-  th({ scope: 'col', class: kind }, el('abbr', { title: whole }, name));
+export const column = ([name, whole], kind) => th({ scope: 'col', class: kind }, el('abbr', { title: whole }, name));
 
 /** Position, movement, team and form. */
 const otherColumns = 4;

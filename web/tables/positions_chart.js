@@ -15,9 +15,7 @@ const labelOf = (team, narrow) => (narrow ? initials(team.name) : team.name.slic
 
 /** The width in pixels that the longest label needs. */
 function labelRoom(teams, narrow) {
-  const ruler = /** @type {CanvasRenderingContext2D} */ (
-    document.createElement('canvas').getContext('2d')
-  );
+  const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
   ruler.font = labelFont(1);
   const widths = teams.map(x => ruler.measureText(labelOf(x, narrow)).width);
   return Math.ceil(labelGap + Math.max(0, ...widths)) + 4;
@@ -55,10 +53,7 @@ const roundsAxis = (rounds, total, narrow) =>
     grid: { show: false },
     ticks: { stroke: colourOf('--line'), size: 4 },
     size: 34,
-    splits: () =>
-      upTo(total).filter(
-        i => i === 1 || i % (narrow ? 10 : 5) === 0 || (i === total && total % 5 !== 1)
-      ),
+    splits: () => upTo(total).filter(i => i === 1 || i % (narrow ? 10 : 5) === 0 || (i === total && total % 5 !== 1)),
     values: (_, at) => at.map(i => (rounds[i - 1] ? roundLabel(rounds[i - 1].name) : String(i)))
   });
 

@@ -1,18 +1,5 @@
 // Who scores most.
-import {
-  a,
-  caption,
-  div,
-  el,
-  span,
-  table,
-  tbody,
-  td,
-  th,
-  thead,
-  tr,
-  unseen
-} from '../components/elements.js';
+import { a, caption, div, el, span, table, tbody, td, th, thead, tr, unseen } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { divisionHeading } from '../shared/division_heading.js';
 import { texts } from '../components/language.js';
@@ -71,10 +58,7 @@ export function ScorersPage({ where }) {
                     isRemovedName(x.player)
                       ? span({ class: 'player' }, x.player)
                       : a({ class: 'player', href: toLeague(where, 'player', x.team, x.player) }, x.player),
-                    a(
-                      { class: 'quiet-link', href: toLeague(where, 'team', x.team) },
-                      names.get(x.team) ?? ''
-                    )
+                    a({ class: 'quiet-link', href: toLeague(where, 'team', x.team) }, names.get(x.team) ?? '')
                   )
                 )
               ),

@@ -63,10 +63,7 @@ export class SeasonsPage extends Component {
       divisionHeading(where, texts.seasons.title),
       div(
         { class: 'card' },
-        ul(
-          { class: 'plain' },
-          ...seasons.slice(0, shown).map((x, i) => row(where.league, x, i === 0, own?.cup))
-        )
+        ul({ class: 'plain' }, ...seasons.slice(0, shown).map((x, i) => row(where.league, x, i === 0, own?.cup)))
       ),
       seasons.length > shown &&
         p(

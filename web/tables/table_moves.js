@@ -4,8 +4,7 @@ import { divisionEntries, leagueEntry } from '../shared/league_data.js';
 import { leaguePath } from '../shared/route.js';
 
 /** The keys of a division's teams in a season; empty while they are loading. */
-const teamsIn = (league, season) =>
-  (read(leaguePath({ league, season }) + 'table').data?.rows ?? []).map(x => x.team);
+const teamsIn = (league, season) => (read(leaguePath({ league, season }) + 'table').data?.rows ?? []).map(x => x.team);
 
 /**
  * A promotion can pass to another team, and the secretary can place any team elsewhere.
@@ -24,7 +23,6 @@ export function actualMoves(where, zones) {
   const above = divisionEntries(where)
     .filter(x => x.tier === entry.tier - 1 && x.seasons.includes(next))
     .flatMap(x => teamsIn(x.league, next));
-  const zoneOf = (team, zone) =>
-    stayed.includes(team) ? undefined : above.includes(team) ? 'promoted' : zone;
+  const zoneOf = (team, zone) => (stayed.includes(team) ? undefined : above.includes(team) ? 'promoted' : zone);
   return { zones: new Map([...zones].map(([team, zone]) => [team, zoneOf(team, zone)])), stayed };
 }

@@ -59,17 +59,10 @@ export function tableNotes({ where, data, season, stayed }) {
     split && !isSplit && !data.complete && words.willSplit(split.sizes),
     shootout_win > 0 && words.shootOuts(shootout_win, shootout_loss),
     ...(data.points?.bonuses ?? []).map(x => words.bonus(x.points, words.bonuses[x.kind](x.goals))),
-    ...(data.complete ? decisiveTies(data, season?.rules) : []).map(x =>
-      words.tied(x.rows.map(row => row.name))
-    ),
-    ...(season?.fixtures ?? [])
-      .filter(x => x.decider && x.score)
-      .map(x => deciderNote(where, names, x)),
+    ...(data.complete ? decisiveTies(data, season?.rules) : []).map(x => words.tied(x.rows.map(row => row.name))),
+    ...(season?.fixtures ?? []).filter(x => x.decider && x.score).map(x => deciderNote(where, names, x)),
     stayed.length > 0 && words.stayed(stayed.map(x => names.get(x) ?? x)),
     data.phrase ? phraseText(data.phrase) : data.note && span({ lang: 'en' }, data.note)
   ].filter(Boolean);
-  return (
-    notes.length > 0 &&
-    ul({ class: 'table-notes', key: 'notes' }, ...notes.map((x, i) => li({ key: i }, x)))
-  );
+  return notes.length > 0 && ul({ class: 'table-notes', key: 'notes' }, ...notes.map((x, i) => li({ key: i }, x)));
 }

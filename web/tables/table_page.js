@@ -26,10 +26,7 @@ const matches = (title, list, none, ...more) =>
     ...more
   );
 
-const Ties = later(
-  () => loadSignedInTexts().then(async () => (await import('../rules/ties.js')).Ties),
-  true
-);
+const Ties = later(() => loadSignedInTexts().then(async () => (await import('../rules/ties.js')).Ties), true);
 
 export function TablePage({ where, site }) {
   const words = texts.table;
@@ -49,11 +46,7 @@ export function TablePage({ where, site }) {
     divisionHeading(
       where,
       words.title,
-      progress(
-        results,
-        all,
-        complete ? words.complete : words.progress(number(results), number(all), all)
-      ),
+      progress(results, all, complete ? words.complete : words.progress(number(results), number(all), all)),
       el(PageTools, {})
     ),
     isAdministrator(where) && el(Ties, { where }),

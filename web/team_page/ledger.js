@@ -1,18 +1,5 @@
 // A team's balances and its latest payments.
-import {
-  caption,
-  classes,
-  div,
-  p,
-  span,
-  strong,
-  table,
-  tbody,
-  td,
-  th,
-  thead,
-  tr
-} from '../components/elements.js';
+import { caption, classes, div, p, span, strong, table, tbody, td, th, thead, tr } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { empty, tile } from '../components/pieces.js';
 import { money } from '../shared/words.js';

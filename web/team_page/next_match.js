@@ -67,12 +67,9 @@ export function NextMatch({ where, team, division, cups }) {
   const next = open.find(x => isScheduled(x.match) && x.match.date >= today);
   const postponed = open.filter(
     ({ match }) =>
-      match.state === 'POSTPONED' &&
-      match.postponed_from >= today &&
-      (!next || match.postponed_from <= next.match.date)
+      match.state === 'POSTPONED' && match.postponed_from >= today && (!next || match.postponed_from <= next.match.date)
   );
-  if (!next && hasLaterSeason(where))
-    return hint(a({ href: stableAddress(where, team.team) }, texts.next.laterSeason));
+  if (!next && hasLaterSeason(where)) return hint(a({ href: stableAddress(where, team.team) }, texts.next.laterSeason));
   return section(
     { class: 'card next-match', 'aria-label': texts.next.title },
     h2({}, texts.next.title),

@@ -34,11 +34,7 @@ loadStyle('/page/team_page/team.css');
 const tabPages = { results: Results, squad: Squad, transfers: Transfers, ledger: Ledger };
 
 const placeOf = (standings, row) =>
-  texts.place(
-    positionOf(standings, row),
-    ranking(standings, row).length,
-    tiedWith(standings, row).length > 1
-  );
+  texts.place(positionOf(standings, row), ranking(standings, row).length, tiedWith(standings, row).length > 1);
 
 function Head({ where, team, division, table, row, record }) {
   const facts = [
@@ -66,11 +62,7 @@ const standingTiles = (row, record) =>
   div(
     { class: 'tiles' },
     tile(texts.points, number(row.points), texts.from(row.played)),
-    tile(
-      texts.goals,
-      `${row.goals_for}${common.dash}${row.goals_against}`,
-      signed(row.goals_for - row.goals_against)
-    ),
+    tile(texts.goals, `${row.goals_for}${common.dash}${row.goals_against}`, signed(row.goals_for - row.goals_against)),
     record && recordTile(texts.atHome, record.home),
     record && recordTile(texts.away, record.away)
   );
@@ -86,8 +78,7 @@ const cupTiles = (cups, team) =>
 
 function Tabs({ where, team, tab }) {
   const isShown = x =>
-    x === tab ||
-    (x === 'ledger' ? team.ledger.length > 0 : x !== 'transfers' || showsTransfers(where, team.team));
+    x === tab || (x === 'ledger' ? team.ledger.length > 0 : x !== 'transfers' || showsTransfers(where, team.team));
   const links = Object.entries(texts.parts)
     .filter(([x]) => isShown(x))
     .map(([x, words]) => ({ words, href: toLeague(where, 'team', team.team, x), isCurrent: x === tab }));
@@ -102,8 +93,7 @@ function guestOf(cups, key) {
 
 function MissingTeam({ where, source }) {
   const isCupLoading = isCup(where) && !read(leaguePath(where) + 'cup').at;
-  if (source.problem?.status === 404 && !isCupLoading)
-    return el(TeamNotFound, { pyramid: pyramidFor(where) });
+  if (source.problem?.status === 404 && !isCupLoading) return el(TeamNotFound, { pyramid: pyramidFor(where) });
   const problem = source.problem?.status === 404 ? null : source.problem;
   return div({}, heading(texts.title), instead({ problem }, texts.theTeam, 8));
 }

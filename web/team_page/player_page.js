@@ -32,9 +32,7 @@ export function PlayerPage({ where }) {
   const [team = '', name = ''] = where.rest;
   const goals = read(leaguePath(where) + 'goals');
   const fixtures = read(leaguePath(where) + 'fixtures');
-  const club = read(
-    `/v1/leagues/${encodeURIComponent(where.league)}/teams/${encodeURIComponent(team)}`
-  );
+  const club = read(`/v1/leagues/${encodeURIComponent(where.league)}/teams/${encodeURIComponent(team)}`);
   const missing = instead(goals, words.theGoals, 6) ?? instead(fixtures, words.theGoals, 6);
   if (missing) return div({}, heading(name), missing);
   const player = club.data?.squad.find(x => x.name === name);
@@ -47,9 +45,7 @@ export function PlayerPage({ where }) {
     }))
     .filter(x => x.match && x.goals.length)
     .sort((x, y) => byDay(x.match, y.match));
-  const played = read(leaguePath(where) + 'line-ups').data?.appearances.find(
-    x => x.team === team && x.name === name
-  );
+  const played = read(leaguePath(where) + 'line-ups').data?.appearances.find(x => x.team === team && x.name === name);
   // Nobody is named who is in no list.
   if (!player && !played && !scored.length) {
     const scorers = linkButton(texts.scorers.title, toLeague(where, 'scorers'));
@@ -74,9 +70,7 @@ export function PlayerPage({ where }) {
     ),
     card(
       words.goals,
-      scored.length
-        ? rowList(scored, x => scoringMatch(where, names, team, x))
-        : p({ class: 'quiet' }, words.noGoals)
+      scored.length ? rowList(scored, x => scoringMatch(where, names, team, x)) : p({ class: 'quiet' }, words.noGoals)
     )
   );
 }

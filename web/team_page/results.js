@@ -112,9 +112,7 @@ function ownMatch(team, entry) {
 }
 
 const matchList = (team, matches, none) =>
-  matches.length
-    ? ul({ class: 'own-matches' }, ...matches.map(x => ownMatch(team, x)))
-    : p({ class: 'quiet' }, none);
+  matches.length ? ul({ class: 'own-matches' }, ...matches.map(x => ownMatch(team, x))) : p({ class: 'quiet' }, none);
 
 function ComingMatches({ team, matches, linked }) {
   // The link leads to one competition, so all matches of the others are listed here.
@@ -122,7 +120,11 @@ function ComingMatches({ team, matches, linked }) {
   const address = `${toLeague(linked, 'fixtures')}?team=${encodeURIComponent(team)}`;
   return card(
     texts.coming,
-    matchList(team, matches.filter(x => !more.includes(x)), texts.over),
+    matchList(
+      team,
+      matches.filter(x => !more.includes(x)),
+      texts.over
+    ),
     more.length > 0 && p({ class: 'more-matches' }, a({ href: address }, texts.more(more.length)))
   );
 }

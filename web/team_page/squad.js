@@ -1,20 +1,5 @@
 // A team's squad by position, and the players who have left.
-import {
-  a,
-  caption,
-  div,
-  el,
-  li,
-  span,
-  strong,
-  table,
-  tbody,
-  td,
-  th,
-  thead,
-  tr,
-  ul
-} from '../components/elements.js';
+import { a, caption, div, el, li, span, strong, table, tbody, td, th, thead, tr, ul } from '../components/elements.js';
 import { texts as common } from '../components/language.js';
 import { badge, card, empty } from '../components/pieces.js';
 import { loadedOffice } from '../shared/lazy.js';

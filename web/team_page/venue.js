@@ -57,5 +57,8 @@ export const mapLink = place => ({
 export const venueLines = ({ name, address, place }) =>
   div(
     { class: 'match-venue' },
-    row({ before: icon(...pin), title: name, detail: address }, place && a({ class: 'button small', ...mapLink(place) }, texts.map))
+    row(
+      { before: icon(...pin), title: name, detail: address },
+      place && a({ class: 'button small', ...mapLink(place) }, texts.map)
+    )
   );

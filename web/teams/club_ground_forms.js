@@ -56,8 +56,7 @@ export function ClubForm({ where, teams, club, close, done }) {
     el(
       Form,
       {
-        save: () =>
-          saveClub(where, values.before, { name: values.name.trim(), teams: values.teams }),
+        save: () => saveClub(where, values.before, { name: values.name.trim(), teams: values.teams }),
         done: () => done(texts.saved(values.name)),
         cancel: close
       },

@@ -13,8 +13,7 @@ const groundsPath = where => pyramidPath(where) + 'grounds';
 const clubsPath = where => pyramidPath(where) + 'clubs';
 
 /** @param {LeagueTeam} team */
-export const updateTeam = (team, fields) =>
-  command('PATCH', teamPath(team.division.where, team.team), fields);
+export const updateTeam = (team, fields) => command('PATCH', teamPath(team.division.where, team.team), fields);
 
 /**
  * A large league's page does not know all clubs and grounds. If a new one exists already, this adds
@@ -25,7 +24,9 @@ async function createOrJoin(path, list, body, where, join) {
   if (!isPartial(where) || created.body.code !== 'already-exists') return created;
   const all = await ask({ method: 'GET', path });
   const existing = all.body[list]?.find(x => comparable(x.name) === comparable(body.name));
-  return existing ? join(existing, { name: existing.name, teams: [...new Set([...existing.teams, ...body.teams])] }) : created;
+  return existing
+    ? join(existing, { name: existing.name, teams: [...new Set([...existing.teams, ...body.teams])] })
+    : created;
 }
 
 /**
@@ -35,8 +36,12 @@ async function createOrJoin(path, list, body, where, join) {
 export function saveGround(where, ground, fields) {
   const { ground_id, revision, name, address, pitches, closed, teams } = { ...ground, ...fields };
   if (!revision)
-    return createOrJoin(groundsPath(where), 'grounds', { ground_id, name, address, pitches, closed, teams }, where, (x, joined) =>
-      saveGround(where, x, joined)
+    return createOrJoin(
+      groundsPath(where),
+      'grounds',
+      { ground_id, name, address, pitches, closed, teams },
+      where,
+      (x, joined) => saveGround(where, x, joined)
     );
   return command('PATCH', `${groundsPath(where)}/${encodeURIComponent(ground_id)}`, {
     ground: fields,
@@ -139,15 +144,9 @@ export class Newcomers {
       return outcome;
     };
     return inTurn([
-      () =>
-        saveClub(this.where, club, { name: club.name, teams: [...club.teams, id] }).then(
-          stored(this.clubs, club)
-        ),
+      () => saveClub(this.where, club, { name: club.name, teams: [...club.teams, id] }).then(stored(this.clubs, club)),
       async () =>
-        ground &&
-        saveGround(this.where, ground, { teams: [...ground.teams, id] }).then(
-          stored(this.grounds, ground)
-        )
+        ground && saveGround(this.where, ground, { teams: [...ground.teams, id] }).then(stored(this.grounds, ground))
     ]);
   }
 }
@@ -172,10 +171,7 @@ export function addTeams(where, season, division, teams, added) {
     });
     if (!created.ok) return created;
     keys.add(created.body.team);
-    return newcomers.settle(
-      teamId(season.league.pyramid, division.where.league, created.body.team),
-      team
-    );
+    return newcomers.settle(teamId(season.league.pyramid, division.where.league, created.body.team), team);
   };
   return inTurn(added.map(x => () => add(x)));
 }

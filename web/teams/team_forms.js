@@ -37,11 +37,7 @@ export function TeamForm({ where, season, team, open, close, done }) {
       async () => {
         if (ground === present) return undefined;
         const chosen = season.grounds.find(x => x.ground_id === ground);
-        return setHomeGround(
-          where,
-          team,
-          ground === newGround ? { name: groundName.trim() } : chosen
-        );
+        return setHomeGround(where, team, ground === newGround ? { name: groundName.trim() } : chosen);
       }
     ]);
   const draw = (values, change) =>
@@ -88,8 +84,7 @@ export function TeamForm({ where, season, team, open, close, done }) {
           note: publishedText()
         })
     );
-  const link = (words, ...names) =>
-    linkButton(words, toLeague(team.division.where, ...names), 'small');
+  const link = (words, ...names) => linkButton(words, toLeague(team.division.where, ...names), 'small');
   // `team` may have its new name before the reply arrives, so the old one is kept with the values.
   const initial = { name: team.name, oldName: team.name, ground: present, groundName: '' };
   return div(
@@ -98,9 +93,7 @@ export function TeamForm({ where, season, team, open, close, done }) {
     buttonRow(
       link(texts.squad, 'people', 'squads', team.team),
       destinationsOf(season).length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),
-      team.isListed &&
-        !team.isWithdrawn &&
-        link(texts.withdraw, 'do', 'team.withdraw', `team=${team.team}`)
+      team.isListed && !team.isWithdrawn && link(texts.withdraw, 'do', 'team.withdraw', `team=${team.team}`)
     )
   );
 }

@@ -48,16 +48,12 @@ class Tab extends Component {
 
   /** The form of this name, while it is open. */
   form(name, component, properties) {
-    return (
-      this.state.form === name &&
-      el(InlineEditor, {}, el(component, { ...this.formContext(), ...properties }))
-    );
+    return this.state.form === name && el(InlineEditor, {}, el(component, { ...this.formContext(), ...properties }));
   }
 
   opener(name, words, label = words) {
     return (
-      this.state.form !== name &&
-      action(words, () => this.formContext().open(name), 'small', { 'aria-label': label })
+      this.state.form !== name && action(words, () => this.formContext().open(name), 'small', { 'aria-label': label })
     );
   }
 
@@ -113,11 +109,7 @@ class Tab extends Component {
       );
     };
     return [
-      later &&
-        hint(
-          texts.pastSeason,
-          a({ href: toLeague(later, 'teams') }, texts.openNewest(later.season))
-        ),
+      later && hint(texts.pastSeason, a({ href: toLeague(later, 'teams') }, texts.openNewest(later.season))),
       ...divisionsOf(season).map(card)
     ];
   }
@@ -128,10 +120,7 @@ class Tab extends Component {
     const listItem = club =>
       li(
         { key: club.club },
-        row(
-          { title: club.name, detail: namesOf(club.teams, teams) },
-          this.editButton(`club ${club.club}`, club.name)
-        ),
+        row({ title: club.name, detail: namesOf(club.teams, teams) }, this.editButton(`club ${club.club}`, club.name)),
         this.form(`club ${club.club}`, ClubForm, { club })
       );
     return div(
@@ -156,10 +145,7 @@ class Tab extends Component {
       const name = `ground ${ground.ground_id}`;
       return li(
         { key: name },
-        row(
-          { title: ground.name, detail: details.filter(Boolean).join(' · ') },
-          this.editButton(name, ground.name)
-        ),
+        row({ title: ground.name, detail: details.filter(Boolean).join(' · ') }, this.editButton(name, ground.name)),
         this.form(name, GroundForm, { ground })
       );
     };
@@ -187,8 +173,11 @@ class Tab extends Component {
 export function TeamsPage({ where }) {
   const source = readLeagueSeason(where, true);
   const tab = Object.hasOwn(texts.tabs, where.rest[0] ?? '') ? where.rest[0] : 'teams';
-  const link = ([name, words]) =>
-    ({ words, href: toLeague(where, 'teams', ...(name === 'teams' ? [] : [name])), isCurrent: name === tab });
+  const link = ([name, words]) => ({
+    words,
+    href: toLeague(where, 'teams', ...(name === 'teams' ? [] : [name])),
+    isCurrent: name === tab
+  });
   return page(
     texts.title,
     tabs(texts.title, Object.entries(texts.tabs).map(link)),

@@ -50,8 +50,7 @@ export const english = {
     light: 'Switch to light mode',
     dark: 'Switch to dark mode',
     language: 'Language',
-    news: (results, name, points) =>
-      `${many(results, 'new result')}. ${name} lead with ${many(points, 'point')}.`,
+    news: (results, name, points) => `${many(results, 'new result')}. ${name} lead with ${many(points, 'point')}.`,
     nobodyYet: 'This site has no administrator yet.',
     hasCode: ' To become one, enter the set-up code that the server printed when it started.',
     iHaveIt: 'Enter set-up code',
@@ -61,8 +60,7 @@ export const english = {
     toStart: 'Go to the home page',
     theLeagues: 'the leagues',
     noSeason: 'No season yet',
-    noSeasonHelp: league =>
-      `${league} has no season yet. Its table will appear once it has fixtures.`,
+    noSeasonHelp: league => `${league} has no season yet. Its table will appear once it has fixtures.`,
     noLeagues: 'No leagues yet',
     noLeaguesHelp: 'Tables and fixtures will appear here once a league has been created.',
     makeFirst: 'Create a league',
@@ -123,11 +121,9 @@ export const english = {
     notes: {
       see: ', see note ',
       adjusted: (points, date) =>
-        `${many(Math.abs(points), 'point')} ${points < 0 ? 'deducted' : 'awarded'}` +
-        (date ? ` on ${date}` : ''),
+        `${many(Math.abs(points), 'point')} ${points < 0 ? 'deducted' : 'awarded'}` + (date ? ` on ${date}` : ''),
       halved: isUp => `Points were halved at the split, rounded ${isUp ? 'up' : 'down'}.`,
-      willSplit: sizes =>
-        `After the regular matches, the division splits into sections of ${listed(sizes)} teams.`,
+      willSplit: sizes => `After the regular matches, the division splits into sections of ${listed(sizes)} teams.`,
       shootOuts: (won, lost) =>
         `Draws go to penalties. The winners get ${many(won, 'point')} (PW) and the losers ${lost} (PL).`,
       bonus: (points, what) => `${many(points, 'bonus point')} (BP) for ${what}.`,
@@ -194,8 +190,7 @@ export const english = {
     penalty: 'penalty',
     ownGoal: 'own goal',
     unnamed: 'Goal',
-    place: (place, points, isTied) =>
-      `${isTied ? 'Joint ' : ''}${ordinal(place)}, ${many(points, 'point')}`,
+    place: (place, points, isTied) => `${isTied ? 'Joint ' : ''}${ordinal(place)}, ${many(points, 'point')}`,
     others: 'Other meetings this season',
     pair: (home, away) => `${home} v ${away}`
   }

@@ -44,9 +44,7 @@ export const englishPages = {
     bye: 'Bye',
     byes: names => `${listed(names)} ${names.length > 1 ? 'have byes' : 'has a bye'}.`,
     laterByes: count =>
-      count > 1
-        ? `${count} teams that are not yet known have byes.`
-        : 'One team that is not yet known has a bye.',
+      count > 1 ? `${count} teams that are not yet known have byes.` : 'One team that is not yet known has a bye.',
     tie: number => `Tie ${number}`,
     toBeDrawn: 'To be drawn',
     notDrawn: 'The draw has not been made yet.',
@@ -122,8 +120,7 @@ export const englishPages = {
     number: 'Shirt number',
     born: 'Born',
     none: 'Player not found',
-    noneHelp:
-      'There is no player with this name in this season, or their details are not published.',
+    noneHelp: 'There is no player with this name in this season, or their details are not published.',
     noGoals: 'No goals yet this season.',
     positions: { GK: 'Goalkeeper', DF: 'Defender', MF: 'Midfielder', FW: 'Forward' }
   },
@@ -146,8 +143,7 @@ export const englishPages = {
     chart: (first, rounds) =>
       `Positions by round: ${first.map((x, i) => `${ordinal(i + 1)} ${x}`).join(', ')} after ` +
       `${many(rounds, 'round')}. The table below has all the figures.`,
-    at: (name, place, round, points) =>
-      `${name}: ${ordinal(place)} after ${round}, ${many(points, 'point')}`,
+    at: (name, place, round, points) => `${name}: ${ordinal(place)} after ${round}, ${many(points, 'point')}`,
     point: 'Point at a line for details, or choose teams below.',
     inColour: 'Highlighted teams',
     asTable: 'Show as a table',
@@ -163,8 +159,7 @@ export const englishPages = {
     beforeSplit:
       'This forecast ends at the split. It does not include the matches after it, so the chances are for the table at that point.',
     tooFew: 'Not enough results yet',
-    tooFewHelp:
-      'The forecast will appear once teams have played about four matches each, including earlier seasons.',
+    tooFewHelp: 'The forecast will appear once teams have played about four matches each, including earlier seasons.',
     how: runs =>
       `Based on ${runs} simulations of the rest of the season. Each team’s strength is estimated from its results.`,
     table: 'Chances',
@@ -195,8 +190,7 @@ export const englishPages = {
     whatIf: 'Choose a result to see how it would change the chances.',
     wins: team => `${team} win`,
     draw: 'Draw',
-    stake: (team, what, win, defeat) =>
-      `${team}’s chance of ${what}: ${win} if they win, ${defeat} if they lose`,
+    stake: (team, what, win, defeat) => `${team}’s chance of ${what}: ${win} if they win, ${defeat} if they lose`,
     assumed: count => `This forecast assumes ${many(count, 'result')} that you chose.`,
     forget: 'Clear my choices',
     moved: 'How the chances have changed',

@@ -11,8 +11,7 @@ export const german = {
   locale: 'de-DE',
   phrases: '/page/texts/german/server.json',
   sections,
-  notRead:
-    'Diese Seiten wurden maschinell übersetzt. Noch hat sie niemand geprüft, der Deutsch spricht.',
+  notRead: 'Diese Seiten wurden maschinell übersetzt. Noch hat sie niemand geprüft, der Deutsch spricht.',
   notReached: 'Der Server ist nicht erreichbar.',
   status: () => 'Auf dem Server ist ein Fehler aufgetreten.',
 
@@ -76,8 +75,7 @@ export const german = {
     toStart: 'Zur Startseite',
     theLeagues: 'die Ligen',
     noSeason: 'Noch keine Saison',
-    noSeasonHelp: league =>
-      `${league} hat noch keine Saison. Die Tabelle erscheint, sobald es einen Spielplan gibt.`,
+    noSeasonHelp: league => `${league} hat noch keine Saison. Die Tabelle erscheint, sobald es einen Spielplan gibt.`,
     noLeagues: 'Noch keine Ligen',
     noLeaguesHelp: 'Tabellen und Spielpläne erscheinen hier, sobald eine Liga angelegt ist.',
     makeFirst: 'Liga anlegen',
@@ -146,21 +144,16 @@ export const german = {
     notes: {
       see: ', siehe Anmerkung ',
       adjusted: (count, date) =>
-        `${points(Math.abs(count))}${date ? ` am ${date}` : ''} ` +
-        (count < 0 ? 'abgezogen' : 'zugesprochen'),
-      halved: isUp =>
-        `Bei der Teilung wurden die Punkte halbiert und ${isUp ? 'aufgerundet' : 'abgerundet'}.`,
-      willSplit: sizes =>
-        `Nach der Hauptrunde wird die Staffel in Gruppen mit ${listed(sizes)} Mannschaften geteilt.`,
+        `${points(Math.abs(count))}${date ? ` am ${date}` : ''} ` + (count < 0 ? 'abgezogen' : 'zugesprochen'),
+      halved: isUp => `Bei der Teilung wurden die Punkte halbiert und ${isUp ? 'aufgerundet' : 'abgerundet'}.`,
+      willSplit: sizes => `Nach der Hauptrunde wird die Staffel in Gruppen mit ${listed(sizes)} Mannschaften geteilt.`,
       shootOuts: (won, lost) =>
         `Bei Unentschieden folgt ein Elfmeterschießen. Der Sieger erhält ${points(won)} (SE), der Verlierer ${lost} (NE).`,
       bonus: (count, what) => `${many(count, 'Bonuspunkt', 'Bonuspunkte')} (BP) für ${what}.`,
       bonuses: {
         GOALS_SCORED: goals => `mindestens ${many(goals, 'erzieltes Tor', 'erzielte Tore')}`,
-        WINNING_MARGIN: goals =>
-          `einen Sieg mit mindestens ${many(goals, 'Tor', 'Toren')} Vorsprung`,
-        NARROW_DEFEAT: goals =>
-          `eine Niederlage mit höchstens ${many(goals, 'Tor', 'Toren')} Unterschied`,
+        WINNING_MARGIN: goals => `einen Sieg mit mindestens ${many(goals, 'Tor', 'Toren')} Vorsprung`,
+        NARROW_DEFEAT: goals => `eine Niederlage mit höchstens ${many(goals, 'Tor', 'Toren')} Unterschied`,
         CLEAN_SHEET: () => 'ein Spiel ohne Gegentor'
       },
       tied: names => `${listed(names)} liegen nach Punkten und allen weiteren Kriterien gleichauf.`,
@@ -221,8 +214,7 @@ export const german = {
     penalty: 'Elfmeter',
     ownGoal: 'Eigentor',
     unnamed: 'Tor',
-    place: (place, count, isTied) =>
-      `${place}. Platz${isTied ? ' (geteilt)' : ''}, ${points(count)}`,
+    place: (place, count, isTied) => `${place}. Platz${isTied ? ' (geteilt)' : ''}, ${points(count)}`,
     others: 'Weitere Begegnungen in dieser Saison',
     pair: (home, away) => `${home} – ${away}`
   },
@@ -342,8 +334,7 @@ export const german = {
     number: 'Rückennummer',
     born: 'Geboren',
     none: 'Spieler nicht gefunden',
-    noneHelp:
-      'In dieser Saison gibt es keinen Spieler mit diesem Namen, oder seine Daten werden nicht veröffentlicht.',
+    noneHelp: 'In dieser Saison gibt es keinen Spieler mit diesem Namen, oder seine Daten werden nicht veröffentlicht.',
     noGoals: 'In dieser Saison noch keine Tore.',
     positions: { GK: 'Torwart', DF: 'Abwehr', MF: 'Mittelfeld', FW: 'Angriff' }
   },
@@ -391,8 +382,7 @@ export const german = {
     now: 'Punkte',
     end: 'Punkte am Ende',
     range: (low, high) => `${low} bis ${high}`,
-    rangeHelp:
-      'Mit 80\u00a0% Wahrscheinlichkeit liegt die Punktzahl am Saisonende in diesem Bereich.',
+    rangeHelp: 'Mit 80\u00a0% Wahrscheinlichkeit liegt die Punktzahl am Saisonende in diesem Bereich.',
     proved: { certain: 'sicher', impossible: '–' },
     prizes: {
       champion: 'Meister',
@@ -409,8 +399,7 @@ export const german = {
       relegated: 'den Abstieg'
     },
     places: 'Wer landet wo?',
-    placesHelp:
-      'Wahrscheinlichkeit jeder Endplatzierung in Prozent. Je dunkler das Feld, desto wahrscheinlicher.',
+    placesHelp: 'Wahrscheinlichkeit jeder Endplatzierung in Prozent. Je dunkler das Feld, desto wahrscheinlicher.',
     place: number => `Platz ${number}`,
     next: 'Worum geht es in den nächsten Spielen?',
     whatIf: 'Wählen Sie ein Ergebnis, um zu sehen, wie es die Wahrscheinlichkeiten verändert.',
@@ -423,8 +412,7 @@ export const german = {
     forget: 'Auswahl zurücksetzen',
     moved: 'So hat sich die Prognose verändert',
     movedHelp: 'Die Prognose nach jedem Spieltag, jeweils nur mit den Ergebnissen bis dahin.',
-    movedName: (what, round) =>
-      `Wahrscheinlichkeit für ${what} nach jedem Spieltag, bis zum ${round}. Spieltag`,
+    movedName: (what, round) => `Wahrscheinlichkeit für ${what} nach jedem Spieltag, bis zum ${round}. Spieltag`,
     of: 'Wahrscheinlichkeit für',
     quality: 'Wie genau sind diese Prognosen?',
     qualityHelp: count =>
@@ -458,7 +446,6 @@ export const german = {
     lostPassword: 'Passwort vergessen?',
     sendReset: 'Link zum Zurücksetzen senden',
     sendingReset: 'Wird gesendet …',
-    resetSent:
-      'Wenn es ein solches Konto mit einer E-Mail-Adresse gibt, ist ein Link zum Zurücksetzen unterwegs.'
+    resetSent: 'Wenn es ein solches Konto mit einer E-Mail-Adresse gibt, ist ein Link zum Zurücksetzen unterwegs.'
   }
 };

@@ -51,7 +51,11 @@ export const choices = {
 /** The formats of a webhook's messages, by content type. Most websites read only the first. */
 export const formats = { 'application/json': 'json', 'application/cloudevents+json': 'cloudEvents' };
 
-const messageList = choice => choices[choice].kinds.flatMap(x => messagesOf[x]).sort().join();
+const messageList = choice =>
+  choices[choice].kinds
+    .flatMap(x => messagesOf[x])
+    .sort()
+    .join();
 
 /**
  * @param {string} choice A key of `choices`.

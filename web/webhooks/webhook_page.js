@@ -9,7 +9,15 @@ import { Form } from '../signed_in/forms.js';
 import { Editing, InlineEditor } from '../signed_in/setup_pieces.js';
 import { texts } from './texts/webhooks.js';
 import { change, encodedUrl, formats, hostOf, kindOf, webhookAddress, webhookPath } from './webhook_data.js';
-import { addressField, contentText, formatField, hasStopped, SecretCard, stateBadge, waitingText } from './webhook_pieces.js';
+import {
+  addressField,
+  contentText,
+  formatField,
+  hasStopped,
+  SecretCard,
+  stateBadge,
+  waitingText
+} from './webhook_pieces.js';
 
 const failureText = ({ error, status }) =>
   error === 'status' ? texts.errorStatus(status) : (texts.errors[error] ?? error);
@@ -50,7 +58,11 @@ export class WebhookPage extends Component {
 
   /** A form with a sentence in place of fields, which asks before something is done. */
   question(sentence, form) {
-    return el(InlineEditor, { key: this.state.open }, el(Form, { ...form, cancel: () => this.show({}) }, p({}, sentence)));
+    return el(
+      InlineEditor,
+      { key: this.state.open },
+      el(Form, { ...form, cancel: () => this.show({}) }, p({}, sentence))
+    );
   }
 
   addressForm(webhook) {

@@ -25,7 +25,9 @@ export function waitingText({ lag, filter }) {
 export function contentText({ filter, private_data: hasPrivateData }) {
   const { league } = filter;
   const competition = entriesOf(league).find(x => x.league === league)?.name || league;
-  return [texts.choices[choiceOf(filter)], competition, hasPrivateData && texts.withPrivateData].filter(Boolean).join(' · ');
+  return [texts.choices[choiceOf(filter)], competition, hasPrivateData && texts.withPrivateData]
+    .filter(Boolean)
+    .join(' · ');
 }
 
 /**

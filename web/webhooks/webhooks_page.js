@@ -9,9 +9,27 @@ import { Form } from '../signed_in/forms.js';
 import { Editing } from '../signed_in/setup_pieces.js';
 import { texts as shared } from '../signed_in/texts/shared.js';
 import { texts } from './texts/webhooks.js';
-import { change, choices, encodedUrl, filterOf, formats, hostOf, nameFor, webhookAddress, webhookPath } from './webhook_data.js';
+import {
+  change,
+  choices,
+  encodedUrl,
+  filterOf,
+  formats,
+  hostOf,
+  nameFor,
+  webhookAddress,
+  webhookPath
+} from './webhook_data.js';
 import { WebhookPage } from './webhook_page.js';
-import { addressField, contentText, formatField, hasStopped, SecretCard, stateBadge, waitingText } from './webhook_pieces.js';
+import {
+  addressField,
+  contentText,
+  formatField,
+  hasStopped,
+  SecretCard,
+  stateBadge,
+  waitingText
+} from './webhook_pieces.js';
 
 /** A league that has joined this one keeps its own key, and so its own webhooks. */
 const listPaths = where =>

@@ -11,15 +11,7 @@ import { cupPath, sizeOf, toCupAdmin } from './cup_data.js';
 import { kickOffOn, proposeDates } from './cup_dates.js';
 import { tournamentOf } from './cup_fields.js';
 import { furtherOptions } from './cup_options.js';
-import {
-  cupKey,
-  datesOfCup,
-  formatOf,
-  isSeeded,
-  timeZoneOf,
-  usualAnswers,
-  withDates
-} from './cup_plan.js';
+import { cupKey, datesOfCup, formatOf, isSeeded, timeZoneOf, usualAnswers, withDates } from './cup_plan.js';
 import { chosenEntrants, cupTeamsField, leagueEntrants, teamRefs } from './cup_teams_field.js';
 import { Form } from '../../signed_in/forms.js';
 import { competitionsOf, cupsOf } from '../../signed_in/league_season.js';
@@ -32,8 +24,7 @@ const words = texts.creation;
 /** A team's position in its division's table; 0 while that is not known. */
 const positionOf = ({ member }) =>
   (member &&
-    read(leaguePath(member.division.where) + 'table').data?.rows.find(x => x.team === member.team)
-      ?.position) ??
+    read(leaguePath(member.division.where) + 'table').data?.rows.find(x => x.team === member.team)?.position) ??
   0;
 
 /** Teams by division and position, unless the secretary has put them in another order. */
@@ -42,9 +33,7 @@ function inSeedingOrder(entrants, seeding) {
   const chosen = x => (seeding.includes(x.id) ? seeding.indexOf(x.id) : seeding.length);
   return [...entrants].sort(
     (x, y) =>
-      chosen(x) - chosen(y) ||
-      groups.indexOf(x.group) - groups.indexOf(y.group) ||
-      positionOf(x) - positionOf(y)
+      chosen(x) - chosen(y) || groups.indexOf(x.group) - groups.indexOf(y.group) || positionOf(x) - positionOf(y)
   );
 }
 
@@ -95,9 +84,7 @@ export class CreateCupForm extends Component {
 
   /** A date for each of `datesOfCup`. */
   dates(answers, cup) {
-    return this.proposal(answers.ticked, datesOfCup(cup).length).map(
-      (x, i) => answers.dates[i] ?? x
-    );
+    return this.proposal(answers.ticked, datesOfCup(cup).length).map((x, i) => answers.dates[i] ?? x);
   }
 
   /** The cup.create. Without `cup`, its preview, which tells how many dates the rounds need. */
@@ -137,9 +124,7 @@ export class CreateCupForm extends Component {
       cup.stages.flatMap((stage, i) => {
         const own = cup.format.rounds[i].dates;
         if (!own.includes(date)) return [];
-        return own.length > 1
-          ? words.dateOfRound(stageName(stage), own.indexOf(date) + 1)
-          : stageName(stage);
+        return own.length > 1 ? words.dateOfRound(stageName(stage), own.indexOf(date) + 1) : stageName(stage);
       });
     const field = (date, i) =>
       textField({
@@ -173,9 +158,7 @@ export class CreateCupForm extends Component {
   summary(answers, cup) {
     const [first] = cup.stages;
     const rounds = cup.stages.filter(x => x.section === 'MAIN_DRAW').length;
-    const dates = (
-      answers.isTournament ? [answers.tournament.date] : this.dates(answers, cup)
-    ).filter(Boolean);
+    const dates = (answers.isTournament ? [answers.tournament.date] : this.dates(answers, cup)).filter(Boolean);
     const span = [...new Set([dates[0], dates.at(-1)])].filter(Boolean).map(dayOfSeason);
     return words.summary(cup.teams.length, rounds, span, stageName(first), sizeOf(cup, first));
   }
@@ -203,16 +186,10 @@ export class CreateCupForm extends Component {
       }),
       cupTeamsField(this.listed, answers, change),
       furtherOptions(season, answers, change, this.entrants(answers)),
-      cup &&
-        !answers.isTournament &&
-        datesOfCup(cup).length > 0 &&
-        this.dateFields(answers, change, cup),
+      cup && !answers.isTournament && datesOfCup(cup).length > 0 && this.dateFields(answers, change, cup),
       outcome?.ok === false
         ? problem(outcome.body.detail)
-        : p(
-            { class: 'summary-line', role: 'status' },
-            cup ? this.summary(answers, cup) : words.planning
-          )
+        : p({ class: 'summary-line', role: 'status' }, cup ? this.summary(answers, cup) : words.planning)
     );
   }
 }

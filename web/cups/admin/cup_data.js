@@ -18,15 +18,12 @@ export const matchesOfStage = stage =>
   [...stage.ties, ...stage.groups].flatMap(x => x.matches).filter(x => x.number > 0);
 
 /** The first round that is waiting for its draw and for nothing else. */
-export const dueDraw = cup =>
-  cup.stages.find(x => x.ready_to_draw && x.teams.every(side => side.team || side.vacant));
+export const dueDraw = cup => cup.stages.find(x => x.ready_to_draw && x.teams.every(side => side.team || side.vacant));
 
 /** "3 ties, 13 byes" or "4 groups". */
 export function sizeOf(cup, stage) {
   const { groups, ties } = roundOf(cup, stage);
-  return groups
-    ? texts.round.groups(groups.count)
-    : texts.round.ties(ties, stage.teams.length - 2 * ties);
+  return groups ? texts.round.groups(groups.count) : texts.round.ties(ties, stage.teams.length - 2 * ties);
 }
 
 /** A round's size, dates, kick-off and ground, on one line. */

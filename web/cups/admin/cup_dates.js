@@ -12,8 +12,7 @@ const isWithin = (ranges, date) => ranges.some(x => x.start <= date && date <= (
 /** `count` of the dates, evenly spread, always including the last. */
 function spread(dates, count) {
   if (count >= dates.length) return dates;
-  const at = i =>
-    count === 1 ? dates.length - 1 : Math.round((i * (dates.length - 1)) / (count - 1));
+  const at = i => (count === 1 ? dates.length - 1 : Math.round((i * (dates.length - 1)) / (count - 1)));
   return Array.from({ length: count }, (_, i) => dates[at(i)]);
 }
 
@@ -33,12 +32,8 @@ export function proposeDates({ calendar, taken, matches, after }, count) {
   const { days, midweek, closed, cup_dates: reserved = [], start, end } = calendar;
   const busy = new Set(matches.filter(isOpen).map(x => x.date));
   const isMatchDay = date =>
-    days.length
-      ? days.some(x => x.weekday === weekdayOf(date))
-      : weekdayOf(date) === weekdayOf(after);
-  const ahead = Array.from({ length: horizonDays }, (_, i) => later(after, i + 1)).filter(
-    x => !taken.includes(x)
-  );
+    days.length ? days.some(x => x.weekday === weekdayOf(date)) : weekdayOf(date) === weekdayOf(after);
+  const ahead = Array.from({ length: horizonDays }, (_, i) => later(after, i + 1)).filter(x => !taken.includes(x));
   const isMidweek = date => midweek.some(x => x.weekday === weekdayOf(date));
   const free = ahead.filter(x => x >= start && !isWithin(closed, x) && !busy.has(x));
   // A reserved weekend or fortnight stands for its match days.
@@ -50,9 +45,7 @@ export function proposeDates({ calendar, taken, matches, after }, count) {
   /** @type {string[]} */
   const chosen = [];
   const add = (dates, pick) =>
-    chosen.push(
-      ...pick([...new Set(dates)].filter(x => !chosen.includes(x)).sort(), count - chosen.length)
-    );
+    chosen.push(...pick([...new Set(dates)].filter(x => !chosen.includes(x)).sort(), count - chosen.length));
   add(reserved.flatMap(ofRange), spread);
   add(inSeason.filter(isMatchDay), spread);
   add(inSeason.filter(isMidweek), spread);

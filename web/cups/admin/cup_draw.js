@@ -85,22 +85,15 @@ export class DrawForm extends Component {
       drawn.byes.length > 0 && p({ class: 'quiet' }, words.byes(drawn.byes.map(sideName).sort())),
       displaced.isSearching && p({ class: 'quiet', role: 'status' }, matchTexts.displaced.searching),
       displaced.view(season),
-      !displaced.isSearching &&
-        !moves &&
-        el(Warnings, { clashes: this.preview.outcome?.body.warnings })
+      !displaced.isSearching && !moves && el(Warnings, { clashes: this.preview.outcome?.body.warnings })
     );
   }
 
   render({ where, cup, stage, isByHand, close }, { hat }) {
     const { wanted, preview } = this;
-    preview.follow(
-      wanted && { path: `${cupPath(where)}/draws`, body: { ...wanted, preview: true } }
-    );
+    preview.follow(wanted && { path: `${cupPath(where)}/draws`, body: { ...wanted, preview: true } });
     const { drawn, draw } = this;
-    this.displaced.follow(
-      where,
-      draw && { draw: { league: where.league, season: where.season, ...draw } }
-    );
+    this.displaced.follow(where, draw && { draw: { league: where.league, season: where.season, ...draw } });
     const entries = drawn
       ? [...drawn.ties.map(x => [x.home, x.away]), ...drawn.groups.map(x => x.teams)]
       : drawnSides(cup, stage, hat);

@@ -18,8 +18,7 @@ export const bound = (values, change, name, label) => ({
 export const countField = (values, change, name, label) =>
   numberField({ ...bound(values, change, name, label), required: true, maxlength: 3 });
 
-export const fieldGroup = (name, ...fields) =>
-  fieldset({ class: 'group' }, legend({}, name), ...fields);
+export const fieldGroup = (name, ...fields) => fieldset({ class: 'group' }, legend({}, name), ...fields);
 
 /**
  * @param {any} rules TieRules.
@@ -122,11 +121,7 @@ export function orderField(teams, change) {
   const row = ({ id, name }, at) =>
     li(
       { key: id },
-      div(
-        {},
-        span({}, name),
-        at > 0 && action('↑', () => moveUp(at), 'small', { 'aria-label': texts.moveUp(name) })
-      )
+      div({}, span({}, name), at > 0 && action('↑', () => moveUp(at), 'small', { 'aria-label': texts.moveUp(name) }))
     );
   return ol({ class: 'cup-order' }, ...teams.map(row));
 }

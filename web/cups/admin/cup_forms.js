@@ -121,10 +121,7 @@ export class WithdrawForm extends Component {
     const stamp = competitionAt(season, where)
       ?.fixtures.map(x => x.revision)
       .join();
-    this.preview.follow(
-      team ? { path: this.path, body: { team, preview: true, confirm: true } } : null,
-      stamp
-    );
+    this.preview.follow(team ? { path: this.path, body: { team, preview: true, confirm: true } } : null, stamp);
     return el(
       Form,
       {
@@ -189,9 +186,7 @@ export function RenameForm({ where, cup, done, close }) {
 export function RemoveForm({ where, season, cup, close }) {
   const words = texts.removal;
   const results = competitionAt(season, where)?.fixtures.filter(x => x.score).length ?? 0;
-  const other = [...divisionsOf(season), ...cupsOf(season)].find(
-    x => x.where.league !== where.league
-  );
+  const other = [...divisionsOf(season), ...cupsOf(season)].find(x => x.where.league !== where.league);
   const draw = ({ with_results }, change) =>
     el(
       Form,

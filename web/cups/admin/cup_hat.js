@@ -24,8 +24,7 @@ const keyOf = side => side.team || side.candidates[0];
 function destinations(cup, stage, { filling }) {
   const { groups, ties } = roundOf(cup, stage);
   const teams = stage.teams.filter(x => !x.vacant).length;
-  if (!groups)
-    return Array.from({ length: Math.min(teams, 2 * ties) }, (_, i) => Math.floor(i / 2));
+  if (!groups) return Array.from({ length: Math.min(teams, 2 * ties) }, (_, i) => Math.floor(i / 2));
   const inTurn = Array.from({ length: teams }, (_, i) => i % groups.count);
   return filling === 'turns' ? inTurn : inTurn.sort((x, y) => x - y);
 }
@@ -63,8 +62,7 @@ export function hatFields(cup, stage, hat, change) {
   const { drawn } = hat;
   const hasGroups = Boolean(roundOf(cup, stage).groups);
   const next = destinations(cup, stage, hat)[drawn.length];
-  const prompt = () =>
-    hasGroups ? words.intoGroup(groupName(next)) : words.intoTie(next + 1, drawn.length % 2 === 0);
+  const prompt = () => (hasGroups ? words.intoGroup(groupName(next)) : words.intoTie(next + 1, drawn.length % 2 === 0));
   const ball = ({ side, position }) =>
     button(
       {
@@ -90,10 +88,7 @@ export function hatFields(cup, stage, hat, change) {
         options: Object.entries(words.fillings),
         change: filling => change({ ...hat, filling })
       }),
-    p(
-      { class: 'summary-line cup-prompt', role: 'status' },
-      next === undefined ? words.complete : prompt()
-    ),
+    p({ class: 'summary-line cup-prompt', role: 'status' }, next === undefined ? words.complete : prompt()),
     next !== undefined && div({ class: 'cup-hat' }, ...balls.map(ball)),
     buttonRow(action(words.undo, undo, 'small', { disabled: !drawn.length }))
   ];

@@ -1,14 +1,7 @@
 // The further options of a new cup. Each part takes the answers and a function that changes some.
 import { action, buttonRow, checkField, pair, selectField } from '../../components/controls.js';
 import { details, div, p, summary } from '../../components/elements.js';
-import {
-  bound,
-  countField,
-  fieldGroup,
-  orderField,
-  tieRuleFields,
-  tournamentFields
-} from './cup_fields.js';
+import { bound, countField, fieldGroup, orderField, tieRuleFields, tournamentFields } from './cup_fields.js';
 import { clubsWithSeveral, isSeeded } from './cup_plan.js';
 import { grouped } from '../../fixtures/league_matches.js';
 import { numberOptions, removable, replaced, teamChooser, without } from '../../signed_in/setup_pieces.js';
@@ -45,11 +38,7 @@ function lateEntryFields({ late }, change, entrants) {
     const free = entrants.filter(x => late.every(y => y === entry || !y.teams.includes(x.id)));
     const others = free.filter(x => !entry.teams.includes(x.id));
     const addDivision = ([name, all]) =>
-      action(
-        words.addAll(name),
-        () => set({ teams: [...entry.teams, ...all.map(x => x.id)] }),
-        'small'
-      );
+      action(words.addAll(name), () => set({ teams: [...entry.teams, ...all.map(x => x.id)] }), 'small');
     return removable(
       words.lateTitle,
       () => change({ late: without(late, i) }),
@@ -57,10 +46,7 @@ function lateEntryFields({ late }, change, entrants) {
         label: words.lateRound,
         name: `late-${i}-round`,
         value: entry.stage,
-        options: numberOptions(2, lastEntryRound).map(([x]) => [
-          x,
-          words.afterRounds(Number(x) - 1)
-        ]),
+        options: numberOptions(2, lastEntryRound).map(([x]) => [x, words.afterRounds(Number(x) - 1)]),
         change: stage => set({ stage })
       }),
       teamChooser({
@@ -118,8 +104,7 @@ export const furtherOptions = (season, answers, change, entrants) =>
         tick(answers, change, 'third_place'),
         tick(answers, change, 'plate'),
         tick(answers, change, 'isTournament'),
-        answers.isTournament &&
-          tournamentFields(season, answers.tournament, tournament => change({ tournament }))
+        answers.isTournament && tournamentFields(season, answers.tournament, tournament => change({ tournament }))
       ),
       drawFields(answers, change, entrants),
       !answers.isTournament &&

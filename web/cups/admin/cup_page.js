@@ -11,13 +11,7 @@ import { versus } from '../../shared/words.js';
 import { dueDraw, matchesOfStage, roundLine } from './cup_data.js';
 import { DrawForm } from './cup_draw.js';
 import { RemoveForm, RenameForm, TeamsForm, TimetableForm, WithdrawForm } from './cup_forms.js';
-import {
-  CancelDrawForm,
-  ClearOrderForm,
-  levelTeams,
-  OrderForm,
-  RoundForm
-} from './cup_round_forms.js';
+import { CancelDrawForm, ClearOrderForm, levelTeams, OrderForm, RoundForm } from './cup_round_forms.js';
 import { outcomeOf, whenOf } from '../../fixtures/league_matches.js';
 import { cupsOf } from '../../signed_in/league_season.js';
 import { clashesWithRemedy, page, showFromTop } from '../../signed_in/setup_pieces.js';
@@ -48,8 +42,7 @@ export class CupPage extends Component {
    */
   opener(words, component, more = {}) {
     const { title = words, kind = 'small', ...properties } = more;
-    const open = () =>
-      this.setState({ form: { title, component, properties }, saved: '' }, showFromTop);
+    const open = () => this.setState({ form: { title, component, properties }, saved: '' }, showFromTop);
     return action(words, open, kind, title === words ? {} : { 'aria-label': `${words}: ${title}` });
   }
 
@@ -75,10 +68,7 @@ export class CupPage extends Component {
         rows.map(x => x.name),
         rows[0].points
       );
-      return li(
-        { key: title },
-        row({ title }, this.opener(texts.order.open, OrderForm, { title, stage, rows }))
-      );
+      return li({ key: title }, row({ title }, this.opener(texts.order.open, OrderForm, { title, stage, rows })));
     };
     const all = levelTeams(stage);
     return all.length > 0 && ul({ class: 'rows cup-level' }, ...all.map(listItem));
@@ -100,9 +90,7 @@ export class CupPage extends Component {
       { class: 'card stack cup-round', key: stage.stage, 'aria-label': title },
       h2({}, title, stage.complete && badge(texts.round.complete, 'good')),
       p({ class: 'quiet' }, roundLine(cup, stage)),
-      stage.ties.length > 0 &&
-        !stage.complete &&
-        ul({ class: 'rows cup-ties' }, ...stage.ties.map(x => this.tie(x))),
+      stage.ties.length > 0 && !stage.complete && ul({ class: 'rows cup-ties' }, ...stage.ties.map(x => this.tie(x))),
       this.level(stage),
       buttonRow(
         stage.ready_to_draw && [
@@ -111,8 +99,7 @@ export class CupPage extends Component {
         ],
         next && link(texts.round.enterResults, toLeague(where, 'weekend', mondayOf(next)), 'main'),
         this.opener(texts.round.open, RoundForm, { title, stage }),
-        roundOf(cup, stage).order.length > 0 &&
-          this.opener(texts.clearOrder.open, ClearOrderForm, { title, stage }),
+        roundOf(cup, stage).order.length > 0 && this.opener(texts.clearOrder.open, ClearOrderForm, { title, stage }),
         this.hasDraw(stage) &&
           !hasResults(stage) &&
           this.opener(texts.cancelDraw.open, CancelDrawForm, { title, stage })
@@ -150,15 +137,10 @@ export class CupPage extends Component {
       const done = (text, { displaced = '' }) =>
         this.setState({ form: null, saved: `${text} ${displaced}`.trim() }, showFromTop);
       const context = { where, season, cup, close, done };
-      return page(
-        form.title,
-        div({ class: 'card' }, el(form.component, { ...context, ...form.properties }))
-      );
+      return page(form.title, div({ class: 'card' }, el(form.component, { ...context, ...form.properties })));
     }
     const winner = cup.teams.find(x => x.team === cup.winner);
-    const clashes = season.clashes.filter(
-      x => x.date >= today() && x.matches.some(y => y.league === where.league)
-    );
+    const clashes = season.clashes.filter(x => x.date >= today() && x.matches.some(y => y.league === where.league));
     return page(
       cup.league_name,
       confirmation(saved),
@@ -167,10 +149,7 @@ export class CupPage extends Component {
       div(
         { class: 'toolbar' },
         link(texts.toBracket, toLeague(where, 'table')),
-        link(
-          texts.toMatches,
-          `${toLeague(where, 'schedule')}?division=${encodeURIComponent(where.league)}&show=all`
-        ),
+        link(texts.toMatches, `${toLeague(where, 'schedule')}?division=${encodeURIComponent(where.league)}&show=all`),
         link(texts.toCups, toLeague(where, 'cups'))
       ),
       ...cup.stages.map(x => this.round(x)),

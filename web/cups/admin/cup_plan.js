@@ -68,8 +68,7 @@ export function cupKey(season, name) {
 
 /** The league's time zone, or else the one that its divisions use. */
 export const timeZoneOf = season =>
-  season.league.settings?.time_zone ||
-  (season.divisions.map(x => x.list?.rules?.time_zone).find(Boolean) ?? '');
+  season.league.settings?.time_zone || (season.divisions.map(x => x.list?.rules?.time_zone).find(Boolean) ?? '');
 
 /** TieRules as the form has them, without settings that their format does not use. */
 export const tieRulesOf = ({ format, extra_time, away_goals, neutral, replays = 0 }) => ({
@@ -87,13 +86,8 @@ export const tieRulesOf = ({ format, extra_time, away_goals, neutral, replays = 
  */
 function givenRounds({ late, hasGroups, groups }, entrants) {
   const entering = stage =>
-    entrants
-      .map(x => x.id)
-      .filter(id => late.some(x => Number(x.stage) === stage && x.teams.includes(id)));
-  const last = Math.max(
-    Number(hasGroups),
-    ...late.map(x => Number(x.stage)).filter(x => entering(x).length)
-  );
+    entrants.map(x => x.id).filter(id => late.some(x => Number(x.stage) === stage && x.teams.includes(id)));
+  const last = Math.max(Number(hasGroups), ...late.map(x => Number(x.stage)).filter(x => entering(x).length));
   const numbers = Object.fromEntries(Object.entries(groups).map(([name, x]) => [name, Number(x)]));
   return Array.from({ length: last }, (_, i) => ({
     entrants: entering(i + 1),
@@ -128,8 +122,7 @@ export function formatOf(answers, entrants) {
  * The different dates of a previewed cup, in order. Rounds that share one are played side by side.
  * @returns {string[]}
  */
-export const datesOfCup = cup =>
-  [...new Set(cup.format.rounds.flatMap(x => x.dates))].filter(Boolean).sort();
+export const datesOfCup = cup => [...new Set(cup.format.rounds.flatMap(x => x.dates))].filter(Boolean).sort();
 
 /**
  * A format with all of the rounds of its preview, each moved to the chosen dates.

@@ -37,10 +37,7 @@ function dateLabels(stage, { groups }, rules) {
     return numbered(roundsNeeded(largest, groups.meetings || 1), words.matchday);
   }
   if (rules.format === 'TWO_LEGS') return words.legs;
-  return [
-    words.date,
-    ...(rules.format === 'REPLAY' ? numbered(rules.replays || 1, words.replay) : [])
-  ];
+  return [words.date, ...(rules.format === 'REPLAY' ? numbered(rules.replays || 1, words.replay) : [])];
 }
 
 export class RoundForm extends Component {
@@ -97,10 +94,7 @@ export class RoundForm extends Component {
         ground,
         ground_id
       }));
-    this.displaced.follow(
-      where,
-      matches.length ? { changes: [{ league: where.league, matches }] } : null
-    );
+    this.displaced.follow(where, matches.length ? { changes: [{ league: where.league, matches }] } : null);
   }
 
   async save() {
@@ -124,8 +118,7 @@ export class RoundForm extends Component {
         name: `date-${i}`,
         type: 'date',
         value: dates[i] ?? '',
-        change: x =>
-          this.setState({ dates: labels.map((_, at) => (at === i ? x : (dates[at] ?? ''))) })
+        change: x => this.setState({ dates: labels.map((_, at) => (at === i ? x : (dates[at] ?? ''))) })
       });
     return [
       pair(
@@ -228,11 +221,7 @@ const question = ({ done, close }, words, command) =>
   );
 
 export const ClearOrderForm = context =>
-  question(
-    context,
-    texts.clearOrder,
-    roundUpdate(context.where, context.stage, { order: [] }, context.cup.revision)
-  );
+  question(context, texts.clearOrder, roundUpdate(context.where, context.stage, { order: [] }, context.cup.revision));
 
 export const CancelDrawForm = context =>
   question(context, texts.cancelDraw, {

@@ -44,9 +44,7 @@ export function chosenEntrants(listed, { ticked, guests }) {
   for (const name of guests.split('\n').map(x => x.trim())) {
     const isNamed = x => comparable(x.name) === comparable(name);
     if (!name || chosen.some(isNamed)) continue;
-    chosen.push(
-      listed.find(isNamed) ?? { id: uniqueKey(name, keys, 'guest'), name, group: words.guests }
-    );
+    chosen.push(listed.find(isNamed) ?? { id: uniqueKey(name, keys, 'guest'), name, group: words.guests });
   }
   return chosen;
 }
@@ -66,8 +64,7 @@ export function cupTeamsField(listed, { ticked, guests }, change) {
       label,
       name,
       value: ids.every(x => ticked.includes(x)),
-      change: isOn =>
-        change({ ticked: [...ticked.filter(x => !ids.includes(x)), ...(isOn ? ids : [])] })
+      change: isOn => change({ ticked: [...ticked.filter(x => !ids.includes(x)), ...(isOn ? ids : [])] })
     });
   };
   const division = ([name, entrants], i) =>

@@ -47,20 +47,15 @@ function newCup(where, season) {
   const calendar = readCalendar(where, season);
   const teams = teamsOf(season);
   if (!calendar.data && !calendar.problem) return instead(calendar, texts.theCups);
-  return div(
-    { class: 'card' },
-    el(CreateCupForm, { season, teams, calendar: calendar.data ?? noCalendar })
-  );
+  return div({ class: 'card' }, el(CreateCupForm, { season, teams, calendar: calendar.data ?? noCalendar }));
 }
 
 export function CupsPage({ where }) {
   const source = readLeagueSeason(where);
   const season = source.data;
   const [part] = where.rest;
-  if (part === 'new')
-    return page(texts.create, instead(source, texts.theCups) ?? newCup(where, season));
-  if (part !== 'manage')
-    return page(texts.title, instead(source, texts.theCups) ?? cupList(where, season));
+  if (part === 'new') return page(texts.create, instead(source, texts.theCups) ?? newCup(where, season));
+  if (part !== 'manage') return page(texts.title, instead(source, texts.theCups) ?? cupList(where, season));
   const cup = readCup(where);
   const missing = instead(cup, texts.theCups) ?? instead(source, texts.theCups);
   if (missing) return page(leagueEntry(where.league)?.name ?? texts.title, missing);

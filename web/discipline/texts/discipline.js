@@ -26,8 +26,7 @@ export const texts = translated('discipline', {
     done: (team, count) =>
       count < 0 ? `${points(-count)} deducted from ${team}.` : `${points(count)} given to ${team}.`,
     list: 'Points',
-    line: (team, count) =>
-      count < 0 ? `${team}: ${points(-count)} deducted` : `${team}: ${points(count)} given`,
+    line: (team, count) => (count < 0 ? `${team}: ${points(-count)} deducted` : `${team}: ${points(count)} given`),
     restore: 'Restore points',
     restoreOf: team => `Restore points to ${team}`
   },
@@ -98,8 +97,7 @@ export const texts = translated('discipline', {
     results: 'Results of the team that withdraws',
     submit: 'Merge teams',
     same: 'Choose two different teams.',
-    nameTaken: name =>
-      `Another team is called ${name}. Choose another name, or let that team continue.`,
+    nameTaken: name => `Another team is called ${name}. Choose another name, or let that team continue.`,
     reason: name => `Merged into ${name}`,
     notRenamed: (team, why) => `${team} has withdrawn, but the other team was not renamed. ${why}`,
     done: (leaving, name) => `${leaving} has withdrawn, and the merged team plays as ${name}.`
@@ -111,8 +109,7 @@ export const texts = translated('discipline', {
     struck: count => `${many(count, 'result')} will no longer count in the table.`,
     stand: count => `${many(count, 'result')} will stand.`,
     voided: count => `${many(count, 'remaining match', 'remaining matches')} will be void.`,
-    awarded: count =>
-      `${many(count, 'remaining match', 'remaining matches')} will be awarded to the opponents.`,
+    awarded: count => `${many(count, 'remaining match', 'remaining matches')} will be awarded to the opponents.`,
     byRules: (played, open) =>
       `They have played ${played} of ${matches(played + open)}. The rules decide whether these results stand.`,
     renamed: (from, to) => `${from} is renamed ${to}, and keeps its results and fixtures.`,

@@ -12,8 +12,7 @@ export const texts = translated('imports', {
   pastedName: 'Pasted text',
   readPasted: 'Preview import',
   tooLarge: 'This file is larger than 2 MB. Split it into smaller files.',
-  notReached:
-    'The server cannot be reached. Try again in a moment. Nothing will be imported twice.',
+  notReached: 'The server cannot be reached. Try again in a moment. Nothing will be imported twice.',
   kinds: {
     new_teams: count => many(count, 'new team'),
     other_names: count => `${many(count, 'team')} listed under another name`,

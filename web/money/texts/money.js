@@ -22,8 +22,7 @@ export const texts = translated('money', {
   confirmRemove: name => `Remove ${name}?`,
   saved: name => `${name} saved.`,
   removed: name => `${name} removed.`,
-  deal: (amount, team) =>
-    `${amount} a season${team ? ' to ' + team : ', shared by final position'}`,
+  deal: (amount, team) => `${amount} a season${team ? ' to ' + team : ', shared by final position'}`,
   until: date => `until ${date}`,
   paid: (amount, seasons) => `${amount} paid over ${many(seasons, 'season')}`,
   proposed: amount => `The sponsor proposes new terms: ${amount} a season.`,

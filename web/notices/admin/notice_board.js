@@ -33,11 +33,21 @@ class NoticeForm extends Component {
   }
 
   render({ notice, save, done, cancel }, { email, ...fields }) {
-    const field = (name, label) => ({ name, label, value: this.state[name], change: x => this.setState({ [name]: x }) });
+    const field = (name, label) => ({
+      name,
+      label,
+      value: this.state[name],
+      change: x => this.setState({ [name]: x })
+    });
     const canEmail = !notice && sendsMail();
     return el(
       Form,
-      { save: () => save(notice ? fields : { ...fields, email }), done, cancel, submit: notice ? undefined : texts.post },
+      {
+        save: () => save(notice ? fields : { ...fields, email }),
+        done,
+        cancel,
+        submit: notice ? undefined : texts.post
+      },
       textField({ ...field('title', texts.noticeTitle), required: true, maxlength: longestTitle, autocomplete: 'off' }),
       areaField({ ...field('text', texts.text), rows: 6, maxlength: longestText, note: texts.textHelp }),
       (notice || canEmail) && checkField(field('on_home_page', texts.onHomePage)),
@@ -113,7 +123,10 @@ export class NoticeBoard extends Component {
       fullNotice(notice, notice.emailed && badge(texts.wasEmailed)),
       buttonRow(
         action(texts.edit, edit, 'small', { 'aria-label': texts.editNotice(notice.title), disabled }),
-        action(texts.remove, () => this.remove(notice), 'small', { 'aria-label': texts.removeNotice(notice.title), disabled })
+        action(texts.remove, () => this.remove(notice), 'small', {
+          'aria-label': texts.removeNotice(notice.title),
+          disabled
+        })
       )
     ];
   }

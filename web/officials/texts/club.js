@@ -109,7 +109,8 @@ export const texts = translated('club', {
     none: 'No matches',
     noneYet: 'You have no appointments this season. They will appear here when the league appoints you.',
     notAppointed: 'You are not the referee of this match',
-    notAppointedHelp: 'You have declined it, or the league has changed the appointment. You do not need to do anything.',
+    notAppointedHelp:
+      'You have declined it, or the league has changed the appointment. You do not need to do anything.',
     accept: 'Accept appointment',
     decline: 'Decline',
     goOn: score => `Continue with ${scoreText(score)}`,

@@ -28,8 +28,7 @@ export const texts = translated('people', {
   administrators: 'Administrators',
   inviteAdministrator: 'Invite administrator',
   referees: 'Referees and viewers',
-  refereesHelp:
-    'Appoint referees to matches under This week. They can then report their own matches.',
+  refereesHelp: 'Appoint referees to matches under This week. They can then report their own matches.',
   inviteReferee: 'Invite referee',
   others: 'Other accounts',
   otherAccount: 'Create another kind of account',
@@ -43,8 +42,7 @@ export const texts = translated('people', {
   resetPassword: 'Reset password',
   confirmReset: name => `${name} will be signed out until they use the new link. Continue?`,
   handOver: 'Hand over',
-  handOverHelp: name =>
-    `${name} loses access. Their successor gets a link and chooses a new password.`,
+  handOverHelp: name => `${name} loses access. Their successor gets a link and chooses a new password.`,
   successor: 'Successor’s name',
   coverClub: 'Give access to all the club’s teams',
   leaveClub: 'Limit to current teams',

@@ -102,7 +102,8 @@ export const texts = translated('persons', {
     distinctions: name => `The two people called ${name} have been marked as different.`
   },
   downloadTitle: 'Copy of their data',
-  downloadHelp: 'Everything that is stored about this person, without other people’s details. Give it only to them or their parents.',
+  downloadHelp:
+    'Everything that is stored about this person, without other people’s details. Give it only to them or their parents.',
   downloadPage: 'Download page',
   downloadJson: 'Download JSON',
   downloaded: name => `${name} was downloaded.`,
@@ -122,7 +123,8 @@ export const texts = translated('persons', {
       possible_texts: 'Texts with only part of the name, which are kept',
       kept: 'User names and other names that are kept'
     },
-    duplicates: 'Another record has the same name and date of birth, and is kept. To erase both, go back and merge them first.',
+    duplicates:
+      'Another record has the same name and date of birth, and is kept. To erase both, go back and merge them first.',
     omitted: count => `Also erased, but not listed: ${many(count, 'further occurrence')}.`,
     resultsKept: 'Results, tables and money do not change.',
     also: 'Also remove texts with these words',

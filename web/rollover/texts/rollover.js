@@ -22,8 +22,7 @@ export const texts = translated('rollover', {
     ON_POINTS_PER_GAME: 'On points per game',
     WITHOUT_RESULT: 'No final tables: nobody goes up or down'
   },
-  endingHelp:
-    'Unplayed matches become void. You can reopen a division until the next season starts.',
+  endingHelp: 'Unplayed matches become void. You can reopen a division until the next season starts.',
   reason: 'Reason (optional)',
   end: count => `End ${many(count, 'division')}`,
   over: 'The season is over',

@@ -65,8 +65,7 @@ export const texts = translated('rules', {
   splits: 'Split the division after the regular matches',
   sizes: 'Teams in each section, from the top',
   sizesNote: teams => `Separate the numbers with commas. They must add up to ${teams}.`,
-  wrongSizes: teams =>
-    `Enter at least two sections of two or more teams. They must add up to ${teams} teams.`,
+  wrongSizes: teams => `Enter at least two sections of two or more teams. They must add up to ${teams} teams.`,
   splitMeetings: 'After the split, teams meet',
   carried: 'Points at the split',
   halving: { none: 'Keep all points', up: 'Halve and round up', down: 'Halve and round down' },

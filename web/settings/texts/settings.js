@@ -37,8 +37,7 @@ export const texts = translated('settings', {
     wrongName: name => `The name does not match. Type “${name}” to delete this league.`,
     submit: 'Delete league in 30 days',
     due: date => `This league will be deleted on ${date}`,
-    untilThen: account =>
-      `${account ? `Requested by ${account}. ` : ''}The league keeps working until then.`,
+    untilThen: account => `${account ? `Requested by ${account}. ` : ''}The league keeps working until then.`,
     cancel: 'Cancel deletion'
   },
 
@@ -47,11 +46,9 @@ export const texts = translated('settings', {
   noTimeZone: 'Not set',
   timeZoneHelp: 'Kick-off times are in this time zone.',
   senderName: 'Sender’s name in emails (optional)',
-  senderNameHelp:
-    'Everyone who gets the league’s emails sees this. The default is the league’s name.',
+  senderNameHelp: 'Everyone who gets the league’s emails sees this. The default is the league’s name.',
   senderAddress: 'Sender’s address (optional)',
-  senderAddressHelp:
-    'Everyone who gets the league’s emails sees this. The default is the server’s address.',
+  senderAddressHelp: 'Everyone who gets the league’s emails sees this. The default is the server’s address.',
   usesWages: 'Players are paid wages',
   usesTransfers: 'Clubs transfer players',
   saved: 'Settings saved.',

@@ -27,21 +27,18 @@ export const texts = translated('setup', {
   startAgain: 'Start another league',
   abandon: 'The divisions that were already created will stay. Start another league?',
   nameTaken: 'Too many leagues have this name. Choose another one.',
-  upgrading:
-    'The server is being upgraded. Until that is finished, a new league can have only one division.',
+  upgrading: 'The server is being upgraded. Until that is finished, a new league can have only one division.',
   created: 'League created',
   partlySaved:
     'The server is being upgraded, so only the teams and fixtures were saved. When the upgrade is finished, add clubs, grounds and the calendar, and make the league public in Settings.',
   openFixtures: 'Open fixtures',
   ownLeague: name => `Your account belongs to ${name}`,
-  ownLeagueHelp:
-    'You can add divisions to it. To create a separate league, ask the person who runs this server.',
+  ownLeagueHelp: 'You can add divisions to it. To create a separate league, ask the person who runs this server.',
   addDivision: 'Add a division',
 
   paste: {
     label: 'Divisions and teams',
-    example:
-      'Division One\nAsh Rovers\nRed Lion - The Rec\n\nDivision Two\nElm Town\nRed Lion Reserves',
+    example: 'Division One\nAsh Rovers\nRed Lion - The Rec\n\nDivision Two\nElm Town\nRed Lion Reserves',
     help: 'Type or paste one team on each line, under a heading for each division. You can put a ground after a team.',
     readAs: 'How your list was read',
     division: (name, count) => (name ? `${name}: ` : '') + many(count, 'team'),
@@ -57,8 +54,7 @@ export const texts = translated('setup', {
       skip: 'Leave out'
     },
     doubts: {
-      heading: (text, kind) =>
-        `“${text}” was read as a ${kind === 'heading' ? 'heading' : 'team'}.`,
+      heading: (text, kind) => `“${text}” was read as a ${kind === 'heading' ? 'heading' : 'team'}.`,
       gap: text => `“${text}” follows a blank line. It was read as a team in the same division.`,
       list: text => `“${text}” was read as several teams.`,
       columns: text => `Only the team name and ground were read from the row for “${text}”.`
@@ -107,8 +103,7 @@ export const texts = translated('setup', {
     newClub: 'New club',
     grounds: 'Shared grounds',
     noGrounds: 'No teams share a ground.',
-    groundsHelp:
-      'Teams that share a ground are never at home together unless it has enough pitches.',
+    groundsHelp: 'Teams that share a ground are never at home together unless it has enough pitches.',
     changeGrounds: 'Change grounds and pitches',
     addGround: 'Add a shared ground',
     groundName: 'Ground name',
@@ -127,8 +122,7 @@ export const texts = translated('setup', {
     notSaved: 'Nothing is saved until you confirm.',
     again: 'Draft again',
     back: 'Go back',
-    total: (matches, first, last) =>
-      `${many(matches, 'match', 'matches')} from ${first} to ${last}.`,
+    total: (matches, first, last) => `${many(matches, 'match', 'matches')} from ${first} to ${last}.`,
     noProblems: 'No ground or team is double-booked.',
     problems: count => many(count, 'problem'),
     problemsHelp:

@@ -49,8 +49,7 @@ export const texts = translated('office', {
   consequences: { title: 'Not saved yet', confirm: 'Confirm change', cancel: 'Cancel' },
 
   outbox: {
-    full: most =>
-      `${most} changes are already waiting to be sent from this device. Reconnect before you enter more.`,
+    full: most => `${most} changes are already waiting to be sent from this device. Reconnect before you enter more.`,
     notReached: 'The server cannot be reached. Check your connection and try again.',
     waits: count => `${many(count, 'change is', 'changes are')} waiting to be sent.`,
     goes: 'Nothing is lost. Sending resumes when this page is open and online.',
@@ -99,8 +98,7 @@ export const texts = translated('office', {
     CLUBS_OF_MATCH: 'Not published. Only the two clubs and the league’s administrators see this.',
     PRIVATE_TEXT: 'Not published. Only the club concerned and the league’s administrators see this.',
     administrators,
-    people:
-      'Names and contact details are not published. The club and the league’s administrators see them.',
+    people: 'Names and contact details are not published. The club and the league’s administrators see them.',
     chosenReason: 'The reason that you choose is published on the league’s pages.',
     pasted: 'The matches and results found here are published. The text itself is not stored.',
     /** More exact words, by visibility and then by "message.field" or "field". */
@@ -109,10 +107,8 @@ export const texts = translated('office', {
         'player.name': 'Published on the league’s pages, unless the league hides players’ names.'
       },
       PRIVATE_TEXT: {
-        'match.report.text':
-          'Not published. Only the referee and the league’s administrators see this.',
-        'team.fine.reason':
-          'Only the club and the league’s administrators see this, unless the league shows finances.',
+        'match.report.text': 'Not published. Only the referee and the league’s administrators see this.',
+        'team.fine.reason': 'Only the club and the league’s administrators see this, unless the league shows finances.',
         'person.hide.name': administrators,
         'text.strike.text': administrators,
         'account.create.account': account,
@@ -201,8 +197,7 @@ export const texts = translated('office', {
     copied: 'Copied',
     share: 'Send…',
     once: 'This link works once. The first person to use it sets the password.',
-    letter: (name, link) =>
-      `Hello ${name}, use this link to set up your account for our league: ${link}`,
+    letter: (name, link) => `Hello ${name}, use this link to set up your account for our league: ${link}`,
     line: (club, link) => `${club}: ${link}`
   },
 
@@ -275,7 +270,8 @@ export const texts = translated('office', {
   deleteAccount: {
     open: 'Delete account',
     ownTitle: 'Delete your account',
-    effect: account => `${account} and its calendar links will stop working. This cannot be undone, and the user name cannot be used again.`,
+    effect: account =>
+      `${account} and its calendar links will stop working. This cannot be undone, and the user name cannot be used again.`,
     namesRemain: 'Deleting an account does not remove its holder’s name from match records.',
     askToErase: 'To have that erased too, ask a league administrator.',
     erase: 'Erase the person instead',
@@ -328,11 +324,9 @@ export const texts = translated('office', {
     code: 'Set-up code',
     name: 'Your name',
     account: 'User name',
-    accountHelp:
-      'You will sign in with this. Use lower-case letters, digits, hyphens and full stops.',
+    accountHelp: 'You will sign in with this. Use lower-case letters, digits, hyphens and full stops.',
     password: 'New password',
-    passwordHelp: least =>
-      `Use at least ${least} characters. A short sentence is easy to remember.`,
+    passwordHelp: least => `Use at least ${least} characters. A short sentence is easy to remember.`,
     begin: 'Create account',
     welcome: 'Welcome',
     invited: account => `Your user name is ${account}. Choose a password to sign in.`,
@@ -553,7 +547,6 @@ export const texts = translated('office', {
     yellow_card_fine: 'Fine for a yellow card',
     yellow_cards: 'Yellow cards that lead to a one-match suspension (0 for never)'
   },
-
 
   choices: {
     ALL_COMPETITIONS: 'In all competitions',

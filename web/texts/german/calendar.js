@@ -7,8 +7,7 @@ export const calendar = {
   title: 'Rahmenterminplan',
   theCalendar: 'den Rahmenterminplan',
   help: 'Diese Termine und Regeln gelten, wenn Sie einen Spielplan entwerfen oder Spiele verlegen. Durch das Speichern wird kein Spiel verlegt.',
-  proposed:
-    'Für diese Saison ist noch kein Rahmenterminplan gespeichert. Diese Termine stammen aus dem Spielplan.',
+  proposed: 'Für diese Saison ist noch kein Rahmenterminplan gespeichert. Diese Termine stammen aus dem Spielplan.',
   saved: 'Rahmenterminplan gespeichert.',
   start: 'Erster Termin',
   end: 'Letzter Termin',
@@ -20,8 +19,7 @@ export const calendar = {
   breaks: 'Spielpausen',
   addBreak: 'Spielpause hinzufügen',
   cupDates: 'Pokaltermine',
-  cupDatesHelp:
-    'An diesen Terminen werden keine Ligaspiele angesetzt. Ein neuer Pokal nutzt sie für seine Runden.',
+  cupDatesHelp: 'An diesen Terminen werden keine Ligaspiele angesetzt. Ein neuer Pokal nutzt sie für seine Runden.',
   addCupDate: 'Pokaltermin hinzufügen',
   winterBreak: 'Weihnachtspause',
   from: 'Von',

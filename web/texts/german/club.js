@@ -20,7 +20,8 @@ export const club = {
     },
     nothing: 'Nichts zu tun',
     allDone: 'Alles erledigt. Ergebnisse, Anträge und Ansetzungen erscheinen hier, sobald Sie gefragt sind.',
-    noRoles: 'Sie haben in dieser Saison weder eine Mannschaft noch eine Ansetzung. Fragen Sie die Liga, falls das nicht stimmt.',
+    noRoles:
+      'Sie haben in dieser Saison weder eine Mannschaft noch eine Ansetzung. Fragen Sie die Liga, falls das nicht stimmt.',
     toLeague: 'Zur Liga',
     more: count => `Mehr anzeigen (noch ${count})`,
     admin: 'Aufgaben der Ligaverwaltung',
@@ -43,7 +44,8 @@ export const club = {
     notHere: 'Keine Mannschaft in dieser Saison',
     notHereHelp: 'Wählen Sie oben auf der Seite eine andere Saison oder fragen Sie die Liga.',
     notYours: 'Das ist keine Ihrer Mannschaften',
-    notYoursHelp: 'Melden Sie sich mit dem Konto der Mannschaft an oder bitten Sie die Liga, Ihnen die Mannschaft zuzuordnen.',
+    notYoursHelp:
+      'Melden Sie sich mit dem Konto der Mannschaft an oder bitten Sie die Liga, Ihnen die Mannschaft zuzuordnen.',
     toDue: 'Zu Ihren Aufgaben'
   },
   linked: {
@@ -62,7 +64,8 @@ export const club = {
     save: 'Änderungen speichern',
     entered: (match, score) => `${match}: Sie haben ${scoreText(score)} eingetragen.`,
     youSaid: score => `Sie haben ${scoreText(score)} gemeldet.`,
-    differs: 'Die beiden Meldungen weichen voneinander ab. Die Liga entscheidet, sofern kein Verein seine Meldung ändert.',
+    differs:
+      'Die beiden Meldungen weichen voneinander ab. Die Liga entscheidet, sofern kein Verein seine Meldung ändert.',
     disputed: 'Das Ergebnis wurde beanstandet. Die Liga entscheidet.',
     leagueDecides: 'Die Liga entscheidet.',
     standsAt: deadline => `Antworten Sie bis ${deadline} Uhr nicht, gilt dieses Ergebnis.`,
@@ -80,7 +83,9 @@ export const club = {
   scorers: {
     of: team => `Torschützen: ${team}`,
     named: (named, goals) =>
-      named > 0 ? `${named} von ${many(goals, 'Tor', 'Toren')} zugeordnet.` : 'Optional. Tippen Sie für jedes Tor auf einen Spieler.',
+      named > 0
+        ? `${named} von ${many(goals, 'Tor', 'Toren')} zugeordnet.`
+        : 'Optional. Tippen Sie für jedes Tor auf einen Spieler.',
     ownGoal: 'Eigentor',
     hidden: 'Name verborgen',
     penalty: 'Elfmeter',
@@ -132,7 +137,8 @@ export const club = {
     ask: count => `Anmeldung für ${count} Spieler beantragen`,
     states: { WANTED: 'wartet auf Freigabe', REGISTERED: 'angemeldet', REJECTED: 'abgelehnt' },
     rejected: team => `Abgelehnte Anmeldungen: ${team}`,
-    rejectedHelp: 'Diese Spieler sind nicht spielberechtigt. Korrigieren Sie ihre Angaben und beantragen Sie die Anmeldung erneut, oder melden Sie sie ab.',
+    rejectedHelp:
+      'Diese Spieler sind nicht spielberechtigt. Korrigieren Sie ihre Angaben und beantragen Sie die Anmeldung erneut, oder melden Sie sie ab.',
     askAgain: 'Erneut beantragen'
   },
   suspensions: {

@@ -40,8 +40,7 @@ export const cups = {
     open: 'Mannschaften ändern',
     guests: 'Gäste',
     addGuests: 'Gäste von außerhalb der Liga, eine Mannschaft pro Zeile (optional)',
-    tooFew:
-      'Ein Pokal braucht mindestens zwei Mannschaften. Wählen Sie weitere aus oder fügen Sie Gäste hinzu.',
+    tooFew: 'Ein Pokal braucht mindestens zwei Mannschaften. Wählen Sie weitere aus oder fügen Sie Gäste hinzu.',
     save: count => `${teams(count)} speichern`,
     saved: count => `Gespeichert. Der Pokal hat ${teams(count)}.`
   },
@@ -56,8 +55,7 @@ export const cups = {
       best_placed: 'Weitere Bestplatzierte',
       meetings: 'Spiele pro Paarung'
     },
-    groupsHelp:
-      'Weitere Bestplatzierte kommen vom nächsten Platz, etwa die zwei besten Gruppendritten.',
+    groupsHelp: 'Weitere Bestplatzierte kommen vom nächsten Platz, etwa die zwei besten Gruppendritten.',
     third_place: 'Spiel um Platz 3',
     plate: 'Trostrunde für die zuerst Ausgeschiedenen',
     isTournament: 'Tagesturnier',
@@ -111,8 +109,7 @@ export const cups = {
 
   round: {
     open: 'Runde ändern',
-    ties: (count, byes) =>
-      byes > 0 ? `${ties(count)}, ${many(byes, 'Freilos', 'Freilose')}` : ties(count),
+    ties: (count, byes) => (byes > 0 ? `${ties(count)}, ${many(byes, 'Freilos', 'Freilose')}` : ties(count)),
     groups: count => many(count, 'Gruppe', 'Gruppen'),
     undated: 'Termin noch offen',
     complete: 'Beendet',
@@ -123,8 +120,7 @@ export const cups = {
     replay: number => (number === 1 ? 'Wiederholungsspiel' : `${number}. Wiederholungsspiel`),
     matchday: number => `${number}. Spieltag`,
     time: 'Anstoß',
-    matchesFollow:
-      'Offene Spiele folgen diesen Änderungen, sofern Sie sie nicht einzeln verlegt haben.',
+    matchesFollow: 'Offene Spiele folgen diesen Änderungen, sofern Sie sie nicht einzeln verlegt haben.',
     save: 'Runde speichern',
     saveAndMove: count => `Runde speichern und ${leagueMatches(count)} verlegen`,
     saved: 'Runde gespeichert.'
@@ -142,8 +138,7 @@ export const cups = {
   },
 
   hat: {
-    intoTie: (number, isHome) =>
-      `Begegnung ${number}: ${isHome ? 'Heimmannschaft' : 'Gastmannschaft'} antippen`,
+    intoTie: (number, isHome) => `Begegnung ${number}: ${isHome ? 'Heimmannschaft' : 'Gastmannschaft'} antippen`,
     intoGroup: group => `${group}: nächste Mannschaft antippen`,
     complete: 'Die Ziehung ist vollständig. Prüfen und bestätigen Sie sie.',
     undo: 'Letzte Mannschaft zurücknehmen',
@@ -184,8 +179,7 @@ export const cups = {
 
   removal: {
     open: 'Pokal entfernen',
-    help: name =>
-      `${name} wird mit allen Spielen aus dieser Saison entfernt. Das lässt sich nicht rückgängig machen.`,
+    help: name => `${name} wird mit allen Spielen aus dieser Saison entfernt. Das lässt sich nicht rückgängig machen.`,
     withResults: count => `Auch ${many(count, 'Ergebnis', 'Ergebnisse')} entfernen`
   }
 };

@@ -15,8 +15,7 @@ export const discipline = {
   reason: 'Grund',
   toHistory: 'Fehler im Protokoll rückgängig machen',
   nothing: 'Noch keine Entscheidungen',
-  nothingYet:
-    'Hier werden Punktabzüge, Spielwertungen, Sperren, Geldstrafen und Rückzüge aufgeführt.',
+  nothingYet: 'Hier werden Punktabzüge, Spielwertungen, Sperren, Geldstrafen und Rückzüge aufgeführt.',
 
   points: {
     open: 'Punkte abziehen',
@@ -42,13 +41,10 @@ export const discipline = {
     winner: 'Wertung für',
     nobody: 'Keine Mannschaft: beide verlieren',
     goals: 'Tore für den Sieger',
-    goalsNote:
-      'Die andere Mannschaft erhält keine Tore. Geben Sie 0 für eine kampflose Wertung ohne Tore ein.',
+    goalsNote: 'Die andere Mannschaft erhält keine Tore. Geben Sie 0 für eine kampflose Wertung ohne Tore ein.',
     submit: 'Spiel werten',
     done: (match, team) =>
-      team
-        ? `${match} wurde für ${team} gewertet.`
-        : `${match} wurde für beide Mannschaften als verloren gewertet.`,
+      team ? `${match} wurde für ${team} gewertet.` : `${match} wurde für beide Mannschaften als verloren gewertet.`,
     list: 'Gewertete Spiele'
   },
 
@@ -108,17 +104,14 @@ export const discipline = {
     nameTaken: name =>
       `Eine andere Mannschaft heißt bereits ${name}. Wählen Sie einen anderen Namen oder lassen Sie diese Mannschaft weiterspielen.`,
     reason: name => `Zusammengelegt zu ${name}`,
-    notRenamed: (team, why) =>
-      `${team} wurde zurückgezogen, aber die andere Mannschaft wurde nicht umbenannt. ${why}`,
-    done: (leaving, name) =>
-      `${leaving} wurde zurückgezogen. Die gemeinsame Mannschaft spielt als ${name}.`
+    notRenamed: (team, why) => `${team} wurde zurückgezogen, aber die andere Mannschaft wurde nicht umbenannt. ${why}`,
+    done: (leaving, name) => `${leaving} wurde zurückgezogen. Die gemeinsame Mannschaft spielt als ${name}.`
   },
 
   preview: {
     title: 'Das sind die Folgen',
     withdraws: (team, division) => `${team} wird aus ${division} zurückgezogen.`,
-    struck: count =>
-      `${many(count, 'Ergebnis zählt', 'Ergebnisse zählen')} nicht mehr für die Tabelle.`,
+    struck: count => `${many(count, 'Ergebnis zählt', 'Ergebnisse zählen')} nicht mehr für die Tabelle.`,
     stand: count => `${many(count, 'Ergebnis bleibt', 'Ergebnisse bleiben')} in der Wertung.`,
     voided: count => `${remaining(count)} annulliert.`,
     awarded: count => `${remaining(count)} für den Gegner gewertet.`,
@@ -126,7 +119,6 @@ export const discipline = {
       `Die Mannschaft hat ${played} von ${ofMatches(played + open)} bestritten. Ob diese in der Wertung bleiben, bestimmen die Regeln.`,
     renamed: (from, to) => `${from} heißt künftig ${to} und behält Ergebnisse und Spielplan.`,
     continues: team => `${team} behält Ergebnisse und Spielplan.`,
-    squads:
-      'Die Spieler bleiben in ihren Kadern. Melden Sie sie danach für die gemeinsame Mannschaft an.'
+    squads: 'Die Spieler bleiben in ihren Kadern. Melden Sie sie danach für die gemeinsame Mannschaft an.'
   }
 };

@@ -19,10 +19,8 @@ export const history = {
   undone: 'Rückgängig gemacht',
   undoing: 'Macht einen früheren Eintrag rückgängig',
   obstacles: {
-    CHANGED_SINCE:
-      'Das wurde inzwischen erneut geändert. Machen Sie zuerst die spätere Änderung rückgängig.',
+    CHANGED_SINCE: 'Das wurde inzwischen erneut geändert. Machen Sie zuerst die spätere Änderung rückgängig.',
     CLOSED: 'Das lässt sich nicht mehr rückgängig machen, weil die Play-offs oder die nächste Saison begonnen haben.',
-    TOO_MANY_MATCHES:
-      'Diese Änderung betrifft zu viele Spiele, um sie in einem Schritt rückgängig zu machen.'
+    TOO_MANY_MATCHES: 'Diese Änderung betrifft zu viele Spiele, um sie in einem Schritt rückgängig zu machen.'
   }
 };

@@ -14,8 +14,7 @@ export const imports = {
   pastedName: 'Eingefügter Text',
   readPasted: 'Vorschau anzeigen',
   tooLarge: 'Diese Datei ist größer als 2 MB. Teilen Sie sie in kleinere Dateien auf.',
-  notReached:
-    'Der Server ist nicht erreichbar. Versuchen Sie es gleich noch einmal. Nichts wird doppelt importiert.',
+  notReached: 'Der Server ist nicht erreichbar. Versuchen Sie es gleich noch einmal. Nichts wird doppelt importiert.',
   kinds: {
     new_teams: count => many(count, 'neue Mannschaft', 'neue Mannschaften'),
     other_names: count => `${many(count, 'Mannschaft', 'Mannschaften')} unter anderem Namen`,

@@ -18,8 +18,7 @@ export const joining = {
   league: 'Liga',
   choose: 'Liga auswählen',
   noneLeft: 'Auf diesem Server gibt es keine andere Liga.',
-  signInHelp:
-    'Geben Sie als Nachweis, dass Sie die andere Liga verwalten, die Zugangsdaten ihres Administrators ein.',
+  signInHelp: 'Geben Sie als Nachweis, dass Sie die andere Liga verwalten, die Zugangsdaten ihres Administrators ein.',
   userName: 'Benutzername in der anderen Liga',
   userNameExample: 'liga/name',
   password: 'Passwort',

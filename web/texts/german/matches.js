@@ -29,8 +29,7 @@ export const matches = {
     before: 'Vorherige Woche',
     after: 'Nächste Woche',
     current: 'Aktuelle Woche',
-    progress: (done, all) =>
-      done === all ? 'Kein Ergebnis fehlt' : `${done} von ${all} eingetragen`,
+    progress: (done, all) => (done === all ? 'Kein Ergebnis fehlt' : `${done} von ${all} eingetragen`),
     keys: 'Tippen Sie für jede Mannschaft eine Ziffer. Ergebnisse werden bei der Eingabe gespeichert.',
     postponeAll: 'Alle absetzen',
     postponeAllOn: date => `Alle Spiele am ${date} absetzen`,
@@ -68,8 +67,7 @@ export const matches = {
   attention: {
     title: 'Zu erledigen',
     seasonOver: 'Die Saison ist beendet',
-    seasonOverHelp:
-      'Prüfen Sie Auf- und Absteiger und erstellen Sie dann den Spielplan der nächsten Saison.',
+    seasonOverHelp: 'Prüfen Sie Auf- und Absteiger und erstellen Sie dann den Spielplan der nächsten Saison.',
     nextSeason: 'Nächste Saison starten',
     missing: count => `${matchCount(count)} aus anderen Wochen ohne Ergebnis`,
     enterResults: 'Ergebnisse eintragen',
@@ -90,8 +88,7 @@ export const matches = {
 
   referee: {
     appoint: 'Schiedsrichter ansetzen',
-    appointed: (name, state) =>
-      `Schiedsrichter: ${name}${state === 'REFUSED' ? ' (hat abgelehnt)' : ''}`
+    appointed: (name, state) => `Schiedsrichter: ${name}${state === 'REFUSED' ? ' (hat abgelehnt)' : ''}`
   },
 
   menu: {
@@ -107,13 +104,7 @@ export const matches = {
     removeResult: 'Ergebnis entfernen',
     reinstate: 'Spiel wiederherstellen',
     postponeFor: 'Absetzen mit dem Grund',
-    reasons: [
-      'Platz unter Wasser',
-      'Platz gefroren',
-      'Schnee',
-      'Zu wenige Spieler',
-      'Kein Schiedsrichter'
-    ],
+    reasons: ['Platz unter Wasser', 'Platz gefroren', 'Schnee', 'Zu wenige Spieler', 'Kein Schiedsrichter'],
     otherReason: 'Anderer Grund',
     fixture: 'Ansetzung',
     remove: 'Löschen',
@@ -172,8 +163,7 @@ export const matches = {
     submit: {
       move: count => `${counted(count)} verlegen`,
       postpone: count => `${counted(count)} absetzen`,
-      reverse: count =>
-        count === 1 ? 'Heimrecht tauschen' : `Heimrecht für ${matchCount(count)} tauschen`,
+      reverse: count => (count === 1 ? 'Heimrecht tauschen' : `Heimrecht für ${matchCount(count)} tauschen`),
       void: count => `${counted(count)} annullieren`
     },
     anyway: {
@@ -184,8 +174,7 @@ export const matches = {
     },
     keepTimes: 'Leer lassen, um die bisherigen Anstoßzeiten beizubehalten.',
     withReturn: 'Heimrecht auch im Rückspiel tauschen',
-    voidHelp:
-      'Ein annulliertes Spiel bleibt in der Liste, wird aber nicht ausgetragen und zählt nicht.',
+    voidHelp: 'Ein annulliertes Spiel bleibt in der Liste, wird aber nicht ausgetragen und zählt nicht.',
     closes: 'An diesem Tag wird kein anderes Spiel angesetzt.',
     checking: 'Terminkonflikte werden geprüft …',
     noClashes: 'Keine Terminkonflikte.',
@@ -251,8 +240,7 @@ export const matches = {
     away: 'Gastmannschaft',
     date: 'Datum (optional)',
     round: 'Spieltag (optional)',
-    decider:
-      'Entscheidungsspiel zwischen gleichauf liegenden Mannschaften. Das Ergebnis zählt nicht für die Tabelle.',
+    decider: 'Entscheidungsspiel zwischen gleichauf liegenden Mannschaften. Das Ergebnis zählt nicht für die Tabelle.',
     added: match => `${match} wurde hinzugefügt.`
   },
 

@@ -29,8 +29,7 @@ export const money = {
   confirmRemove: name => `${name} entfernen?`,
   saved: name => `${name} gespeichert.`,
   removed: name => `${name} entfernt.`,
-  deal: (amount, team) =>
-    `${amount} pro Saison${team ? ' an ' + team : ', verteilt nach Endplatzierung'}`,
+  deal: (amount, team) => `${amount} pro Saison${team ? ' an ' + team : ', verteilt nach Endplatzierung'}`,
   until: date => `bis ${date}`,
   paid: (amount, seasons) => `${amount} in ${many(seasons, 'Saison', 'Saisons')} gezahlt`,
   proposed: amount => `Der Sponsor schlägt neue Konditionen vor: ${amount} pro Saison.`,

@@ -3,8 +3,7 @@ import { scoreText } from '../../shared/words.js';
 import { many } from './grammar.js';
 
 const administrators = 'Nicht öffentlich. Nur für Administratoren sichtbar.';
-const account =
-  'Nicht öffentlich. Nur für den Kontoinhaber, seinen Verein und Administratoren sichtbar.';
+const account = 'Nicht öffentlich. Nur für den Kontoinhaber, seinen Verein und Administratoren sichtbar.';
 
 /** @typedef {typeof import('../../signed_in/texts/office.js').texts} English */
 
@@ -63,8 +62,7 @@ export const office = {
     unconfirmed: count => `${many(count, 'Änderung wartet', 'Änderungen warten')} auf Ihre Bestätigung`,
     full: most =>
       `Auf diesem Gerät warten bereits ${most} Änderungen auf die Übertragung. Stellen Sie die Verbindung wieder her, bevor Sie weitere eingeben.`,
-    notReached:
-      'Der Server ist nicht erreichbar. Prüfen Sie Ihre Verbindung und versuchen Sie es erneut.',
+    notReached: 'Der Server ist nicht erreichbar. Prüfen Sie Ihre Verbindung und versuchen Sie es erneut.',
     waits: count => `${many(count, 'Änderung wartet', 'Änderungen warten')} auf die Übertragung.`,
     goes: 'Nichts geht verloren. Die Übertragung geht weiter, sobald diese Seite geöffnet und online ist.',
     signIn: 'Melden Sie sich erneut an, um die Übertragung abzuschließen.',
@@ -109,24 +107,18 @@ export const office = {
   audience: {
     PUBLIC_VALUE: 'Wird auf den Seiten der Liga veröffentlicht.',
     PUBLIC_TEXT: 'Wird auf den Seiten der Liga veröffentlicht. Lassen Sie persönliche Angaben weg.',
-    CLUBS_OF_MATCH:
-      'Nicht öffentlich. Nur für die beiden Vereine und die Administratoren der Liga sichtbar.',
-    PRIVATE_TEXT:
-      'Nicht öffentlich. Nur für den betroffenen Verein und die Administratoren der Liga sichtbar.',
+    CLUBS_OF_MATCH: 'Nicht öffentlich. Nur für die beiden Vereine und die Administratoren der Liga sichtbar.',
+    PRIVATE_TEXT: 'Nicht öffentlich. Nur für den betroffenen Verein und die Administratoren der Liga sichtbar.',
     administrators,
-    people:
-      'Namen und Kontaktdaten sind nicht öffentlich. Der Verein und die Administratoren der Liga sehen sie.',
+    people: 'Namen und Kontaktdaten sind nicht öffentlich. Der Verein und die Administratoren der Liga sehen sie.',
     chosenReason: 'Der gewählte Grund wird auf den Seiten der Liga veröffentlicht.',
-    pasted:
-      'Die hier erkannten Spiele und Ergebnisse werden veröffentlicht. Der Text selbst wird nicht gespeichert.',
+    pasted: 'Die hier erkannten Spiele und Ergebnisse werden veröffentlicht. Der Text selbst wird nicht gespeichert.',
     fields: {
       PUBLIC_VALUE: {
-        'player.name':
-          'Wird auf den Seiten der Liga veröffentlicht, sofern die Liga Spielernamen nicht ausblendet.'
+        'player.name': 'Wird auf den Seiten der Liga veröffentlicht, sofern die Liga Spielernamen nicht ausblendet.'
       },
       PRIVATE_TEXT: {
-        'match.report.text':
-          'Nicht öffentlich. Nur für den Schiedsrichter und die Administratoren der Liga sichtbar.',
+        'match.report.text': 'Nicht öffentlich. Nur für den Schiedsrichter und die Administratoren der Liga sichtbar.',
         'team.fine.reason':
           'Nur für den Verein und die Administratoren der Liga sichtbar, sofern die Liga ihre Finanzen nicht anzeigt.',
         'person.hide.name': administrators,
@@ -181,9 +173,7 @@ export const office = {
     scorers: 'Torschützen',
     moved: (date, time) => `Verlegung auf ${date}${time ? `, ${time} Uhr` : ''}`,
     awarded: (award, home, away) =>
-      award === 'TO_NOBODY'
-        ? 'Wertung gegen beide Mannschaften'
-        : `Wertung für ${award === 'TO_HOME' ? home : away}`,
+      award === 'TO_NOBODY' ? 'Wertung gegen beide Mannschaften' : `Wertung für ${award === 'TO_HOME' ? home : away}`,
     inFuture: date => `Dieses Spiel findet erst am ${date} statt. Trotzdem ein Ergebnis speichern?`,
     undated: 'Termin noch offen',
     extraTime: 'Nach Verlängerung',
@@ -218,8 +208,7 @@ export const office = {
     copied: 'Kopiert',
     share: 'Senden …',
     once: 'Dieser Link gilt nur einmal. Wer ihn zuerst verwendet, legt das Passwort fest.',
-    letter: (name, link) =>
-      `Guten Tag ${name}, mit diesem Link richten Sie Ihr Konto für unsere Liga ein: ${link}`,
+    letter: (name, link) => `Guten Tag ${name}, mit diesem Link richten Sie Ihr Konto für unsere Liga ein: ${link}`,
     line: (club, link) => `${club}: ${link}`
   },
 
@@ -292,7 +281,8 @@ export const office = {
   deleteAccount: {
     open: 'Konto löschen',
     ownTitle: 'Eigenes Konto löschen',
-    effect: account => `${account} und die zugehörigen Kalenderlinks funktionieren danach nicht mehr. Das lässt sich nicht rückgängig machen, und der Benutzername kann nicht erneut vergeben werden.`,
+    effect: account =>
+      `${account} und die zugehörigen Kalenderlinks funktionieren danach nicht mehr. Das lässt sich nicht rückgängig machen, und der Benutzername kann nicht erneut vergeben werden.`,
     namesRemain: 'Wird ein Konto gelöscht, bleibt der Name der Person in den Spielunterlagen stehen.',
     askToErase: 'Wenden Sie sich an einen Administrator der Liga, wenn auch dieser gelöscht werden soll.',
     erase: 'Stattdessen die Person löschen',
@@ -345,11 +335,9 @@ export const office = {
     code: 'Einrichtungscode',
     name: 'Ihr Name',
     account: 'Benutzername',
-    accountHelp:
-      'Damit melden Sie sich an. Verwenden Sie Kleinbuchstaben (a–z), Ziffern, Bindestriche und Punkte.',
+    accountHelp: 'Damit melden Sie sich an. Verwenden Sie Kleinbuchstaben (a–z), Ziffern, Bindestriche und Punkte.',
     password: 'Neues Passwort',
-    passwordHelp: least =>
-      `Verwenden Sie mindestens ${least} Zeichen. Ein kurzer Satz ist leicht zu merken.`,
+    passwordHelp: least => `Verwenden Sie mindestens ${least} Zeichen. Ein kurzer Satz ist leicht zu merken.`,
     begin: 'Konto anlegen',
     welcome: 'Willkommen',
     invited: account => `Ihr Benutzername ist ${account}. Wählen Sie ein Passwort, um sich anzumelden.`,
@@ -533,8 +521,7 @@ export const office = {
     refuse_barred: 'Aufstellungen mit nicht spielberechtigten Spielern ablehnen',
     registration: 'Die Liga muss Spieler vor ihrem Einsatz freigeben',
     relegated: 'Anzahl der Absteiger',
-    results_stand:
-      'Die Ergebnisse bleiben in der Wertung, die restlichen Spiele werden für die Gegner gewertet',
+    results_stand: 'Die Ergebnisse bleiben in der Wertung, die restlichen Spiele werden für die Gegner gewertet',
     results_stand_from:
       'Anteil der Spiele in Prozent, ab dem die Ergebnisse einer zurückgezogenen Mannschaft in der Wertung bleiben',
     role: 'Rolle',

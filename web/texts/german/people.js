@@ -19,8 +19,7 @@ export const people = {
   inviteAll: count => `Links für ${many(count, 'Verein', 'Vereine')} ohne Vertreter erstellen`,
   creating: 'Links werden erstellt …',
   links: count => `${many(count, 'Link', 'Links')} zum Versenden`,
-  linksHelp:
-    'Jeder Link gilt nur einmal. Versenden Sie die Links jetzt: Sie werden nicht noch einmal angezeigt.',
+  linksHelp: 'Jeder Link gilt nur einmal. Versenden Sie die Links jetzt: Sie werden nicht noch einmal angezeigt.',
   asText: 'Alle Links als Text anzeigen',
   copyAll: 'Alle kopieren',
   createLink: 'Link erstellen',
@@ -44,11 +43,9 @@ export const people = {
   manageAccount: name => `Konto von ${name} verwalten`,
   newLink: 'Neuen Link erstellen',
   resetPassword: 'Passwort zurücksetzen',
-  confirmReset: name =>
-    `${name} wird abgemeldet und kann sich erst mit dem neuen Link wieder anmelden. Fortfahren?`,
+  confirmReset: name => `${name} wird abgemeldet und kann sich erst mit dem neuen Link wieder anmelden. Fortfahren?`,
   handOver: 'Übergeben',
-  handOverHelp: name =>
-    `${name} verliert den Zugriff. Der Nachfolger erhält einen Link und wählt ein neues Passwort.`,
+  handOverHelp: name => `${name} verliert den Zugriff. Der Nachfolger erhält einen Link und wählt ein neues Passwort.`,
   successor: 'Name des Nachfolgers',
   coverClub: 'Zugriff auf alle Mannschaften des Vereins geben',
   leaveClub: 'Auf die aktuellen Mannschaften beschränken',

@@ -96,7 +96,8 @@ export const persons = {
   merge: 'Zusammenführen',
   different: 'Als verschieden markieren',
   mergeTitle: 'Weitere Einträge',
-  mergeHelp: 'Falls diese Person einen zweiten Eintrag hat, führen Sie beide zusammen. Sperren und Datenschutzeinstellungen gelten dann für beide.',
+  mergeHelp:
+    'Falls diese Person einen zweiten Eintrag hat, führen Sie beide zusammen. Sperren und Datenschutzeinstellungen gelten dann für beide.',
   findOther: 'Weiteren Eintrag suchen',
   confirmMerge: (name, other) => `${other} mit ${name} zusammenführen? Sie können das im Verlauf rückgängig machen.`,
   decided: {
@@ -104,7 +105,8 @@ export const persons = {
     distinctions: name => `Die beiden Personen namens ${name} wurden als verschieden markiert.`
   },
   downloadTitle: 'Kopie der Daten',
-  downloadHelp: 'Alles, was über diese Person gespeichert ist, ohne Angaben anderer Personen. Geben Sie es nur ihr selbst oder ihren Eltern.',
+  downloadHelp:
+    'Alles, was über diese Person gespeichert ist, ohne Angaben anderer Personen. Geben Sie es nur ihr selbst oder ihren Eltern.',
   downloadPage: 'Als Seite herunterladen',
   downloadJson: 'Als JSON herunterladen',
   downloaded: name => `${name} wurde heruntergeladen.`,
@@ -124,8 +126,10 @@ export const persons = {
       possible_texts: 'Texte mit nur einem Teil des Namens, die bestehen bleiben',
       kept: 'Benutzernamen und andere Namen, die bestehen bleiben'
     },
-    duplicates: 'Ein anderer Eintrag hat denselben Namen und dasselbe Geburtsdatum und bleibt bestehen. Um beide zu löschen, gehen Sie zurück und führen Sie sie zuerst zusammen.',
-    omitted: count => `Ebenfalls gelöscht, aber nicht aufgeführt: ${many(count, 'weitere Fundstelle', 'weitere Fundstellen')}.`,
+    duplicates:
+      'Ein anderer Eintrag hat denselben Namen und dasselbe Geburtsdatum und bleibt bestehen. Um beide zu löschen, gehen Sie zurück und führen Sie sie zuerst zusammen.',
+    omitted: count =>
+      `Ebenfalls gelöscht, aber nicht aufgeführt: ${many(count, 'weitere Fundstelle', 'weitere Fundstellen')}.`,
     resultsKept: 'Ergebnisse, Tabellen und Finanzen ändern sich nicht.',
     also: 'Auch Texte mit diesen Wörtern entfernen',
     alsoHelp: 'Zum Beispiel ein Vorname oder Spitzname. Trennen Sie mehrere durch Kommas.',

@@ -37,8 +37,7 @@ export const registrations = {
     none: 'Keine Altersgrenzen',
     under: (under, date) => `Spieler müssen am ${date} unter ${under} Jahre alt sein.`,
     over: (over, date) => `Spieler müssen am ${date} mindestens ${over} Jahre alt sein.`,
-    between: (over, under, date) =>
-      `Spieler müssen am ${date} mindestens ${over} und unter ${under} Jahre alt sein.`,
+    between: (over, under, date) => `Spieler müssen am ${date} mindestens ${over} und unter ${under} Jahre alt sein.`,
     help: 'Spieler außerhalb der Grenzen oder ohne Geburtsdatum brauchen Ihre Ausnahmegenehmigung. Die Grenzen gelten auch in der nächsten Saison, und der Stichtag rückt um ein Jahr vor.',
     noCompetitions: 'Noch keine Wettbewerbe',
     noCompetitionsHelp: 'Erstellen Sie zuerst den Spielplan einer Staffel und legen Sie dann die Altersgrenzen fest.',

@@ -18,7 +18,8 @@ export const retention = {
   dueHelp: 'Wer vor dem Termin in die Liga zurückkehrt, wird nicht gelöscht.',
   checking: 'Austritte werden geprüft …',
   nobodyDue: 'In den nächsten 30 Tagen steht keine Löschung an.',
-  waiting: count => `${many(count, 'weitere Person wird', 'weitere Personen werden')} aufgeführt, sobald diese gelöscht sind.`,
+  waiting: count =>
+    `${many(count, 'weitere Person wird', 'weitere Personen werden')} aufgeführt, sobald diese gelöscht sind.`,
   dates: (left, erased) => `Ausgetreten am ${left}. Wird nach dem ${erased} gelöscht.`,
   erasing: 'Wird gerade gelöscht.',
   keep: 'Ein Jahr behalten',

@@ -15,8 +15,7 @@ export const rollover = {
     `Noch nicht beendet: ${listed(names)}. Pokalergebnisse können Sie auch nach dem Start der nächsten Saison eintragen.`,
   unfinished: 'Die Saison ist noch nicht beendet',
   orEndNow: ' oder beenden Sie diese Staffeln jetzt.',
-  openMatches: (division, count) =>
-    `${division}: ${many(count, 'ausstehendes Spiel', 'ausstehende Spiele')}`,
+  openMatches: (division, count) => `${division}: ${many(count, 'ausstehendes Spiel', 'ausstehende Spiele')}`,
   enterResults: 'Tragen Sie die fehlenden Ergebnisse ein',
   how: 'Abschlusstabellen ermitteln',
   endings: {
@@ -33,16 +32,14 @@ export const rollover = {
 
   step: (number, name) => `Schritt ${number} von 3: ${name}`,
   steps: ['Mannschaften', 'Termine', 'Spielplan'],
-  teamsHelp:
-    'Das sind die Staffeln der nächsten Saison. Jede Mannschaft behält Kader, Sportplatz und Konten.',
+  teamsHelp: 'Das sind die Staffeln der nächsten Saison. Jede Mannschaft behält Kader, Sportplatz und Konten.',
   seasonName: 'Name der nächsten Saison',
   seasonNameHelp: 'Er erscheint in den Webadressen der Liga, zum Beispiel 2027-28.',
   useName: 'Diesen Namen verwenden',
   seasonIs: season => `Die nächste Saison heißt ${season}`,
   noPreview: 'Für die nächste Saison ist keine Vorschau möglich',
   planChanged: 'Die Liga hat sich seit der Vorschau geändert. Prüfen Sie die Mannschaften erneut.',
-  cannotBeUndone:
-    'Gespeichert wird erst, wenn Sie bestätigen. Danach sind die Tabellen der alten Saison endgültig.',
+  cannotBeUndone: 'Gespeichert wird erst, wenn Sie bestätigen. Danach sind die Tabellen der alten Saison endgültig.',
   division: (name, count) => `${name}: ${teams(count)}`,
   moves: {
     PROMOTED: 'Aufsteiger',
@@ -72,8 +69,7 @@ export const rollover = {
   basicFixtures:
     'Diese Liga ist zu groß, um sie auf einmal zu planen. Jede Staffel erhält einen einfachen Spielplan an denselben Wochentagen ein Jahr später, den Sie danach ändern können.',
   toDates: 'Weiter zu den Terminen',
-  datesHelp:
-    'Diese Termine beruhen auf der letzten Saison. Prüfen Sie die Spielpausen und die Spielplanregeln.',
+  datesHelp: 'Diese Termine beruhen auf der letzten Saison. Prüfen Sie die Spielpausen und die Spielplanregeln.',
   meetingsIn: division => `${division}: Jeder spielt gegen jeden`,
   confirm: season => `Saison ${season} starten`,
   confirming: 'Wird gestartet …'

@@ -118,11 +118,8 @@ export const rules = {
       (x.shootout_win
         ? ` Im Elfmeterschießen bringt ein Sieg ${points(x.shootout_win)} und eine Niederlage ${x.shootout_loss}.`
         : '') +
-      (x.bonuses.length
-        ? ` Die Tabelle berücksichtigt ${many(x.bonuses.length, 'Bonusregel', 'Bonusregeln')}.`
-        : ''),
-    tie_breaks: all =>
-      `Bei Punktgleichheit gilt der Reihe nach: ${all.map(x => tieBreaks[x]).join(', ')}.`,
+      (x.bonuses.length ? ` Die Tabelle berücksichtigt ${many(x.bonuses.length, 'Bonusregel', 'Bonusregeln')}.` : ''),
+    tie_breaks: all => `Bei Punktgleichheit gilt der Reihe nach: ${all.map(x => tieBreaks[x]).join(', ')}.`,
     meetings: count => `Jeder spielt ${times(count)} gegen jeden.`,
     results_stand_from: share =>
       share
@@ -131,9 +128,7 @@ export const rules = {
     split: x =>
       x
         ? `Die Staffel wird in Gruppen mit ${listed(x.sizes)} Mannschaften geteilt.` +
-          (x.points_halved
-            ? ` Die Punkte werden halbiert und ${x.rounded_up ? 'aufgerundet' : 'abgerundet'}.`
-            : '')
+          (x.points_halved ? ` Die Punkte werden halbiert und ${x.rounded_up ? 'aufgerundet' : 'abgerundet'}.` : '')
         : 'Die Staffel wird nicht geteilt.',
     voided: count => `${matchesWere(count)} annulliert.`,
     restored: count => `${matchesWere(count)} wiederhergestellt.`,
@@ -153,8 +148,7 @@ export const rules = {
     },
     sentence: (names, prizes) =>
       `${listed(names)} liegen nach Punkten und allen weiteren Kriterien gleichauf. Die Entscheidung über ${listed(prizes)} ist damit offen.`,
-    several:
-      'Der Gleichstand bleibt, bis jede dieser Mannschaften ein Entscheidungsspiel bestritten hat.',
+    several: 'Der Gleichstand bleibt, bis jede dieser Mannschaften ein Entscheidungsspiel bestritten hat.',
     add: 'Entscheidungsspiel ansetzen',
     changeRules: 'Kriterien ändern',
     home: 'Heimmannschaft',

@@ -39,8 +39,7 @@ export const settings = {
     wrongName: name => `Der Name stimmt nicht. Geben Sie „${name}“ ein, um diese Liga zu löschen.`,
     submit: 'Liga in 30 Tagen löschen',
     due: date => `Diese Liga wird am ${date} gelöscht`,
-    untilThen: account =>
-      `${account ? `Beantragt von ${account}. ` : ''}Bis dahin läuft die Liga wie gewohnt weiter.`,
+    untilThen: account => `${account ? `Beantragt von ${account}. ` : ''}Bis dahin läuft die Liga wie gewohnt weiter.`,
     cancel: 'Löschung abbrechen'
   },
 
@@ -49,11 +48,9 @@ export const settings = {
   noTimeZone: 'Nicht festgelegt',
   timeZoneHelp: 'Die Anstoßzeiten gelten in dieser Zeitzone.',
   senderName: 'Absendername in E-Mails (optional)',
-  senderNameHelp:
-    'Für alle sichtbar, die E-Mails der Liga erhalten. Ohne Angabe gilt der Name der Liga.',
+  senderNameHelp: 'Für alle sichtbar, die E-Mails der Liga erhalten. Ohne Angabe gilt der Name der Liga.',
   senderAddress: 'Absenderadresse (optional)',
-  senderAddressHelp:
-    'Für alle sichtbar, die E-Mails der Liga erhalten. Ohne Angabe gilt die Adresse des Servers.',
+  senderAddressHelp: 'Für alle sichtbar, die E-Mails der Liga erhalten. Ohne Angabe gilt die Adresse des Servers.',
   usesWages: 'Spieler erhalten Gehälter',
   usesTransfers: 'Vereine transferieren Spieler',
   saved: 'Einstellungen gespeichert.',
@@ -64,7 +61,6 @@ export const settings = {
   divisionsSaved: 'Staffeln gespeichert.',
   addDivision: 'Staffel hinzufügen',
   add: 'Staffel hinzufügen',
-  added: name =>
-    `${name} hinzugefügt. Tragen Sie die Mannschaften jetzt ein oder erst beim Saisonwechsel.`,
+  added: name => `${name} hinzugefügt. Tragen Sie die Mannschaften jetzt ein oder erst beim Saisonwechsel.`,
   addTeams: 'Mannschaften hinzufügen'
 };

@@ -29,8 +29,7 @@ export const setup = {
   startAgain: 'Andere Liga anlegen',
   abandon: 'Die bereits angelegten Staffeln bleiben bestehen. Eine andere Liga anlegen?',
   nameTaken: 'Zu viele Ligen tragen diesen Namen. Wählen Sie einen anderen.',
-  upgrading:
-    'Der Server wird gerade aktualisiert. Solange kann eine neue Liga nur eine Staffel haben.',
+  upgrading: 'Der Server wird gerade aktualisiert. Solange kann eine neue Liga nur eine Staffel haben.',
   created: 'Liga angelegt',
   partlySaved:
     'Der Server wird gerade aktualisiert, deshalb wurden nur die Mannschaften und der Spielplan gespeichert. Ergänzen Sie nach der Aktualisierung Vereine, Sportplätze und den Rahmenterminplan und machen Sie die Liga in den Einstellungen öffentlich.',
@@ -42,8 +41,7 @@ export const setup = {
 
   paste: {
     label: 'Staffeln und Mannschaften',
-    example:
-      'Staffel 1\nSV Eschbach\nFC Löwen - Waldstadion\n\nStaffel 2\nTSV Ulmenau\nFC Löwen II',
+    example: 'Staffel 1\nSV Eschbach\nFC Löwen - Waldstadion\n\nStaffel 2\nTSV Ulmenau\nFC Löwen II',
     help: 'Schreiben oder kopieren Sie je eine Mannschaft in eine Zeile, mit einer Überschrift für jede Staffel. Hinter einer Mannschaft kann ihr Sportplatz stehen.',
     readAs: 'So wurde Ihre Liste gelesen',
     division: (name, count) => (name ? `${name}: ` : '') + teams(count),
@@ -59,10 +57,8 @@ export const setup = {
       skip: 'Auslassen'
     },
     doubts: {
-      heading: (text, kind) =>
-        `„${text}“ wurde als ${kind === 'heading' ? 'Überschrift' : 'Mannschaft'} gelesen.`,
-      gap: text =>
-        `„${text}“ folgt auf eine Leerzeile und wurde als Mannschaft derselben Staffel gelesen.`,
+      heading: (text, kind) => `„${text}“ wurde als ${kind === 'heading' ? 'Überschrift' : 'Mannschaft'} gelesen.`,
+      gap: text => `„${text}“ folgt auf eine Leerzeile und wurde als Mannschaft derselben Staffel gelesen.`,
       list: text => `„${text}“ wurde als mehrere Mannschaften gelesen.`,
       columns: text => `Aus der Zeile für „${text}“ wurden nur Mannschaft und Sportplatz gelesen.`
     },
@@ -73,15 +69,12 @@ export const setup = {
       `Mannschaftsnamen müssen sich unterscheiden, deshalb wurde die Altersklasse ergänzt: ${listed(names)}.`,
     twice: name =>
       `${name} steht zweimal in der Liste. Entfernen Sie einen Eintrag oder ergänzen Sie den Namen um „II“ oder „B“.`,
-    tooLong: (name, most) =>
-      `„${name.slice(0, 30)}…“ ist zu lang. Verwenden Sie höchstens ${most} Zeichen.`,
+    tooLong: (name, most) => `„${name.slice(0, 30)}…“ ist zu lang. Verwenden Sie höchstens ${most} Zeichen.`,
     wrongSize: (name, count, fewest, most) =>
       `${name || 'Die Liste'} hat ${teams(count)}. Eine Staffel braucht ${fewest} bis ${most}.`,
-    oneDivision:
-      'Diese Liste enthält mehrere Staffeln. Fügen Sie die Mannschaften für jede Staffel einzeln hinzu.',
+    oneDivision: 'Diese Liste enthält mehrere Staffeln. Fügen Sie die Mannschaften für jede Staffel einzeln hinzu.',
     noTeams: 'Es wurden keine Mannschaften gefunden. Schreiben Sie je eine Mannschaft in eine Zeile.',
-    tooManyLines: most =>
-      `Dieser Text hat mehr als ${most} Zeilen. Fügen Sie nur die Mannschaften ein.`
+    tooManyLines: most => `Dieser Text hat mehr als ${most} Zeilen. Fügen Sie nur die Mannschaften ein.`
   },
 
   promotion: {
@@ -143,8 +136,7 @@ export const setup = {
       'Gehen Sie zurück und ergänzen Sie Termine, Spielfelder oder Anstoßzeiten. Oder übernehmen Sie diesen Entwurf und verlegen Sie diese Spiele später.',
     allProblems: 'Weitere Probleme anzeigen',
     spare: count => many(count, 'Ausweichtermin', 'Ausweichtermine'),
-    division: (size, rounds, count) =>
-      `${teams(size)}, ${many(rounds, 'Spieltag', 'Spieltage')}, ${matches(count)}`,
+    division: (size, rounds, count) => `${teams(size)}, ${many(rounds, 'Spieltag', 'Spieltage')}, ${matches(count)}`,
     showRounds: 'Spiele anzeigen',
     noDate: 'Ohne Termin'
   }

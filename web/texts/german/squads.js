@@ -13,7 +13,8 @@ export const squads = {
   paste: 'Kader einfügen',
   edit: 'Bearbeiten',
   editPlayer: name => `${name} bearbeiten`,
-  duplicate: 'Dieser Spieler ist in der Liga möglicherweise schon erfasst. Ein Administrator kann die Einträge zusammenführen.',
+  duplicate:
+    'Dieser Spieler ist in der Liga möglicherweise schon erfasst. Ein Administrator kann die Einträge zusammenführen.',
   release: 'Spieler abmelden',
   confirmRelease: (name, team) => `${name} bei ${team} abmelden?`,
   registered: name => `${name} ist angemeldet.`,

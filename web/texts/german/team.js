@@ -30,8 +30,7 @@ export const team = {
   toCome: 'steht aus',
   lines: { GK: 'Tor', DF: 'Abwehr', MF: 'Mittelfeld', FW: 'Angriff', '': 'Weitere' },
   noPlayers: 'Keine Spieler zu sehen',
-  noPlayersHelp:
-    'Spieler erscheinen hier, sobald sie angemeldet sind, sofern die Liga Namen veröffentlicht.',
+  noPlayersHelp: 'Spieler erscheinen hier, sobald sie angemeldet sind, sofern die Liga Namen veröffentlicht.',
   squadOf: (name, season) => `Kader von ${name}, ${season}`,
   number: 'Nr.',
   player: 'Spieler',
@@ -78,8 +77,7 @@ export const team = {
   amount: 'Betrag',
   newest: 'Aufgeführt sind nur die letzten 64 Zahlungen. Die Summen enthalten alle Zahlungen.',
   notFound: 'Mannschaft nicht gefunden',
-  notFoundHelp:
-    'Diese Mannschaft spielt in keinem Wettbewerb der Liga. Vielleicht wurde sie entfernt.',
+  notFoundHelp: 'Diese Mannschaft spielt in keinem Wettbewerb der Liga. Vielleicht wurde sie entfernt.',
   toLeague: 'Zur Liga',
   seeFixtures: 'Alle Spiele ansehen',
   addPlayers: 'Melden Sie Spieler mit den Schaltflächen oben an.',

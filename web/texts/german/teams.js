@@ -16,8 +16,7 @@ export const teams = {
   removed: name => `${name} entfernt.`,
 
   teamName: 'Name der Mannschaft',
-  renamed: (before, after) =>
-    `${before} heißt jetzt ${after}. In früheren Saisons bleibt der alte Name erhalten.`,
+  renamed: (before, after) => `${before} heißt jetzt ${after}. In früheren Saisons bleibt der alte Name erhalten.`,
   homeGround: 'Heimplatz',
   noGround: 'Kein Sportplatz',
   newGround: 'Neuer Sportplatz …',
@@ -30,8 +29,7 @@ export const teams = {
   addTeamsTo: division => `Mannschaften zu ${division} hinzufügen`,
   newTeams: 'Neue Mannschaften',
   newTeamsHelp: 'Eine Mannschaft pro Zeile. Hinter einer Mannschaft kann ihr Sportplatz stehen.',
-  exists: name =>
-    `In der Liga gibt es bereits eine Mannschaft namens ${name}. Wählen Sie einen anderen Namen.`,
+  exists: name => `In der Liga gibt es bereits eine Mannschaft namens ${name}. Wählen Sie einen anderen Namen.`,
   added: names => `${listed(names)} hinzugefügt.`,
   sharesGround: (team, ground) => `${team} erhält den Heimplatz ${ground}.`,
   addMatches: 'Spiele hinzufügen',
@@ -49,8 +47,7 @@ export const teams = {
   teams: 'Mannschaften',
   noTeamsInGroup: 'Keine Mannschaften',
   addClub: 'Verein hinzufügen',
-  clubsHelp:
-    'Ein Verein fasst seine Mannschaften zusammen, sodass ein Vereinsvertreter alle verwalten kann.',
+  clubsHelp: 'Ein Verein fasst seine Mannschaften zusammen, sodass ein Vereinsvertreter alle verwalten kann.',
   withoutClub: names => `Ohne Verein: ${listed(names)}.`,
   removeClub: 'Verein entfernen',
   askRemoveClub: name => `${name} entfernen? Die Mannschaften des Vereins bleiben in der Liga.`,
@@ -64,6 +61,5 @@ export const teams = {
   pitches: count => many(count, 'Spielfeld', 'Spielfelder'),
   closures: count => many(count, 'Platzsperre', 'Platzsperren'),
   removeGround: 'Sportplatz entfernen',
-  askRemoveGround: name =>
-    `${name} entfernen? Die Mannschaften, die dort spielen, haben dann keinen Heimplatz mehr.`
+  askRemoveGround: name => `${name} entfernen? Die Mannschaften, die dort spielen, haben dann keinen Heimplatz mehr.`
 };

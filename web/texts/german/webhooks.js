@@ -98,7 +98,8 @@ export const webhooks = {
     connection: 'Die Website war nicht erreichbar.',
     tls: 'Es kam keine sichere Verbindung zustande. Möglicherweise ist das Zertifikat der Website abgelaufen.',
     redirect: 'Die Website leitet auf eine andere Adresse um. Tragen Sie stattdessen diese Adresse ein.',
-    'host-not-allowed': 'Dieser Server darf nicht an die Website senden. Fragen Sie die Person, die diesen Server betreibt.'
+    'host-not-allowed':
+      'Dieser Server darf nicht an die Website senden. Fragen Sie die Person, die diesen Server betreibt.'
   },
   sendAgain: 'Erneut senden',
   sendAgainHelp: 'Diese und alle späteren Änderungen werden der Reihe nach erneut gesendet.',

@@ -52,8 +52,7 @@ export const texts = translated('cups', {
       best_placed: 'Best-placed qualifiers',
       meetings: 'Times teams meet'
     },
-    groupsHelp:
-      'Best-placed qualifiers come from the next position, such as the two best third-placed teams.',
+    groupsHelp: 'Best-placed qualifiers come from the next position, such as the two best third-placed teams.',
     third_place: 'Third-place match',
     plate: 'Plate for teams that go out first',
     isTournament: 'One-day tournament',
@@ -65,8 +64,7 @@ export const texts = translated('cups', {
       SEEDED_BRACKET: 'Seeded bracket',
       RESEEDED: 'Best seed plays worst seed'
     },
-    seedingHelp:
-      'Seeds, best first. They follow the divisions and their tables until you move a team.',
+    seedingHelp: 'Seeds, best first. They follow the divisions and their tables until you move a team.',
     firstRound: 'If not all teams can play in the first round',
     firstRounds: { preliminary: 'Play a preliminary round', byes: 'Give byes in round 1' },
     keepsClubsApart: 'Keep a club’s teams apart',
@@ -103,8 +101,7 @@ export const texts = translated('cups', {
 
   round: {
     open: 'Change round',
-    ties: (ties, byes) =>
-      byes > 0 ? `${many(ties, 'tie')}, ${many(byes, 'bye')}` : many(ties, 'tie'),
+    ties: (ties, byes) => (byes > 0 ? `${many(ties, 'tie')}, ${many(byes, 'bye')}` : many(ties, 'tie')),
     groups: count => many(count, 'group'),
     undated: 'Date to be arranged',
     complete: 'Complete',
@@ -150,8 +147,7 @@ export const texts = translated('cups', {
   order: {
     open: 'Set order',
     bestPlaced: 'Best-placed teams',
-    level: (place, teams, points) =>
-      `${place}: ${listed(teams)} are level on ${many(points, 'point')}`,
+    level: (place, teams, points) => `${place}: ${listed(teams)} are level on ${many(points, 'point')}`,
     help: 'Put the teams in order, highest first. Your order replaces the tie-breaks.',
     save: 'Save order',
     saved: 'Order saved.'
