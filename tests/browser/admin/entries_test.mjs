@@ -401,10 +401,10 @@ test('every field and choice of the generated forms has a text', async () => {
   await page.waitForSelector('.actions a');
   const listed = await page.$$eval('.actions a', all => all.map(x => x.href.split('/do/')[1]));
   const missing = await page.evaluate(async offered => {
-    const { catalogue, me } = await import('/page/office/catalogue.js');
+    const { catalogue, me } = await import('/page/signed_in/catalogue.js');
     const { isGiven, nameOfChoice, nameOfField } = await import('/page/forms/names.js');
-    const { isAsked } = await import('/page/office/form_hints.js');
-    const { texts } = await import('/page/office/texts.js');
+    const { isAsked } = await import('/page/forms/form_hints.js');
+    const { texts } = await import('/page/signed_in/texts/office.js');
     while (!catalogue().size || !me()) await new Promise(done => setTimeout(done, 50));
     const lacks = (operation, field, path) => {
       if (!isAsked(operation, path)) return [];

@@ -84,7 +84,7 @@ test('a visitor opens the table without a signal, and is told how old it is', as
   const league = await makeLeague();
   const phone = await visitor(league);
   const signedInFiles = (await listedFiles()).filter(x => !x[2]).map(x => x[0]);
-  assert.ok(signedInFiles.includes('/page/admin/matches.css'));
+  assert.ok(signedInFiles.includes('/page/signed_in/matches.css'));
   assert.deepEqual(signal.log.filter(x => signedInFiles.includes(x.url)), []);
 
   await ask('POST', league.season + 'results', { number: 1, score: { home: 7, away: 0 } });

@@ -12,12 +12,12 @@ async function pageLists(browser, base) {
   page.expectsRefusals = true;
   await page.goto(base + '/#/account');
   const lists = await page.evaluate(async () => {
-    const app = await import('/page/pages.js');
+    const app = await import('/page/app/pages.js');
     return {
       areas: Object.keys(app.areaPages),
-      leagueAreas: (await import('/page/route.js')).leagueAreas,
+      leagueAreas: (await import('/page/shared/route.js')).leagueAreas,
       competition: Object.keys(app.competitionPages),
-      cup: [...app.sharedPages, ...Object.keys((await import('/page/cup/pages.js')).cupPages)],
+      cup: [...app.sharedPages, ...Object.keys((await import('/page/cups/pages.js')).cupPages)],
       admin: app.adminPages,
       officials: app.officialsPages
     };

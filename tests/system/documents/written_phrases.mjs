@@ -50,7 +50,7 @@ export const phrases = [
     .flatMap(filesBelow)
     .filter(x => /\.[ch]pp$/.test(x))
     .flatMap(inSource),
-  ...inPage('web/phrase_rules.js')
+  ...inPage('web/shared/phrase_rules.js')
 ];
 
 /** The placeholders of a pattern as [name, kind], those within branches too. */
