@@ -1,4 +1,5 @@
 // Elements as functions: div({class: 'card'}, 'text'). Text is always text, never markup.
+// @ts-nocheck
 import { Component, createElement, Fragment, render } from '../vendor/preact-11.2.0/preact.mjs';
 
 export { Component, createElement as el, Fragment, render };

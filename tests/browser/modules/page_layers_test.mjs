@@ -1,4 +1,4 @@
-// The runtime's part of web/ is complete in itself, and says nothing about football.
+// The imports of web/ form no circle. The runtime's part is complete in itself, and says nothing about football.
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -68,4 +68,44 @@ test("the runtime's files have no football words", () => {
   const football = /football|league|pyramid|season|\bteams?\b|\bclubs?\b|fixture|referee|scorer/iu;
   for (const file of Object.keys(allowed).flatMap(filesIn))
     assert.equal(football.exec(textOf(file))?.[0], undefined, file);
+});
+
+/** A path from a node back to itself, if the edges `[from, to]` have one. */
+function circleIn(edges) {
+  const cleared = new Set();
+  const follow = (node, trail) => {
+    if (trail.includes(node)) return [...trail.slice(trail.indexOf(node)), node];
+    if (cleared.has(node)) return undefined;
+    for (const [from, to] of edges) {
+      const circle = from === node && follow(to, [...trail, node]);
+      if (circle) return circle;
+    }
+    cleared.add(node);
+    return undefined;
+  };
+  return edges.map(([from]) => follow(from, [])).find(Boolean);
+}
+
+/** Every import, static or on demand. Type annotations load nothing, so they do not count. */
+const imports = filesIn('.')
+  .filter(x => x.endsWith('.js') && !x.startsWith('vendor/'))
+  .flatMap(file =>
+    referencesOf(file, textOf(file).replaceAll(/\/\*\*.*?\*\//gsu, ''))
+      .filter(x => x.endsWith('.js'))
+      .map(x => [file, x])
+  );
+
+test('a circle is recognised', () => {
+  assert.deepEqual(circleIn(['ab', 'bc', 'cd', 'db']), [...'bcdb']);
+  assert.equal(circleIn(['ab', 'ac', 'bd', 'cd']), undefined);
+});
+
+test('no file imports itself, directly or through others', () => {
+  assert.equal(circleIn(imports)?.join(' > '), undefined);
+});
+
+test('no folder imports itself through others', () => {
+  const folderOf = file => (file.includes('/') ? file.split('/')[0] : '.');
+  const edges = imports.map(x => x.map(folderOf)).filter(([from, to]) => from !== to);
+  assert.equal(circleIn(edges)?.join(' > '), undefined);
 });

@@ -10,7 +10,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-squad-'));
 cpSync(fileURLToPath(new URL('../../../web', import.meta.url)), folder, { recursive: true });
 writeFileSync(path.join(folder, 'package.json'), '{"type": "module"}');
-const { readSquad } = await import(pathToFileURL(path.join(folder, 'admin', 'pasted_squad.js')));
+const { readSquad } = await import(pathToFileURL(path.join(folder, 'squads', 'pasted_squad.js')));
 rmSync(folder, { recursive: true });
 
 const read = (text, more = {}) =>

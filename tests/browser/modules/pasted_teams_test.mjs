@@ -10,11 +10,11 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-pasted-'));
 cpSync(fileURLToPath(new URL('../../../web', import.meta.url)), folder, { recursive: true });
 writeFileSync(path.join(folder, 'package.json'), '{"type": "module"}');
-const load = name => import(pathToFileURL(path.join(folder, 'admin', name)));
-const { readTeams } = await load('pasted_teams.js');
-const { consistent, movesOf, pathProblems, usualPaths } = await load('promotion.js');
-const { clubsOf, groundsOf, noEdits, withGroup, withMembers } = await load('team_groups.js');
-const { uniqueKey } = await load('team_names.js');
+const load = name => import(pathToFileURL(path.join(folder, name)));
+const { readTeams } = await load('setup/pasted_teams.js');
+const { consistent, movesOf, pathProblems, usualPaths } = await load('setup/promotion.js');
+const { clubsOf, groundsOf, noEdits, withGroup, withMembers } = await load('setup/team_groups.js');
+const { uniqueKey } = await load('signed_in/team_names.js');
 rmSync(folder, { recursive: true });
 
 /** "Division One: Ash, Bay@The Rec | Division Two: ...". */

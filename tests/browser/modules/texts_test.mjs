@@ -1,6 +1,6 @@
 // The page's words come from its text modules, so that all of them can be translated.
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
@@ -24,8 +24,8 @@ Object.defineProperty(globalThis, 'navigator', { value: { languages: [] } });
 const { loadParts, offerLanguages } = await load('components/language.js');
 await load('texts/english_pages.js');
 const { translations } = await load('texts/translations.js');
-const { scoreText, versus } = await load('words.js');
-const { weekdayNames } = await load('admin/weekday_names.js');
+const { scoreText, versus } = await load('shared/words.js');
+const { weekdayNames } = await load('signed_in/weekday_names.js');
 
 function useLanguage(tag) {
   location.search = `?language=${tag}`;
@@ -49,11 +49,17 @@ test('scores, pairings and weekdays follow the language', async () => {
 });
 
 const filesIn = at =>
-  existsSync(path.join(folder, at)) ? readdirSync(path.join(folder, at)).map(x => path.join(at, x)) : [];
+  readdirSync(path.join(folder, at), { withFileTypes: true }).flatMap(x =>
+    x.isDirectory() ? filesIn(path.join(at, x.name)) : [path.join(at, x.name)]
+  );
 
-const modules = readdirSync(path.join(folder, 'admin/texts'))
-  .map(file => [path.basename(file, '.js'), `admin/texts/${file}`])
-  .concat(['office', 'club'].map(part => [part, `${part}/texts.js`]));
+const scripts = filesIn('.').filter(x => x.endsWith('.js'));
+const has = (file, text) => readFileSync(path.join(folder, file), 'utf8').includes(text);
+
+/** The features' text modules. Those of the public pages are sections. */
+const textFiles = scripts.filter(x => x.includes('/texts/'));
+const sectionFiles = textFiles.filter(x => has(x, 'texts/section.js'));
+const modules = textFiles.filter(x => !sectionFiles.includes(x)).map(file => [path.basename(file, '.js'), file]);
 
 /** The name and type of every text, such as "match.title string". */
 const outlineOf = (texts, prefix = '') =>
@@ -69,7 +75,7 @@ test('German has every text that English has, and no other', async () => {
   assert.deepEqual(outlineOf(german), outlineOf(translations.en));
   await useLanguage('en');
   const onDemand = {};
-  for (const file of filesIn('site/texts'))
+  for (const file of sectionFiles)
     onDemand[path.basename(file, '.js')] = (await load(file)).texts;
   assert.deepEqual(outlineOf(sections), outlineOf(onDemand));
   const english = {};
@@ -87,9 +93,6 @@ test('each text module of the signed-in pages exports only the part named after 
 });
 
 test('only text modules use English plurals and lists', () => {
-  const users = ['.', 'admin', 'office']
-    .flatMap(at => readdirSync(path.join(folder, at)).map(file => path.join(at, file)))
-    .filter(file => file.endsWith('.js'))
-    .filter(file => readFileSync(path.join(folder, file), 'utf8').includes('english_grammar.js'));
-  assert.deepEqual(users, ['office/texts.js']);
+  const users = scripts.filter(x => !/(^|\/)texts\//u.test(x) && has(x, 'english_grammar.js'));
+  assert.deepEqual(users, []);
 });
