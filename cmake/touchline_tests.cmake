@@ -56,6 +56,7 @@ function(touchline_test name)
   touchline_boost_test(${name} ${name} "${test_TIMEOUT}" "${test_LABELS}" ${others})
 endfunction()
 
+# touchline_test_properties(NAME TIMEOUT LABELS): a test's time limit and labels, when it starts, and where its temporary files go.
 function(touchline_test_properties name timeout labels)
   if(NOT timeout)
     set(timeout 300)
@@ -64,18 +65,26 @@ function(touchline_test_properties name timeout labels)
   if(labels)
     set_tests_properties(${name} PROPERTIES LABELS "${labels}")
   endif()
-  # The long ones begin first, so that none of them runs alone at the end.
-  if(cluster IN_LIST labels)
-    set_tests_properties(${name} PROPERTIES COST 60)
-  endif()
-  if(page IN_LIST labels)
-    touchline_busy_tests(${name})
+  touchline_schedule_test(${name} "${labels}")
+  # The others may have their files in memory (tests/memory_folder.cmake).
+  if(disk IN_LIST labels OR packaging IN_LIST labels)
+    set_tests_properties(${name} PROPERTIES ENVIRONMENT_MODIFICATION TMPDIR=set:/var/tmp)
   endif()
 endfunction()
 
-# touchline_busy_tests(NAME...): tests that want more than one processor. They take turns, each beside one of those that mostly wait.
-function(touchline_busy_tests)
-  set_tests_properties(${ARGN} PROPERTIES RESOURCE_LOCK processors COST 90)
+# touchline_schedule_test(NAME LABELS): long tests start first, and CTest runs as many at once as the processors can serve. One of
+# CTest's slots is a quarter of a processor. A test that tests/costs.txt does not list is estimated from its labels.
+function(touchline_schedule_test name labels)
+  file(STRINGS ${PROJECT_SOURCE_DIR}/tests/costs.txt measured REGEX "^${name} ")
+  if(measured MATCHES " ([0-9]+) +([0-9]+)$")
+    set_tests_properties(${name} PROPERTIES COST ${CMAKE_MATCH_1} PROCESSORS ${CMAKE_MATCH_2})
+  elseif(page IN_LIST labels)
+    set_tests_properties(${name} PROPERTIES COST 15 PROCESSORS 4)
+  elseif(cluster IN_LIST labels)
+    set_tests_properties(${name} PROPERTIES COST 10 PROCESSORS 2)
+  else()
+    set_tests_properties(${name} PROPERTIES PROCESSORS 3)
+  endif()
 endfunction()
 
 # touchline_tests(PROGRAM TESTS ... [SOURCES ...] LINKS ... [PREFIX text] [BATCH N] [NEEDS target...] [APART NAME...] [LABELS ...] [TIMEOUT SECONDS]):

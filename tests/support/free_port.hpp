@@ -34,12 +34,12 @@ inline bool take_port(uint16_t port) {
 }
 
 /// Takes some port. Below those that the kernel gives to outgoing connections: a node that is
-/// started again must find its own free.
+/// started again must find its own free. Also below the fixed ports of the stored clusters.
 inline uint16_t free_port() {
   static std::mt19937 draws{static_cast<uint32_t>(::getpid()) * 2'654'435'761U};
   constexpr int attempts = 1'000;
   for (int i = 0; i < attempts; ++i) {
-    auto port = static_cast<uint16_t>(std::uniform_int_distribution<>{12'000, 31'000}(draws));
+    auto port = static_cast<uint16_t>(std::uniform_int_distribution<>{12'000, 22'999}(draws));
     if (take_port(port))
       return port;
   }

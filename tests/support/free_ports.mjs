@@ -21,9 +21,9 @@ const takePort = async port => (await mark(port)) && canListen(port);
 
 /**
  * Takes ports in a row that end with `last`, `last` + 1, …. They have five digits and lie below
- * those of outgoing connections, unless another range is named.
+ * those of outgoing connections and of the stored clusters, unless another range is named.
  */
-export async function freePorts(count, last, { from = 13000, to = 31000 } = {}) {
+export async function freePorts(count, last, { from = 13000, to = 23000 } = {}) {
   const decades = (to - from) / 10;
   for (let tried = 0; tried < decades; ++tried) {
     const at = from + ((process.pid + tried) % decades) * 10;

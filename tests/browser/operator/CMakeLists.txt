@@ -3,5 +3,5 @@ touchline_browser_test(operator_page_test operator_test.mjs NEEDS bank LABELS cl
 touchline_browser_test(page_test page_test.mjs LABELS cluster)
 touchline_browser_test(upgrade_page_test upgrade_test.mjs LABELS cluster)
 touchline_browser_test(zones_page_test zones_page_test.mjs LABELS cluster)
-# The stored cluster has fixed ports, which another test could take.
-set_tests_properties(upgrade_page_test PROPERTIES RUN_SERIAL TRUE)
+# The stored cluster has fixed ports, and other tests start it too.
+set_tests_properties(upgrade_page_test PROPERTIES RESOURCE_LOCK stored_cluster_ports)

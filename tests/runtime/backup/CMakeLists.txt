@@ -17,3 +17,5 @@ touchline_tests(backup_storage_tests
   TIMEOUT 600)
 
 touchline_node_test(backup_clock_test backup_clock_test.mjs LABELS cluster)
+# The stored cluster has fixed ports, and other tests start it too.
+set_tests_properties(stored_backups_test PROPERTIES RESOURCE_LOCK stored_cluster_ports)

@@ -5,7 +5,7 @@ touchline_test(cluster_simulation_test SOURCES cluster_simulation_test.cpp LINKS
 foreach(part three_nodes_1 three_nodes_2 three_nodes_3 five_nodes)
   add_test(NAME cluster_simulation_${part}
     COMMAND cluster_simulation_test --run_test=seeds/${part} --log_level=test_suite --color_output=no)
-  set_tests_properties(cluster_simulation_${part} PROPERTIES TIMEOUT 600)
+  touchline_test_properties(cluster_simulation_${part} 600 "")
 endforeach()
 
 touchline_test(catch_up_test SOURCES catch_up_test.cpp LINKS touchline_installed_league)

@@ -19,7 +19,8 @@ touchline_test(storage_test
     write_batch_test.cpp
     writer_test.cpp
   LINKS touchline_storage
-  APART storage_full_disk_test storage_btrfs_test storage_xfs_test)
+  APART storage_full_disk_test storage_btrfs_test storage_xfs_test
+  LABELS disk)
 touchline_joined(storage_test)
 
 touchline_tests(storage_file_tests
@@ -27,7 +28,8 @@ touchline_tests(storage_file_tests
   TESTS archive_test compaction_test crash_test damage_test delayed_reader_test
   APART compaction_full_disk_test
   LINKS touchline_storage
-  NEEDS storage_crash_writer)
+  NEEDS storage_crash_writer
+  LABELS disk)
 
 # Replaces pwrite(), so it needs a program of its own.
-touchline_test(storage_lost_meta_page_test SOURCES lost_meta_page_test.cpp LINKS touchline_storage)
+touchline_test(storage_lost_meta_page_test SOURCES lost_meta_page_test.cpp LINKS touchline_storage LABELS disk)

@@ -33,7 +33,7 @@ cluster_shape with_fronts(uint16_t prefix, const std::string& unready,
 
 uint16_t free_prefix() {
   constexpr int first = 1'100;
-  constexpr int range = 2'000;
+  constexpr int range = 1'200;
   constexpr int ports = 10;
   for (int i = 0; i < range; ++i) {
     auto prefix = first + (::getpid() + i) % range;

@@ -9,6 +9,7 @@ touchline_tests(cluster_tests
   NEEDS touchline touchline_next bank
   LABELS cluster
   TIMEOUT 600)
+set_tests_properties(cluster_replacement_test PROPERTIES TIMEOUT 1200)
 
 # The program of a version that is still to come, for upgrades.
 add_executable(touchline_next next_version.cpp)
@@ -16,7 +17,4 @@ target_link_libraries(touchline_next PRIVATE touchline_server touchline_allocato
 target_include_directories(touchline_next PRIVATE ${PROJECT_SOURCE_DIR})
 touchline_only_tests(touchline_next)
 
-touchline_busy_tests(cluster_replacement_test)
-
 touchline_node_test(ledger_test ledger_test.mjs LABELS cluster)
-touchline_busy_tests(ledger_test)

@@ -6,4 +6,3 @@ touchline_node_test(linearizability_test linearizability_test.mjs LABELS cluster
 touchline_node_test(log_export_test log_export_test.mjs LABELS cluster)
 touchline_node_test(register_check_test register_check_test.mjs)
 touchline_node_test(remote_replicas_test remote_replicas_test.mjs LABELS cluster)
-touchline_busy_tests(linearizability_test)
