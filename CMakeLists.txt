@@ -24,7 +24,7 @@ if(TOUCHLINE_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
-include(precompiled)          # touchline_precompiled(): headers of other libraries
+include(precompiled)          # touchline_precompiled(): headers that are compiled once
 include(touchline_catalogue)  # touchline_catalogue(): an application's messages
 include(touchline_library)    # touchline_library(): one library for each layer
 include(touchline_tests)      # touchline_test(), touchline_tests()
@@ -41,6 +41,10 @@ add_subdirectory(actors/runtime)
 add_subdirectory(nodes)
 
 get_property(touchline_runtime_libraries GLOBAL PROPERTY TOUCHLINE_LIBRARIES)
+set(touchline_program_libraries ${touchline_runtime_libraries})
+list(REMOVE_ITEM touchline_program_libraries touchline_testing)
+touchline_hot_archive(touchline_hot_runtime ${touchline_program_libraries})
+target_link_libraries(touchline_hot_runtime INTERFACE touchline_command_line)
 list(APPEND touchline_runtime_libraries touchline_formatting)
 include(runtime_boundary)
 
@@ -49,7 +53,7 @@ add_library(touchline_api INTERFACE)
 add_library(Touchline::touchline ALIAS touchline_api)
 target_compile_features(touchline_api INTERFACE cxx_std_20)
 target_link_libraries(touchline_api INTERFACE touchline_runtime_protos tl::expected
-  $<LINK_ONLY:touchline_command_line> $<LINK_ONLY:touchline_allocator>)
+  $<LINK_ONLY:$<LINK_LIBRARY:WHOLE_ARCHIVE,touchline_hot_runtime>> $<LINK_ONLY:touchline_allocator>)
 add_library(touchline_test_kit INTERFACE)
 add_library(Touchline::testing ALIAS touchline_test_kit)
 target_link_libraries(touchline_test_kit INTERFACE touchline_api $<LINK_ONLY:touchline_testing>)
@@ -60,8 +64,8 @@ endif()
 
 # The league, one application of it.
 add_subdirectory(league)
-add_subdirectory(messages)
-add_subdirectory(actors)
+add_subdirectory(messages/league)
+add_subdirectory(actors/league)
 add_subdirectory(server)
 
 add_subdirectory(packaging)
@@ -70,9 +74,17 @@ add_subdirectory(packaging)
 if(TOUCHLINE_BENCH OR TOUCHLINE_TESTS OR TOUCHLINE_FUZZ)
   add_library(touchline_install_league OBJECT tests/support/install_league.cpp)
   target_link_libraries(touchline_install_league PRIVATE touchline_server touchline_warnings)
-  touchline_precompiled(touchline_install_league actor)
+  touchline_precompiled(touchline_install_league league)
+  touchline_level(touchline_install_league cold)
   add_library(touchline_installed_league INTERFACE)
-  target_link_libraries(touchline_installed_league INTERFACE $<TARGET_OBJECTS:touchline_install_league> touchline_server)
+  target_link_libraries(touchline_installed_league INTERFACE $<TARGET_OBJECTS:touchline_install_league> touchline_whole_server)
+
+  # The only source that knows where this checkout is, so that the compiler cache serves the others to every checkout.
+  add_library(touchline_paths STATIC tests/support/paths.cpp)
+  target_include_directories(touchline_paths PUBLIC ${PROJECT_SOURCE_DIR})
+  target_compile_definitions(touchline_paths PRIVATE
+    TOUCHLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" TOUCHLINE_BINARY_DIR="${CMAKE_BINARY_DIR}")
+  target_link_libraries(touchline_installed_league INTERFACE touchline_paths)
 endif()
 
 # The tests start the benchmarks too, which shows that they run.

@@ -4,14 +4,13 @@
 # touchline_benchmark(NAME SOURCE LIBRARY...): a program, which tests/system/bench/benchmarks_test.cpp starts.
 function(touchline_benchmark name source)
   add_executable(${name} ${source})
-  target_compile_definitions(${name} PRIVATE TOUCHLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   target_link_libraries(${name} PRIVATE ${ARGN} touchline_warnings)
   # Those that run a node, or talk to one, include what the actors' rooms do.
   if(ARGN MATCHES "^touchline_(league|storage)$")
     touchline_precompiled(${name} standard)
   else()
-    touchline_precompiled(${name} actor)
-    touchline_quick_to_compile(${name})
+    touchline_precompiled(${name} league)
+    touchline_level(${name} warm)
   endif()
   set_property(GLOBAL APPEND PROPERTY TOUCHLINE_BENCHMARKS ${name})
 endfunction()

@@ -6,6 +6,7 @@
 #include "nodes/telemetry/resident_memory.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/simulation/pyramid_player.hpp"
+#include "tests/support/paths.hpp"
 
 #include <algorithm>
 #include <vector>
@@ -74,7 +75,7 @@ double mean_seconds(const std::vector<measured_season>& seasons, size_t from, si
 int main(int argc, char** argv) {
   auto count = std::max(1, argc > 1 ? std::atoi(argv[1]) : 25);
   auto seed = argc > 2 ? std::strtoull(argv[2], nullptr, 10) : 7;
-  auto config = nodes::read_pyramid(std::string{TOUCHLINE_SOURCE_DIR} + "/config/england.conf");
+  auto config = nodes::read_pyramid(std::string{touchline::paths::source} + "/config/england.conf");
   if (!config)
     stop(config.error());
   auto model = nodes::pyramid_model::make(*config, seed);

@@ -5,6 +5,7 @@
 #include "server/imports/season_files.hpp"
 #include "server/imports/season_importer.hpp"
 #include "server/seasons/season_messages.hpp"
+#include "tests/support/paths.hpp"
 
 #include <algorithm>
 #include <vector>
@@ -15,7 +16,7 @@ using namespace touchline::bench;
 int main(int argc, char** argv) {
   auto seasons = std::max(1, argc > 1 ? std::atoi(argv[1]) : 20);
   auto file
-    = nodes::read_season_file(std::string{TOUCHLINE_SOURCE_DIR} + "/data/2022-23/en.1.json", {});
+    = nodes::read_season_file(std::string{touchline::paths::source} + "/data/2022-23/en.1.json", {});
   nodes::configuration config;
   const nodes::league_settings settings;
   auto sponsors = nodes::sponsor_messages(settings.sponsors);

@@ -1,26 +1,49 @@
-# Headers of other libraries that are compiled once. None of Touchline's own: whoever changes one would compile everything again.
+# Headers that are compiled once. Of Touchline's own, only those that nearly every user of the set includes anyway, because a change
+# to one compiles all of them again.
 #
-#   standard   the standard library and JSON
-#   protobuf   the standard library and Protobuf
-#   actor      all of these, CAF and the log
-#   test       those of actor and Boost.Test, not optimised
+#   standard      the standard library and JSON
+#   protobuf      the standard library and Protobuf
+#   context       protobuf, the public API and the league's basic messages
+#   actor         standard, protobuf, CAF, the log and the runtime's client
+#   league        actor and the league's common messages
+#   test          other libraries and Boost.Test, not optimised
+#   league_test   league and Boost.Test, not optimised
 #
 # Not CLI11: its global objects would be compiled with every source, two seconds each, and made again at every start.
-set(touchline_library_headers ${PROJECT_SOURCE_DIR}/cmake/precompiled_algorithm.hpp
+set(touchline_library_headers <cmake/precompiled_algorithm.hpp>
   <tl/expected.hpp> <array> <atomic> <charconv> <chrono> <cmath> <condition_variable> <deque> <filesystem> <fstream>
-  <functional> <iostream> <map> <memory> <mutex> <numeric> <optional> <set> <span> <sstream> <string> <thread> <unordered_map>
-  <variant> <vector>)
-set(touchline_standard_headers ${touchline_library_headers} ${PROJECT_SOURCE_DIR}/cmake/precompiled_json.hpp)
+  <functional> <iostream> <map> <memory> <mutex> <numeric> <optional> <set> <shared_mutex> <span> <sstream> <string> <thread>
+  <unordered_map> <variant> <vector>)
+set(touchline_standard_headers ${touchline_library_headers} <cmake/precompiled_json.hpp>)
 set(touchline_protobuf_headers ${touchline_library_headers}
-  <caf/error.hpp> <caf/sec.hpp> <caf/type_id.hpp> <google/protobuf/descriptor.pb.h> <google/protobuf/extension_set.h>
-  <google/protobuf/generated_message_reflection.h> <google/protobuf/map_field_inl.h> <google/protobuf/message.h>
-  <google/protobuf/repeated_field.h>)
-set(touchline_actor_headers ${touchline_standard_headers} ${touchline_protobuf_headers}
+  <caf/error.hpp> <caf/sec.hpp> <caf/type_id.hpp> <google/protobuf/descriptor.pb.h> <google/protobuf/empty.pb.h>
+  <google/protobuf/extension_set.h> <google/protobuf/generated_message_reflection.h> <google/protobuf/map_field_inl.h>
+  <google/protobuf/message.h> <google/protobuf/repeated_field.h>)
+set(touchline_caf_headers ${touchline_standard_headers} ${touchline_protobuf_headers}
   <caf/actor_system.hpp> <caf/actor_system_config.hpp> <caf/event_based_actor.hpp> <caf/scoped_actor.hpp> <caf/send.hpp>
-  <spdlog/spdlog.h> ${PROJECT_SOURCE_DIR}/cmake/precompiled_log.hpp <future> <random> <caf/io/middleman.hpp>)
-set(touchline_test_headers ${touchline_actor_headers} ${PROJECT_SOURCE_DIR}/cmake/precompiled_test.hpp)
+  <spdlog/spdlog.h> <cmake/precompiled_log.hpp> <future> <random> <caf/io/middleman.hpp>)
+set(touchline_entity_headers <touchline/entity.hpp> <messages/runtime/codec.hpp> <messages/runtime/error.hpp>
+  <messages/runtime/header.hpp> <messages/runtime/text.hpp>)
+set(touchline_basic_headers <messages/league/values.hpp> <messages/league/administration/leagues.pb.h>
+  <messages/league/matches/fixtures.pb.h>)
+
+set(touchline_context_headers ${touchline_protobuf_headers} ${touchline_entity_headers} ${touchline_basic_headers})
+set(touchline_actor_headers ${touchline_caf_headers} ${touchline_entity_headers} <actors/runtime/client.hpp>
+  <messages/runtime/accounts.hpp> <messages/runtime/catalogue.hpp> <storage/store.hpp>)
+set(touchline_league_headers ${touchline_actor_headers} ${touchline_basic_headers} <messages/league/clubs/teams.pb.h>
+  <messages/league/competitions/cups.pb.h> <messages/league/competitions/divisions.pb.h> <messages/league/competitions/seasons.pb.h>
+  <messages/league/competitions/tables.pb.h> <messages/league/matches/match_desk.pb.h> <messages/league/matches/match_sheets.pb.h>)
+set(touchline_test_headers ${touchline_caf_headers} <cmake/precompiled_test.hpp>)
+set(touchline_league_test_headers ${touchline_league_headers} <cmake/precompiled_test.hpp>)
+
+# The libraries whose generated headers a set has.
+set(touchline_actor_links touchline_runtime_messages)
+foreach(set context league league_test)
+  set(touchline_${set}_links touchline_league_messages)
+endforeach()
 
 set(touchline_test_options $<$<CONFIG:Release>:-O0> -DBOOST_TEST_DYN_LINK=)
+set(touchline_league_test_options ${touchline_test_options})
 
 # GCC 12 warns about strings of its own library once their headers are precompiled, because it forgets that they are system
 # headers.
@@ -35,7 +58,8 @@ function(touchline_precompiled target set)
   if(NOT TARGET ${headers})
     add_library(${headers} OBJECT ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
     target_link_libraries(${headers} PRIVATE touchline_warnings CAF::core protobuf::libprotobuf nlohmann_json::nlohmann_json
-      tl::expected)
+      tl::expected ${touchline_${set}_links})
+    target_include_directories(${headers} PRIVATE ${PROJECT_SOURCE_DIR})
     if(<spdlog/spdlog.h> IN_LIST ${headers})
       target_link_libraries(${headers} PRIVATE spdlog::spdlog)
     endif()
@@ -45,6 +69,7 @@ function(touchline_precompiled target set)
     target_precompile_headers(${headers} PRIVATE ${${headers}})
   endif()
   target_precompile_headers(${target} REUSE_FROM ${headers})
+  target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
   target_compile_options(${target} PRIVATE ${touchline_${set}_options} ${touchline_precompiled_warnings})
   if(<spdlog/spdlog.h> IN_LIST ${headers})
     target_link_libraries(${target} PRIVATE touchline_formatting)

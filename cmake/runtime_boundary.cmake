@@ -3,7 +3,7 @@
 # Included by the project, this file adds the check. The check runs it again as a script.
 set(root ${CMAKE_CURRENT_LIST_DIR}/..)
 cmake_path(NORMAL_PATH root)
-set(runtime_folders text include/touchline messages/runtime storage actors/runtime actors/runtime/identity actors/runtime/operations actors/runtime/subscriptions nodes)
+set(runtime_folders text include/touchline messages/runtime storage actors/runtime nodes)
 
 set(patterns)
 foreach(folder IN LISTS runtime_folders)

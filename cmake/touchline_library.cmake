@@ -7,7 +7,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
 else()
   add_compile_options(-fpch-preprocess)
 endif()
-add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=)
+# ccache gives the compiler paths from the build folder.
+add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/= -ffile-prefix-map=../=)
 
 # GCC collects its garbage from 128 MiB on, which a precompiled header alone exceeds. setup/common.sh counts 1.5 GiB for a compiler.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=524288>)
@@ -35,21 +36,17 @@ if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
   target_compile_options(touchline_warnings INTERFACE -Werror)
 endif()
 
-# touchline_quick_to_compile(TARGET): -O1 with less inlining, which halves Clang's time. Unlike -Os, it needs no precompiled
-# headers of its own. Not for a library: of a template that many sources have, the linker takes the first.
-function(touchline_quick_to_compile target)
-  # Later versions of Clang refuse headers that were precompiled at another level.
-  if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG)
-    target_compile_options(${target} PRIVATE "SHELL:-mllvm -inline-threshold=50" $<$<CONFIG:Release>:-O1>)
-  endif()
-endfunction()
-
 set(touchline_generated ${PROJECT_BINARY_DIR}/generated)
+include(touchline_batches)
 
-# touchline_protos(NAME FILE...): the static library touchline_NAME of protoc's classes. The files are named as they are imported.
+# touchline_protos(NAME FILE...): the static library touchline_NAME of protoc's classes. The files are named as they are imported,
+# also in touchline_batch(). Those that are in no batch are warm.
 function(touchline_protos name)
-  touchline_run_protoc(sources ${PROJECT_SOURCE_DIR} ${touchline_generated} ${ARGN})
-  add_library(touchline_${name} STATIC ${sources})
+  touchline_run_protoc(generated ${PROJECT_SOURCE_DIR} ${touchline_generated} ${ARGN})
+  list(TRANSFORM ARGN REPLACE "\\.proto$" .pb.cc OUTPUT_VARIABLE sources)
+  touchline_make_batches(batches ${name} warm ${sources})
+  set(touchline_batches "" PARENT_SCOPE)
+  add_library(touchline_${name} STATIC ${batches})
   set_property(GLOBAL APPEND PROPERTY TOUCHLINE_LIBRARIES touchline_${name})
   target_include_directories(touchline_${name} SYSTEM PUBLIC $<BUILD_INTERFACE:${touchline_generated}>)
   target_include_directories(touchline_${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>)
@@ -62,14 +59,14 @@ function(touchline_protos name)
   endif()
 endfunction()
 
-# touchline_library(NAME HEADERS SET [FOLDERS ...] [EXCEPT REGEX] [ALONE ...] LINKS ...): the static library
+# touchline_library(NAME HEADERS SET [LEVEL LEVEL] [FOLDERS ...] [EXCEPT REGEX] [GENERATED ...] LINKS ...): the static library
 # touchline_NAME of every source in and below the current folder, or FOLDERS. Headers are included by their path from the project's
 # root. SET is one of cmake/precompiled.cmake.
 #
-# The sources of a folder are compiled as one, in alphabetical order, because most of a source's time goes to headers that its
-# neighbours need too. Their private names must therefore differ. Sources under ALONE are compiled separately.
+# Sources are compiled in the batches that touchline_batch() has declared, and the rest by folder at LEVEL, which is hot by default.
+# GENERATED sources hold tables, and are cold.
 function(touchline_library name)
-  cmake_parse_arguments(library "" "HEADERS;EXCEPT" "FOLDERS;ALONE;LINKS" ${ARGN})
+  cmake_parse_arguments(library "" "HEADERS;LEVEL;EXCEPT" "FOLDERS;GENERATED;LINKS" ${ARGN})
   set(patterns *.cpp)
   if(library_FOLDERS)
     list(TRANSFORM library_FOLDERS APPEND /*.cpp OUTPUT_VARIABLE patterns)
@@ -78,18 +75,16 @@ function(touchline_library name)
   if(library_EXCEPT)
     list(FILTER sources EXCLUDE REGEX ${library_EXCEPT})
   endif()
-  list(SORT sources)
-  foreach(source IN LISTS sources)
-    cmake_path(GET source PARENT_PATH folder)
-    string(MAKE_C_IDENTIFIER "all_${folder}" group)
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
-  endforeach()
-  set_source_files_properties(${library_ALONE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON UNITY_GROUP "")
+  if(NOT library_LEVEL)
+    set(library_LEVEL hot)
+  endif()
+  touchline_make_batches(batches ${name} ${library_LEVEL} ${sources})
+  set(touchline_batches "" PARENT_SCOPE)
+  set_source_files_properties(${library_GENERATED} PROPERTIES COMPILE_OPTIONS "${touchline_cold_options}")
 
-  add_library(touchline_${name} STATIC ${sources} ${library_ALONE})
+  add_library(touchline_${name} STATIC ${batches} ${library_GENERATED})
   set_property(GLOBAL APPEND PROPERTY TOUCHLINE_LIBRARIES touchline_${name})
   target_include_directories(touchline_${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
   target_link_libraries(touchline_${name} PUBLIC ${library_LINKS} PRIVATE $<BUILD_INTERFACE:touchline_warnings>)
   touchline_precompiled(touchline_${name} ${library_HEADERS})
-  set_target_properties(touchline_${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 endfunction()

@@ -1,14 +1,14 @@
 # How tests are built and named.
 
-# touchline_only_tests(TARGET): sources of tests. What is tested is optimized, they are not: they compile in half the time.
+# touchline_only_tests(TARGET [LIBRARY...]): sources of tests. What is tested is optimized, they are not: they compile in half the
+# time. If one of the libraries is the league's program, its headers are precompiled too.
 function(touchline_only_tests target)
-  touchline_precompiled(${target} test)
-  target_link_libraries(${target} PRIVATE Boost::unit_test_framework)
-endfunction()
-
-# touchline_joined(TARGET...): their sources are compiled as one, and have no private names in common.
-function(touchline_joined)
-  set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+  if(ARGN MATCHES "touchline_(installed_league|real_cluster|served_cluster)")
+    touchline_precompiled(${target} league_test)
+  else()
+    touchline_precompiled(${target} test)
+  endif()
+  target_link_libraries(${target} PRIVATE Boost::unit_test_framework touchline_paths)
 endfunction()
 
 # touchline_program_of_tests(NAME SOURCES ... LINKS ...): a Boost.Test executable.
@@ -22,9 +22,7 @@ function(touchline_program_of_tests name)
   add_executable(${name} ${test_SOURCES} $<TARGET_OBJECTS:touchline_suite>)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
-  target_compile_definitions(${name} PRIVATE
-    TOUCHLINE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" TOUCHLINE_BINARY_DIR="${CMAKE_BINARY_DIR}" BOOST_TEST_DYN_LINK=)
-  touchline_only_tests(${name})
+  touchline_only_tests(${name} ${test_LINKS})
   target_link_libraries(${name} PRIVATE ${test_LINKS} touchline_warnings Boost::unit_test_framework)
 endfunction()
 

@@ -8,7 +8,7 @@ install(TARGETS touchline_catalogue_generator RUNTIME DESTINATION libexec/touchl
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples DESTINATION share/doc/libtouchline-dev COMPONENT library)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/libtouchline-dev RENAME copyright COMPONENT library)
 
-install(FILES $<TARGET_FILE:touchline_testing> DESTINATION lib COMPONENT library)
+install(FILES $<TARGET_FILE:touchline_testing> $<TARGET_FILE:touchline_hot_runtime> DESTINATION lib COMPONENT library)
 add_dependencies(touchline touchline_testing)
 get_target_property(testing_link_options touchline_testing INTERFACE_LINK_OPTIONS)
 

@@ -7,12 +7,34 @@ file(GLOB_RECURSE page_files RELATIVE ${PROJECT_SOURCE_DIR}/web CONFIGURE_DEPEND
 list(FILTER page_files EXCLUDE REGEX "^(components|operator|vendor)/")
 touchline_page(page_content FUNCTION league_page_files INDEX index.html PACKED FILES ${page_files})
 
-touchline_library(server HEADERS actor EXCEPT ^main\\.cpp$ ALONE history/tenant_entries.cpp ${page_content}
+touchline_batch(hot routes/league_hooks routes/access)
+touchline_batch(hot simulation/drawn_result simulation/pyramid_model simulation/pyramid_player simulation/cup_player
+  seasons/season_client seasons/season_messages imports/season_player)
+touchline_batch(warm history/tenant_entries)
+touchline_batch(warm imports imports/reports)
+touchline_batch(warm imports/divisions imports/cups)
+touchline_batch(warm routes/site pages)
+touchline_batch(warm routes/seasons routes/history)
+touchline_batch(warm routes routes/people)
+touchline_batch(warm people exports)
+touchline_batch(warm .)
+touchline_batch(cold mail deletion retention)
+touchline_batch(cold commands)
+touchline_batch(cold shell demo settings)
+touchline_library(server HEADERS league LEVEL warm EXCEPT ^main\\.cpp$ GENERATED ${page_content}
   LINKS touchline_contexts touchline_command_line date::date-tz)
-set_source_files_properties(league_application.cpp PROPERTIES COMPILE_DEFINITIONS TOUCHLINE_VERSION="${PROJECT_VERSION}")
+set_property(SOURCE ${CMAKE_CURRENT_BINARY_DIR}/Unity/unity_warm_server_top_cxx.cxx
+  PROPERTY COMPILE_DEFINITIONS TOUCHLINE_VERSION="${PROJECT_VERSION}")
+
+# What a program links to run the league.
+touchline_hot_archive(touchline_hot_league touchline_league touchline_league_protos touchline_league_messages touchline_context_protos
+  touchline_contexts touchline_server)
+target_link_libraries(touchline_hot_league INTERFACE $<LINK_LIBRARY:WHOLE_ARCHIVE,touchline_hot_runtime> touchline_server)
+add_library(touchline_whole_server INTERFACE)
+target_link_libraries(touchline_whole_server INTERFACE $<LINK_LIBRARY:WHOLE_ARCHIVE,touchline_hot_league>)
 
 add_executable(touchline main.cpp)
 add_dependencies(touchline touchline_runtime_boundary)
-target_link_libraries(touchline PRIVATE touchline_server touchline_allocator touchline_warnings)
+target_link_libraries(touchline PRIVATE touchline_whole_server touchline_allocator touchline_warnings)
 # Its symbols are two thirds of it, and nothing reads them: whoever needs them builds the debug preset.
 target_link_options(touchline PRIVATE $<$<CONFIG:Release>:-s>)

@@ -1,9 +1,9 @@
 # storage/: LMDB, streams, snapshots, one group-committing writer. It knows opaque bytes only.
-# lmdb.h stays inside the lmdb_*.cpp files.
+# lmdb.h stays inside lmdb/.
+touchline_batch(hot write_batch)
+touchline_batch(hot streams/ordered_store)
+touchline_batch(hot streams/overlaid_store)
+touchline_batch(hot . archive encryption journal lmdb streams)
 touchline_library(storage HEADERS standard
-  ALONE
-    ordered_store.cpp
-    overlaid_store.cpp
-    write_batch.cpp
   LINKS touchline_text PkgConfig::lmdb PkgConfig::xxhash PkgConfig::zstd PkgConfig::sodium OpenSSL::Crypto
     tl::expected Threads::Threads)

@@ -1,10 +1,9 @@
 # Clusters beside etcd, whose protocol is gRPC. Without that they measure Touchline alone; bench/cluster/run installs it.
 add_library(touchline_bench_cluster STATIC child_process.cpp costs.cpp postgres_cluster.cpp result_load.cpp service_gap.cpp
   trial_cluster.cpp)
-target_compile_definitions(touchline_bench_cluster PRIVATE TOUCHLINE_PROGRAM="${CMAKE_BINARY_DIR}/touchline")
 target_link_libraries(touchline_bench_cluster PUBLIC touchline_installed_league PRIVATE touchline_warnings)
-touchline_precompiled(touchline_bench_cluster actor)
-touchline_quick_to_compile(touchline_bench_cluster)
+touchline_precompiled(touchline_bench_cluster league)
+touchline_level(touchline_bench_cluster warm)
 touchline_joined(touchline_bench_cluster)
 
 pkg_check_modules(grpc QUIET IMPORTED_TARGET grpc++)

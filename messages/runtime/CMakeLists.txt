@@ -1,5 +1,6 @@
 # messages/runtime/: what every application's messages have in common, and the runtime's own messages.
 set(own_messages messages/runtime/account_deletion.proto messages/runtime/accounts.proto messages/runtime/deletion.proto messages/runtime/email_index.proto messages/runtime/erasure.proto messages/runtime/feeds.proto messages/runtime/loading.proto messages/runtime/operations.proto messages/runtime/subscriptions.proto messages/runtime/webhooks.proto)
+touchline_batch(hot messages/runtime/record touchline/errors touchline/options)
 touchline_protos(runtime_protos touchline/errors.proto touchline/options.proto messages/runtime/record.proto ${own_messages})
 
 add_executable(touchline_catalogue_generator generator/catalogue_generator.cpp catalogue_check.cpp)
@@ -8,8 +9,9 @@ set_target_properties(touchline_catalogue_generator PROPERTIES OUTPUT_NAME touch
 target_include_directories(touchline_catalogue_generator PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(touchline_catalogue_generator PRIVATE touchline_runtime_protos touchline_warnings)
 touchline_precompiled(touchline_catalogue_generator protobuf)
-touchline_quick_to_compile(touchline_catalogue_generator)
+touchline_level(touchline_catalogue_generator cold)
+touchline_joined(touchline_catalogue_generator)
 
 touchline_run_generator(table messages/runtime/runtime_messages ${PROJECT_SOURCE_DIR} ${touchline_generated} ${own_messages})
-touchline_library(runtime_messages HEADERS protobuf EXCEPT ^generator/ ALONE ${table}
+touchline_library(runtime_messages HEADERS protobuf EXCEPT ^generator/ GENERATED ${table}
   LINKS touchline_runtime_protos touchline_text CAF::core PkgConfig::xxhash)

@@ -25,8 +25,8 @@ std::vector<detail::application_revision>& revisions() {
 
 /// The revision of the application for a `since` in `file`.
 uint32_t revision_for(uint32_t declared, const google::protobuf::FileDescriptor& file) {
-  constexpr std::array<std::string_view, 4> of_runtime{"touchline/", "messages/runtime/",
-                                                       "actors/runtime/identity/", "actors/runtime/operations/"};
+  constexpr std::array<std::string_view, 3> of_runtime{"touchline/", "messages/runtime/",
+                                                       "actors/runtime/"};
   if (declared <= first_revision)
     return first_revision;
   if (std::ranges::none_of(of_runtime, [&](auto path) { return file.name().starts_with(path); }))

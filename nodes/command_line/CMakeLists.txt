@@ -1,3 +1,5 @@
 # nodes/command_line/: the program: its options, and one file for each family of commands.
-touchline_library(command_line HEADERS actor
+touchline_batch(cold . commands)
+touchline_batch(cold serving setup)
+touchline_library(command_line HEADERS actor LEVEL cold
   LINKS touchline_backup touchline_front touchline_shell touchline_simulation touchline_tenants CLI11::CLI11)

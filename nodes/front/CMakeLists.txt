@@ -6,10 +6,14 @@ set(web ${PROJECT_SOURCE_DIR}/web)
 file(GLOB_RECURSE page_files RELATIVE ${web} CONFIGURE_DEPENDS ${web}/components/* ${web}/operator/* ${web}/vendor/*)
 touchline_page(page_content FUNCTION operator_page_files INDEX operator/index.html FILES ${page_files})
 
-touchline_library(front HEADERS actor
-  ALONE
-    http/http_reading.cpp
-    http/http_server.cpp
-    api/message_body.cpp
-    ${page_content}
+touchline_batch(hot http/http_reading)
+touchline_batch(hot http/http_server)
+touchline_batch(hot api/message_body)
+touchline_batch(hot http api/kept_texts api/operation_response api/route_table front_service)
+touchline_batch(hot dispatch accounts/gatekeeper accounts/credentials operations/front_metrics operations/request_trace)
+touchline_batch(hot client events)
+touchline_batch(warm . api)
+touchline_batch(warm accounts models operations routes)
+touchline_batch(warm subscriptions webhooks)
+touchline_library(front HEADERS actor GENERATED ${page_content}
   LINKS touchline_erasure touchline_subscriptions PkgConfig::curl PkgConfig::sodium)

@@ -1,3 +1,3 @@
 # nodes/telemetry/: metrics, traces, logs, and what the process itself costs.
-touchline_library(telemetry HEADERS actor
+touchline_library(telemetry HEADERS actor LEVEL warm
   LINKS touchline_configuration PkgConfig::curl nlohmann_json::nlohmann_json)

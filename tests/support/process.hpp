@@ -1,6 +1,7 @@
 // Runs the real program as a user would: a process of its own, its output in files.
 #pragma once
 
+#include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 #include <cerrno>
@@ -20,11 +21,11 @@
 namespace touchline::testing {
 
 /// The program under test.
-inline const std::string program = std::string{TOUCHLINE_BINARY_DIR} + "/touchline";
+inline const std::string program = std::string{touchline::paths::build} + "/touchline";
 
 /// A file of the project.
 inline std::string project_file(const std::string& path) {
-  return std::string{TOUCHLINE_SOURCE_DIR} + '/' + path;
+  return std::string{touchline::paths::source} + '/' + path;
 }
 
 inline std::string read_file(const std::filesystem::path& path) {

@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "tests/support/actors/played_season.hpp"
+#include "tests/support/paths.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -25,7 +26,7 @@ struct real_match {
 };
 
 std::vector<real_match> matches_of(const std::string& season) {
-  std::ifstream in{std::filesystem::path{TOUCHLINE_SOURCE_DIR} / "tests/data/decided"
+  std::ifstream in{std::filesystem::path{touchline::paths::source} / "tests/data/decided"
                    / (season + ".csv")};
   std::vector<real_match> out;
   std::string line;

@@ -10,6 +10,7 @@
 #include "league/rules/fixture_list.hpp"
 #include "league/simulation/counter_draw.hpp"
 #include "league/simulation/exact_functions.hpp"
+#include "tests/support/paths.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -23,7 +24,7 @@ namespace league = touchline::league;
 namespace {
 
 dated_season real_season(const std::string& name) {
-  const auto path = std::string{TOUCHLINE_SOURCE_DIR} + "/tests/data/seasons/" + name;
+  const auto path = std::string{touchline::paths::source} + "/tests/data/seasons/" + name;
   std::ifstream file{path, std::ios::binary};
   const std::string text{std::istreambuf_iterator<char>{file}, {}};
   const auto contents = league::read_seasons(text, path, {});

@@ -12,6 +12,7 @@
 #include "league/simulation/counter_draw.hpp"
 #include "league/simulation/generator.hpp"
 #include "league/simulation/scoreline_probabilities.hpp"
+#include "tests/support/paths.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -26,7 +27,7 @@ namespace league = touchline::league;
 namespace {
 
 league::season_file real_season(const std::string& name) {
-  const auto path = std::string{TOUCHLINE_SOURCE_DIR} + '/' + name;
+  const auto path = std::string{touchline::paths::source} + '/' + name;
   std::ifstream file{path, std::ios::binary};
   const std::string text{std::istreambuf_iterator<char>{file}, {}};
   const auto contents = league::read_seasons(text, path, {});

@@ -5,6 +5,7 @@
 #include "league/files/dates/written_day.hpp"
 #include "league/names/short_year.hpp"
 #include "messages/league/matches/match_rules.hpp"
+#include "tests/support/paths.hpp"
 
 #include <google/protobuf/util/json_util.h>
 #include <nlohmann/json.hpp>
@@ -26,7 +27,7 @@ Message message_of(const nlohmann::json& value) {
 
 BOOST_AUTO_TEST_CASE(the_shared_cases_hold) {
   const auto cases
-    = nlohmann::json::parse(std::ifstream{TOUCHLINE_SOURCE_DIR "/tests/data/match_rules.json"});
+    = nlohmann::json::parse(std::ifstream{std::string{touchline::paths::source} + "/tests/data/match_rules.json"});
   const auto rules = message_of<SeasonRules>(cases.at("rules"));
   BOOST_TEST_REQUIRE(!cases.at("matches").empty());
   for (const auto& x : cases.at("matches"))

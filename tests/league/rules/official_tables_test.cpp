@@ -1,6 +1,7 @@
 #define BOOST_TEST_DYN_LINK
 // Every season whose official table is known must come out equal to it: every column, in order.
 #include "league/files/season_file.hpp"
+#include "tests/support/paths.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -17,7 +18,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-const fs::path data = fs::path{TOUCHLINE_SOURCE_DIR} / "tests" / "data";
+const fs::path data = fs::path{touchline::paths::source} / "tests" / "data";
 
 std::string text_of(const fs::path& file) {
   std::ifstream in{file, std::ios::binary};

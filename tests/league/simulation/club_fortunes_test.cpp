@@ -2,6 +2,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "league/simulation/club_fortunes.hpp"
+#include "tests/support/paths.hpp"
 
 #include <algorithm>
 #include <array>
@@ -37,7 +38,7 @@ struct final_table {
 using era = std::vector<final_table>;
 
 era real_seasons() {
-  std::ifstream in{TOUCHLINE_SOURCE_DIR "/tests/data/premier-league.txt"};
+  std::ifstream in{std::string{touchline::paths::source} + "/tests/data/premier-league.txt"};
   std::string comment;
   std::getline(in, comment);
   era out;

@@ -11,6 +11,7 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "tests/support/actors/played_pyramid.hpp"
 #include "tests/support/actors/transfer_league.hpp"
+#include "tests/support/paths.hpp"
 
 #include <algorithm>
 #include <deque>
@@ -38,7 +39,7 @@ names split(const std::string& text, char at) {
 
 /// Rows of a table of the mission, without its headings.
 std::vector<names> mission_table(const std::string& name) {
-  std::ifstream in{std::string{TOUCHLINE_SOURCE_DIR} + "/tests/data/mission/" + name};
+  std::ifstream in{std::string{touchline::paths::source} + "/tests/data/mission/" + name};
   std::vector<names> rows;
   std::string line;
   for (std::getline(in, line); std::getline(in, line);)

@@ -7,13 +7,14 @@
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/entities/revision_gate.hpp"
 #include "messages/league/catalogue.pb.h"
-#include "messages/league_messages.hpp"
+#include "messages/league/league_messages.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/record.pb.h"
 #include "messages/runtime/revision.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "tests/support/actors/test_node.hpp"
+#include "tests/support/paths.hpp"
 
 #include <google/protobuf/descriptor.h>
 
@@ -81,7 +82,7 @@ schema current_schema() {
 }
 
 schema released_schema(uint32_t revision) {
-  const auto file = TOUCHLINE_SOURCE_DIR "/tests/data/released/" + version_of_revision(revision);
+  const auto file = std::string{touchline::paths::source} + "/tests/data/released/" + version_of_revision(revision);
   std::ifstream in{file + ".txt"};
   BOOST_TEST_REQUIRE(in.good(), file << ".txt is missing; CONTRIBUTING.md says how to release");
   schema out;
@@ -126,7 +127,7 @@ std::string differences(const schema& today, const schema& released, uint32_t re
 BOOST_AUTO_TEST_CASE(everything_that_a_release_lacks_declares_a_later_revision) {
   const auto today = current_schema();
   // What a release copies to tests/data/released/.
-  std::ofstream listing{TOUCHLINE_BINARY_DIR "/schema.txt"};
+  std::ofstream listing{std::string{touchline::paths::build} + "/schema.txt"};
   for (const auto& [type, parts] : today) {
     listing << type;
     for (const auto& [part, declared] : parts)
@@ -137,7 +138,7 @@ BOOST_AUTO_TEST_CASE(everything_that_a_release_lacks_declares_a_later_revision) 
     BOOST_TEST(differences(today, released_schema(revision), revision) == "");
   const auto newest = version_of_revision(current_revision());
   BOOST_TEST(
-    !std::filesystem::exists(TOUCHLINE_SOURCE_DIR "/tests/data/released/" + newest + ".txt"),
+    !std::filesystem::exists(std::string{touchline::paths::source} + "/tests/data/released/" + newest + ".txt"),
     newest << " is released: add the next revision to league_application");
   BOOST_TEST(revision_of_version(nodes::program_version()) == current_revision());
 }

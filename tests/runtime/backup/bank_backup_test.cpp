@@ -5,6 +5,7 @@
 
 #include "tests/support/cluster/real_cluster.hpp"
 #include "tests/support/free_port.hpp"
+#include "tests/support/paths.hpp"
 
 #include <csignal>
 #include <filesystem>
@@ -18,7 +19,7 @@ namespace {
 namespace fs = std::filesystem;
 using words = std::vector<std::string>;
 
-const std::string bank = std::string{TOUCHLINE_BINARY_DIR} + "/bank";
+const std::string bank = std::string{touchline::paths::build} + "/bank";
 
 finished call(const words& line) {
   const work_folder output;

@@ -5,6 +5,7 @@
 #include "tests/support/eventually.hpp"
 #include "tests/support/free_port.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/process.hpp"
 
 #include <filesystem>
@@ -17,7 +18,7 @@ using words = std::vector<std::string>;
 
 /// Empty when there is none.
 std::string object_store_program() {
-  for (const auto& file : {std::string{TOUCHLINE_BINARY_DIR} + "/seaweedfs/bin/weed",
+  for (const auto& file : {std::string{touchline::paths::build} + "/seaweedfs/bin/weed",
                            std::string{"/usr/local/bin/weed"}, std::string{"/usr/bin/weed"}})
     if (std::filesystem::exists(file))
       return file;

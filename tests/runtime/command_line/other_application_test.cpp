@@ -1,6 +1,7 @@
 // The program of an application other than the league (examples/bank), run as a user would.
 #include "tests/support/eventually.hpp"
 #include "tests/support/free_port.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/process.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -15,7 +16,7 @@ namespace {
 
 using words = std::vector<std::string>;
 
-const std::string bank_program = std::string{TOUCHLINE_BINARY_DIR} + "/bank";
+const std::string bank_program = std::string{touchline::paths::build} + "/bank";
 
 finished bank(words arguments, const std::optional<std::string>& input = {}) {
   const work_folder output;

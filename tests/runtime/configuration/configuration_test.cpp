@@ -4,6 +4,7 @@
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/configuration/configuration.hpp"
 #include "server/settings/league_settings.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 #include <caf/actor_system_config.hpp>
@@ -27,7 +28,7 @@ tl::expected<configuration, std::string> with_tracing(const std::string& lines) 
 } // namespace
 
 BOOST_AUTO_TEST_CASE(the_default_configuration_says_what_applies_without_one) {
-  auto read = read_configuration(std::string{TOUCHLINE_SOURCE_DIR} + "/config/default.conf");
+  auto read = read_configuration(std::string{touchline::paths::source} + "/config/default.conf");
   BOOST_TEST_REQUIRE(read.has_value(), read.error());
   configuration built_in;
   auto& a = read->runtime;

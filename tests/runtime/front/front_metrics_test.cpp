@@ -5,6 +5,7 @@
 #include "nodes/front/operations/front_metrics.hpp"
 #include "tests/support/front/served_node.hpp"
 #include "tests/support/needs.hpp"
+#include "tests/support/paths.hpp"
 #include "touchline/options.pb.h"
 
 #include <cstdlib>
@@ -22,7 +23,7 @@ using nlohmann::json;
 namespace {
 
 std::string read_file(const std::string& name) {
-  std::ifstream in{std::string{TOUCHLINE_SOURCE_DIR} + '/' + name};
+  std::ifstream in{std::string{touchline::paths::source} + '/' + name};
   BOOST_TEST_REQUIRE(in.good(), name);
   return {std::istreambuf_iterator<char>{in}, {}};
 }

@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "tests/support/front/served_node.hpp"
+#include "tests/support/paths.hpp"
 #include "touchline/options.pb.h"
 
 #include <algorithm>
@@ -279,7 +280,7 @@ BOOST_AUTO_TEST_CASE(the_fixtures_of_a_team_are_a_calendar) {
 namespace {
 
 std::string bundled_season() {
-  std::ifstream in{std::string{TOUCHLINE_SOURCE_DIR} + "/data/2022-23/en.1.json"};
+  std::ifstream in{std::string{touchline::paths::source} + "/data/2022-23/en.1.json"};
   return {std::istreambuf_iterator<char>{in}, {}};
 }
 

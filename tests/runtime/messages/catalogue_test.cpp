@@ -6,6 +6,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/catalogue_document.hpp"
 #include "messages/runtime/codec.hpp"
+#include "tests/support/paths.hpp"
 
 #include <google/protobuf/descriptor.h>
 
@@ -29,7 +30,7 @@ std::vector<std::string> split(const std::string& text, char at) {
 
 /// Rows of a table of the mission, without its headings.
 std::vector<std::vector<std::string>> mission_table(const std::string& name) {
-  std::ifstream in{std::string{TOUCHLINE_SOURCE_DIR} + "/tests/data/mission/" + name};
+  std::ifstream in{std::string{touchline::paths::source} + "/tests/data/mission/" + name};
   std::vector<std::vector<std::string>> rows;
   std::string line;
   for (std::getline(in, line); std::getline(in, line);)
@@ -203,7 +204,7 @@ BOOST_AUTO_TEST_CASE(a_league_whose_key_ends_with_its_tier_belongs_to_a_pyramid)
 }
 
 BOOST_AUTO_TEST_CASE(the_document_of_the_catalogue_is_current) {
-  std::ifstream in{std::string{TOUCHLINE_SOURCE_DIR} + "/docs/reference/catalogue.md"};
+  std::ifstream in{std::string{touchline::paths::source} + "/docs/reference/catalogue.md"};
   std::ostringstream text;
   text << in.rdbuf();
   BOOST_TEST((text.str() == catalogue_document()),

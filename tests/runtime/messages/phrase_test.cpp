@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/runtime/header.hpp"
+#include "tests/support/paths.hpp"
 #include "text/translation.hpp"
 
 #include <caf/binary_deserializer.hpp>
@@ -37,7 +38,7 @@ answer sent_to_another_node(const answer& x) {
 
 BOOST_AUTO_TEST_CASE(the_cases_shared_with_the_page_hold) {
   const auto all
-    = nlohmann::json::parse(std::ifstream{TOUCHLINE_SOURCE_DIR "/tests/data/phrases.json"});
+    = nlohmann::json::parse(std::ifstream{std::string{touchline::paths::source} + "/tests/data/phrases.json"});
   const translation german{all.at("patterns").dump()};
   BOOST_TEST_REQUIRE(!all.at("cases").empty());
   for (const auto& x : all.at("cases")) {

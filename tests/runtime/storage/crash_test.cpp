@@ -2,6 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "tests/support/paths.hpp"
 #include "tests/support/storage/fixtures.hpp"
 
 #include <fcntl.h>
@@ -32,7 +33,7 @@ positions write_and_kill(const std::filesystem::path& path, std::size_t bytes,
   const auto child = ::fork();
   if (child == 0) {
     ::dup2(output[1], STDOUT_FILENO);
-    const auto program = std::string{TOUCHLINE_BINARY_DIR} + "/tests/storage_crash_writer";
+    const auto program = std::string{touchline::paths::build} + "/tests/storage_crash_writer";
     ::execl(program.c_str(), program.c_str(), path.c_str(), journals, nullptr);
     ::_exit(127);
   }

@@ -1,6 +1,7 @@
 // Every benchmark, started for a moment: what it measures then says nothing, but it has to run.
 #include <boost/test/unit_test.hpp>
 
+#include "tests/support/paths.hpp"
 #include "tests/support/process.hpp"
 
 #include <map>
@@ -64,7 +65,7 @@ BOOST_AUTO_TEST_CASE(every_benchmark_runs_to_its_end_and_prints_what_it_measured
       // They make their folders where they are started.
       work_folder folder;
       std::vector<std::string> command{"/usr/bin/env", "-C", folder.path().string(),
-                                       std::string{TOUCHLINE_BINARY_DIR} + '/' + name};
+                                       std::string{touchline::paths::build} + '/' + name};
       command.insert(command.end(), how->second.begin(), how->second.end());
       auto x = process{folder, command}.wait();
       BOOST_TEST(x.status == 0, x.out << x.err);

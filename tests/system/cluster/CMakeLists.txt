@@ -13,7 +13,7 @@ set_tests_properties(cluster_replacement_test PROPERTIES TIMEOUT 1200)
 
 # The program of a version that is still to come, for upgrades.
 add_executable(touchline_next next_version.cpp)
-target_link_libraries(touchline_next PRIVATE touchline_server touchline_allocator touchline_warnings)
+target_link_libraries(touchline_next PRIVATE touchline_whole_server touchline_allocator touchline_warnings)
 target_include_directories(touchline_next PRIVATE ${PROJECT_SOURCE_DIR})
 touchline_only_tests(touchline_next)
 

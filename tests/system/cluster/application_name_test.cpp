@@ -6,13 +6,14 @@
 #include "nodes/telemetry/program_version.hpp"
 #include "storage/lmdb/lmdb_store.hpp"
 #include "tests/support/cluster/recording_client.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace touchline;
 using namespace touchline::testing;
 
 namespace {
 
-const std::string bank = std::string{TOUCHLINE_BINARY_DIR} + "/bank";
+const std::string bank = std::string{touchline::paths::build} + "/bank";
 
 /// What a program says about a directory or a node of `owner`.
 std::string belongs_to(const std::string& owner) {
@@ -64,7 +65,7 @@ BOOST_AUTO_TEST_CASE(a_data_directory_is_rejected_and_left_unchanged) {
     check_rejected({other, "upgrade", "check", "--data-dir", directory}, owner);
     if (other == program)
       check_rejected({other, "run", "--fresh", "--config",
-                      std::string{TOUCHLINE_SOURCE_DIR} + "/config/default.conf", "--data-dir",
+                      std::string{touchline::paths::source} + "/config/default.conf", "--data-dir",
                       directory},
                      owner);
     BOOST_TEST((content() == before));

@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "tests/support/cluster/recording_client.hpp"
+#include "tests/support/paths.hpp"
 
 #include <csignal>
 #include <set>
@@ -136,7 +137,7 @@ BOOST_FIXTURE_TEST_CASE(a_rolling_upgrade_by_drain_loses_no_request, used_cluste
     change(cluster, "drain", node);
     BOOST_TEST(eventually([&] { return cluster.is_led_without(node); }), last_words(cluster, 3));
     BOOST_TEST(cluster.stop(node) == 0, last_words(cluster, 3));
-    cluster.start(node, {}, std::string{TOUCHLINE_BINARY_DIR} + "/touchline_next");
+    cluster.start(node, {}, std::string{touchline::paths::build} + "/touchline_next");
     change(cluster, "undrain", node);
     cluster.require_healthy();
     BOOST_TEST(writer.gets(some_commands), last_words(cluster, 3));

@@ -2,6 +2,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include "tests/support/cluster/recording_client.hpp"
+#include "tests/support/paths.hpp"
 
 #include <cstdlib>
 
@@ -17,7 +18,7 @@ void start_on_odd_machine(real_cluster& cluster, uint32_t node,
                           const std::map<std::string, std::string>& variables) {
   for (const auto& [variable, value] : variables)
     ::setenv(variable.c_str(), value.c_str(), 1);
-  cluster.start(node, {}, std::string{TOUCHLINE_BINARY_DIR} + "/touchline_next");
+  cluster.start(node, {}, std::string{touchline::paths::build} + "/touchline_next");
   for (const auto& [variable, value] : variables)
     ::unsetenv(variable.c_str());
 }

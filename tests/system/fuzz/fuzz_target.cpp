@@ -1,3 +1,4 @@
+#include "tests/support/paths.hpp"
 #include "tests/system/fuzz/fuzz_target.hpp"
 
 #include <algorithm>
@@ -40,7 +41,7 @@ std::string change(std::string input, std::mt19937& draws) {
 }
 
 std::string project_file(const std::string& path) {
-  std::ifstream in{std::string{TOUCHLINE_SOURCE_DIR} + '/' + path, std::ios::binary};
+  std::ifstream in{std::string{touchline::paths::source} + '/' + path, std::ios::binary};
   must(in.good(), "the project's files can be read");
   return {std::istreambuf_iterator<char>{in}, {}};
 }

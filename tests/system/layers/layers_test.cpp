@@ -1,6 +1,8 @@
 // The layers of docs/developer/architecture.md. Their order is read from the CMake files, and the
 // files from the tree. The build itself checks that the runtime neither includes nor links the
 // league (cmake/runtime_boundary.cmake, links_alone.cmake).
+#include "tests/support/paths.hpp"
+
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
@@ -18,7 +20,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path project{TOUCHLINE_SOURCE_DIR};
+const fs::path project{touchline::paths::source};
 
 /// What each top-level folder may include of the others. "touchline" is the public API in include/.
 const std::map<std::string, std::set<std::string>> may_enter{
