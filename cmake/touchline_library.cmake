@@ -7,8 +7,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
 else()
   add_compile_options(-fpch-preprocess)
 endif()
-# ccache gives the compiler paths from the build folder.
-add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/= -ffile-prefix-map=../=)
+add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=)
 
 # GCC collects its garbage from 128 MiB on, which a precompiled header alone exceeds. setup/common.sh counts 1.5 GiB for a compiler.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=524288>)

@@ -7,6 +7,7 @@
 #include <boost/test/unit_test.hpp>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <fstream>
 #include <functional>
@@ -114,13 +115,22 @@ void check_order(const std::string& top, const std::vector<std::string>& layers)
         BOOST_TEST(place(file) <= place(x.path.generic_string()), x.path << " includes " << file);
 }
 
+/// Whether a file belongs to a bounded context: one of the league's, or one that every application
+/// has.
+bool is_of_context(const std::string& file) {
+  return std::ranges::any_of(std::array{"actors/league/", "actors/runtime/identity/",
+                                        "actors/runtime/operations/",
+                                        "actors/runtime/subscriptions/"},
+                             [&](const char* folder) { return file.starts_with(folder); });
+}
+
 /// The files of all contexts, and of the examples: whatever decides and applies.
 std::vector<fs::path> context_files() {
   std::vector<fs::path> found;
   for (const auto* top : {"actors", "examples"})
     for (const auto& entry : fs::recursive_directory_iterator{project / top})
       if (const auto file = fs::relative(entry.path(), project).string();
-          file.ends_with("pp") && !file.starts_with("actors/runtime/"))
+          file.ends_with("pp") && (is_of_context(file) || file.starts_with("examples/")))
         found.emplace_back(file);
   return found;
 }
@@ -150,10 +160,26 @@ BOOST_AUTO_TEST_CASE(no_include_runs_against_the_order_of_the_folders_of_nodes_a
 
 BOOST_AUTO_TEST_CASE(contexts_use_the_public_api_and_not_the_runtimes_own_headers) {
   for (const auto& x : sources())
-    if (x.is_in("actors") && !x.is_in("actors/runtime"))
+    if (is_of_context(x.path.string()))
       for (const auto& file : x.own)
-        BOOST_TEST((!file.starts_with("actors/runtime/") && !file.starts_with("storage/")),
+        BOOST_TEST(((is_of_context(file) || !file.starts_with("actors/"))
+                    && !file.starts_with("storage/")),
                    x.path << " includes " << file);
+}
+
+BOOST_AUTO_TEST_CASE(actors_and_messages_are_either_runtime_or_league) {
+  for (const auto* top : {"actors", "messages"})
+    for (const auto& entry : fs::directory_iterator{project / top})
+      BOOST_TEST((entry.path().filename() == "runtime" || entry.path().filename() == "league"),
+                 entry.path() << " belongs in runtime/ or league/");
+}
+
+BOOST_AUTO_TEST_CASE(a_folder_of_sixty_files_gets_subfolders) {
+  std::map<fs::path, int> files;
+  for (const auto& x : sources())
+    ++files[x.path.parent_path()];
+  for (const auto& [folder, count] : files)
+    BOOST_TEST(count < 60, folder << " has " << count << " sources and headers");
 }
 
 BOOST_AUTO_TEST_CASE(each_library_is_known_where_it_belongs) {
@@ -163,9 +189,10 @@ BOOST_AUTO_TEST_CASE(each_library_is_known_where_it_belongs) {
       for (auto& [library, places] : may_know)
         if (file.starts_with(library)) {
           used.insert(library);
-          BOOST_TEST(
-            std::ranges::any_of(places, [&x](const auto& place) { return x.is_in(place); }),
-            x.path << " knows " << library);
+          const auto allows = [&x](const std::string& place) {
+            return x.is_in(place) && (place != "actors/runtime" || !is_of_context(x.path.string()));
+          };
+          BOOST_TEST(std::ranges::any_of(places, allows), x.path << " knows " << library);
         }
   BOOST_TEST(used.size() == may_know.size());
 }

@@ -11,7 +11,7 @@ after(() => rmSync(folder, { recursive: true, force: true }));
 
 const runtime = [
   'CMakeLists.txt', 'cmake', 'setup', 'text', 'include', 'messages/runtime', 'storage', 'actors/runtime',
-  'actors/runtime/identity', 'actors/runtime/operations', 'actors/runtime/subscriptions', 'nodes', 'web'
+  'nodes', 'web'
 ];
 
 function copyRuntime(name) {
