@@ -41,3 +41,18 @@ need_space() {
   [ "$free_mb" -ge "$2" ] ||
     fail "$3 needs $2 MB of disk space in $1, but only $free_mb MB are free. Free some space and try again."
 }
+
+# Prints the current commit if the checkout has no uncommitted changes, and otherwise nothing.
+clean_commit() {
+  local changes
+  [ -e "$touchline_root/.git" ] && changes=$(git -C "$touchline_root" status --porcelain 2>/dev/null) || return 0
+  [ -n "$changes" ] || git -C "$touchline_root" rev-parse --verify --quiet HEAD || true
+}
+
+# The value for ctest -j that fills the machine. One slot is a quarter of a processor (tests/costs.txt).
+touchline_test_slots() { echo "$((4 * $(nproc)))"; }
+
+# duration SECONDS: for example "12 min 5 s".
+duration() {
+  if [ "$1" -lt 60 ]; then echo "$1 s"; else echo "$(($1 / 60)) min $(($1 % 60)) s"; fi
+}
