@@ -1,0 +1,21 @@
+# shellcheck shell=bash
+# The steps of tools/release-check, in order. "part STEP COMMAND" adds a command to a step; a step resumes after the parts that
+# have passed.
+
+build='setup/build release touchline'
+
+part tests 'TOUCHLINE_SEEDS=300 TOUCHLINE_ROUNDS=10 ./test --all'
+part properties tools/properties
+for seed in 1 2 3; do
+  part linearizability "$build && tools/linearizability.mjs --seed $seed --rounds 40"
+done
+part upgrade-0.2.0 "$build && old=\$(tools/build-release 2c41290) && tools/upgrade-trial \"\$old\""
+part upgrade-0.3.0 "$build && old=\$(tools/build-release 6b91ff90) && tools/upgrade-trial \"\$old\""
+for ((first = 1; first <= 10000; first += 100)); do
+  part seeds "$build && build/touchline simulate-cluster --first-seed $first --seeds 100"
+done
+for target in request peer season settings; do
+  part fuzz "tools/fuzz $target 600"
+done
+part asan 'tools/sanitize asan'
+part tsan 'tools/sanitize tsan'
