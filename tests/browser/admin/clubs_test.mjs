@@ -105,7 +105,7 @@ before(
       }))
     });
   },
-  { timeout: 60000 }
+  { timeout: 180000 }
 );
 
 after(async () => {

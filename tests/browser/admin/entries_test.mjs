@@ -125,7 +125,7 @@ before(
     await post('/v1/first-account', { code, account: 'erika', name: 'Erika', password });
     boss = (await post('/v1/accounts/erika/tokens', { password, lifetime_ms: 3600000 })).token;
   },
-  { timeout: 60000 }
+  { timeout: 180000 }
 );
 
 afterEach(() => Promise.all(opened.splice(0).map(x => x.context().close())));

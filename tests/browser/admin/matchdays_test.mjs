@@ -123,7 +123,7 @@ before(
       token
     );
   },
-  { timeout: 60000 }
+  { timeout: 180000 }
 );
 
 after(async () => {

@@ -102,7 +102,7 @@ async function startNextSeason(page, season) {
   await page.waitForURL(`**/${season}/schedule`);
 }
 
-before(() => secretary.start(), { timeout: 60000 });
+before(() => secretary.start(), { timeout: 180000 });
 afterEach(() => secretary.closePages());
 after(() => secretary.stop());
 

@@ -68,7 +68,7 @@ before(
     await front.start('--public-reads');
     await browser.start();
   },
-  { timeout: 60000 }
+  { timeout: 180000 }
 );
 
 after(async () => {

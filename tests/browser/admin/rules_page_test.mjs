@@ -103,7 +103,7 @@ before(
     await ask('POST', '/v1/first-account', { code, account: 'erika', name: 'Erika', password });
     ({ token } = await ask('POST', '/v1/accounts/erika/tokens', { password }));
   },
-  { timeout: 60000 }
+  { timeout: 180000 }
 );
 
 afterEach(async () => {

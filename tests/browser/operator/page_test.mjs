@@ -404,11 +404,11 @@ test('a lost connection is told, with what is still shown, and comes back', asyn
   await page.goto(cluster.base(1) + '/' + ofLeague('table'));
   await page.waitForSelector('.league-table tbody tr');
   await page.context().setOffline(true);
-  await page.waitForSelector('.banner', { timeout: 30000 });
+  await page.waitForSelector('.banner');
   assert.match(await page.textContent('.banner'), /cannot be reached.*Offline copy, as of/s);
   assert.equal(await page.locator('.league-table tbody tr').count(), 20, 'the table stays');
   await page.context().setOffline(false);
-  await page.waitForSelector('.banner', { state: 'detached', timeout: 30000 });
+  await page.waitForSelector('.banner', { state: 'detached' });
   await page.context().close();
 });
 

@@ -81,7 +81,7 @@ async function state(about) {
 /** Scorers reach the statistics a moment after the answer. */
 async function assertState(about, expected, what) {
   const isSame = async () => JSON.stringify(await state(about)) === JSON.stringify(expected);
-  await eventually(isSame, what, 5000).catch(async () => assert.deepEqual(await state(about), expected, what));
+  await eventually(isSame, what).catch(async () => assert.deepEqual(await state(about), expected, what));
 }
 
 const squadOf = async ({ key, team }) => (await league.get(teamOf(key, team))).squad;

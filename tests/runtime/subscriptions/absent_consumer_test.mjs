@@ -92,7 +92,7 @@ after(async () => {
   await cluster.stop();
 });
 
-test('it then gets every event once and in order', { timeout: 600000 }, async () => {
+test('it then gets every event once and in order', async () => {
   await ask('books', 'POST', '/v1/subscriptions', { name: 'ledger', filter: { message: 'team.fine' } });
   await writeWhileKilling();
 

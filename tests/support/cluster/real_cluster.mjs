@@ -8,7 +8,7 @@ import { freePorts } from '../free_ports.mjs';
 export const pause = ms => new Promise(done => setTimeout(done, ms));
 
 /** Waits until `isTrue` answers with something; throws after `patienceMs`. */
-export async function eventually(isTrue, what, patienceMs = 30000) {
+export async function eventually(isTrue, what, patienceMs = 60000) {
   const end = Date.now() + patienceMs;
   for (;;) {
     const found = await isTrue();

@@ -40,7 +40,7 @@ const single = [
 /** Data of tests, and what documents are held against with. */
 const isCode = file =>
   !file.startsWith('tests/data/') &&
-  !file.startsWith('tests/system/documents/') &&
+  !/^tests\/system\/documents\/.*\.mjs$/.test(file) &&
   !file.includes('/vendor/') &&
   !file.endsWith('.md');
 
