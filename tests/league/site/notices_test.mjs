@@ -5,31 +5,44 @@ import { startServer, TownLeague, year } from '../../support/league/town_league.
 import { addAccount } from '../../support/league/old_leagues.mjs';
 
 const visitor = undefined;
-const at = '/v1/pyramids/town';
 let front;
 let server;
-let town;
 
-const send = (...request) => server.must('town/admin', ...request);
-const post = body => send('POST', `${at}/notices`, { on_home_page: true, ...body });
-const titles = async (who, list) => (await server.must(who, 'GET', `${at}/${list}`)).notices.map(x => x.title);
 const statusOf = async (...request) => (await server.ask(...request)).status;
-const newestEntry = async () => (await send('GET', `${at}/seasons/${year}/history`)).entries[0];
-const undo = ({ undo: { method, path, body } }) => send(method, path, body ? JSON.parse(body) : undefined);
 
-before(async () => {
-  ({ front, server } = await startServer('notices'));
-  town = await new TownLeague(server, 'town').create();
-  await new TownLeague(server, 'city').create();
-  await addAccount(server, 'op', 'town/admin', 'LEAGUE_ADMINISTRATOR');
-  await addAccount(server, 'op', 'town/coach', 'TEAM_OWNER', { teams: ['ash'] });
-  await addAccount(server, 'op', 'town/referee', 'VIEWER');
-  await addAccount(server, 'op', 'city/coach', 'TEAM_OWNER', { teams: ['ash'] });
-});
+/** Creates a league that only the calling case uses, and gives the requests about it. */
+async function newLeague(key) {
+  const town = await new TownLeague(server, key).create();
+  await addAccount(server, 'op', `${key}/admin`, 'LEAGUE_ADMINISTRATOR');
+  const at = `/v1/pyramids/${key}`;
+  const send = (...request) => server.must(`${key}/admin`, ...request);
+  return {
+    town,
+    at,
+    send,
+    post: body => send('POST', `${at}/notices`, { on_home_page: true, ...body }),
+    titles: async (who, list) => (await server.must(who, 'GET', `${at}/${list}`)).notices.map(x => x.title),
+    newestEntry: async () => (await send('GET', `${at}/seasons/${year}/history`)).entries[0],
+    undo: ({ undo: { method, path, body } }) => send(method, path, body ? JSON.parse(body) : undefined)
+  };
+}
+
+/** Posts notice 1 on the home page, and notice 2 only by email. */
+async function postTwo(post) {
+  await post({ title: 'Frost' });
+  await post({ title: 'Gate code', on_home_page: false, email: true });
+}
+
+before(async () => ({ front, server } = await startServer('notices')));
 
 after(() => front.stop());
 
 test('a notice that is only emailed reaches the league’s clubs and nobody else', async () => {
+  const { at, post, titles } = await newLeague('town');
+  await new TownLeague(server, 'city').create();
+  await addAccount(server, 'op', 'town/coach', 'TEAM_OWNER', { teams: ['ash'] });
+  await addAccount(server, 'op', 'town/referee', 'VIEWER');
+  await addAccount(server, 'op', 'city/coach', 'TEAM_OWNER', { teams: ['ash'] });
   await post({ title: ' Frost ', text: 'Pitches are closed.\r\n\r\nStay warm.\n' });
   await post({ title: 'Gate code', text: 'It is 4711.', on_home_page: false, email: true });
   const [frost] = (await server.must(visitor, 'GET', `${at}/notices`)).notices;
@@ -46,6 +59,8 @@ test('a notice that is only emailed reaches the league’s clubs and nobody else
 });
 
 test('invalid notices are refused with the reason, and change nothing', async () => {
+  const { town, at, post, titles } = await newLeague('invalid');
+  await postTwo(post);
   const refused = async body => (await town.refusal('POST', `${at}/notices`, { on_home_page: true, ...body })).detail;
   assert.match(await refused({ title: ' ' }), /title must not be empty/);
   assert.match(await refused({ title: 'Long', text: 'é'.repeat(4001) }), /4,?001 characters, but the limit is 4,?000/);
@@ -56,6 +71,8 @@ test('invalid notices are refused with the reason, and change nothing', async ()
 });
 
 test('posting, editing and removing are in the history, and each can be undone', async () => {
+  const { town, at, send, post, titles, newestEntry, undo } = await newLeague('undone');
+  await postTwo(post);
   const { notice, revision } = await post({ title: 'Meeting', text: 'On Monday.' });
   await send('PATCH', `${at}/notices/${notice}`, { text: 'On Tuesday.', revision });
   assert.equal(await statusOf('op', 'PATCH', `${at}/notices/${notice}`, { text: 'Late', revision }), 409);
@@ -77,7 +94,9 @@ test('posting, editing and removing are in the history, and each can be undone',
 });
 
 test('the home page has the newest notices, shortened; the list has them all in pages, up to the limit', async () => {
-  for (let i = 4; i < 200; ++i) await post({ title: `Notice ${i}` });
+  const { town, at, post } = await newLeague('busy');
+  await postTwo(post);
+  for (let i = 3; i < 200; ++i) await post({ title: `Notice ${i}` });
   await post({ title: 'Long', text: `${'word '.repeat(54)}https://example.org/a/long/address` });
   const home = await server.must(visitor, 'GET', `${at}/home`);
   assert.deepEqual([home.notices.length, home.more_notices], [3, true]);
@@ -94,13 +113,15 @@ test('the home page has the newest notices, shortened; the list has them all in 
 });
 
 test('the legal texts can be read in a private league, but not in a removed one', async () => {
+  const { town, at, send, newestEntry, undo } = await newLeague('private');
+  await new TownLeague(server, 'removed').create();
   const flags = async () => {
-    const site = await send('GET', '/v1/leagues/town.1/site');
+    const site = await send('GET', '/v1/leagues/private.1/site');
     assert.doesNotMatch(JSON.stringify(site), /We store/);
     return [site.has_privacy_notice, site.has_legal_notice];
   };
   const legal = key => server.must(visitor, 'GET', `/v1/pyramids/${key}/legal`);
-  const { revision } = await legal('town');
+  const { revision } = await legal('private');
   await send('PATCH', `${at}/legal`, { privacy_notice: 'We store names.', revision });
   assert.equal(await statusOf('op', 'PATCH', `${at}/legal`, { legal_notice: 'Late', revision }), 409);
   await send('PATCH', `${at}/legal`, { legal_notice: 'Ann Archer' });
@@ -110,11 +131,11 @@ test('the legal texts can be read in a private league, but not in a removed one'
   await undo(entry);
   assert.deepEqual(await flags(), [true, false]);
 
-  await send('PATCH', '/v1/leagues/town/rules', { disclosure: { audience: 'OWN_ACCOUNTS' } });
+  await send('PATCH', '/v1/leagues/private/rules', { disclosure: { audience: 'OWN_ACCOUNTS' } });
   assert.equal(await statusOf(visitor, 'GET', `${at}/notices`), 401);
-  assert.equal((await legal('town')).privacy_notice, 'We store names.');
+  assert.equal((await legal('private')).privacy_notice, 'We store names.');
 
-  await town.send('PATCH', '/v1/pyramids/city/legal', { legal_notice: 'Bea Brook' });
-  for (const division of [1, 2]) await town.send('DELETE', `/v1/leagues/city.${division}/seasons/${year}`);
-  assert.deepEqual(await legal('city'), await legal('nope'));
+  await town.send('PATCH', '/v1/pyramids/removed/legal', { legal_notice: 'Bea Brook' });
+  for (const division of [1, 2]) await town.send('DELETE', `/v1/leagues/removed.${division}/seasons/${year}`);
+  assert.deepEqual(await legal('removed'), await legal('nope'));
 });
