@@ -28,10 +28,11 @@ const theme = query.get('theme');
 if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme;
 const isDark = () => (theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')) === 'dark';
 
-const leagueOf = `/v1/leagues/${encodeURIComponent(league)}/`;
+const leagueOf = /** @type {const} */ (`/v1/leagues/${encodeURIComponent(league)}/`);
 
+/** @param {{where: any, cup: Api.Cup}} properties */
 function Matches({ where, cup }) {
-  const source = read(leaguePath(where) + 'fixtures');
+  const source = read(`${leaguePath(where)}fixtures`);
   const missing = instead(source, texts.fixtures.theFixtures, 4);
   if (missing) return missing;
   const team = query.get('team');
@@ -44,7 +45,9 @@ function Matches({ where, cup }) {
     .reverse();
   if (!coming.length && !played.length)
     return empty(texts.fixtures.none, cup ? texts.cup.noMatchesHelp : texts.fixtures.noneHelp);
+  /** @param {Api.Fixture} x */
   const noteOf = x => [cup && roundOfMatch(cup, x), !x.score && dayOfSeason(x.date)].filter(Boolean).join(' · ');
+  /** @param {Api.Fixture[]} list */
   const part = (title, list) =>
     list.length > 0 && [
       h2({ key: title }, title),
@@ -54,7 +57,7 @@ function Matches({ where, cup }) {
 }
 
 function Table({ where }) {
-  const source = read(leaguePath(where) + 'table');
+  const source = read(`${leaguePath(where)}table`);
   const missing = instead(source, texts.table.theTable, 10);
   if (missing) return missing;
   return div(
@@ -62,8 +65,8 @@ function Table({ where }) {
     leagueTable({
       where,
       data: source.data,
-      season: read(leaguePath(where) + 'fixtures').data,
-      stats: read(leaguePath(where) + 'stats').data
+      season: read(`${leaguePath(where)}fixtures`).data,
+      stats: read(`${leaguePath(where)}stats`).data
     })
   );
 }
@@ -98,17 +101,17 @@ const titled = (where, name, content) =>
 
 function Embedded() {
   startReading();
-  wear(read(leagueOf + 'site').data, isDark());
+  wear(read(`${leagueOf}site`).data, isDark());
   const leagues = readLeague(league);
   if (!leagues.data && !leagues.problem) return instead(leagues, texts.frame.thePage, 6);
   const entry = leagueEntry(league);
   if (entry?.cup) return titled({ league, season: entry.seasons.at(-1) }, entry.name, Cup);
   // The season that is being played, without a word from whoever put the line into his page.
-  const teams = read(leagueOf + 'teams');
+  const teams = read(`${leagueOf}teams`);
   const missing = instead(teams, texts.frame.thePage, 6);
   if (missing) return missing;
   const where = { league, season: teams.data.season };
-  const name = read(leaguePath(where) + 'table').data?.league_name ?? '';
+  const name = read(`${leaguePath(where)}table`).data?.league_name ?? '';
   return titled(where, name, isCup(where) ? Cup : what === 'fixtures' ? Matches : Table);
 }
 

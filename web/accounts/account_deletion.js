@@ -9,12 +9,16 @@ import { texts as office } from '../signed_in/texts/office.js';
 
 const texts = office.deleteAccount;
 
-/** A team's own account and an operator's cannot be deleted. */
+/**
+ * A team's own account and an operator's cannot be deleted.
+ * @param {Api.AccountDetails} account
+ */
 export const canBeDeleted = account => !account.league && account.role !== 'OPERATOR';
 
 /**
  * Says what deleting does, and deletes. Properties: `account`, `done()` and `cancel()`. The children
  * say how to erase the person.
+ * @extends {Component<{account: Api.AccountDetails, done: Function, cancel: () => void, children?: any}>}
  */
 export class AccountDeletion extends Component {
   constructor(properties) {
@@ -25,7 +29,7 @@ export class AccountDeletion extends Component {
   /** Not sent through the queue of unsent entries, which could deliver it days later. */
   async submit() {
     this.setState({ isBusy: true, refused: '' });
-    const path = '/v1/accounts/' + encodeURIComponent(this.props.account.account);
+    const path = /** @type {const} */ (`/v1/accounts/${encodeURIComponent(this.props.account.account)}`);
     const { ok, body } = await ask({ method: 'DELETE', path });
     this.setState({ isBusy: false, refused: ok ? '' : body.detail });
     if (!ok) return;
@@ -33,6 +37,7 @@ export class AccountDeletion extends Component {
     refreshAccounts();
   }
 
+  /** @param {this['props']} properties */
   render({ account, cancel, children }, { isBusy, refused }) {
     return div(
       { class: 'stack' },

@@ -44,6 +44,7 @@ export class LinkButtons extends Component {
   }
 }
 
+/** @param {{account: Api.Reply<'POST', '/v1/accounts'>}} properties */
 export function InvitationLink({ account }) {
   const link = linkOf(account.invitation_code);
   const name = account.name || account.account;

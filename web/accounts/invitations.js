@@ -11,21 +11,25 @@ import { competitionsByTeam, teamId } from '../signed_in/league_season.js';
  * @typedef {object} ClubView
  * @property {string} key
  * @property {string} name
- * @property {any} [club] Its Club, if it is one.
+ * @property {Api.Club} [club] Its Club, if it is one.
  * @property {{id: string, pyramid: string, team: string, name: string}[]} teams
  */
 
 /** @typedef {{name: string, contact: string}} Person */
 
-export const accountPath = account => '/v1/accounts/' + encodeURIComponent(account);
+export const accountPath = account => /** @type {const} */ (`/v1/accounts/${encodeURIComponent(account)}`);
 
-/** The tenants of a League: its own, and those of the leagues that joined it. */
+/**
+ * The tenants of a League: its own, and those of the leagues that joined it.
+ * @param {Api.League} league
+ */
 export const tenantsOf = league => [
   ...new Set([league.pyramid, ...league.divisions.flatMap(x => [x.league, ...x.former_keys]).map(pyramidOf)])
 ];
 
 /**
  * The clubs of a LeagueSeason by name.
+ * @param {Api.LeagueSeason} season
  * @returns {ClubView[]}
  */
 export function clubsOf(season) {
@@ -52,7 +56,10 @@ export function clubsOf(season) {
   return [...clubs, ...alone].filter(x => x.teams.length > 0).sort((x, y) => x.name.localeCompare(y.name));
 }
 
-/** Whether an account acts for a team of a ClubView, under the key that it has or had. */
+/**
+ * Whether an account acts for a team of a ClubView, under the key that it has or had.
+ * @param {Api.AccountDetails} account
+ */
 export function actsFor(account, { pyramid, team }) {
   const own = pyramidOfAccount(account.account);
   return account.teams.some(id => {
@@ -63,7 +70,10 @@ export function actsFor(account, { pyramid, team }) {
   });
 }
 
-/** Every team has an account from the start. Nobody has been given its link yet. */
+/**
+ * Every team has an account from the start. Nobody has been given its link yet.
+ * @param {Api.AccountDetails} x
+ */
 export const isUnclaimed = x =>
   x.role === 'TEAM_OWNER' &&
   !x.active &&
@@ -72,7 +82,10 @@ export const isUnclaimed = x =>
   Boolean(x.league) &&
   x.teams.length === 1;
 
-/** A calendar link is stored as an account. */
+/**
+ * A calendar link is stored as an account.
+ * @param {Api.AccountDetails} x
+ */
 export const isReadingLink = x => /-link-\d+$/u.test(x.account);
 
 /** Sends a command, and reads the accounts again. */
@@ -101,7 +114,7 @@ export const updatePerson = (account, person, formerContact) =>
 export const newLink = account =>
   sendAboutAccounts({
     method: 'POST',
-    path: accountPath(account) + '/invitations',
+    path: `${accountPath(account)}/invitations`,
     body: {},
     label: account
   });
@@ -117,7 +130,7 @@ export async function handOver(account, person) {
  * @param {string} pyramid
  * @param {Person} person
  * @param {{role: string, teams?: string[]}} rights
- * @param {any[]} accounts Those that exist.
+ * @param {Api.AccountDetails[]} accounts Those that exist.
  */
 export async function createAccount(pyramid, person, rights, accounts) {
   const taken = new Set(accounts.map(x => x.account));
@@ -127,7 +140,12 @@ export async function createAccount(pyramid, person, rights, accounts) {
     const outcome = await sendAboutAccounts({
       method: 'POST',
       path: '/v1/accounts',
-      body: { account, ...rights, ...detailsOf(person), ...emailLanguage() },
+      body: /** @satisfies {Api.Request<'POST', '/v1/accounts'>} */ ({
+        account,
+        ...rights,
+        ...detailsOf(person),
+        ...emailLanguage()
+      }),
       label: person.name
     });
     // Deleted accounts are in no list, but their names stay reserved.
@@ -135,12 +153,20 @@ export async function createAccount(pyramid, person, rights, accounts) {
   }
 }
 
-/** Makes an account follow a club's teams, or stop following them. */
+/**
+ * Makes an account follow a club's teams, or stop following them.
+ * @param {string} pyramid
+ * @param {Api.Club} club
+ * @param {string} account
+ * @param {boolean} isOfficial
+ */
 export const setOfficial = (pyramid, club, account, isOfficial) =>
   sendAboutAccounts({
     method: 'PATCH',
     path: `/v1/pyramids/${encodeURIComponent(pyramid)}/clubs/${encodeURIComponent(club.club)}`,
-    body: { [isOfficial ? 'add_officials' : 'remove_officials']: [account] },
+    body: /** @satisfies {Api.Request<'PATCH', '/v1/pyramids/{}/clubs/{}'>} */ ({
+      [isOfficial ? 'add_officials' : 'remove_officials']: [account]
+    }),
     label: club.name
   });
 
@@ -150,7 +176,7 @@ export const setOfficial = (pyramid, club, account, isOfficial) =>
  * @param {string} pyramid
  * @param {ClubView} view
  * @param {Person} person
- * @param {any[]} accounts
+ * @param {Api.AccountDetails[]} accounts
  */
 export async function inviteOfficial(pyramid, view, person, accounts) {
   const named = { ...person, name: person.name || view.name };

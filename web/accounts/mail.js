@@ -143,7 +143,7 @@ export class MailForm extends Component {
   }
 }
 
-/** @typedef {{letter: string, account: string, kind: string, reason: string}} QueuedEmail */
+/** @typedef {Api.Reply<'GET', '/v1/pyramids/{}/mail'>['failed'][number]} QueuedEmail */
 
 /** @param {QueuedEmail} x */
 const withReason = x =>
@@ -173,7 +173,7 @@ function waitingMail({ pause, waiting, letters }) {
 /** Emails that have not arrived, with the reason. Those that failed can be sent again. */
 export function FailedMail({ pyramid }) {
   if (!sendsMail()) return null;
-  const path = `/v1/pyramids/${encodeURIComponent(pyramid)}/mail`;
+  const path = /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(pyramid)}/mail`);
   const { data } = read(path);
   return data ? [waitingMail(data), failedMail(path, data.failed)] : null;
 }

@@ -82,7 +82,7 @@ function competitionPage(where) {
   const cup = isCup(where);
   if (cup !== undefined) return cup ? CupPage : (own ?? NotFound);
   // A division's table does not wait for the list of leagues. All of a cup's rows have a group.
-  const rows = read(leaguePath(where) + 'table').data?.rows;
+  const rows = read(`${leaguePath(where)}table`).data?.rows;
   return rows?.some(x => !x.group) ? (own ?? NotFound) : undefined;
 }
 
@@ -103,7 +103,7 @@ function OfficePage({ where, office }) {
   });
 }
 
-/** @param {{where: import('../shared/route.js').Where, office: any, site: any}} properties */
+/** @param {{where: import('../shared/route.js').Where, office: any, site?: Api.Site}} properties */
 export function Page({ where, office, site }) {
   if (isSignedInPage(where)) return el(OfficePage, { where, office });
   if (where.area === 'account') return el(AccountPage, { entered: afterSignIn });

@@ -12,9 +12,16 @@ const usualMinutes = 120;
 
 const folded = (title, ...children) => details({}, summary({}, title), div({ class: 'stack' }, ...children));
 
+/**
+ * @param {Api.Calendar} calendar
+ * @param {{league: string, name: string}} division
+ * @param {Api.MatchDay} usual
+ * @param {(...values: any[]) => any} change
+ */
 function divisionDays(calendar, { league, name }, usual, change) {
   const own = calendar.division_days.find(x => x.league === league);
   const others = calendar.division_days.filter(x => x !== own);
+  /** @param {Api.MatchDay[] | null} days */
   const set = days => change({ division_days: days ? [...others, { league, days }] : others });
   return div(
     { class: 'stack', key: league },
@@ -28,7 +35,12 @@ function divisionDays(calendar, { league, name }, usual, change) {
   );
 }
 
+/**
+ * @param {string} title
+ * @param {Api.DateRange[]} ranges
+ */
 function rangesTitle(title, ranges) {
+  /** @param {Api.DateRange} x */
   const dates = x => [x.start, x.end].filter(Boolean).map(dayOfSeason).join(' – ');
   const shown = ranges.filter(x => x.start).map(dates);
   if (shown.length > 2) return `${title} (${shown.length})`;
@@ -37,7 +49,7 @@ function rangesTitle(title, ranges) {
 
 /**
  * @param {object} properties
- * @param {any} properties.calendar A Calendar of the API.
+ * @param {Api.Calendar} properties.calendar
  * @param {(fields: object) => void} properties.change Gets the fields that change.
  * @param {import('../signed_in/setup_pieces.js').TeamChoice[]} properties.teams
  * @param {{league: string, name: string}[]} properties.divisions
@@ -123,9 +135,11 @@ export function calendarFields({ calendar, change, teams, divisions }) {
 
 /**
  * A calendar without what it says about teams and divisions that the league no longer has.
- * @param {any} calendar
+ * @template {Pick<Api.Calendar, 'division_days' | 'rules'>} Calendar
+ * @param {Calendar} calendar
  * @param {{id: string}[]} teams
  * @param {{league: string}[]} divisions
+ * @returns {Calendar}
  */
 export const withKnownTeams = (calendar, teams, divisions) => ({
   ...calendar,

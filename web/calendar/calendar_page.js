@@ -14,7 +14,7 @@ import { texts } from './texts/calendar.js';
 export const saveCalendar = (where, calendar) =>
   send({
     method: 'PUT',
-    path: seasonPath(where) + '/calendar',
+    path: `${seasonPath(where)}/calendar`,
     body: { calendar, revision: calendar.revision },
     label: texts.title
   });

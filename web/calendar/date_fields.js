@@ -9,10 +9,11 @@ export const noDates = { start: '', end: '', reason: '' };
 
 /**
  * A list of DateRange. A range that was added has to be filled in or removed.
- * @param {{name: string, ranges: any[], change: (ranges: any[]) => void, add: string,
+ * @param {{name: string, ranges: Api.DateRange[], change: (ranges: Api.DateRange[]) => void, add: string,
  *   hasReason?: boolean, fewest?: number}} properties `add` is the text of the button.
  */
 export function dateRanges({ name, ranges, change, add, hasReason = false, fewest = 0 }) {
+  /** @param {Api.DateRange} range */
   const row = (range, i) => {
     const field = (part, more) =>
       textField({
@@ -40,7 +41,7 @@ export function dateRanges({ name, ranges, change, add, hasReason = false, fewes
 
 /**
  * One MatchDay: its weekday and its kick-off times.
- * @param {{name: string, day: any, change: (day: any) => void}} properties
+ * @param {{name: string, day: Api.MatchDay, change: (day: Api.MatchDay) => void}} properties
  */
 export function matchDay({ name, day, change }) {
   const times = day.kick_offs.length ? day.kick_offs : [''];
@@ -74,7 +75,8 @@ export function matchDay({ name, day, change }) {
 
 /**
  * A list of MatchDay.
- * @param {{name: string, days: any[], change: (days: any[]) => void, add: string, usual: any,
+ * @param {{name: string, days: Api.MatchDay[], change: (days: Api.MatchDay[]) => void, add: string,
+ *   usual: Api.MatchDay,
  *   fewest?: number}} properties `usual` is the day that the button adds, unless the list has it.
  */
 export function matchDays({ name, days, change, add, usual, fewest = 0 }) {

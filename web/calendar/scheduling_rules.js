@@ -5,12 +5,18 @@ import { dateRanges, matchDay, noDates } from './date_fields.js';
 import { replaced, teamChooser, without } from '../signed_in/setup_pieces.js';
 import { texts } from './texts/calendar.js';
 
+/** @import { TeamChoice } from '../signed_in/setup_pieces.js' */
+
 const hasDates = kind => !['ALTERNATE_AT_HOME', 'HOME_DAY'].includes(kind);
 
 /** How many teams a rule of this kind needs. */
 export const fewestTeams = kind => (['ALTERNATE_AT_HOME', 'MATCH_ON'].includes(kind) ? 2 : 1);
 
-/** A rule of another kind keeps what both kinds have. */
+/**
+ * A rule of another kind keeps what both kinds have.
+ * @param {Api.SchedulingRule} rule
+ * @param {Api.MatchDay} usualDay
+ */
 const ofKind = (rule, kind, usualDay) => ({
   kind,
   teams: kind === 'MATCH_ON' ? rule.teams.slice(0, 2) : rule.teams.filter(Boolean),
@@ -19,6 +25,13 @@ const ofKind = (rule, kind, usualDay) => ({
   preference: rule.preference
 });
 
+/**
+ * @param {string} name
+ * @param {string} title
+ * @param {Api.SchedulingRule} rule
+ * @param {TeamChoice[]} teams
+ * @param {(...values: any[]) => any} change
+ */
 function teamFields(name, title, rule, teams, change) {
   if (rule.kind !== 'MATCH_ON')
     return teamChooser({
@@ -43,12 +56,18 @@ function teamFields(name, title, rule, teams, change) {
 }
 
 /**
- * @param {{rules: any[], teams: import('../signed_in/setup_pieces.js').TeamChoice[], usualDay: any,
- *   change: (rules: any[]) => void}} properties
+ * @param {{rules: Api.SchedulingRule[], teams: import('../signed_in/setup_pieces.js').TeamChoice[],
+ *   usualDay: Api.MatchDay,
+ *   change: (rules: Api.SchedulingRule[]) => void}} properties
  */
 export function schedulingRules({ rules, teams, usualDay, change }) {
+  /** @param {Api.SchedulingRule} rule */
   const fields = (rule, i) => {
     const name = `rule-${i}`;
+    /**
+     * @param {{kind?: any, teams?: string[], dates?: Api.DateRange[], home_day?: Api.MatchDay,
+     *   preference?: boolean}} part
+     */
     const set = part => change(replaced(rules, i, { ...rule, ...part }));
     return fieldset(
       { class: 'group' },
@@ -79,6 +98,7 @@ export function schedulingRules({ rules, teams, usualDay, change }) {
       action(texts.removeRule, () => change(without(rules, i)), 'small')
     );
   };
+  /** @type {any} */
   const added = { kind: 'TEAM_UNAVAILABLE', teams: [], dates: [noDates], preference: false };
   return div(
     { class: 'stack' },

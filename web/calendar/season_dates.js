@@ -15,7 +15,10 @@ const onOrAfter = (date, weekday) => later(date, (weekday - weekdayOf(date) + we
 /** The weekday, from 1, that a league's name mentions; 0 for none. */
 const weekdayIn = (name, weekdays) => weekdays.findIndex(x => name.toLowerCase().includes(x.toLowerCase())) + 1;
 
-/** "2026-27" for a season that runs into the next year, else "2026". */
+/**
+ * "2026-27" for a season that runs into the next year, else "2026".
+ * @param {Api.Calendar} calendar
+ */
 export function seasonOf({ start, end }) {
   const year = start.slice(0, 4);
   return end.slice(0, 4) > year ? `${year}-${String(Number(year) + 1).slice(2)}` : year;

@@ -88,7 +88,7 @@ export function startReading() {
   wanted = new Set();
 }
 
-/** What is known at a path, {data, problem, loading}; it is loaded when nothing is. */
+/** What is known at a path, {data, problem, loading}; it is loaded when nothing is. @type {Api.Read} */
 export function read(url) {
   let x = known.get(url);
   if (!x) {
@@ -128,7 +128,7 @@ export function sourcesOf(reader) {
   }
 }
 
-/** What has ended changes hardly ever: it is asked for once. */
+/** What has ended changes hardly ever: it is asked for once. @type {Api.Read} */
 export function readOnce(url) {
   const x = read(url);
   x.isOver = true;

@@ -25,9 +25,14 @@ import { sideLabel, tieCard } from './tie.js';
 import { currentStage, hasGroups, roundOf, treesOf } from './tree.js';
 import './style.js';
 
+/** @import { Place, Tree } from './tree.js' */
+
 const trophy = ['M8 4h8v6a4 4 0 0 1-8 0z', 'M12 14v6', 'M8 20h8', 'M8 6H4c0 3 1.5 5 4 5', 'M16 6h4c0 3-1.5 5-4 5'];
 
-/** The winner and the other honours, as far as they are decided. */
+/**
+ * The winner and the other honours, as far as they are decided.
+ * @param {Api.Cup} cup
+ */
 function honours(cup) {
   const words = texts.cup.honours;
   const decided = Object.keys(words).filter(x => cup[x]);
@@ -41,7 +46,11 @@ function honours(cup) {
   );
 }
 
-/** The first and last dates of a round's matches, or those that are planned for it. */
+/**
+ * The first and last dates of a round's matches, or those that are planned for it.
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ */
 function datesOf(cup, stage) {
   if (cup.format.tournament) return '';
   const own = stage.ties.flatMap(x => x.matches.map(match => match.date)).filter(Boolean);
@@ -49,9 +58,13 @@ function datesOf(cup, stage) {
   return [...new Set([dates[0], dates.at(-1)])].filter(Boolean).map(dayOfSeason).join(' – ');
 }
 
-/** What a tree does not show of a round: byes, the draw's seed, or who is waiting for the draw. */
+/**
+ * What a tree does not show of a round: byes, the draw's seed, or who is waiting for the draw.
+ * @param {Api.CupStage} stage
+ */
 function noteOf(stage) {
   const words = texts.cup;
+  /** @param {Api.CupSide[]} sides */
   const known = sides => sides.filter(x => x.team).map(x => x.name);
   const unknown = stage.byes.filter(x => !x.team && !x.vacant).length;
   const byes = known(stage.byes);
@@ -66,9 +79,13 @@ function noteOf(stage) {
     .join(' ');
 }
 
+/** @param {Api.CupTie} tie */
 const hasTeam = tie => Boolean(tie.home.team || tie.away.team);
 
-/** @param {import('./tree.js').Place} place */
+/**
+ * @param {{stage: Api.CupStage, cup: Api.Cup, isPreview: boolean | undefined, chosen: Api.CupStage}} context
+ * @param {import('./tree.js').Place} place
+ */
 function placeItem(context, place) {
   const { tie, bye, row, span: rows, isFed, drop } = place;
   return li(
@@ -83,13 +100,25 @@ function placeItem(context, place) {
     },
     tie
       ? tieCard({ ...context, tie })
-      : div({ class: 'cup-tie' }, div({ class: 'tie-side' }, sideLabel(context, bye), span({}, texts.cup.bye)))
+      : div(
+          { class: 'cup-tie' },
+          div({ class: 'tie-side' }, sideLabel(context, /** @type {Api.CupSide} */ (bye)), span({}, texts.cup.bye))
+        )
   );
 }
 
-/** How many ties a round has, or will have. */
+/**
+ * How many ties a round has, or will have.
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ */
 const tiesIn = (cup, stage) => (stage.drawn ? stage.ties.length : roundOf(cup, stage).ties);
 
+/**
+ * @param {{cup: Api.Cup, isPreview: boolean | undefined, chosen: Api.CupStage}} context
+ * @param {Tree} tree
+ * @param {{stage: Api.CupStage, places: Place[]}} given
+ */
 function column(context, tree, { stage, places }) {
   const { cup, chosen } = context;
   const blanks = stage.drawn ? 0 : tiesIn(cup, stage);
@@ -105,7 +134,10 @@ function column(context, tree, { stage, places }) {
   );
 }
 
-/** @param {import('./tree.js').Tree} tree */
+/**
+ * @param {{cup: Api.Cup, isPreview: boolean | undefined, chosen: Api.CupStage}} context
+ * @param {import('./tree.js').Tree} tree
+ */
 function treeSection(context, tree) {
   const name = texts.cup.sections[tree.section];
   const isChosen = tree.columns.some(x => x.stage === context.chosen);
@@ -116,7 +148,11 @@ function treeSection(context, tree) {
   );
 }
 
-/** A tree's size, including the rounds that are not drawn. */
+/**
+ * A tree's size, including the rounds that are not drawn.
+ * @param {Api.Cup} cup
+ * @param {Tree} tree
+ */
 function sizeOf(cup, { rows, columns }) {
   return {
     rows: Math.max(rows, ...columns.map(x => tiesIn(cup, x.stage))),
@@ -125,6 +161,7 @@ function sizeOf(cup, { rows, columns }) {
   };
 }
 
+/** @extends {Component<{cup: Api.Cup, isPreview?: boolean, stage?: number}>} */
 class Rounds extends Component {
   constructor(properties) {
     super(properties);
@@ -149,6 +186,10 @@ class Rounds extends Component {
     this.tabs.scrollLeft = tab.offsetLeft - (this.tabs.clientWidth - tab.offsetWidth) / 2;
   }
 
+  /**
+   * @param {Api.Cup} cup
+   * @param {Api.CupStage} chosen
+   */
   roundTabs(cup, chosen) {
     return div(
       {
@@ -173,6 +214,7 @@ class Rounds extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ cup, isPreview, stage: opening }, { stage }) {
     const chosen = cup.stages[(stage || opening) - 1] ?? currentStage(cup);
     const trees = treesOf(cup);
@@ -205,7 +247,7 @@ class Rounds extends Component {
 }
 
 /**
- * @param {{cup: any, stage?: number, isPreview?: boolean}} properties `cup` is the answer of
+ * @param {{cup: Api.Cup, stage?: number, isPreview?: boolean}} properties `cup` is the answer of
  *   cup.get. `stage` is the round to open on, by default the current one. `isPreview` leaves out the
  *   links of ties that have not been saved.
  */

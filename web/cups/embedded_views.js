@@ -5,6 +5,6 @@ import { AllGroups } from './groups.js';
 import { Schedule } from './schedule.js';
 import './style.js';
 
-/** @param {{cup: any, view: string, team: string | null}} properties `view` ends the address. */
+/** @param {{cup: Api.Cup, view: string, team: string | null}} properties `view` ends the address. */
 export const CupView = ({ cup, view, team }) =>
   el(view === 'fixtures' ? Schedule : view === 'groups' ? AllGroups : Bracket, { cup, team });

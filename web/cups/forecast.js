@@ -10,7 +10,10 @@ import { crest } from '../shared/league_pieces.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { stageName, teamName } from '../shared/cup_words.js';
 
-/** A team has no chance in the rounds before it enters, and needs none for a round it has reached. */
+/**
+ * A team has no chance in the rounds before it enters, and needs none for a round it has reached.
+ * @param {Api.CupStage} stage
+ */
 function roundColumn(stage) {
   const chance = team => team.reaches[stage.stage - 1];
   const isAhead = team => stage.stage > team.reached;
@@ -23,13 +26,14 @@ function roundColumn(stage) {
   };
 }
 
+/** @param {{cup: Api.Cup}} properties */
 export function Forecast({ cup }) {
   const words = texts.cup.forecast;
   if (cup.winner) {
     const bracket = linkButton(texts.frame.bracket, toLeague(cup, 'table'));
     return empty(words.over(teamName(cup, cup.winner)), words.overHelp, bracket);
   }
-  const source = read(leaguePath(cup) + 'cup/forecast');
+  const source = read(`${leaguePath(cup)}cup/forecast`);
   const missing = instead(source, texts.forecast.theForecast, 12);
   if (missing) return missing;
   const teams = source.data.teams.filter(x => !x.eliminated);

@@ -9,20 +9,24 @@ import { sideName, stageName } from '../shared/cup_words.js';
 import { hasGroups, roundOf } from './tree.js';
 import './style.js';
 
-/** `zoneOf` gives the mark of a row, as a name in texts.table.zones. */
+/**
+ * `zoneOf` gives the mark of a row, as a name in texts.table.zones.
+ * @param {Api.Cup} cup
+ * @param {{name: any, rows: Api.Standing[], matches: Api.Fixture[], zoneOf: Function}} given
+ */
 function tableOf(cup, { name, rows, matches, zoneOf }) {
   const results = matches.filter(x => x.score).length;
   // The points system decides whether there are columns for shoot-outs and bonuses.
-  const points = results > 0 ? read(leaguePath(cup) + 'table').data?.points : undefined;
+  const points = results > 0 ? read(`${leaguePath(cup)}table`).data?.points : undefined;
   return leagueTable({
     where: cup,
-    data: {
+    data: /** @type {Api.LeagueTable} */ ({
       league_name: name,
       rows: rows.map(x => ({ ...x, group: '' })),
       results,
       fixtures: matches.length,
       points
-    },
+    }),
     correct: () => ({ zones: new Map(rows.map(x => [x.team, zoneOf(x)])), stayed: [] }),
     isPlain: true
   });
@@ -30,6 +34,11 @@ function tableOf(cup, { name, rows, matches, zoneOf }) {
 
 const card = (name, content) => div({ class: 'card flush cup-group', key: name }, h3({}, name), content);
 
+/**
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ * @param {Api.CupGroup} group
+ */
 function groupCard(cup, stage, group) {
   const name = texts.cup.group(group.name);
   if (!group.table.length)
@@ -41,6 +50,10 @@ function groupCard(cup, stage, group) {
   return card(name, tableOf(cup, { name, rows: group.table, matches: group.matches, zoneOf }));
 }
 
+/**
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ */
 function bestPlacedCard(cup, stage) {
   const { advance, best_placed } = roundOf(cup, stage).groups;
   const name = texts.cup.bestPlaced(advance + 1);
@@ -53,7 +66,7 @@ function bestPlacedCard(cup, stage) {
   return matches.some(x => x.score) && card(name, tableOf(cup, { name, rows, matches, zoneOf }));
 }
 
-/** @param {{cup: any, stage: any}} properties `stage` is one of the cup's group stages. */
+/** @param {{cup: Api.Cup, stage: Api.CupStage}} properties `stage` is one of the cup's group stages. */
 export function Groups({ cup, stage }) {
   const words = texts.cup;
   const { count, advance, best_placed } = roundOf(cup, stage).groups;
@@ -78,7 +91,10 @@ export function Groups({ cup, stage }) {
   );
 }
 
-/** Every group stage of a cup. */
+/**
+ * Every group stage of a cup.
+ * @param {{cup: Api.Cup}} properties
+ */
 export function AllGroups({ cup }) {
   const stages = cup.stages.filter(x => hasGroups(cup, x));
   const bracket = linkButton(texts.frame.bracket, toLeague(cup, 'table'));

@@ -17,8 +17,14 @@ import { Schedule } from './schedule.js';
 import './style.js';
 import { currentStage, hasGroups } from './tree.js';
 
+/** @typedef {{where: import('../shared/route.js').Where, site?: Api.Site}} CupPageProperties */
+
 const titled = (where, title, ...content) => div({}, divisionHeading(where, title, el(PageTools, {})), ...content);
 
+/**
+ * @param {CupPageProperties} properties
+ * @param {Api.Cup} cup
+ */
 function bracketPage({ where, site }, cup) {
   const { frame } = texts;
   const link = (page, words) => a({ class: 'more', href: toLeague(where, page) }, words);
@@ -37,6 +43,10 @@ function bracketPage({ where, site }, cup) {
   );
 }
 
+/**
+ * @param {CupPageProperties} properties
+ * @param {Api.Cup} cup
+ */
 const groupsPage = ({ where, site }, cup) =>
   titled(
     where,
@@ -45,6 +55,10 @@ const groupsPage = ({ where, site }, cup) =>
     site?.shown_elsewhere && el(EmbedHelp, { where, path: 'groups', title: texts.frame.groups })
   );
 
+/**
+ * @param {CupPageProperties} properties
+ * @param {Api.Cup} cup
+ */
 function schedulePage({ where, site }, cup) {
   const words = texts.cup.schedule;
   const team = cup.teams.find(x => x.team === where.query.get('team'))?.team ?? '';
@@ -72,7 +86,11 @@ function schedulePage({ where, site }, cup) {
   );
 }
 
-/** @returns {import('../fixtures/fixtures_page.js').Rounds} */
+/**
+ * @param {Api.Cup} cup
+ * @param {Api.Fixture[]} fixtures
+ * @returns {import('../fixtures/fixtures_page.js').Rounds}
+ */
 function roundsOfCup(cup, fixtures) {
   const all = cup.stages
     .map(stage => ({ stage, own: fixtures.filter(x => x.stage === stage.stage) }))
@@ -81,11 +99,15 @@ function roundsOfCup(cup, fixtures) {
     all: all.map(({ stage, own }) => ({ name: stage.name, words: stageName(stage), fixtures: own })),
     current: Math.max(
       0,
-      all.findLastIndex(x => x.stage.stage <= currentStage(cup).stage)
+      all.findLastIndex(x => x.stage.stage <= /** @type {Api.CupStage} */ (currentStage(cup)).stage)
     )
   };
 }
 
+/**
+ * @param {CupPageProperties} properties
+ * @param {Api.Cup} cup
+ */
 function fixturesPage(properties, cup) {
   if (cup.format.tournament) return schedulePage(properties, cup);
   const { where } = properties;
@@ -107,7 +129,7 @@ const forecastPage = ({ where }, cup) => titled(where, texts.cup.forecast.title,
 /** By the name in the address. The bracket stands in for the table and the positions. */
 export const cupPages = { groups: groupsPage, fixtures: fixturesPage, forecast: forecastPage };
 
-/** @param {{where: any, site: any}} properties */
+/** @param {CupPageProperties} properties */
 export function CupPage(properties) {
   const { where } = properties;
   const source = readCup(where);

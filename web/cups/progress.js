@@ -2,21 +2,37 @@
 import { texts } from '../components/language.js';
 import { stageName } from '../shared/cup_words.js';
 
+/**
+ * @param {Api.CupStage} stage
+ * @param {string} team
+ */
 const isIn = (stage, team) => stage.teams.some(x => x.team === team);
 
+/**
+ * @param {Api.CupTie} tie
+ * @param {string} team
+ */
 const hasTeam = (tie, team) => tie.home.team === team || tie.away.team === team;
 
+/**
+ * @param {Api.CupStage} stage
+ * @param {string} team
+ */
 const hasLostTie = (stage, team) =>
   stage.ties.some(x => hasTeam(x, team) && x.decided !== 'UNDECIDED' && x.winner !== team);
 
-/** Whether a team's group is over and it has not qualified, and cannot as a best-placed team. */
+/**
+ * Whether a team's group is over and it has not qualified, and cannot as a best-placed team.
+ * @param {Api.CupStage} stage
+ * @param {string} team
+ */
 const isOutOfGroup = (stage, team) =>
   stage.groups.some(x => x.complete && x.teams.some(y => y.team === team) && !x.qualified.includes(team)) &&
   !stage.best_placed.some(x => x.team === team);
 
 /**
  * The honour that a team has won, or else its last round and whether it is still playing.
- * @param {any} cup
+ * @param {Api.Cup} cup
  * @param {string} team The key of one of its teams.
  * @returns {{title: string, detail: string, isGood: boolean}}
  */

@@ -9,11 +9,19 @@ import { legName, stageName } from '../shared/cup_words.js';
 import { matchSides } from './tie.js';
 import './style.js';
 
-/** @typedef {{match: any, home: any, away: any, round: string}} Entry `home` and `away` are sides. */
+/**
+ * @typedef {{match: Api.Fixture, home: Api.CupSide, away: Api.CupSide, round: string}} Entry `home` and `away` are
+ *   sides.
+ */
 
+/** @type {() => any} A side with only the fields that a match's lines show. */
 const unknownSide = () => ({ team: '', name: texts.cup.schedule.unknownTeam, candidates: [] });
 
-/** @returns {Entry[]} */
+/**
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ * @returns {Entry[]}
+ */
 function entriesOf(cup, stage) {
   const ofGroups = stage.groups.flatMap(group =>
     group.matches.map(match => {
@@ -39,7 +47,10 @@ function entriesOf(cup, stage) {
   return [...ofGroups, ...ofTies, ...undrawn].filter(x => !isVoid(x.match));
 }
 
-/** @param {Entry} entry */
+/**
+ * @param {Api.Cup} cup
+ * @param {Entry} entry
+ */
 function matchCell(cup, entry) {
   const { match, home, away, round } = entry;
   const state = match.score && match.state === 'PLAYED' ? scoreNote(match.score) : '';
@@ -55,17 +66,22 @@ function matchCell(cup, entry) {
   );
 }
 
-/** Whether a team plays in a match, or still can. */
+/**
+ * Whether a team plays in a match, or still can.
+ * @param {string} team
+ * @param {Entry} entry
+ */
 const concerns = (team, { home, away }) =>
   [home, away].some(x => x.team === team || (!x.team && x.candidates.includes(team)));
 
-/** @param {{cup: any, team?: string | null}} properties With `team`, only that team's matches. */
+/** @param {{cup: Api.Cup, team?: string | null}} properties With `team`, only that team's matches. */
 export function Schedule({ cup, team }) {
   const words = texts.cup.schedule;
   const { date, ground, pitches, match_minutes } = cup.format.tournament;
   const entries = cup.stages.flatMap(x => entriesOf(cup, x)).filter(x => !team || concerns(team, x));
   const columns = [...new Set([...pitches, ...entries.map(x => x.match.pitch)])];
   // A match can be rearranged for another day, or postponed.
+  /** @param {Entry} entry */
   const slotOf = ({ match }) => (match.date ? `${match.date} ${match.time}` : 'later');
   const slots = [...new Set(entries.map(slotOf))].sort();
   const row = slot => {

@@ -7,14 +7,26 @@ import { toLeague } from '../shared/route.js';
 import { winnerOf } from '../shared/words.js';
 import { legName, sideName, verdictMark, verdictText, whenText } from '../shared/cup_words.js';
 
-/** A walkover has no goals to show, but a result that was overturned has. */
+/**
+ * A walkover has no goals to show, but a result that was overturned has.
+ * @param {Api.Fixture} fixture
+ */
 const hasGoals = ({ score }) => score && (isByGoals(score) || score.home > 0 || score.away > 0);
 
 const figure = (kind, label, value) =>
   span({ class: classes('tie-goals', kind) }, unseen(label ? ` ${label}: ` : ' '), value);
 
-/** A side's goals in each match, on aggregate and in a shoot-out. */
+/**
+ * A side's goals in each match, on aggregate and in a shoot-out.
+ * @param {Api.CupTie} tie
+ * @param {Api.CupSide} side
+ */
 function goalsOf(tie, side) {
+  /**
+   * @param {Api.Fixture} match
+   * @param {number} home
+   * @param {number} away
+   */
   const own = (match, home, away) => (match.home === side.team ? home : away);
   const played = tie.matches.filter(hasGoals);
   const last = played.at(-1);
@@ -32,7 +44,8 @@ function goalsOf(tie, side) {
 
 /**
  * A team's crest and name, or the description of the team that will take its place.
- * @param {{cup: any, isPreview?: boolean}} context
+ * @param {{cup: Api.Cup, isPreview?: boolean}} context
+ * @param {Api.CupSide} side
  */
 export function sideLabel({ cup, isPreview }, side) {
   const name = span({ class: 'tie-name' }, sideName(side));
@@ -44,6 +57,10 @@ export function sideLabel({ cup, isPreview }, side) {
     : a({ class: 'tie-team', href: toLeague(cup, 'team', side.team) }, ...content);
 }
 
+/**
+ * @param {{cup: Api.Cup, stage: Api.CupStage, tie: Api.CupTie, isPreview?: boolean}} context
+ * @param {Api.CupSide} side
+ */
 function sideRow(context, side) {
   const { tie } = context;
   const hasWon = Boolean(side.team) && side.team === tie.winner;
@@ -56,7 +73,13 @@ function sideRow(context, side) {
   );
 }
 
-/** The two lines of a single match. `home` and `away` are its sides, whose teams may be unknown. */
+/**
+ * The two lines of a single match. `home` and `away` are its sides, whose teams may be unknown.
+ * @param {Api.Cup} cup
+ * @param {Api.Fixture} match
+ * @param {Api.CupSide} home
+ * @param {Api.CupSide} away
+ */
 export const matchSides = (cup, match, home, away) =>
   Object.entries({ home, away }).map(([name, side]) =>
     div(
@@ -66,12 +89,19 @@ export const matchSides = (cup, match, home, away) =>
     )
   );
 
-/** A withdrawal is shown from the last round in which the team had a match. */
+/**
+ * A withdrawal is shown from the last round in which the team had a match.
+ * @param {{cup: Api.Cup, stage: Api.CupStage, tie: Api.CupTie}} given
+ */
 const withdrawalsAt = ({ cup, stage, tie }) =>
   [tie.home, tie.away]
     .filter(side => cup.withdrawn.some(x => x.team === side.team && x.stage <= stage.stage))
     .map(side => texts.match.causes.withdrew(side.name));
 
+/**
+ * @param {{cup: Api.Cup, tie: Api.CupTie, isPreview?: boolean}} given
+ * @param {Api.Fixture} match
+ */
 function matchLink({ cup, tie, isPreview = false }, match) {
   const words = [legName(tie, match), whenText(cup, match)].filter(Boolean).join(': ');
   return match.number > 0 && !isPreview
@@ -79,7 +109,7 @@ function matchLink({ cup, tie, isPreview = false }, match) {
     : span({}, words);
 }
 
-/** @param {{cup: any, stage: any, tie: any, isPreview?: boolean}} context */
+/** @param {{cup: Api.Cup, stage: Api.CupStage, tie: Api.CupTie, isPreview?: boolean}} context */
 export function tieCard(context) {
   const { stage, tie } = context;
   // Later rounds refer to an undecided tie by its number.

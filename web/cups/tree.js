@@ -2,8 +2,8 @@
 
 /**
  * @typedef {object} Place A tie in a tree, or a bye between two of a team's ties.
- * @property {any} [tie]
- * @property {any} [bye] The side that has the bye.
+ * @property {Api.CupTie} [tie]
+ * @property {Api.CupSide} [bye] The side that has the bye.
  * @property {number} row The first of its rows, from 0.
  * @property {number} span The number of rows that it is centred in.
  * @property {boolean} isFed Whether a line leads to it.
@@ -14,16 +14,27 @@
  * @typedef {object} Tree
  * @property {string} section
  * @property {number} rows
- * @property {{stage: any, places: Place[]}[]} columns A round that is not drawn has no places.
+ * @property {{stage: Api.CupStage, places: Place[]}[]} columns A round that is not drawn has no places.
  */
 
-/** A round's settings. */
+/**
+ * A round's settings.
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ */
 export const roundOf = (cup, stage) => cup.format.rounds[stage.stage - 1];
 
-/** Whether a round is played in groups, even before they are drawn. */
+/**
+ * Whether a round is played in groups, even before they are drawn.
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ */
 export const hasGroups = (cup, stage) => roundOf(cup, stage).groups?.count > 0;
 
-/** The round that is being played or is next; the last of the main draw once all are over. */
+/**
+ * The round that is being played or is next; the last of the main draw once all are over.
+ * @param {Api.Cup} cup
+ */
 export const currentStage = cup =>
   cup.stages.find(x => !x.complete) ?? cup.stages.findLast(x => x.section === 'MAIN_DRAW');
 
@@ -33,6 +44,7 @@ const middleOf = ({ row, span }) => row + span / 2;
 /**
  * Works back from the last round that is drawn, because a later draw decides which ties are
  * neighbours.
+ * @param {Api.CupStage[]} stages
  * @returns {Tree}
  */
 function treeOf(stages) {
@@ -40,9 +52,10 @@ function treeOf(stages) {
   const placed = new Set();
   let rows = 0;
 
+  /** @param {Api.CupSide} side */
   const isFromTree = side => side.source === 'WINNER_OF_TIE' && side.from_stage >= stages[0].stage;
 
-  /** @type {(at: number, side: any) => Place[]} The place in column `at` that a side comes from. */
+  /** @type {(at: number, side: Api.CupSide) => Place[]} The place in column `at` that a side comes from. */
   const origin = (at, side) => {
     if (at < 0 || !isFromTree(side)) return [];
     if (side.from_stage < stages[at].stage) return [add(at, { bye: side }, [side])];
@@ -50,7 +63,7 @@ function treeOf(stages) {
     return tie && !placed.has(tie) ? [addTie(at, tie)] : [];
   };
 
-  /** @type {(at: number, content: object, sides: any[]) => Place} */
+  /** @type {(at: number, content: object, sides: Api.CupSide[]) => Place} */
   const add = (at, content, sides) => {
     const row = rows;
     const earlier = sides.flatMap(x => origin(at - 1, x));
@@ -61,6 +74,10 @@ function treeOf(stages) {
     return place;
   };
 
+  /**
+   * @param {number} at
+   * @param {Api.CupTie} tie
+   */
   const addTie = (at, tie) => {
     placed.add(tie);
     return add(at, { tie }, [tie.home, tie.away]);
@@ -74,6 +91,7 @@ function treeOf(stages) {
 /**
  * One tree for the main draw, one for the third-place match and one for the plate. A group stage
  * between knock-out rounds divides the main draw in two.
+ * @param {Api.Cup} cup
  * @returns {Tree[]}
  */
 export function treesOf(cup) {

@@ -18,11 +18,16 @@ import { texts } from './texts/discipline.js';
  * @property {import('../signed_in/league_season.js').DivisionView} division
  */
 
-/** Sends a command about a team's season. */
+/**
+ * Sends a command about a team's season.
+ * @param {PlayingTeam} about
+ * @param {string} path
+ * @param {string} title
+ */
 export const decide = (about, path, body, title) =>
   send({
     method: 'POST',
-    path: leaguePath(about.division.where) + path,
+    path: `${leaguePath(about.division.where)}${path}`,
     body: { team: about.team, ...body },
     label: title
   });
@@ -41,7 +46,7 @@ export class DisciplineForm extends Component {
     return { name, label: words, value: this.state[name] ?? '', change, required: true, ...more };
   }
 
-  /** @returns {PlayingTeam | undefined} */
+  /** @returns {PlayingTeam} Undefined until one is chosen, which saving requires. */
   chosen(name = 'team') {
     return this.props.teams.find(x => x.id === this.state[name]);
   }

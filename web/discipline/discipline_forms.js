@@ -12,6 +12,8 @@ import { decide, DisciplineForm, matchesOfTeam } from './discipline_form.js';
 import { line, outcomeOf, whenOf } from '../fixtures/league_matches.js';
 import { texts } from './texts/discipline.js';
 
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+
 /** Also takes `preset`: the `team`, `direction` and `count` to begin with. */
 export class PointsForm extends DisciplineForm {
   constructor(properties) {
@@ -47,6 +49,10 @@ export class AwardForm extends DisciplineForm {
     this.state = { goals: '3' };
   }
 
+  /**
+   * @param {DivisionView} division
+   * @param {Api.Fixture} match
+   */
   save(division, match) {
     const { award, goals } = this.state;
     const goalsOf = side => (award === side ? Number(goals) : 0);
@@ -69,11 +75,12 @@ export class AwardForm extends DisciplineForm {
       TO_HOME: names.get(match.home),
       TO_AWAY: names.get(match.away)
     };
+    /** @param {Api.Fixture} x */
     const describe = x => line(pairOf(names, x), whenOf(x), outcomeOf({ division, match: x }));
     return this.form(
       words.submit,
-      () => this.save(division, match),
-      () => words.done(pairOf(names, match), winners[award]),
+      () => this.save(division, /** @type {Api.Fixture} */ (match)),
+      () => words.done(pairOf(names, match), winners?.[award]),
       this.teamField('team', texts.team, { number: '', award: '' }),
       selectField(
         this.bound('number', words.match, {
@@ -83,7 +90,7 @@ export class AwardForm extends DisciplineForm {
       match &&
         selectField(
           this.bound('award', words.winner, {
-            options: [['', texts.choose], ...Object.entries(winners), ['TO_NOBODY', words.nobody]]
+            options: [['', texts.choose], ...Object.entries(winners ?? {}), ['TO_NOBODY', words.nobody]]
           })
         ),
       award !== 'TO_NOBODY' && numberField(this.bound('goals', words.goals, { maxlength: 2, note: words.goalsNote })),

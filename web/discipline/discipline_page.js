@@ -18,6 +18,8 @@ import { competitionsOf, readLeagueSeason } from '../signed_in/league_season.js'
 import { MergerForm, WithdrawalForm } from './leaving_forms.js';
 import { texts } from './texts/discipline.js';
 
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+
 /** By the name of their texts. */
 const forms = {
   points: PointsForm,
@@ -28,11 +30,19 @@ const forms = {
   merger: MergerForm
 };
 
+/**
+ * @param {DivisionView} division
+ * @param {string} team
+ */
 const idOf = (division, team) => `${division.where.league}/${team}`;
+/** @param {DivisionView} division */
 const rulesOf = division => division.entry.list.rules;
 const dateOf = x => x.date && dayOfSeason(x.date);
 
-/** @returns {import('./discipline_form.js').PlayingTeam[]} */
+/**
+ * @param {DivisionView[]} divisions
+ * @returns {import('./discipline_form.js').PlayingTeam[]}
+ */
 const playingTeams = divisions =>
   divisions.flatMap(division =>
     division.teams
@@ -47,6 +57,7 @@ const hasGroups = division => division.entry.list.cup?.format.rounds.some(x => x
 /**
  * The teams that a form offers. A cup's walkovers and withdrawals are entered on the cup's page,
  * which shows their consequences.
+ * @param {DivisionView[]} competitions
  */
 function teamsFor(form, competitions) {
   const all = playingTeams(competitions);
@@ -94,12 +105,16 @@ export class DisciplinePage extends Component {
     });
   }
 
+  /**
+   * @param {any} division
+   * @param {Api.Suspension} suspension
+   */
   async lift(division, { team, player, name, number }) {
     const words = texts.suspension;
     if (!confirm(words.confirmLift(name))) return;
     const outcome = await send({
       method: 'POST',
-      path: leaguePath(division.where) + 'suspensions',
+      path: `${leaguePath(division.where)}suspensions`,
       body: { team, player, name, number, matches: 0 },
       label: words.liftOf(name)
     });
@@ -124,8 +139,10 @@ export class DisciplinePage extends Component {
     );
   }
 
+  /** @param {DivisionView[]} divisions */
   inForce(divisions) {
     const { where } = this.props;
+    /** @param {DivisionView} division */
     const placeOf = division => (divisions.length > 1 ? division.name : '');
     const ofAll = rowsOf => divisions.flatMap(x => rowsOf(x, placeOf(x)));
     const awarded = matchesOf(divisions).filter(
@@ -178,7 +195,7 @@ export class DisciplinePage extends Component {
         ),
         a({ href: toLeague(where, 'money') }, texts.fine.totals)
       ),
-      pages.at(-1).data?.next && action(texts.fine.older, () => this.setState({ finePages: finePages + 1 }))
+      pages.at(-1)?.data?.next && action(texts.fine.older, () => this.setState({ finePages: finePages + 1 }))
     ];
     if (!lists.some(Boolean)) return empty(texts.nothing, texts.nothingYet);
     return div({}, ...lists, a({ href: toLeague(where, 'history') }, texts.toHistory));

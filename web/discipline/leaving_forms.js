@@ -11,6 +11,8 @@ import { decide, DisciplineForm, matchesOfTeam } from './discipline_form.js';
 import { refused } from '../signed_in/setup_pieces.js';
 import { texts } from './texts/discipline.js';
 
+/** @import { PlayingTeam } from './discipline_form.js' */
+
 const preview = lines =>
   div(
     { class: 'panel discipline-preview', key: 'preview' },
@@ -20,12 +22,19 @@ const preview = lines =>
 
 /** What withdrawing a team and merging two have in common. */
 class LeavingForm extends DisciplineForm {
-  /** "rules", "struck" or "stand". */
+  /**
+   * "rules", "struck" or "stand".
+   * @param {PlayingTeam} team
+   */
   results(team) {
     const hasRule = team?.division.entry.list.rules.results_stand_from > 0;
     return this.state.results || (hasRule ? 'rules' : 'struck');
   }
 
+  /**
+   * @param {PlayingTeam} team
+   * @param {string} title
+   */
   resultsField(team, title) {
     const words = texts.withdrawal;
     const share = team?.division.entry.list.rules.results_stand_from;
@@ -52,6 +61,10 @@ class LeavingForm extends DisciplineForm {
     return [words.withdraws(team.name, team.division.name), ...lines[this.results(team)]];
   }
 
+  /**
+   * @param {PlayingTeam} team
+   * @param {string} reason
+   */
   withdraw(team, reason) {
     const results = this.results(team);
     const stand = results === 'rules' ? {} : { results_stand: results === 'stand' };
@@ -76,6 +89,7 @@ export class WithdrawalForm extends LeavingForm {
 }
 
 export class MergerForm extends LeavingForm {
+  /** @param {PlayingTeam} staying */
   async save(staying, leaving, name) {
     const words = texts.merger;
     // After a refused name only the renaming is tried again.

@@ -17,7 +17,7 @@ const scores = { home: '1-0', draw: '1-1', away: '0-1' };
 
 /** The forecast knows only the matches that are on the list, and a split adds more. */
 function awaitsSplit(where) {
-  const season = read(leaguePath(where) + 'fixtures').data;
+  const season = read(`${leaguePath(where)}fixtures`).data;
   return Boolean(season?.rules?.split && !season.rules.groups.length && !season.complete);
 }
 
@@ -43,7 +43,9 @@ export class ForecastPage extends Component {
     const query = new URLSearchParams(
       Object.entries(chosen).map(([match, outcome]) => ['if', `${match}=${scores[outcome]}`])
     ).toString();
-    const found = read(leaguePath(where) + 'forecast' + (query && '?' + query));
+    /** @type {Api.Query} */
+    const search = query ? `?${query}` : '';
+    const found = read(`${leaguePath(where)}forecast${search}`);
     if (found.data) this.last = found;
     // A node that makes too many forecasts says when to come back.
     const isPutOff = Boolean(!found.data && found.problem?.retryMs);
@@ -57,8 +59,8 @@ export class ForecastPage extends Component {
 
   render({ where }, { chosen }) {
     const source = this.source(where);
-    const known = read(leaguePath(where) + 'forecast');
-    const positions = read(leaguePath(where) + 'positions').data;
+    const known = read(`${leaguePath(where)}forecast`);
+    const positions = read(`${leaguePath(where)}positions`).data;
     const missing = instead(source, texts.forecast.theForecast, 12);
     if (missing) return div({}, divisionHeading(where, texts.forecast.title), missing);
     const { played, matches, teams, runs, too_few_results } = source.data;

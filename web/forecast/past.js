@@ -33,6 +33,7 @@ const chartOptions = teams => ({
   series: [{}, ...teams.map((x, i) => ({ label: x, stroke: colourOf(`--line-${i + 1}`), width: 2.5 }))]
 });
 
+/** @extends {Component<{where: any, rounds: number, teams: Api.Forecast_Team[]}>} */
 export class Trend extends Component {
   /** @type {{prize?: string}} */
   state = {};
@@ -77,6 +78,7 @@ export class Trend extends Component {
     ];
   }
 
+  /** @param {this['props']} properties */
   render({ rounds }) {
     const content = () => [p({ class: 'quiet' }, texts.forecast.movedHelp), this.chart()];
     return rounds > 1 && el(Folded, { title: texts.forecast.moved, content });
@@ -87,7 +89,7 @@ export class Trend extends Component {
 export function Accuracy({ where }) {
   const words = texts.forecast;
   const content = () => {
-    const source = read(leaguePath(where) + 'forecast/quality');
+    const source = read(`${leaguePath(where)}forecast/quality`);
     const missing = instead(source, words.theForecast, 3);
     if (missing) return missing;
     const { matches, calibration } = source.data;

@@ -6,7 +6,10 @@ import { texts } from '../components/language.js';
 import { crest } from '../shared/league_pieces.js';
 import { toLeague } from '../shared/route.js';
 
-/** The outcomes that the forecast has chances for, such as the title or relegation. */
+/**
+ * The outcomes that the forecast has chances for, such as the title or relegation.
+ * @param {Api.Forecast_Team[]} teams
+ */
 export const prizesOf = teams => Object.keys(teams[0]?.chances ?? {});
 
 /** An outcome that is mathematically certain or impossible is shown in words. */
@@ -14,7 +17,7 @@ const chanceText = ({ probability, proved }) => (proved ? texts.forecast.proved[
 
 /**
  * @param {import('../shared/route.js').Competition} where
- * @param {any[]} teams
+ * @param {Api.Forecast_Team[]} teams
  * @param {Map<string, string>} keys The teams' keys by their names.
  */
 export function chancesCard(where, teams, keys) {
@@ -34,7 +37,7 @@ export function chancesCard(where, teams, keys) {
       title: words.end,
       help: words.rangeHelp,
       class: 'n',
-      cell: x => words.range(x.low_points, x.high_points)
+      cell: (/** @type {Api.Forecast_Team} */ x) => words.range(x.low_points, x.high_points)
     }
   ];
   return div(
@@ -49,7 +52,7 @@ export function chancesCard(where, teams, keys) {
   );
 }
 
-/** @param {any[]} teams */
+/** @param {Api.Forecast_Team[]} teams */
 export function positionsCard(teams) {
   const words = texts.forecast;
   const columns = [

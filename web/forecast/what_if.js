@@ -8,7 +8,11 @@ import { day, versus } from '../shared/words.js';
 /** A smaller difference between winning and losing is not mentioned. */
 const leastStake = 0.02;
 
-/** How a win or a defeat would change a team's chances. */
+/**
+ * How a win or a defeat would change a team's chances.
+ * @param {string} team
+ * @param {Api.Forecast_Stake} stake
+ */
 const stakeLine = (team, { what, after_win, after_defeat }) =>
   Math.abs(after_win - after_defeat) >= leastStake &&
   p(
@@ -16,14 +20,21 @@ const stakeLine = (team, { what, after_win, after_defeat }) =>
     texts.forecast.stake(team, texts.forecast.inWords[what], percent(after_win), percent(after_defeat))
   );
 
+/** @type {{key: string, chance: (x: Api.Forecast_Match) => number, words: (x: Api.Forecast_Match) => string}[]} */
 const outcomes = [
   { key: 'home', chance: x => x.home_win, words: x => texts.forecast.wins(x.home) },
   { key: 'draw', chance: x => x.draw, words: () => texts.forecast.draw },
   { key: 'away', chance: x => x.away_win, words: x => texts.forecast.wins(x.away) }
 ];
 
+/** @param {Api.Forecast_Match} x */
 const matchOf = x => `${x.home}-${x.away}`;
 
+/**
+ * @param {Api.Forecast_Match} x
+ * @param {string} chosen
+ * @param {(...values: any[]) => any} choose
+ */
 const nextMatch = (x, chosen, choose) =>
   li(
     { key: matchOf(x), class: 'what-if' },
@@ -49,7 +60,7 @@ const nextMatch = (x, chosen, choose) =>
   );
 
 /**
- * @param {any[]} matches
+ * @param {Api.Forecast_Match[]} matches
  * @param {Record<string, string>} chosen The assumed outcomes, by match.
  * @param {(match: string, outcome: string | null) => void} choose
  */

@@ -20,9 +20,9 @@ const presetOf = parts =>
 
 /** What the fields of a league choose from. */
 export function contextOf(where) {
-  const list = where.season ? read(leaguePath(where) + 'fixtures').data : null;
+  const list = where.season ? read(`${leaguePath(where)}fixtures`).data : null;
   const names = new Map((list?.teams ?? []).map(x => [x.team, x.name]));
-  const sponsors = may('sponsor.update', where) ? read(leagueOf(where) + 'sponsors').data : null;
+  const sponsors = may('sponsor.update', where) ? read(`${leagueOf(where)}sponsors`).data : null;
   return {
     league: where.league,
     teams: list?.teams ?? [],
@@ -64,6 +64,7 @@ function presentOf(operation, preset) {
   return read(filled);
 }
 
+/** @param {{league: any, teams: Api.TeamRef[], sponsors: Api.SponsorDetails[], matches: any[]}} context */
 const shownPreset = (preset, context) =>
   Object.entries(preset)
     .filter(([name]) => !['league', 'season', 'player'].includes(name))

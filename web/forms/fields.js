@@ -38,8 +38,13 @@ const teamFields = new Set(['team', 'home', 'away', 'from_team', 'to_team', 'wit
 /** Allows no thousands separator, because "1,000" would be read as 1. */
 const amountInput = { inputmode: 'decimal', pattern: '[0-9]+([.,][0-9]{1,2})?', title: texts.form.amount };
 
+/**
+ * @param {Record<string, any>} values
+ * @param {string[] | null} path
+ */
 const valueAt = (values, path) => path?.reduce((at, name) => at?.[name], values);
 
+/** @param {import('../components/controls.js').Field} field */
 const group = ({ name, label }, ...children) => fieldset({ class: 'group', key: name }, legend({}, label), ...children);
 
 /**
@@ -57,7 +62,10 @@ function knownValues({ form: { operation, context, preset, squad }, field: { nam
   return undefined;
 }
 
-/** Points are deducted or awarded, so that nobody has to type a minus sign. */
+/**
+ * Points are deducted or awarded, so that nobody has to type a minus sign.
+ * @param {import('../components/controls.js').Field} field
+ */
 function pointsField({ name, label, value = '', change }) {
   const sign = value === '' || value.startsWith('-') ? '-' : '';
   const amount = value.replace(/\D/gu, '');
@@ -215,7 +223,12 @@ function controlOf(form, field, path) {
   return selectField({ ...control, options: [none, ...known] });
 }
 
-/** @returns {any[]} */
+/**
+ * @param {FormState} form
+ * @param {Field[] | undefined} fields
+ * @param {any[]} path
+ * @returns {any[]}
+ */
 const controlsOf = (form, fields, path) => inOrder(fields).map(x => controlOf(form, x, [...path, x.name]));
 
 /** @param {FormState} form */

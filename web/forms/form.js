@@ -21,6 +21,10 @@ import { today } from '../signed_in/weeks.js';
 /** Decisions are of the day on which they are made, unless somebody says another. */
 const decidedToday = new Set(['table.adjust', 'team.withdraw']);
 
+/**
+ * @extends {Component<{operation: any, preset: any, context: {league: any, teams: Api.TeamRef[],
+ *   sponsors: Api.SponsorDetails[], matches: any[]}, done: Function, submit: any, initial: any}>}
+ */
 export class CatalogueForm extends Component {
   constructor(properties) {
     super(properties);
@@ -86,6 +90,7 @@ export class CatalogueForm extends Component {
     if (outcome.ok) done(outcome.body);
   }
 
+  /** @param {this['props']} properties */
   render({ operation, preset = {}, context, submit }, { values, busy, problem, resend }) {
     return form(
       { class: 'stack', onSubmit: event => this.submit(event) },

@@ -58,7 +58,7 @@ export const partnerOf = path => partners[path.join('.')]?.split('.') ?? null;
  * @property {string} [unasked] These stay as they are.
  * @property {string} [ofOfficials] A club is not asked for these.
  * @property {string} [fromSquad] This one is chosen from a squad, whose players have it too.
- * @property {(said: any, more: {league: string, squad: any[]}) => object} [adds] What follows.
+ * @property {(said: any, more: {league: string, squad: Api.Player[]}) => object} [adds] What follows.
  * @property {(said: any, context: any) => string} [question] To confirm before it is sent.
  */
 

@@ -35,12 +35,12 @@ function readPage(where, query) {
  */
 export function readHistory(where, query, count) {
   const pages = [readPage(where, query)];
-  while (pages.length < count && pages.at(-1).data?.next)
-    pages.push(readPage(where, { ...query, after: pages.at(-1).data.next }));
+  while (pages.length < count && pages.at(-1)?.data?.next)
+    pages.push(readPage(where, { ...query, after: pages.at(-1)?.data?.next ?? '' }));
   return pages;
 }
 
-/** @param {{text: string, text_phrase: string}} entry */
+/** @param {Api.HistoryEntry} entry */
 const sentenceOf = entry => phraseText(entry.text_phrase, entry.text);
 
 /** @param {{details: string[], detail_phrases: string[]}} entry */
@@ -51,7 +51,10 @@ function detailsOf(entry) {
   return lines.length > 0 && list;
 }
 
-/** Properties: `entry`, a HistoryEntry; `context`, texts that stand below its sentence. */
+/**
+ * Properties: `entry`, a HistoryEntry; `context`, texts that stand below its sentence.
+ * @extends {Component<{entry: Api.HistoryEntry, context: any[]}>}
+ */
 export class HistoryEntry extends Component {
   undo() {
     const { entry } = this.props;
@@ -77,6 +80,7 @@ export class HistoryEntry extends Component {
     });
   }
 
+  /** @param {this['props']} properties */
   render({ entry, context }, { isBusy, sent, refused, resend, warnings, notes = [] }) {
     const isUndone = entry.state === 'UNDONE';
     const obstacle =

@@ -12,8 +12,12 @@ import { readLeagueSeason } from '../signed_in/league_season.js';
 import { texts } from './texts/history.js';
 import { texts as shared } from '../signed_in/texts/shared.js';
 
-/** @param {Map<string, string>} names Of the competitions, by key. */
+/**
+ * @param {Api.HistoryEntry[]} entries
+ * @param {Map<string, string>} names Of the competitions, by key.
+ */
 function days(entries, names) {
+  /** @param {Api.HistoryEntry} entry */
   const row = entry =>
     el(HistoryEntry, {
       key: entry.id,
@@ -39,10 +43,10 @@ export class HistoryPage extends Component {
     const last = pages.at(-1);
     return div(
       {},
-      last.data && !entries.length && empty(texts.none, texts.noneYet, nextStep(this.props.where, 'results')),
+      last?.data && !entries.length && empty(texts.none, texts.noneYet, nextStep(this.props.where, 'results')),
       days(entries, names),
       instead(last, texts.theHistory),
-      last.data?.next && action(texts.older, () => this.setState({ count: count + 1 }))
+      last?.data?.next && action(texts.older, () => this.setState({ count: count + 1 }))
     );
   }
 

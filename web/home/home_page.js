@@ -18,7 +18,7 @@ const mostListedTeams = 16;
 /** Tables that are shown when a league is too large for all its divisions to be. */
 const mostTables = 4;
 
-/** @param {any} competition */
+/** @param {Api.HomeCompetition} competition */
 const nameOf = ({ name, age_group }) => (name.includes(age_group) ? '' : age_group + ' ') + withoutSeason(name);
 
 /**
@@ -27,7 +27,7 @@ const nameOf = ({ name, age_group }) => (name.includes(age_group) ? '' : age_gro
  */
 const more = (href, words) => a({ class: 'more', href }, words);
 
-/** @param {any} competition */
+/** @param {Api.HomeCompetition} competition */
 const teamLinks = competition =>
   ul(
     { class: 'team-links' },
@@ -36,11 +36,11 @@ const teamLinks = competition =>
     )
   );
 
-/** @param {any[]} competitions */
+/** @param {Api.HomeCompetition[]} competitions */
 function teamFinder(competitions) {
   const all = competitions.filter(x => x.teams.length > 0);
   const isLarge = all.length > 1 && all.flatMap(x => x.teams).length > mostListedTeams;
-  /** @param {any} x */
+  /** @param {Api.HomeCompetition} x */
   const group = x =>
     isLarge
       ? details({ key: x.league }, summary({}, nameOf(x)), teamLinks(x))
@@ -50,17 +50,20 @@ function teamFinder(competitions) {
 
 /**
  * @param {string} title
- * @param {any[]} matches
- * @param {any[]} competitions
+ * @param {Api.HomeMatch[]} matches
+ * @param {Api.HomeCompetition[]} competitions
  */
 function matchCard(title, matches, competitions) {
   const isMixed = competitions.length > 1;
+  /** @param {Api.HomeMatch} match */
   const line = ({ league, season, fixture, home_name, away_name }) => {
     const names = new Map([
       [fixture.home, home_name],
       [fixture.away, away_name]
     ]);
-    const note = isMixed ? nameOf(competitions.find(x => x.league === league)) : '';
+    const note = isMixed
+      ? nameOf(/** @type {Api.HomeCompetition} */ (competitions.find(x => x.league === league)))
+      : '';
     return el(
       Fragment,
       { key: league + fixture.number },
@@ -77,7 +80,7 @@ function matchCard(title, matches, competitions) {
   return matches.length > 0 && card(title, days, p({ class: 'home-links' }, links));
 }
 
-/** @param {any} division */
+/** @param {Api.HomeCompetition} division */
 function tableCard(division) {
   const { table, more_rows: hidden } = division;
   const all = hidden ? texts.fullTable(table.rows.length + hidden) : texts.table;
@@ -93,7 +96,7 @@ function tableCard(division) {
   );
 }
 
-/** @param {any} cup */
+/** @param {Api.HomeCompetition} cup */
 const cupLine = cup =>
   li(
     { class: 'home-cup' },

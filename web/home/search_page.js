@@ -16,7 +16,7 @@ const longestQuery = 100;
 
 const queryInAddress = () => new URLSearchParams(location.search).get('q') ?? '';
 
-/** @param {any} x A SearchResult. */
+/** @param {Api.SearchResult} x */
 function resultRow(x) {
   if (!x.team) return linkRow({ href: to('league', x.pyramid), title: withoutSeason(x.name) });
   const club = x.name.includes(x.club_name) ? '' : x.club_name;
@@ -31,7 +31,7 @@ function resultRow(x) {
 
 /**
  * @param {string} title
- * @param {any[]} results
+ * @param {Api.SearchResult[]} results
  */
 const resultCard = (title, results) =>
   results.length > 0 &&
@@ -47,7 +47,7 @@ export class SearchPage extends Component {
     this.typed = this.query;
     this.pageCount = 1;
     this.timer = 0;
-    /** @type {any[]} They stay in sight while the next query's results are loading. */
+    /** @type {Api.SearchResults[]} They stay in sight while the next query's results are loading. */
     this.shownPages = [];
   }
 
@@ -108,7 +108,7 @@ export class SearchPage extends Component {
 
   results() {
     const { pages, waiting, hasMore } = readPages(
-      after => readOnce('/v1/search?' + new URLSearchParams({ q: this.query, ...(after && { after }) })),
+      after => readOnce(`/v1/search?${new URLSearchParams({ q: this.query, ...(after && { after }) })}`),
       this.pageCount
     );
     if (pages.length > 0 || waiting?.problem) this.shownPages = pages;

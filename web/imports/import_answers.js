@@ -83,7 +83,7 @@ function parameterValue({ parameter, subject, value }) {
  * @param {File} file
  * @param {Answer[]} answers
  * @param {{where?: {league: string, season: string}, isPreview: boolean}} options
- * @returns {Promise<{ok: boolean, status: number, body: any}>}
+ * @returns {Promise<{ok: boolean, status: number, body: Api.Import & Partial<Api.Problem>}>}
  */
 export async function postFile(file, answers, { where, isPreview }) {
   const query = new URLSearchParams({ file: file.name, rules: 'standard' });
@@ -92,12 +92,12 @@ export async function postFile(file, answers, { where, isPreview }) {
   for (const x of answers) query.append(x.parameter, parameterValue(x));
   if (isPreview) query.set('preview', 'true');
   const type = /\.json$/iu.test(file.name) ? 'application/json' : 'text/csv';
-  const reply = await fetch('/v1/imports?' + query, {
+  const reply = await fetch(`/v1/imports?${query}`, {
     method: 'POST',
     headers: { ...headers(), 'Content-Type': type },
     body: file
   }).catch(() => null);
-  if (!reply) return { ok: false, status: 0, body: {} };
+  if (!reply) return { ok: false, status: 0, body: /** @type {any} */ ({}) };
   return { ok: reply.ok, status: reply.status, body: await bodyOf(reply) };
 }
 
@@ -105,10 +105,10 @@ export async function postFile(file, answers, { where, isPreview }) {
  * The answers that made the server refuse a file because a later change took their subjects away.
  * Only those of the earliest parameter, because the reading may have stopped there.
  * @param {Answer[]} answers
- * @param {any} refusal
+ * @param {Partial<Api.Problem & Pick<Api.Import, 'interpretation'>>} refusal
  */
 export function misfitsOf(answers, refusal) {
-  if (!misfitCodes.includes(refusal.phrase?.code)) return [];
+  if (!misfitCodes.includes(refusal.phrase?.code ?? '')) return [];
   /** @type {Map<string, Choice>} */
   const choices = byKey(refusal.interpretation?.choices ?? []);
   const misfits = answers.filter(x => {

@@ -24,7 +24,7 @@ const dragEvents = ['dragover', 'dragleave', 'drop'];
 /**
  * @typedef {object} Progress
  * @property {import('./import_answers.js').Answer[]} answers
- * @property {any} plan The server's latest report; null if it refused the file.
+ * @property {Api.Import | null} plan The server's latest report; null if it refused the file.
  * @property {import('./import_answers.js').Choice[]} choices Kept if a refusal has none.
  * @property {import('./import_questions.js').Question[]} questions Open and answered.
  * @property {'' | 'previewing' | 'importing'} busy
@@ -186,6 +186,7 @@ export class ImportBox extends Component {
     if (this.props.where || !plan?.preview) return [];
     const seasons = seasonsIn(plan);
     const updated = new Set([...this.updates].map(pyramidOf));
+    /** @param {Api.Import} x */
     const isUpdated = x => this.updates.has(x.league) || (x.cup && updated.has(pyramidOf(x.league)));
     return seasons.filter(x => !isUpdated(x));
   }
@@ -215,7 +216,10 @@ export class ImportBox extends Component {
     const target = choices.find(x => x.parameter === 'into' && x.value === key);
     const separate = () => {
       const wanted = this.wanted.get(key) ?? key;
-      const free = suggestKey(wanted, [...this.refused, ...seasonsIn(plan).map(x => x.league)]);
+      const free = suggestKey(wanted, [
+        ...this.refused,
+        ...seasonsIn(/** @type {Api.Import} */ (plan)).map(x => x.league)
+      ]);
       this.wanted.set(free, wanted);
       const others = this.state.answers.filter(x => x.parameter !== 'team');
       this.preview(withAnswer(others, target ?? { parameter: 'into', subject: '' }, free, choices));

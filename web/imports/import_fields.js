@@ -22,7 +22,7 @@ import { texts } from './texts/imports.js';
 const headingRows = 30;
 const firstCupNumber = 101;
 
-/** @param {any} entry Of /v1/leagues. */
+/** @param {Api.LeagueEntry} entry Of /v1/leagues. */
 const entryName = entry => [...new Set([entry.pyramid_name, entry.name || entry.league])].filter(Boolean).join(': ');
 
 /** A competition's name, with its league's if that differs; undefined if it does not exist. */

@@ -15,6 +15,7 @@ import { texts } from './texts/imports.js';
 /**
  * The open questions of a preview or a refusal.
  * @returns {Question[]}
+ * @param {Api.Import} body
  */
 export function questionsIn(body) {
   const choices = byKey(body.interpretation?.choices ?? []);

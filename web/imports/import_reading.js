@@ -148,7 +148,7 @@ function showField(name) {
 function guessesOf({ items }, { where }) {
   const target = where && leagueEntry(items.find(x => x.parameter === 'into')?.value);
   const isSettled = (/** @type {Item} */ x) =>
-    target?.seasons.includes(where?.season) && (x.parameter !== 'kind' || (x.value === 'cup') === target.cup);
+    target?.seasons.includes(where?.season ?? '') && (x.parameter !== 'kind' || (x.value === 'cup') === target.cup);
   return items.filter(x => x.mark === 'guessed' && !isSettled(x));
 }
 

@@ -12,9 +12,13 @@ const kinds = ['new_teams', 'other_names', 'new_matches', 'moved', 'called_off',
 /** The items of a list that are shown without opening it. */
 const shortList = 8;
 
-/** The report for each competition and season of a file. */
-export const seasonsIn = plan => (plan.seasons?.length ? plan.seasons : [plan]);
+/**
+ * The report for each competition and season of a file.
+ * @param {Api.Import} plan
+ */
+export const seasonsIn = plan => /** @type {Api.Import[]} */ (plan.seasons?.length ? plan.seasons : [plan]);
 
+/** @param {Api.Import} plan */
 export const hasChanges = plan => seasonsIn(plan).some(season => kinds.some(x => season[x]?.length));
 
 /**
@@ -44,7 +48,7 @@ export function longList(items, draw) {
 
 /**
  * One of a season's lists, as lines of text.
- * @param {any} season
+ * @param {Api.Import} season
  * @param {string} kind
  * @returns {string[]}
  */
@@ -56,24 +60,35 @@ const linesOf = (season, kind) =>
     return [entry.match ?? capitalised(textOf(entry, 'place')), change].filter(Boolean).join(': ');
   });
 
-/** How many rows were read, imported and left out. It opens to show the reasons. */
+/**
+ * How many rows were read, imported and left out. It opens to show the reasons.
+ * @param {Api.Import} plan
+ */
 export function rowAccount(plan) {
   const { read, imported, left_out: leftOut } = plan.interpretation.rows;
   const line = span({ role: 'status' }, (plan.preview ? texts.rows : texts.rowsDone)(read, imported, read - imported));
+  /** @param {Api.Import['interpretation']['rows']['left_out'][number]} x */
   const reason = x => [strong({}, capitalised(textOf(x, 'rows')), ': '), textOf(x, 'reason')];
   return leftOut.length > 0
     ? details({ class: 'import-rows', key: 'rows' }, summary({}, line), plainList(leftOut.map(reason)))
     : p({ class: 'import-rows', key: 'rows' }, strong({}, line));
 }
 
-/** Which rows belong to a stage. */
+/**
+ * Which rows belong to a stage.
+ * @param {Api.Import['interpretation']['parts'][number]} part
+ * @param {boolean} isCup
+ */
 function partLine(part, isCup) {
   const isOutside = !part.counts && !isCup;
   const stage = part.stage || (isOutside ? texts.otherMatches : texts.allMatches);
   return `${isOutside ? texts.notInTable(stage) : stage}: ${textOf(part, 'rows')}`;
 }
 
-/** For each competition and season: its rows, its warnings, and what changes. */
+/**
+ * For each competition and season: its rows, its warnings, and what changes.
+ * @param {Api.Import} plan
+ */
 export function seasonReports(plan) {
   const { parts, choices } = plan.interpretation;
   // A warning about the whole file is in every season's report, and may also explain a guess.

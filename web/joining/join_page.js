@@ -18,7 +18,7 @@ import { texts } from './texts/joining.js';
  * A league that may be joined.
  * @typedef {object} Candidate
  * @property {string} pyramid
- * @property {any[]} divisions Its entries in /v1/leagues.
+ * @property {Api.LeagueEntry[]} divisions Its entries in /v1/leagues.
  * @property {string} [token] Of its administrator, if that is another account.
  */
 
@@ -26,8 +26,11 @@ import { texts } from './texts/joining.js';
 const secondTokenMs = 15 * 60 * 1000;
 const usualTeamsMoving = 2;
 
-const joinedPath = league => `/v1/pyramids/${encodeURIComponent(league.pyramid)}/joined-leagues`;
+/** @param {Api.League} league */
+const joinedPath = league => /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(league.pyramid)}/joined-leagues`);
+/** @param {Api.League} league */
 const nameOf = league => league.settings?.name || league.divisions[0]?.name || league.pyramid;
+/** @param {Api.LeagueEntry[]} divisions */
 const namesOf = divisions => divisions.map(x => x.name || x.league).join(', ');
 
 /** @returns {Candidate[]} */
@@ -47,7 +50,7 @@ async function fetchEntries(pyramid, token) {
   const entries = [];
   if (!pyramid) return entries;
   for (let after = ''; ;) {
-    const url = '/v1/leagues?' + new URLSearchParams({ pyramid, after });
+    const url = /** @type {const} */ (`/v1/leagues?${new URLSearchParams({ pyramid, after })}`);
     const { leagues = [], next } = await (await fetch(url, { headers: { Authorization: 'Bearer ' + token } })).json();
     entries.push(...leagues);
     if (!next) break;
@@ -59,7 +62,7 @@ async function fetchEntries(pyramid, token) {
 /** Signs in as the other league's administrator, beside the present account. Gives an outcome. */
 async function findCandidate(account, password, own) {
   try {
-    const { token } = await postSecret(accountPath(account) + '/tokens', {
+    const { token } = await postSecret(`${accountPath(account)}/tokens`, {
       password,
       lifetime_ms: secondTokenMs
     });
@@ -113,7 +116,10 @@ class SecondSignIn extends Component {
   }
 }
 
-/** Properties: `season` (a LeagueSeason), `candidate`, `done(text)`, `cancel()`. */
+/**
+ * Properties: `season` (a LeagueSeason), `candidate`, `done(text)`, `cancel()`.
+ * @extends {Component<{season: Api.LeagueSeason, candidate: Candidate, done: Function, cancel: Function}>}
+ */
 class JoinForm extends Component {
   constructor(properties) {
     super(properties);
@@ -135,6 +141,7 @@ class JoinForm extends Component {
 
   /** The rows as Divisions. One that is promoted into another takes its tier and age group from it. */
   divisions() {
+    /** @type {(Pick<Api.Division, 'league' | 'tier'> & Api.Given<Api.Division>)[]} */
     const all = [...this.props.season.league.divisions];
     for (const { league, name, upper, up, down, tier, age_group: ageGroup } of this.state.rows) {
       const above = all.find(x => x.league === upper);
@@ -187,6 +194,7 @@ class JoinForm extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ done, cancel }, { rows }) {
     return el(
       Form,
@@ -209,10 +217,14 @@ export class JoinPage extends Component {
     this.state = { choice: '', signedIn: null, saved: '', refused: '' };
   }
 
+  /**
+   * @param {Api.League} league
+   * @param {Candidate} candidate
+   */
   async separate(league, { pyramid, divisions }) {
     const name = namesOf(divisions);
     if (!confirm(texts.confirmSeparate(name))) return;
-    const path = `${joinedPath(league)}/${encodeURIComponent(pyramid)}`;
+    const path = /** @type {const} */ (`${joinedPath(league)}/${encodeURIComponent(pyramid)}`);
     const { ok, body } = await sendAboutAccounts({
       method: 'DELETE',
       path,
@@ -221,6 +233,7 @@ export class JoinPage extends Component {
     this.setState({ saved: ok ? texts.separated(name) : '', refused: ok ? '' : body.detail });
   }
 
+  /** @param {Api.League} league */
   joinedCard(league) {
     const entries = league.divisions.map(x => ({ ...x, pyramid: pyramidOf(x.league) }));
     const joined = candidatesIn(entries, league.pyramid);
@@ -244,6 +257,7 @@ export class JoinPage extends Component {
     );
   }
 
+  /** @param {Api.LeagueSeason} season */
   addCard(season) {
     const { league } = season;
     const candidates = candidatesIn(ownEntries(), league.pyramid).filter(x => isOfficial(me(), x.pyramid));

@@ -15,7 +15,7 @@ import { texts } from './texts/joining.js';
 
 const words = texts.visibility;
 
-const rulesPath = tenant => leagueOf({ league: tenant }) + 'rules';
+const rulesPath = tenant => /** @type {const} */ (`${leagueOf({ league: tenant })}rules`);
 
 /** Properties: `where`. */
 export class PublicSwitch extends Component {

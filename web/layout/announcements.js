@@ -11,7 +11,7 @@ const last = { words: '', at: 0, results: 0, key: '' };
 
 /** @param {import('../shared/route.js').Competition} where */
 function update(where) {
-  const table = read(leaguePath(where) + 'table').data;
+  const table = read(`${leaguePath(where)}table`).data;
   if (!table?.rows.length || isCup(where)) return;
   const key = where.league + '/' + where.season;
   if (last.key !== key) {

@@ -19,12 +19,12 @@ const missingCrests = new Set();
 
 /** @param {import('./scope.js').Scope} scope */
 function crestImage({ pyramid, site }) {
-  const src = `/v1/leagues/${encodeURIComponent(pyramid)}/crest/image?v=${site?.crest}`;
+  const src = /** @type {const} */ (`/v1/leagues/${encodeURIComponent(pyramid)}/crest/image?v=${site?.crest}`);
   const onError = () => {
     missingCrests.add(src);
     redraw();
   };
-  return site?.crest > 0 && !missingCrests.has(src) && el('img', { src, alt: '', onError });
+  return Boolean(site?.crest) && !missingCrests.has(src) && el('img', { src, alt: '', onError });
 }
 
 /** @param {Properties} properties */

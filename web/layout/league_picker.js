@@ -27,6 +27,7 @@ const searchValue = '?';
 /**
  * The entries of /v1/leagues as divisions. One that was a separate league also has the seasons that
  * are stored under its former keys: `keys` gives the key of each season, the oldest first.
+ * @param {Api.LeagueEntry[]} entries
  */
 function divisionsOf(entries) {
   const former = new Set(entries.flatMap(x => x.former_keys ?? []));
@@ -47,15 +48,18 @@ export function Picker({ where, page }) {
   const isSmall = first && !first.next && new Set(first.leagues.map(pyramidOfEntry)).size <= mostLeagues;
   const leagues = isSmall && own.every(x => first.leagues.some(y => y.league === x.league)) ? first.leagues : own;
   const nameOf = x => x.name || (x.league === where.league && divisionName(where)) || '…';
+  /** @param {Api.LeagueEntry} x */
   const isShown = x => x.league === where.league || x.former_keys?.includes(where.league);
   const divisions = divisionsOf(
-    leagues.some(isShown) ? leagues : [...leagues, { league: where.league, seasons: [where.season] }]
+    leagues.some(isShown)
+      ? leagues
+      : [...leagues, /** @type {Api.LeagueEntry} */ ({ league: where.league, seasons: [where.season] })]
   );
-  const shown = divisions.find(isShown);
+  const [shown] = divisions.filter(isShown);
   const open = (division, season) => go(to('league', division.keys.get(season) ?? division.league, season, page));
   const choose = event => {
     if (event.currentTarget.value === searchValue) return go(to('search'));
-    const chosen = divisions.find(x => x.league === event.currentTarget.value);
+    const [chosen] = divisions.filter(x => x.league === event.currentTarget.value);
     const keepsSeason = chosen.pyramid === shown.pyramid && chosen.keys.has(where.season);
     return open(chosen, keepsSeason ? where.season : ([...chosen.keys.keys()].at(-1) ?? ''));
   };

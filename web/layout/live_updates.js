@@ -19,7 +19,7 @@ export function listenTo(league = wanted) {
   if (key === opened) return;
   opened = key;
   stream?.close();
-  const url = '/v1/events?league=' + encodeURIComponent(visible);
+  const url = /** @type {const} */ (`/v1/events?league=${encodeURIComponent(visible)}`);
   stream = visible ? new EventStream(url, leagueChanged, setStreaming) : null;
 }
 

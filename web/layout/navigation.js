@@ -67,7 +67,7 @@ function ownEntries({ office, pyramid }) {
 /**
  * In a cup, the bracket is at the table's address.
  * @param {Entry} x
- * @param {any} cup
+ * @param {Api.Cup | null} cup
  * @returns {Entry}
  */
 function inCup(x, cup) {

@@ -15,7 +15,7 @@ import { firstCompetition, readUsualLeagues, usualLeague } from '../shared/start
  * @property {import('../shared/route.js').Where} where
  * @property {string} pyramid The league's key, or ''.
  * @property {import('../shared/route.js').Competition | undefined} competition
- * @property {any} site The league's colours and settings, once they are known.
+ * @property {Api.Site | undefined} site The league's colours and settings, once they are known.
  * @property {any} office The code for people who are signed in, once it is needed and loaded.
  * @property {boolean} isAdmin Whether the signed-in person runs the league.
  */
@@ -52,7 +52,7 @@ export function currentScope() {
   const competition = pyramid === last ? lastCompetition : firstCompetition(entries, pyramid);
   if ((where.season || where.pyramid) && entries.some(x => x.pyramid === pyramid)) rememberLeague(pyramid);
   const key = where.pyramid || competition?.league;
-  const site = key && (read(`/v1/leagues/${encodeURIComponent(key)}/site`).data ?? writtenSite(key));
+  const site = key ? (read(`/v1/leagues/${encodeURIComponent(key)}/site`).data ?? writtenSite(key)) : undefined;
   const isAdmin = Boolean(office?.isOfficial(who, competition?.league ?? pyramid));
   return { where, pyramid, competition, site, office, isAdmin };
 }

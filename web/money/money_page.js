@@ -14,7 +14,12 @@ import '../signed_in/people_style.js';
 import { Sponsors } from './sponsors.js';
 import { texts } from './texts/money.js';
 
-/** Amounts added up by currency, as text. */
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+
+/**
+ * Amounts added up by currency, as text.
+ * @param {Api.Money[]} amounts
+ */
 function sumOf(amounts) {
   const sums = new Map();
   for (const x of amounts) sums.set(x.currency, (sums.get(x.currency) ?? 0) + Number(x.minor_units));
@@ -41,6 +46,7 @@ const columns = {
   balance: teams => sumOf(teams.flatMap(x => x.balances))
 };
 
+/** @param {DivisionView} view */
 function balances({ where, teams: members }) {
   const sources = members.map(x => read(teamPath(where, x.team)));
   // A fixture list may name a team that has no ledger.
@@ -52,6 +58,10 @@ function balances({ where, teams: members }) {
     teams.flatMap(x => x.squad)
   );
   const shown = Object.keys(columns).filter(x => x !== 'wages' || hasWages);
+  /**
+   * @param {string} title
+   * @param {Api.TeamDetails[]} some
+   */
   const row = (title, some) =>
     tr({}, th({ scope: 'row' }, title), ...shown.map(x => td({ class: 'n' }, columns[x](some))));
   return section(
@@ -81,6 +91,7 @@ function balances({ where, teams: members }) {
   );
 }
 
+/** @param {DivisionView} view */
 const transfers = ({ where }) =>
   div(
     {},
@@ -91,7 +102,7 @@ const transfers = ({ where }) =>
       withoutWindows(where) ?? [
         ul(
           { class: 'plain', key: 'windows' },
-          ...read(leagueOf(where) + 'rules').data.windows.map(x =>
+          ...read(`${leagueOf(where)}rules`).data.windows.map(x =>
             li({}, texts.window(x.name, dayOfYear(x.from), dayOfYear(x.to)))
           )
         ),

@@ -13,9 +13,13 @@ import { amountField, fromMinorUnits, toMinorUnits } from '../signed_in/amounts.
 import { Form, openAfterSave } from '../signed_in/forms.js';
 import { texts } from './texts/money.js';
 
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+
 const commonCurrencies = ['GBP', 'EUR', 'USD', 'CHF', 'AUD', 'CAD', 'NZD', 'SEK', 'NOK', 'DKK', 'PLN'];
 
-const sponsorPath = (where, deal) => `${leagueOf(where)}sponsors/${encodeURIComponent(deal.sponsor)}`;
+/** @param {Api.SponsorDetails} deal */
+const sponsorPath = (where, deal) =>
+  /** @type {const} */ (`${leagueOf(where)}sponsors/${encodeURIComponent(deal.sponsor)}`);
 
 /** A sponsor may have deals with several divisions, so its name alone is not unique. */
 const newSponsorKey = name =>
@@ -27,7 +31,11 @@ const newSponsorKey = name =>
     drawKey().slice(0, 4)
   ].join('-');
 
-/** Properties: `division`, `deal` (none for a new one), `currency`, `done(text)`, `cancel()`. */
+/**
+ * Properties: `division`, `deal` (none for a new one), `currency`, `done(text)`, `cancel()`.
+ * @extends {Component<{division: DivisionView, deal?: Api.SponsorDetails, done: Function, cancel: Function,
+ *   currency: string}>}
+ */
 class SponsorForm extends Component {
   constructor(properties) {
     super(properties);
@@ -62,12 +70,13 @@ class SponsorForm extends Component {
       });
     return send({
       method: 'POST',
-      path: leagueOf(division.where) + 'sponsors',
+      path: `${leagueOf(division.where)}sponsors`,
       body: { ...terms, sponsor: newSponsorKey(name), team },
       label: name
     });
   }
 
+  /** @param {this['props']} properties */
   render({ division, deal, done, cancel }, state) {
     const field = name => ({
       label: texts[name],
@@ -107,6 +116,10 @@ class SponsorForm extends Component {
   }
 }
 
+/**
+ * @param {Api.SponsorDetails} deal
+ * @param {Map<string, string>} names
+ */
 const termsOf = (deal, names) =>
   [
     texts.deal(money(deal.amount_per_season), names.get(deal.team)),
@@ -117,7 +130,10 @@ const termsOf = (deal, names) =>
     .filter(Boolean)
     .join(' · ');
 
-/** Properties: `division`, a DivisionView. */
+/**
+ * Properties: `division`, a DivisionView.
+ * @extends {Component<{division: DivisionView}>}
+ */
 export class Sponsors extends Component {
   constructor(properties) {
     super(properties);
@@ -125,6 +141,7 @@ export class Sponsors extends Component {
     this.state = { open: null, saved: '', refused: '' };
   }
 
+  /** @param {Api.SponsorDetails} deal */
   async remove(deal) {
     if (!confirm(texts.confirmRemove(deal.name))) return;
     const path = sponsorPath(this.props.division.where, deal);
@@ -133,9 +150,10 @@ export class Sponsors extends Component {
     this.setState(ok ? { open, saved: texts.removed(deal.name) } : { refused: body.detail });
   }
 
+  /** @param {this['props']} properties */
   render({ division }, { open, saved, refused }) {
     const { where, names } = division;
-    const source = read(leagueOf(where) + 'sponsors');
+    const source = read(`${leagueOf(where)}sponsors`);
     if (!source.data) return instead(source, texts.theSponsors, 3);
     const deals = source.data.sponsors.filter(x => !x.team || names.has(x.team));
     const show = key => event =>
@@ -146,8 +164,14 @@ export class Sponsors extends Component {
       done: text => this.setState({ open: openAfterSave(this.state.open, open, null), saved: text }),
       cancel: () => this.setState({ open: null })
     };
+    /**
+     * @param {string} message
+     * @param {Api.SponsorDetails} deal
+     * @param {string} words
+     */
     const generatedForm = (message, deal, words) =>
       a({ href: toLeague(where, 'do', message, `sponsor=${deal.sponsor}`) }, words);
+    /** @param {Api.SponsorDetails} deal */
     const row = deal =>
       li(
         { key: deal.sponsor },

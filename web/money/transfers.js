@@ -12,7 +12,7 @@ import { texts } from '../signed_in/texts/office.js';
 /** In the place of a form that the league would refuse; null when it has a transfer window. */
 export function withoutWindows(where) {
   const words = texts.transfers;
-  const path = leagueOf(where) + 'rules';
+  const path = /** @type {const} */ (`${leagueOf(where)}rules`);
   const rules = read(path);
   if (!rules.data) return instead(rules, texts.form.theForm, 4);
   if (rules.data.windows.length) return null;
@@ -28,8 +28,10 @@ export function withoutWindows(where) {
   );
 }
 
+/** @param {Api.TransferProposal} x */
 const aboutOffer = (where, x) => `${pyramidOf(where.league)}/offer/${x.proposal}`;
 
+/** @param {Api.TransferProposal} x */
 function offerRow(where, x) {
   const words = texts.transfers;
   const [from, to] = x.buys ? [x.with, x.team] : [x.team, x.with];
@@ -64,7 +66,7 @@ function offerRow(where, x) {
 }
 
 /** A league's transfers and offers, as `read` gives them. */
-export const readOffers = where => read(leagueOf({ league: pyramidOf(where.league) }) + 'transfers');
+export const readOffers = where => read(`${leagueOf({ league: pyramidOf(where.league) })}transfers`);
 
 /** The offers that are waiting for an answer: those that involve a team, or all. */
 export const openOffers = (where, team = '') =>
@@ -72,7 +74,7 @@ export const openOffers = (where, team = '') =>
     x => (!team || x.team === team || x.with === team) && !latest(aboutOffer(where, x))
   );
 
-/** @param {{where: {league: string}, offers: any[]}} properties */
+/** @param {{where: {league: string}, offers: Api.TransferProposal[]}} properties */
 export const OffersCard = ({ where, offers }) =>
   offers.length > 0 &&
   section({ class: 'card offers' }, h2({}, texts.transfers.offers), ul({}, ...offers.map(x => offerRow(where, x))));

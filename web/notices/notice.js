@@ -4,18 +4,7 @@ import { dates } from '../components/formats.js';
 import { plainText } from '../shared/plain_text.js';
 
 /**
- * @typedef {object} Notice
- * @property {number} notice
- * @property {string} title
- * @property {string} text
- * @property {boolean} on_home_page
- * @property {boolean} emailed
- * @property {string} posted_ms
- * @property {number} revision
- */
-
-/**
- * @param {Notice} notice
+ * @param {Api.Notice} notice
  * @param {'h2' | 'h3'} level Of its title.
  * @param {any[]} badges Shown beside its date.
  */

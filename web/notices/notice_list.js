@@ -16,7 +16,7 @@ export const readNotices = (pyramid, isForClubs, before = 0) =>
   read(`/v1/pyramids/${encodeURIComponent(pyramid)}/${isForClubs ? 'club-notices' : 'notices'}?before=${before}`);
 
 /**
- * @param {import('./notice.js').Notice} notice
+ * @param {Api.Notice} notice
  * @param {any[]} badges
  */
 export const fullNotice = (notice, ...badges) =>

@@ -13,17 +13,20 @@ const someoneElse = '\nother';
 
 /**
  * The cards that were added, and the one that is being chosen.
- * @typedef {{cards: any[], side: number, player: string, name: string, kind: string}} CardsDraft
+ * @typedef {{cards: DraftedCard[], side: number, player: string, name: string, kind: string}} CardsDraft
  */
+
+/** @typedef {Pick<Api.Card, 'team' | 'player' | 'name'> & {kind: string}} DraftedCard */
 
 /** @typedef {{team: string, name: string, players: import('./players.js').Players}} BookedTeam */
 
 /**
- * @param {any[]} cards
+ * @param {DraftedCard[]} cards
  * @returns {CardsDraft}
  */
 export const cardsDraft = (cards, side = 0) => ({ cards, side, player: '', name: '', kind: kinds[0] });
 
+/** @param {Api.LinedPlayer | Api.Player} x */
 const idOf = x => x.player || x.name;
 
 /**
@@ -40,7 +43,10 @@ export function draftedCards(teams, { cards, side, player, name, kind }) {
   return found?.name ? [...cards, { team, player: found.player, name: found.name, kind }] : cards;
 }
 
-/** "Cards: Ada (Red)"; nothing if there are none. */
+/**
+ * "Cards: Ada (Red)"; nothing if there are none.
+ * @param {DraftedCard[]} cards
+ */
 export const cardsLine = cards =>
   cards.length > 0 && p({}, texts.cards.list(cards.map(x => `${x.name} (${texts.cards.kinds[x.kind]})`).join(', ')));
 

@@ -12,18 +12,24 @@ import { day } from '../shared/words.js';
 import { removeButton } from './remove_button.js';
 import { texts } from './texts/club.js';
 
+/** @import { Team } from './own_matches.js' */
+
 const blank = { from: '', to: '', reason: '' };
 
-/** Properties: `own`, a Team. */
+/**
+ * Properties: `own`, a Team.
+ * @extends {Component<{own: Team}>}
+ */
 export class ClosuresCard extends Component {
   constructor(properties) {
     super(properties);
     this.state = blank;
   }
 
+  /** @param {this['props']} properties */
   render({ own: { where, team, desk } }, state) {
     const words = texts.closures;
-    const path = `${leaguePath(where)}teams/${encodeURIComponent(team)}/closed-days`;
+    const path = /** @type {const} */ (`${leaguePath(where)}teams/${encodeURIComponent(team)}/closed-days`);
     const days = latest(path)?.shown ?? desk.closed.find(x => x.team === team)?.days ?? [];
     const save = all => send({ method: 'PUT', path, body: { days: all }, about: path, label: words.title, shown: all });
     const add = () => {

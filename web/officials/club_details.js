@@ -50,6 +50,7 @@ export const EarlierResults = ({ items }) =>
 /** @param {{own: Team}} properties */
 export function ClubOfficials({ own: { where, team } }) {
   const people = (accountsOf(pyramidOf(where.league)).data?.accounts ?? []).filter(x => x.teams.includes(team));
+  /** @param {Api.AccountDetails} x */
   const detailOf = x =>
     [office.roles[x.role], x.contact, !x.active && office.accounts.invited].filter(Boolean).join(' · ');
   return card(

@@ -23,6 +23,8 @@ import { ResultCard } from './result_card.js';
 import { SuspensionsCard, suspensionsOf } from './suspensions.js';
 import { texts } from './texts/club.js';
 
+/** @import { TeamMatch } from './own_matches.js' */
+
 /** @typedef {import('./own_matches.js').Team} Team */
 /** @typedef {import('../shared/route.js').Where} Where */
 
@@ -77,7 +79,9 @@ function TeamPage({ where, own, teams }) {
   const open = matches.filter(resultStep);
   const [last, ...earlier] = matches.filter(x => x.match.score && !open.includes(x)).reverse();
   const lineUps = [matches.filter(awaitsResult).at(-1) ?? last, own.matches.find(isComing)];
+  /** @param {TeamMatch} item */
   const resultCard = item => el(ResultCard, { item, key: item.key });
+  /** @param {Team} x */
   const tabOf = x => ({ words: x.name, href: toLeague(x.where, 'club', x.team), isCurrent: x === own });
   return div(
     { class: 'middle club' },
@@ -90,7 +94,11 @@ function TeamPage({ where, own, teams }) {
     !shows('transfers') && el(Offers, { where: own.where, team: own.team }),
     !shows('suspensions') && suspensionsOf(own).length > 0 && el(SuspensionsCard, { own }),
     el(ComingMatches, { items: comingOf(own, comingMatchesShown) }),
-    lineUps.filter(x => x && x !== linked && takesLineUp(x)).map(item => el(LineUpCard, { item, key: item?.key })),
+    lineUps
+      .filter(x => x && x !== linked && takesLineUp(x))
+      .map(item =>
+        el(LineUpCard, { item: /** @type {import('./own_matches.js').TeamMatch} */ (item), key: item?.key })
+      ),
     own.desk.rules?.registration && el(RegistrationsCard, { own }),
     last && [h2({ class: 'club-part' }, texts.club.last), resultCard(last)],
     el(EarlierResults, { items: earlier }),

@@ -31,9 +31,13 @@ const kinds = [
 /** These are too late after kick-off, so they come first if their match is today or tomorrow. */
 const beforeKickOff = ['request', 'appointment', 'suspension', 'lineUp'];
 
+/** @param {Api.Fixture} fixture */
 export const isNear = ({ date }) => date >= later(today(), -nearDays) && date <= later(today(), nearDays);
 
-/** Whether the server would take a first result for a match now. */
+/**
+ * Whether the server would take a first result for a match now.
+ * @param {{list: Api.FixtureList, match: Api.Fixture}} given
+ */
 export const awaitsResult = ({ list, match }) => !list.complete && isScheduled(match) && match.date <= today();
 
 export const isComing = item => !item.list.complete && isOpen(item.match) && !awaitsResult(item);
@@ -81,6 +85,7 @@ export const requestsOf = item =>
         latest(aboutRequest(item.where, request))?.shown ?? item.desk.consents.find(x => x.request === request.request)
     }));
 
+/** @param {{request: Api.FixtureRequest, reply: any, team: string}} given */
 export const needsReply = ({ request, reply, team }) => request.team !== team && !reply;
 
 /** @param {TeamMatch} item */

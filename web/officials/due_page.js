@@ -74,6 +74,7 @@ class Tasks extends Component {
  */
 function recentCards(teams, appointments) {
   const matches = teams.flatMap(x => x.matches).sort(byKickOff);
+  /** @param {{match: Api.Fixture}} x */
   const isRecent = x => x.match.score && isNear(x.match);
   const results = matches.filter(x => resultStep(x) === 'waiting' || (!resultStep(x) && isRecent(x)));
   const reports = appointments.filter(x => !needsMatchReport(x) && (x.sent || isRecent(x)));

@@ -21,6 +21,7 @@ import { texts } from './texts/club.js';
  * Why a player may not play; empty if they may. For a match with a result, why they were not
  * eligible then.
  * @param {TeamMatch} item
+ * @param {Api.Player} player
  */
 function objectionTo(item, player) {
   const { desk, match, names } = item;
@@ -37,7 +38,10 @@ function objectionTo(item, player) {
     : ageProblem(desk, player.player) || flagged;
 }
 
-/** Properties: `item`, a TeamMatch; and `isFolded`, to show the squad only after a tap. */
+/**
+ * Properties: `item`, a TeamMatch; and `isFolded`, to show the squad only after a tap.
+ * @extends {Component<{item: TeamMatch, isFolded?: boolean}>}
+ */
 export class LineUpCard extends Component {
   constructor(properties) {
     super(properties);
@@ -45,6 +49,7 @@ export class LineUpCard extends Component {
     this.state = { chosen: null, isOpen: !properties.isFolded };
   }
 
+  /** @param {Api.Player[]} chosen */
   save(chosen) {
     const { item, isFolded } = this.props;
     const { where, team, match, names } = item;
@@ -53,7 +58,7 @@ export class LineUpCard extends Component {
     const body = { team, number: match.number, players };
     send({
       method: 'POST',
-      path: leaguePath(where) + 'line-ups',
+      path: `${leaguePath(where)}line-ups`,
       body,
       about: aboutLineUp(item),
       label,
@@ -76,6 +81,7 @@ export class LineUpCard extends Component {
       );
     const refused = refusal(aboutLineUp(item));
     const chosen = this.state.chosen ?? new Set((refused?.shown ?? lineUpOf(item)).map(x => x.player));
+    /** @param {Api.Player} x */
     const box = x => {
       const objection = objectionTo(item, x);
       const others = [...chosen].filter(key => key !== x.player);
@@ -94,6 +100,7 @@ export class LineUpCard extends Component {
     ];
   }
 
+  /** @param {this['props']} properties */
   render({ item }, { chosen, isOpen }) {
     return section(
       { class: 'card', ...unsaved(chosen) },

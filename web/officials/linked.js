@@ -23,7 +23,7 @@ export class Linked extends Component {
 
 /**
  * The match that `?match=N` names; undefined if it is not among `items`.
- * @template {{where: {league: string}, match: any}} T
+ * @template {{where: {league: string}, match: Api.Fixture}} T
  * @param {import('../shared/route.js').Where} where
  * @param {T[]} items
  */

@@ -13,15 +13,25 @@ import { playersFrom } from './players.js';
 import { draftedGoals, goalsToName, scorerFields, scorersDraft } from './scorers.js';
 import { texts } from './texts/club.js';
 
+/** @import { LeagueMatch } from '../fixtures/league_matches.js' */
+/** @import { Score } from '../shared/match_rules.js' */
+/** @import { CardsDraft } from './cards.js' */
+/** @import { RefereedMatch } from './own_matches.js' */
+
 const longestNote = 4000;
 
-/** The report so far, including one that is still on its way from this device. */
+/**
+ * The report so far, including one that is still on its way from this device.
+ * @param {RefereedMatch} item
+ */
 export const reportSoFar = item =>
   latest(aboutMatchReport(item))?.shown ?? { goals: item.goals ?? [], cards: [], text: '', ...item.sheet };
 
 /**
  * Properties: `where`, `match`, `names`, `sheet`, `hasCards` and `close()`. A referee's form also has
  * their `account`, the `lineUps`, the recorded `goals`, and the `score` that they are reporting.
+ * @extends {Component<{where: any, match: Api.Fixture, names: Map<string, string>, account?: any, score?: Score,
+ *   lineUps?: Api.LineUp[], close: Function, hasCards: boolean, sheet?: Api.MatchSheet, item?: LeagueMatch}>}
  */
 export class ReportForm extends Component {
   constructor(properties) {
@@ -44,7 +54,7 @@ export class ReportForm extends Component {
       const lineUp = lineUps.find(x => x.number === match.number && x.team === team)?.players ?? [];
       return {
         team,
-        name: names.get(team),
+        name: names.get(team) ?? team,
         scored: account ? goalsToName(match, score, team) : 0,
         players: playersFrom(lineUp, squadOf(where, team))
       };
@@ -70,7 +80,7 @@ export class ReportForm extends Component {
     const cards = draftedCards(teams, this.state.cards);
     send({
       method: 'POST',
-      path: leaguePath(where) + 'match-reports',
+      path: `${leaguePath(where)}match-reports`,
       body: { number: match.number, ...(account && { account, ...this.scoreAndScorers(goals) }), cards, text },
       about: aboutMatchReport(this.props),
       label: `${pairOf(names, match)}: ${texts.referee.report}`,
@@ -81,8 +91,10 @@ export class ReportForm extends Component {
     close();
   }
 
+  /** @param {this['props']} properties */
   render({ hasCards, account, close }, { scorers, changedTeams, cards, text, isChanged }) {
     const teams = this.teams();
+    /** @param {{scorers?: any, changedTeams?: any[], cards?: CardsDraft, text?: any}} values */
     const change = values => this.setState({ ...values, isChanged: true });
     const changeScorers = i => draft =>
       change({

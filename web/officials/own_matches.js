@@ -12,7 +12,7 @@ import { pyramidOf } from '../shared/route.js';
 /**
  * @typedef {object} Competition
  * @property {import('../shared/route.js').Competition} where
- * @property {any} list Its FixtureList, with only the person's matches.
+ * @property {Api.FixtureList} list Its FixtureList, with only the person's matches.
  * @property {Map<string, string>} names The teams' names, by key.
  */
 
@@ -21,7 +21,7 @@ import { pyramidOf } from '../shared/route.js';
  * @property {string} team
  * @property {string} name
  * @property {import('../shared/route.js').Competition} where Its division, or a cup if it has none.
- * @property {any} desk That competition's desk.
+ * @property {Api.Desk} desk That competition's desk.
  * @property {string[]} competitions The keys of all competitions in which it plays.
  * @property {TeamMatch[]} matches In all of them, by date.
  */
@@ -29,20 +29,21 @@ import { pyramidOf } from '../shared/route.js';
 /**
  * @typedef {object} MatchParts
  * @property {string} key
- * @property {any} match
- * @property {any[]} goals The recorded scorers of both teams.
- * @property {any} [sheet] The recorded cards.
+ * @property {Api.Fixture} match
+ * @property {Api.Goal[]} goals The recorded scorers of both teams.
+ * @property {Api.MatchSheet} [sheet] The recorded cards.
  */
 
 /**
  * A match of one of the person's teams. `said` has the reports that are still open.
- * @typedef {Competition & MatchParts & {team: string, desk: any, said?: any}} TeamMatch
+ * @typedef {Competition & MatchParts & {team: string, desk: Api.Desk, said?: Api.ReportedMatch}} TeamMatch
  */
 
 /**
  * A match to which the person is appointed. `state` is that of the appointment, and `sent` is a
  * match report that the server's data may not include yet.
- * @typedef {Competition & MatchParts & {state: string, hasCards: boolean, lineUps: any[], sent?: any}} RefereedMatch
+ * @typedef {Competition & MatchParts & {state: string, hasCards: boolean, lineUps: Api.LineUp[],
+ *   sent?: any}} RefereedMatch
  */
 
 /**
@@ -53,23 +54,37 @@ import { pyramidOf } from '../shared/route.js';
 export function readMatches(pyramid, query = {}) {
   const account = encodeURIComponent(holder()?.account ?? '');
   const search = new URLSearchParams(query).toString();
-  return read(`/v1/pyramids/${encodeURIComponent(pyramid)}/accounts/${account}/matches${search && '?' + search}`);
+  /** @type {Api.Query} */
+  const end = search ? `?${search}` : '';
+  return read(`/v1/pyramids/${encodeURIComponent(pyramid)}/accounts/${account}/matches${end}`);
 }
 
-/** @returns {Competition} */
+/**
+ * @param {Api.AccountMatches_Competition} competition
+ * @returns {Competition}
+ */
 const competitionOf = ({ list }) => ({
   where: { league: list.league, season: list.season },
   list,
   names: new Map(list.teams.map(x => [x.team, x.name]))
 });
 
+/** @type {<T extends {number: number}>(items: T[] | undefined, match: {number: number}) => T | undefined} */
 const ofMatch = (items, match) => items?.find(x => x.number === match.number);
 
-/** Earliest first, and matches without a date last. */
+/**
+ * Earliest first, and matches without a date last.
+ * @param {{match: Api.Fixture}} given
+ * @param {{match: Api.Fixture}} more
+ */
 export const byKickOff = ({ match: x }, { match: y }) =>
   (x.date || '9').localeCompare(y.date || '9') || x.time.localeCompare(y.time);
 
-/** @returns {TeamMatch[]} */
+/**
+ * @param {Api.AccountMatches_Competition} entry
+ * @param {Api.AccountMatches_Team} team
+ * @returns {TeamMatch[]}
+ */
 function teamMatchesIn(entry, { team, desk }) {
   const competition = competitionOf(entry);
   const { where, list } = competition;
@@ -89,7 +104,7 @@ function teamMatchesIn(entry, { team, desk }) {
 }
 
 /**
- * @param {any[]} entries The answer's competitions, which has the divisions before the cups.
+ * @param {Api.AccountMatches_Competition[]} entries The answer's competitions, which has the divisions before the cups.
  * @returns {Team[]}
  */
 export function teamsIn(entries) {
@@ -115,13 +130,18 @@ export function teamsIn(entries) {
   return [...teams.values()];
 }
 
+/** @param {{where: any, match: Api.Fixture}} given */
 export const aboutAnswer = ({ where, match }) => `${aboutOf(where, match)}/referee-answer`;
+/** @param {{where: any, match: Api.Fixture}} given */
 export const aboutMatchReport = ({ where, match }) => `${aboutOf(where, match)}/match-report`;
 
 /** @param {TeamMatch} item */
 export const aboutClubReport = ({ where, match, team }) => `${aboutReport(where, match)}/${team}`;
 
-/** @returns {RefereedMatch[]} */
+/**
+ * @param {Api.AccountMatches_Competition} entry
+ * @returns {RefereedMatch[]}
+ */
 function refereedMatchesIn(entry) {
   const competition = competitionOf(entry);
   const { where, list } = competition;
@@ -143,7 +163,7 @@ function refereedMatchesIn(entry) {
   });
 }
 
-/** @param {any[]} entries The answer's competitions. */
+/** @param {Api.AccountMatches_Competition[]} entries The answer's competitions. */
 export const appointmentsIn = entries =>
   entries
     .flatMap(refereedMatchesIn)
@@ -155,9 +175,10 @@ export const appointmentsIn = entries =>
  * whose answer is available offline.
  * @param {string} pyramid
  * @param {string} season
- * @returns {{source: any, entries: any[]}}
+ * @returns {{source: Api.Source<Api.AccountMatches>, entries: Api.AccountMatches_Competition[]}}
  */
 export function readSeasonMatches(pyramid, season) {
+  /** @param {Api.Source<Api.AccountMatches>} source */
   const inSeason = source => source.data?.competitions.filter(x => x.list.season === season) ?? [];
   const isNewest = entriesOf(pyramid)
     .filter(x => x.pyramid === pyramid)

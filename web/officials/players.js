@@ -2,8 +2,8 @@
 
 /**
  * @typedef {object} Players
- * @property {any[]} listed The line-up, or the squad if there is no line-up.
- * @property {any[]} others The rest of the squad.
+ * @property {(Api.LinedPlayer | Api.Player)[]} listed The line-up, or the squad if there is no line-up.
+ * @property {Api.Player[]} others The rest of the squad.
  */
 
 const folded = name => name.trim().replace(/\s+/gu, ' ').toLowerCase();
@@ -13,8 +13,8 @@ export const isSamePlayer = (x, y) =>
   x.player && y.player ? x.player === y.player : folded(x.name) === folded(y.name);
 
 /**
- * @param {any[]} lineUp
- * @param {any[]} squad
+ * @param {Api.LinedPlayer[]} lineUp
+ * @param {Api.Player[]} squad
  * @returns {Players}
  */
 export const playersFrom = (lineUp, squad) =>

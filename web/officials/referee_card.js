@@ -58,7 +58,10 @@ function appointment(item) {
   ];
 }
 
-/** Properties: `item`, a RefereedMatch; and `task`, as in `matchHeading`. */
+/**
+ * Properties: `item`, a RefereedMatch; and `task`, as in `matchHeading`.
+ * @extends {Component<{item: RefereedMatch, task?: string}>}
+ */
 export class RefereeCard extends Component {
   constructor(properties) {
     super(properties);
@@ -97,6 +100,7 @@ export class RefereeCard extends Component {
     ];
   }
 
+  /** @param {this['props']} properties */
   render({ item, task }) {
     const { match, names, sent } = item;
     const score = match.score ?? sent?.score;

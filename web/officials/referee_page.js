@@ -13,6 +13,8 @@ import { prepareForms } from './prepare_forms.js';
 import { RefereeCard } from './referee_card.js';
 import { texts } from './texts/club.js';
 
+/** @import { RefereedMatch } from './own_matches.js' */
+
 /** @param {{where: import('../shared/route.js').Where}} properties */
 export function RefereePage({ where }) {
   const words = texts.referee;
@@ -23,7 +25,9 @@ export function RefereePage({ where }) {
   prepareForms([], all);
   const linked = linkedMatch(where, all);
   const others = all.filter(x => x !== linked);
+  /** @param {RefereedMatch} x */
   const isFinished = x => !needsMatchReport(x) && !isComing(x) && !x.sent;
+  /** @param {RefereedMatch} item */
   const card = item => el(RefereeCard, { item, key: item.key });
   return div(
     { class: 'middle club' },

@@ -13,22 +13,27 @@ import { texts } from './texts/club.js';
 
 const badgeKinds = { WANTED: 'under-way', REGISTERED: 'good', REJECTED: 'bad' };
 
+/** @param {Api.Desk} desk */
 const registrationRow = desk => x =>
   row(
     { title: x.name, detail: [ageProblem(desk, x.player), x.reason].filter(Boolean).join(' · ') },
     badge(texts.registrations.states[x.state], badgeKinds[x.state])
   );
 
-/** @param {Team} own */
+/**
+ * @param {Team} own
+ * @param {(Api.Player | Api.Registration)[]} players
+ */
 const ask = (own, players) =>
   send({
     method: 'POST',
-    path: leaguePath(own.where) + 'registrations',
+    path: `${leaguePath(own.where)}registrations`,
     body: { team: own.team, players: players.map(({ player, name }) => ({ player, name })) },
     about: aboutRegistrations(own),
     label: `${own.name}: ${texts.registrations.title}`
   });
 
+/** @param {Team} team */
 const squadLink = ({ where, team }) => linkButton(texts.lineUp.toSquad, toLeague(where, 'club', team, 'squad'));
 
 /** @param {{own: Team}} properties */

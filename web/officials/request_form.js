@@ -27,8 +27,14 @@ export class RequestForm extends Component {
     const { date, time, reason } = this.state;
     const command = {
       method: 'POST',
-      path: leaguePath(where) + 'requests',
-      body: { team, number: match.number, date, ...(time && { time }), reason },
+      path: `${leaguePath(where)}requests`,
+      body: /** @satisfies {Api.Request<'POST', '/v1/leagues/{}/seasons/{}/requests'>} */ ({
+        team,
+        number: match.number,
+        date,
+        ...(time && { time }),
+        reason
+      }),
       about: aboutOwnRequest(item),
       label: `${pairOf(names, match)}: ${office.match.moved(dayOfSeason(date), time)}`
     };

@@ -14,11 +14,13 @@ import { clubReportsCards, ownEntries, ResultForm } from './result_form.js';
 import { goalsToName, scorersLine } from './scorers.js';
 import { texts } from './texts/club.js';
 
+/** @import { TeamMatch } from './own_matches.js' */
+
 /** @param {import('./own_matches.js').TeamMatch} item */
 function statusText(item) {
   const { match, said } = item;
   const words = texts.result;
-  const deadline = Number(said?.enough_ms) ? weekdayAndTime(Number(said.enough_ms)) : '';
+  const deadline = Number(said?.enough_ms) ? weekdayAndTime(Number(said?.enough_ms)) : '';
   const step = resultStep(item);
   if (step === 'confirmation') return deadline && words.standsAt(deadline);
   if (step === 'dispute') return match.score ? words.disputed : words.differs;
@@ -27,7 +29,10 @@ function statusText(item) {
   return reportsOf(item).theirs ? '' : words.waits(deadline);
 }
 
-/** Properties: `item`, a TeamMatch; and `task`, as in `matchHeading`. */
+/**
+ * Properties: `item`, a TeamMatch; and `task`, as in `matchHeading`.
+ * @extends {Component<{item: TeamMatch, task?: string}>}
+ */
 export class ResultCard extends Component {
   constructor(properties) {
     super(properties);
@@ -42,6 +47,7 @@ export class ResultCard extends Component {
     const { mine, theirs } = reportsOf(item);
     const words = texts.result;
     const close = () => this.setState({ open: '' });
+    /** @param {{score?: Api.Score, isScoreFixed?: boolean, submit?: Function, changeScore?: any}} more */
     const show = more => el(ResultForm, { item, done: close, cancel: open && close, submit: words.report, ...more });
     const score = mine ?? item.match.score ?? undefined;
     if (open === 'score') return show({ score });
@@ -75,6 +81,7 @@ export class ResultCard extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ item, task }) {
     const { names, match } = item;
     const { mine, theirs } = reportsOf(item);

@@ -31,10 +31,11 @@ export const clubReportsCards = ({ desk, match, sheet }) =>
 /**
  * The club's own scorers and cards, including those that are still on their way from this device.
  * @param {TeamMatch} item
- * @returns {{goals: any[], cards: any[]}}
+ * @returns {{goals: Api.Goal[], cards: Api.Card[]}}
  */
 export function ownEntries(item) {
   const { team, match, said, sheet } = item;
+  /** @param {Api.Card | Api.Goal} x */
   const isOwn = x => x.team === team;
   const goals = said?.[match.home === team ? 'home' : 'away']?.goals ?? item.goals;
   return (
@@ -42,14 +43,19 @@ export function ownEntries(item) {
   );
 }
 
-/** @param {TeamMatch} item */
+/**
+ * @param {TeamMatch} item
+ * @param {import('../shared/match_rules.js').Score} score
+ * @param {any[]} goals
+ * @param {any[]} cards
+ */
 function sendReport(item, score, goals, cards) {
   const { where, names, match, team } = item;
   const before = ownEntries(item);
   const sendsCards = clubReportsCards(item) && JSON.stringify(cards) !== JSON.stringify(before.cards);
   send({
     method: 'POST',
-    path: leaguePath(where) + 'reports',
+    path: `${leaguePath(where)}reports`,
     body: {
       team,
       number: match.number,
@@ -69,6 +75,8 @@ function sendReport(item, score, goals, cards) {
  * Properties: `item`, a TeamMatch; `score`, the score to start from; `submit(score)`, the button's
  * text; `done()`. Optional: `cancel()`; `isScoreFixed`, and then `changeScore`, the text of a button
  * that opens the score.
+ * @extends {Component<{item: TeamMatch, score?: Api.Score, isScoreFixed?: boolean, changeScore?: any, submit: any,
+ *   done: Function, cancel: any}>}
  */
 export class ResultForm extends Component {
   constructor(properties) {
@@ -86,13 +94,16 @@ export class ResultForm extends Component {
     };
   }
 
+  /** @param {this['props']} properties */
   render({ item, score: given, isScoreFixed, changeScore, submit, done, cancel }, state) {
     const { where, match, names, team } = item;
     const draft = state.score ?? (isScoreFixed ? null : scoreDraft(given));
-    const { score, isComplete } = draft ? draftedScore(item, draft) : { score: given, isComplete: true };
+    const { score, isComplete } = draft
+      ? draftedScore(item, draft)
+      : { score: /** @type {Api.Score} */ (given), isComplete: true };
     const side = {
       team,
-      name: names.get(team),
+      name: names.get(team) ?? team,
       scored: goalsToName(match, score, team),
       players: playersFrom(lineUpOf(item), squadOf(where, team))
     };

@@ -12,6 +12,7 @@ import { texts } from './texts/club.js';
 /** The league of the signed-in account, or the one that it has joined; '' if there is none. */
 export function ownLeague() {
   const tenant = pyramidOfAccount(holder()?.account ?? '');
+  /** @param {Api.LeagueEntry} x */
   const isOwn = x => [x.league, ...(x.former_keys ?? [])].some(key => pyramidOf(key) === tenant);
   return entriesOf(tenant).find(isOwn)?.pyramid || tenant;
 }

@@ -33,7 +33,7 @@ export const scoreDraft = (score = { home: 0, away: 0 }) => ({
 
 /**
  * The score that a draft stands for, and whether it can be sent.
- * @param {{list: any, match: any}} item
+ * @param {{list: Api.FixtureList, match: Api.Fixture}} item
  * @param {ScoreDraft} draft
  */
 export function draftedScore({ list, match }, draft) {
@@ -51,6 +51,11 @@ export function draftedScore({ list, match }, draft) {
   return { score, isComplete: typed === 2 || (typed === 0 && !(asksShootout && isCupTie(match))) };
 }
 
+/**
+ * @param {string | undefined} name
+ * @param {Api.Goal[]} goals
+ * @param {(...values: any[]) => any} change
+ */
 function goalCounter(team, name, goals, change) {
   const thumb = (by, words, drawing) =>
     button(
@@ -73,7 +78,7 @@ function goalCounter(team, name, goals, change) {
 }
 
 /**
- * @param {{list: any, match: any, names: Map<string, string>}} item
+ * @param {{list: Api.FixtureList, match: Api.Fixture, names: Map<string, string>}} item
  * @param {ScoreDraft} draft
  * @param {(draft: ScoreDraft) => void} change
  */

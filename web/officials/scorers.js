@@ -9,7 +9,7 @@ import { texts } from './texts/club.js';
 
 /**
  * @typedef {object} ScorersDraft
- * @property {any[]} goals
+ * @property {(Pick<Api.Goal, 'team' | 'player'> & Partial<Api.Goal>)[]} goals
  * @property {string | null} typed A name that is being typed; null while its field is closed.
  */
 
@@ -22,13 +22,18 @@ import { texts } from './texts/club.js';
  */
 
 /**
- * @param {any[]} goals Of both teams.
+ * @param {Api.Goal[]} goals Of both teams.
  * @param {string} team
  * @returns {ScorersDraft}
  */
 export const scorersDraft = (goals, team) => ({ goals: goals.filter(x => x.team === team), typed: null });
 
-/** How many scorers a team can have. The statistics leave out walkovers and promotion play-offs. */
+/**
+ * How many scorers a team can have. The statistics leave out walkovers and promotion play-offs.
+ * @param {Api.Fixture} match
+ * @param {import('../shared/match_rules.js').Score} score
+ * @param {string} team
+ */
 export const goalsToName = (match, score, team) =>
   score && isByGoals(score) && !match.play_off ? score[match.home === team ? 'home' : 'away'] : 0;
 
@@ -42,16 +47,27 @@ export function draftedGoals({ team, scored, players }, { goals, typed }) {
   return [...goals, ...pending].slice(0, scored);
 }
 
-/** A goal has no name if it is an own goal, or if its scorer is hidden from this reader. */
+/**
+ * A goal has no name if it is an own goal, or if its scorer is hidden from this reader.
+ * @param {Partial<Api.Goal>} goal
+ */
 const scorerName = goal => goal.player || (goal.own_goal ? texts.scorers.ownGoal : texts.scorers.hidden);
 
+/** @param {Partial<Api.Goal>} goal */
 const goalText = goal => (goal.player ? texts.scorers.goal(goal.player, goal) : scorerName(goal));
 
-/** "Scorers: Ada, Bea (pen.)"; nothing if there are none. */
+/**
+ * "Scorers: Ada, Bea (pen.)"; nothing if there are none.
+ * @param {Api.Goal[]} goals
+ */
 export const scorersLine = goals => goals.length > 0 && p({}, texts.scorers.list(goals.map(goalText).join(', ')));
 
 const chip = (words, onClick) => button({ type: 'button', class: 'choice', onClick }, words);
 
+/**
+ * @param {ScorersDraft['goals']} goals
+ * @param {(...values: any[]) => any} change
+ */
 function goalRows(goals, change) {
   const draw = i => {
     const goal = goals[i];
@@ -80,6 +96,7 @@ function choices(side, draft, change) {
   const { team, players } = side;
   const add = goal => change({ goals: [...draft.goals, { team, ...goal }], typed: null });
   const addTyped = () => change({ goals: draftedGoals(side, draft), typed: null });
+  /** @param {Api.LinedPlayer | Api.Player} x */
   const playerChip = x =>
     chip([x.shirt_number > 0 && span({ class: 'quiet' }, `${x.shirt_number} `), x.name], () => add({ player: x.name }));
   const isOpen = draft.typed !== null;

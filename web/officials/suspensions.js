@@ -28,6 +28,10 @@ export const MissingPlayersCard = ({ item }) =>
  */
 export function suspensionsOf(own) {
   const desks = [own.desk, ...own.matches.map(x => x.desk)];
+  /**
+   * @param {Api.Desk} desk
+   * @param {Api.Suspension} x
+   */
   const idOf = (desk, x) => [x.league || desk.league, x.number, x.date, x.player, x.name].join('\n');
   return [...new Map(desks.flatMap(desk => desk.suspensions.map(x => [idOf(desk, x), x]))).values()];
 }

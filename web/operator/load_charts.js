@@ -11,7 +11,7 @@ let lastRecords = new Map();
 
 /**
  * Adds a point to the charts, at most once a second.
- * @param {any[]} nodes
+ * @param {Api.ClusterNodes['nodes']} nodes
  * @param {number} lag
  */
 export function addSample(nodes, lag) {

@@ -8,9 +8,12 @@ import { bytes } from './units.js';
 /** Lags, in log entries, that deserve a warning and an alarm. */
 export const lagLimits = { warn: 10, bad: 100 };
 
-/** How far the slowest replica is behind what the leader has committed. */
+/**
+ * How far the slowest replica is behind what the leader has committed.
+ * @param {Api.ClusterPartitions['partitions'][number]} partition
+ */
 export function lagOf(partition) {
-  const leader = partition.replicas[partition.leader];
+  const leader = partition.replicas[String(partition.leader)];
   if (!leader) return 0;
   return Math.max(0, ...Object.values(partition.replicas).map(x => leader.commit_index - x.applied_index));
 }
@@ -40,7 +43,8 @@ function legend() {
   );
 }
 
-const leadingReplica = x => x.replicas[x.leader] ?? Object.values(x.replicas)[0];
+/** @param {Api.ClusterPartitions['partitions'][number]} x */
+const leadingReplica = x => x.replicas[String(x.leader)] ?? Object.values(x.replicas)[0];
 
 /** @param {number[]} nodes */
 const columnsFor = nodes => [
@@ -59,7 +63,7 @@ const columnsFor = nodes => [
 ];
 
 /**
- * @param {{data: any, problem: any}} source The partitions, as `read` gives them.
+ * @param {{data: Api.ClusterPartitions, problem: any}} source The partitions, as `read` gives them.
  * @param {number[]} nodes
  */
 export const partitionsCard = (source, nodes) =>

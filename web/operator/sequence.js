@@ -4,7 +4,10 @@ import { number } from '../components/formats.js';
 
 const outside = 'outside';
 
-/** What is drawn: the columns in the order in which they come up, and the arrows. */
+/**
+ * What is drawn: the columns in the order in which they come up, and the arrows.
+ * @param {Api.Flow} flow
+ */
 export function sequenceOf(flow) {
   /** @type {string[]} */
   const columns = [];
@@ -12,6 +15,7 @@ export function sequenceOf(flow) {
     const at = columns.indexOf(name || outside);
     return at >= 0 ? at : columns.push(name || outside) - 1;
   };
+  /** @type {Record<string, any>[]} */
   const arrows = flow.steps.map(x => ({
     from: place(x.from),
     to: place(x.at),

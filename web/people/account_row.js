@@ -23,6 +23,8 @@ import { texts } from './texts/people.js';
 /**
  * Properties: those of `Form`, but `save` gets a Person. Optional: `person` to start from,
  * `nameLabel`, `isNameOptional`.
+ * @extends {Component<{save: Function, done: Function, cancel: Function, submit?: string, nameLabel?: string,
+ *   isNameOptional?: boolean, person?: Api.AccountDetails}>}
  */
 export class PersonForm extends Component {
   constructor(properties) {
@@ -30,6 +32,7 @@ export class PersonForm extends Component {
     this.state = { name: properties.person?.name ?? '', contact: properties.person?.contact ?? '' };
   }
 
+  /** @param {this['props']} properties */
   render({ save, done, cancel, submit, nameLabel = texts.name, isNameOptional }, { name, contact }) {
     return el(
       Form,
@@ -61,12 +64,16 @@ export class PersonForm extends Component {
 /** A new link, until it is closed. */
 export const linkPanel = (account, close) => panel(el(InvitationLink, { account }), action(texts.close, close));
 
+/** @param {Api.AccountDetails} x */
 const stateTag = x =>
   x.suspended
     ? badge(texts.states.suspended, 'bad')
     : span({ class: x.active ? 'tag good' : 'tag under-way' }, x.active ? texts.states.active : texts.states.invited);
 
-/** Properties: `where`, `account`, and optionally `remark`, and the `club` of the league `pyramid`. */
+/**
+ * Properties: `where`, `account`, and optionally `remark`, and the `club` of the league `pyramid`.
+ * @extends {Component<{where: any, account: Api.AccountDetails, pyramid?: any, club?: Api.Club, remark: any}>}
+ */
 export class AccountRow extends Component {
   constructor(properties) {
     super(properties);
@@ -121,6 +128,7 @@ export class AccountRow extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ where, account, remark }, { open, link, refused }) {
     const { account: key, name } = account;
     const form = { done: body => this.finish(body), cancel: () => this.finish() };

@@ -22,17 +22,23 @@ import { AccountRow, linkPanel, PersonForm } from './account_row.js';
 import { actsFor, inviteOfficial, isUnclaimed } from '../accounts/invitations.js';
 import { texts } from './texts/people.js';
 
+/** @import { ClubView } from '../accounts/invitations.js' */
+
 /** @param {import('../accounts/invitations.js').ClubView} view */
 export const officialsOf = (view, accounts) =>
   accounts.filter(x => !isUnclaimed(x) && view.teams.some(team => actsFor(x, team)));
 
-/** Properties: `where`, `pyramid`, `view` (a ClubView), `accounts`. */
+/**
+ * Properties: `where`, `pyramid`, `view` (a ClubView), `accounts`.
+ * @extends {Component<{where: any, pyramid: any, view: ClubView, accounts: any}>}
+ */
 class ClubRow extends Component {
   constructor(properties) {
     super(properties);
     this.state = { isOpen: false, link: null };
   }
 
+  /** @param {this['props']} properties */
   render({ where, pyramid, view, accounts }, { isOpen, link }) {
     const officials = officialsOf(view, accounts);
     const remarkOn = account => {
@@ -110,13 +116,17 @@ function linkList(links) {
   );
 }
 
-/** Properties: `where`, `pyramid`, `clubs` (ClubViews), `accounts`. */
+/**
+ * Properties: `where`, `pyramid`, `clubs` (ClubViews), `accounts`.
+ * @extends {Component<{pyramid: any, accounts: any, where: any, clubs: ClubView[]}>}
+ */
 export class ClubOfficials extends Component {
   constructor(properties) {
     super(properties);
     this.state = { links: [], isBusy: false, refused: '' };
   }
 
+  /** @param {ClubView[]} clubs */
   async inviteAll(clubs) {
     const { pyramid } = this.props;
     const accounts = [...this.props.accounts];
@@ -134,6 +144,7 @@ export class ClubOfficials extends Component {
     this.setState({ isBusy: false });
   }
 
+  /** @param {this['props']} properties */
   render({ where, pyramid, clubs, accounts }, { links, isBusy, refused }) {
     const uninvited = clubs.filter(x => !officialsOf(x, accounts).length && !links.some(y => y.key === x.key));
     return section(

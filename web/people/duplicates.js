@@ -17,7 +17,10 @@ export class Duplicates extends Component {
     this.state = { saved: '', refused: '' };
   }
 
-  /** @param {'merges' | 'distinctions'} decision */
+  /**
+   * @param {'merges' | 'distinctions'} decision
+   * @param {Api.Duplicates['pairs'][number]} pair
+   */
   async decide(decision, { first, second }) {
     const [kept, other] = first.has_left ? [second, first] : [first, second];
     const outcome = await decide(decision, pyramidOf(this.props.where.league), kept.player, other.player);
@@ -29,6 +32,7 @@ export class Duplicates extends Component {
 
   render({ where }, { saved, refused }) {
     const { pairs, has_more: hasMore } = readDuplicates(where);
+    /** @param {Api.Duplicates['pairs'][number]['first']} x */
     const record = x =>
       p({}, a({ href: playerAddress(where, x.player) }, x.has_left ? texts.formerly(x.team_name) : x.team_name));
     const draw = pair =>

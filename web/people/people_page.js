@@ -21,6 +21,10 @@ import { texts } from './texts/people.js';
 import { texts as refereeTexts } from '../referees/texts/referees.js';
 import { texts as squads } from '../squads/texts/squads.js';
 
+/**
+ * @param {Api.AccountDetails[]} accounts
+ * @param {(...values: any[]) => any} [remarkOn]
+ */
 const accountList = (where, accounts, remarkOn) =>
   ul(
     { class: 'rows' },
@@ -58,7 +62,10 @@ class RoleCard extends Component {
   }
 }
 
-/** The accounts of all of a league's tenants, as `read` gives them. */
+/**
+ * The accounts of all of a league's tenants, as `read` gives them.
+ * @param {Api.League} league
+ */
 function readAccounts(league) {
   const sources = tenantsOf(league).map(accountsOf);
   return (
@@ -76,7 +83,7 @@ function readAccounts(league) {
  * Sponsors, officials of no listed club, and accounts of no league. The link waits for the list:
  * otherwise it would move while it is tapped.
  * @param {import('../signed_in/league_season.js').Where} where
- * @param {any[]} accounts The league's accounts.
+ * @param {Api.AccountDetails[]} accounts The league's accounts.
  * @param {Set<any>} listed Those that are shown with a club.
  */
 function otherAccounts(where, accounts, listed) {
@@ -142,7 +149,10 @@ const refereesTab = (where, season, { accounts }) => [
   )
 ];
 
-/** The address names the team: …/LEAGUE/SEASON/people/squads/TEAM. */
+/**
+ * The address names the team: …/LEAGUE/SEASON/people/squads/TEAM.
+ * @param {Api.LeagueSeason} season
+ */
 function squadsTab(where, season) {
   const divisions = competitionsByTeam(season).filter(x => !x.isCup || x.teams.length > 0);
   const teams = divisions.flatMap(division =>

@@ -7,7 +7,10 @@ import { birthday } from '../shared/words.js';
 import { Loading } from './person_requests.js';
 import { texts } from './texts/persons.js';
 
-/** One line that tells a person from others with the same name. */
+/**
+ * One line that tells a person from others with the same name.
+ * @param {Api.PeopleList['people'][number]} person
+ */
 export const personDetail = person =>
   [
     ...person.roles.map(x => texts.values[x]),
@@ -32,9 +35,10 @@ export class PeopleSearch extends Loading {
 
   search(name, pages) {
     this.setState({ searched: name, pages, source: {} });
-    this.load(pyramidPath(this.props.where) + 'people/search', { name, after: pages.at(-1) });
+    this.load(`${pyramidPath(this.props.where)}people/search`, { name, after: pages.at(-1) });
   }
 
+  /** @param {Api.PeopleList} found */
   results({ people, total, next }) {
     const { searched, pages } = this.state;
     return [

@@ -83,6 +83,7 @@ export class ErasurePage extends Loading {
     );
   }
 
+  /** @param {Api.PersonErasurePreview} x */
   preview(x) {
     const { where, id } = this.props;
     const { typed, isSure, failure } = this.state;

@@ -38,6 +38,7 @@ function summaryRow(x) {
   return row({ title, detail: details.join(', ') });
 }
 
+/** @param {Api.PersonDetails} found */
 function facts({ person, details }) {
   const all = {
     roles: person.roles.map(x => texts.values[x]).join(', '),
@@ -77,9 +78,12 @@ export class PersonPage extends Loading {
     }
   }
 
-  /** @param {'merges' | 'distinctions'} decision */
+  /**
+   * @param {'merges' | 'distinctions'} decision
+   * @param {Api.PersonDetails['duplicates'][number]} other
+   */
   async decide(decision, other) {
-    const { person } = this.state.source.data;
+    const { person } = /** @type {Api.PersonDetails} */ (this.state.source.data);
     if (decision === 'merges' && !confirm(texts.confirmMerge(person.name, other.name))) return;
     const outcome = await decide(decision, person.pyramid, person.keys[0], other.keys[0]);
     if (!outcome.ok) return this.setState({ saved: {}, refused: { merge: outcome.body.detail } });
@@ -87,8 +91,12 @@ export class PersonPage extends Loading {
     this.componentDidMount();
   }
 
+  /**
+   * @param {Api.PersonDetails['duplicates'][number]} other
+   * @param {boolean} isDuplicate
+   */
   candidate(other, isDuplicate) {
-    const { person } = this.state.source.data;
+    const { person } = /** @type {Api.PersonDetails} */ (this.state.source.data);
     const title = a({ href: personAddress(this.props.where, other.id) }, other.name);
     const canMerge = other.id !== person.id && other.keys.length > 0 && other.pyramid === person.pyramid;
     return [
@@ -101,6 +109,7 @@ export class PersonPage extends Loading {
     ];
   }
 
+  /** @param {Api.PersonDetails} found */
   mergePart({ person, duplicates }) {
     const { isMerging, saved, refused } = this.state;
     const search = {
@@ -128,7 +137,7 @@ export class PersonPage extends Loading {
   render({ where, id }, { source, saved, refused }) {
     const back = p({}, a({ href: toLeague(where, 'people', 'everyone') }, texts.allPeople));
     if (!source.data) return div({ class: 'middle' }, heading(texts.person), back, instead(source, texts.thePerson));
-    const { person, summary } = source.data;
+    const { person, summary } = /** @type {Api.PersonDetails} */ (source.data);
     const lists = { ...summary, teams: person.teams };
     return div(
       { class: 'middle person-page' },

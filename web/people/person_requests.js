@@ -6,7 +6,7 @@ import { pyramidOf, toLeague } from '../shared/route.js';
 
 const timeout = 120000;
 
-export const personPath = (where, id) => `${pyramidPath(where)}people/${encodeURIComponent(id)}`;
+export const personPath = (where, id) => /** @type {const} */ (`${pyramidPath(where)}people/${encodeURIComponent(id)}`);
 
 export const personAddress = (where, id, ...more) => toLeague(where, 'people', 'everyone', id, ...more);
 
@@ -24,7 +24,7 @@ export const askAboutPeople = (path, body) => ask({ method: body ? 'POST' : 'GET
  * @param {'merges' | 'distinctions'} decision
  */
 export async function decide(decision, pyramid, person, other) {
-  const path = `/v1/pyramids/${encodeURIComponent(pyramid)}/identities/${decision}`;
+  const path = /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(pyramid)}/identities/${decision}`);
   const outcome = await askAboutPeople(path, { person, other });
   refreshLeague();
   return outcome;

@@ -17,7 +17,7 @@ const monthsInYear = 12;
 const peoplePerRequest = 50;
 const offeredMonths = [0, 6, 12, 24, 36, 60, 72, 120];
 
-const readRetention = where => read(pyramidPath(where) + 'retention');
+const readRetention = where => read(`${pyramidPath(where)}retention`);
 
 const dateText = ms => dates('retention', { dateStyle: 'long' }).format(Number(ms));
 
@@ -26,8 +26,12 @@ function periodText(months) {
   return months % monthsInYear === 0 ? texts.years(months / monthsInYear) : texts.months(months);
 }
 
-/** The people with a notice, the earliest first. */
-const dueOf = retention => retention.people.filter(x => Number(x.erase_ms) > 0).sort((x, y) => x.erase_ms - y.erase_ms);
+/**
+ * The people with a notice, the earliest first.
+ * @param {Api.Retention} retention
+ */
+const dueOf = retention =>
+  retention.people.filter(x => Number(x.erase_ms) > 0).sort((x, y) => Number(x.erase_ms) - Number(y.erase_ms));
 
 /** Not sent through the queue of unsent entries, which could deliver it days later. */
 async function change(where, method, suffix, body) {
@@ -51,7 +55,10 @@ export function RetentionBanner({ where }) {
   );
 }
 
-/** The notices hold only IDs, so it asks for the names. Properties: `where`, `people`, `extend(id, months)`. */
+/**
+ * The notices hold only IDs, so it asks for the names. Properties: `where`, `people`, `extend(id, months)`.
+ * @extends {Component<{people: Api.RetainedPerson[], where: any, extend: Function}>}
+ */
 class RetainedPeople extends Component {
   constructor(properties) {
     super(properties);
@@ -73,12 +80,13 @@ class RetainedPeople extends Component {
     const ids = shown.filter(x => !this.names.has(x)).slice(0, peoplePerRequest);
     if (ids.length === 0) return;
     for (const id of ids) this.names.set(id, '');
-    const { ok, body } = await askAboutPeople(pyramidPath(this.props.where) + 'people/search', { ids });
+    const { ok, body } = await askAboutPeople(`${pyramidPath(this.props.where)}people/search`, { ids });
     for (const id of ids)
       this.names.set(id, ok ? (body.people.find(x => x.ids.includes(id))?.name ?? texts.alreadyErased) : id);
     this.setState({ failure: ok ? '' : body.detail });
   }
 
+  /** @param {Api.RetainedPerson} x */
   personRow(x) {
     const { where, extend } = this.props;
     const name = this.names.get(x.person) || '…';
@@ -91,6 +99,7 @@ class RetainedPeople extends Component {
       : row({ title, detail: texts.keptUntil(dateText(x.kept_until_ms)) }, button(texts.stopKeeping, 0));
   }
 
+  /** @param {this['props']} properties */
   render({ people }, { count, failure }) {
     return [
       problem(failure),
@@ -117,6 +126,7 @@ export class RetentionPage extends Component {
     this.setState({ saved: '', refused: ok ? '' : body.detail });
   }
 
+  /** @param {Api.Retention} retention */
   periodForm({ months }) {
     const chosen = this.state.chosen ?? months;
     const choices = [...new Set([...offeredMonths, months])].sort((x, y) => x - y);
@@ -144,6 +154,7 @@ export class RetentionPage extends Component {
     if (!retention) return instead(source, texts.theSetting);
     const due = dueOf(retention);
     const kept = retention.people.filter(x => Number(x.erase_ms) === 0);
+    /** @param {Api.RetainedPerson[]} people */
     const list = people => el(RetainedPeople, { where, people, extend: (...x) => this.extend(...x) });
     const isChecking = Number(retention.next_check_ms) <= Date.now();
     return [

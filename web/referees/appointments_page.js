@@ -19,11 +19,16 @@ import { RefereeList } from './referee_list.js';
 import { suggestReferees } from './referee_plan.js';
 import { texts } from './texts/referees.js';
 
+/** @import { Matchday } from './matchday.js' */
+
 loadStyle('/page/referees/appointments.css');
 
 /** @typedef {import('./matchday.js').MatchdayMatch} MatchdayMatch */
 
-/** Properties: `where`, `season`, `matchday` and `date`. `draft` has the unsaved choices. */
+/**
+ * Properties: `where`, `season`, `matchday` and `date`. `draft` has the unsaved choices.
+ * @extends {Component<{matchday: Matchday, where: any, season: Api.LeagueSeason, date: string}>}
+ */
 class MatchdayForm extends Component {
   state = { draft: new Map(), told: '', failed: '' };
 
@@ -98,6 +103,7 @@ class MatchdayForm extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ where, season, matchday, date }, { told, failed }) {
     const { changed, choices } = this;
     const open = matchday.matches.filter(x => x.isOpen);

@@ -26,17 +26,21 @@ const isRefereeAccount = x => x.role === 'VIEWER';
 
 /**
  * The accounts that can be appointed, as `read` gives them.
- * @returns {{data: any, problem: any}}
+ * @param {Api.LeagueSeason} season
+ * @returns {{data: Api.AccountDetails[], problem: any}}
  */
 function readCandidates(season) {
   const sources = tenantsOf(season.league).map(accountsOf);
   const data = sources
     .flatMap(x => x.data?.accounts ?? [])
     .filter(x => !x.suspended && !isReadingLink(x) && !isUnclaimed(x));
-  return sources.find(x => !x.data) ?? { data, problem: null };
+  return /** @type {any} */ (sources.find(x => !x.data)) ?? { data, problem: null };
 }
 
-/** Whether a competition appoints referees, or its league has some to appoint. */
+/**
+ * Whether a competition appoints referees, or its league has some to appoint.
+ * @param {Api.LeagueSeason} season
+ */
 export const usesReferees = (season, where) =>
   Boolean(deskOf(where)?.rules?.referees || readCandidates(season).data?.some(isRefereeAccount));
 
@@ -54,7 +58,12 @@ export function appointedTo(item) {
   return latest(aboutReferee(item))?.body.account ?? standing;
 }
 
-/** The officials of the clubs that play in a match, with the name of their club. */
+/**
+ * The officials of the clubs that play in a match, with the name of their club.
+ * @param {LeagueMatch} match
+ * @param {string} pyramid
+ * @param {{officials: Api.AccountDetails[], name: string, club?: Api.Club, teams: any[]}[]} clubs
+ */
 function officialsAt({ division, match }, pyramid, clubs) {
   const ids = [match.home, match.away].map(x => teamId(pyramid, division.where.league, x));
   const playing = clubs.filter(x => x.teams.some(team => ids.includes(team.id)));
@@ -78,10 +87,17 @@ function countByReferee(all) {
   return counts;
 }
 
-/** Also lists an appointed account that is suspended or belongs to no league. */
+/**
+ * Also lists an appointed account that is suspended or belongs to no league.
+ * @param {Api.AccountDetails[]} accounts
+ * @param {LeagueMatch[]} ofDate
+ * @param {LeagueMatch[]} others
+ * @param {string[]} unavailable
+ */
 function refereesOf(accounts, ofDate, others, unavailable) {
   const elsewhere = countByReferee(others);
-  const appointed = ofDate.map(refereeOf).filter(x => x && !accounts.some(y => y.account === x.account));
+  /** @type {(Api.Appointment & {role?: undefined})[]} */
+  const appointed = ofDate.flatMap(x => refereeOf(x) ?? []).filter(x => !accounts.some(y => y.account === x.account));
   const people = new Map([...appointed, ...accounts].map(x => [x.account, x]));
   return [...people.values()]
     .map(x => ({
@@ -96,21 +112,22 @@ function refereesOf(accounts, ofDate, others, unavailable) {
 
 /**
  * A matchday, as `read` gives data.
- * @param {any} season A LeagueSeason.
+ * @param {Api.LeagueSeason & {focus?: string}} season
  * @param {LeagueMatch[]} all Its matches.
  * @param {string} date Empty for a match without a date, which overlaps with nothing.
  * @param {string} [also] The key of a match to include even if it is postponed or void.
- * @returns {{data: Matchday | null, problem: any}}
+ * @returns {{data: Matchday, problem: any}}
  */
 export function readMatchday(season, all, date, also) {
   const { pyramid } = season.league;
   const accounts = readCandidates(season);
+  /** @type {Api.Query} */
   const part = season.focus ? `?league=${encodeURIComponent(season.focus)}` : '';
   const day = date
     ? read(`${seasonPath({ league: pyramid, season: season.season })}/matchdays/${date}${part}`)
     : { data: { matches: [], unavailable: [] }, problem: null };
   const missing = [accounts, day].find(x => !x.data);
-  if (missing) return missing;
+  if (missing) return /** @type {any} */ (missing);
   const keys = day.data.matches.map(x => matchKey(x.league, x.number));
   const clubs = clubsOf(season).map(club => ({
     ...club,
@@ -145,7 +162,7 @@ export function switchOnReferees(where) {
   if (deskOf(where)?.rules?.referees) return;
   send({
     method: 'PATCH',
-    path: leaguePath(where) + 'desk',
+    path: `${leaguePath(where)}desk`,
     body: { rules: { referees: true } },
     about: `${where.league}/${where.season}/referees`,
     label: texts.switchOn
@@ -160,7 +177,7 @@ export function switchOnReferees(where) {
 export const appointment = (item, { account, name } = { account: '', name: '' }) => ({
   method: 'PUT',
   path: `${leaguePath(item.division.where)}fixtures/${item.match.number}/referee`,
-  body: { account, name },
+  body: /** @satisfies {Api.Request<'PUT', '/v1/leagues/{}/seasons/{}/fixtures/{}/referee'>} */ ({ account, name }),
   about: aboutReferee(item),
   label: texts.labelOf(titleOf(item))
 });

@@ -78,7 +78,8 @@ export function RefereeField(properties) {
 
 /**
  * Appoints one match's referee as soon as they are chosen.
- * @param {{season: any, item: import('../fixtures/league_matches.js').LeagueMatch, done?: () => void}} properties
+ * @param {{season: Api.LeagueSeason, item: import('../fixtures/league_matches.js').LeagueMatch,
+ *   done?: () => void}} properties
  */
 export function RefereeChoice({ season, item, done }) {
   const { where } = item.division;

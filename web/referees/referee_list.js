@@ -8,7 +8,12 @@ import { toLeague } from '../shared/route.js';
 import { matchesToday } from './referee_plan.js';
 import { texts } from './texts/referees.js';
 
-/** Properties: `where`, `season`, `matchday`, and its `choices`. */
+/** @import { Matchday } from './matchday.js' */
+
+/**
+ * Properties: `where`, `season`, `matchday`, and its `choices`.
+ * @extends {Component<{season: Api.LeagueSeason, choices: Map<any, any>, where: any, matchday: Matchday}>}
+ */
 export class RefereeList extends Component {
   /** The account whose dates are shown. */
   state = { open: '' };
@@ -37,6 +42,7 @@ export class RefereeList extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ where, matchday, choices }) {
     const listed = matchday.referees.filter(x => x.isRegular || matchesToday(x, choices) > 0);
     return card(

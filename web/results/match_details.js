@@ -7,10 +7,16 @@ import { usesReferees } from '../referees/matchday.js';
 import { RefereeChoice } from '../referees/referee_choice.js';
 import { texts } from '../fixtures/texts/matches.js';
 
-/** Properties: `season`, `item` and `hasClash`, as for a MatchRow. */
+/** @import { LeagueMatch } from '../fixtures/league_matches.js' */
+
+/**
+ * Properties: `season`, `item` and `hasClash`, as for a MatchRow.
+ * @extends {Component<{season: Api.LeagueSeason, item: LeagueMatch, hasClash: boolean}>}
+ */
 export class MatchDetails extends Component {
   state = { isAppointing: false };
 
+  /** @param {this['props']} properties */
   render({ season, item, hasClash }, { isAppointing }) {
     const referee = refereeOf(item);
     const isToPlay = takesResult(item.match);

@@ -21,6 +21,8 @@ import { AbandonForm, ResultForm, ScorersForm, WalkoverForm } from './result_for
 import { texts } from '../fixtures/texts/matches.js';
 import { Warnings } from '../signed_in/warnings.js';
 
+/** @import { LeagueMatch } from '../fixtures/league_matches.js' */
+
 const words = texts.menu;
 
 /** @param {Element | null} form On a phone it may have opened below the screen. */
@@ -31,6 +33,7 @@ function reveal(form) {
 /**
  * Properties: `season`, the LeagueSeason; `item`, a LeagueMatch. In a list also `close()`;
  * `part`, the form that is open at first; and `typed`, a score that is not saved yet.
+ * @extends {Component<{close?: any, item: LeagueMatch, season: Api.LeagueSeason, typed?: any}>}
  */
 export class MatchMenu extends Component {
   constructor(properties) {
@@ -115,6 +118,7 @@ export class MatchMenu extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ item, close }) {
     const { match } = item;
     const { where, names, isCup, entry } = item.division;

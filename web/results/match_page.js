@@ -19,7 +19,10 @@ import { day, versus } from '../shared/words.js';
 
 const MatchAdmin = adminPart('MatchAdmin', true);
 
-/** The goals of one side, by minute. */
+/**
+ * The goals of one side, by minute.
+ * @param {Api.Goal[]} goals
+ */
 const goalsOf = (where, team, goals) =>
   ul(
     {},
@@ -49,25 +52,38 @@ const playersOf = (where, team, lineUps) =>
       .map((x, i) => li({ key: i }, a({ href: toLeague(where, 'player', team, x.name) }, x.name)))
   );
 
+/**
+ * @param {{where: any, team: any, names: Map<string, string>, table: Api.LeagueTable | undefined, forms: Map<string,
+ *   string>}} properties
+ */
 function Side({ where, team, names, table, forms }) {
   const row = table?.rows.find(x => x.team === team);
   return a(
     { href: toLeague(where, 'team', team) },
     crest(team, names.get(team) ?? '', 56),
     span({}, names.get(team) ?? ''),
-    row &&
+    table &&
+      row &&
       span({ class: 'quiet' }, texts.match.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)),
     forms.has(team) && formMarks(forms.get(team))
   );
 }
 
-/** The outcome of a cup match's tie, where the match's own score does not show it. */
+/**
+ * The outcome of a cup match's tie, where the match's own score does not show it.
+ * @param {Api.Cup} cup
+ * @param {Api.Fixture} match
+ */
 function tieNote(cup, match) {
   const { tie } = placeInCup(cup, match);
   if (!tie?.winner || tie.matches.length < 2 || isSuperseded(match)) return '';
   return [texts.cup.wonBy(teamName(cup, tie.winner)), verdictText(tie)].filter(Boolean).join(' · ');
 }
 
+/**
+ * @param {Api.Cup} cup
+ * @param {Api.Fixture} match
+ */
 const cupNotes = (cup, match) => [
   tieNote(cup, match) && p({ class: 'match-note' }, tieNote(cup, match)),
   p(
@@ -78,14 +94,22 @@ const cupNotes = (cup, match) => [
   )
 ];
 
+/**
+ * @param {Api.Cup | false | undefined} cup
+ * @param {Api.Fixture} match
+ */
 const roundOf = (cup, match) =>
   match.stage > 0 ? cup && roundOfMatch(cup, match) : match.round && texts.round(match.round);
 
-/** The date, the teams and the score. */
+/**
+ * The date, the teams and the score.
+ * @param {{where: any, match: Api.Fixture, list: Api.FixtureList, cup: Api.Cup | false | undefined,
+ *   names: Map<string, string>}} properties
+ */
 function Summary({ where, match, list, cup, names }) {
   const words = texts.match;
-  const table = match.tie > 0 ? undefined : read(leaguePath(where) + 'table').data;
-  const stats = read(leaguePath(where) + 'stats').data;
+  const table = match.tie > 0 ? undefined : read(`${leaguePath(where)}table`).data;
+  const stats = read(`${leaguePath(where)}stats`).data;
   const forms = new Map((stats?.teams ?? []).map(x => [x.team, x.form]));
   const side = team => el(Side, { where, team, names, table, forms });
   const facts = [
@@ -117,17 +141,24 @@ function Summary({ where, match, list, cup, names }) {
   );
 }
 
+/** @param {{where: any, match: Api.Fixture, list: Api.FixtureList}} properties */
 function Ground({ where, match, list }) {
   const venue = readVenue(where, match, list);
   return venue?.name ? div({ class: 'card' }, venueLines(venue)) : null;
 }
 
-/** The goals and line-ups of a match that has a result. */
+/**
+ * The goals and line-ups of a match that has a result.
+ * @param {{where: any, match: Api.Fixture}} properties
+ */
 function GoalsAndLineUps({ where, match }) {
   const words = texts.match;
-  const readPart = name => read(`${leaguePath(where)}${name}?number=${match.number}`).data;
-  const goals = readPart('goals')?.matches[0]?.goals ?? [];
-  const lineUps = readPart('line-ups')?.line_ups ?? [];
+  const goals = read(`${leaguePath(where)}goals?number=${match.number}`).data?.matches[0]?.goals ?? [];
+  const lineUps = read(`${leaguePath(where)}line-ups?number=${match.number}`).data?.line_ups ?? [];
+  /**
+   * @param {(...values: any[]) => any} listOf
+   * @param {(Api.Goal | Api.LineUps_Side)[]} items
+   */
   const bothSides = (title, listOf, items) =>
     card(title, div({ class: 'goals' }, listOf(where, match.home, items), listOf(where, match.away, items)));
   return [
@@ -136,9 +167,15 @@ function GoalsAndLineUps({ where, match }) {
   ];
 }
 
+/**
+ * @param {{where: any, match: Api.Fixture, list: Api.FixtureList, cup: Api.Cup | false | undefined,
+ *   names: Map<string, string>}} properties
+ */
 function OtherMeetings({ where, match, list, cup, names }) {
+  /** @param {Api.Fixture} x */
   const pairOf = x => [x.home, x.away].sort().join();
   const others = list.fixtures.filter(x => x !== match && pairOf(x) === pairOf(match) && !isSuperseded(x)).sort(byDay);
+  /** @param {Api.Fixture} x */
   const noteOf = x => [x.stage > 0 && roundOf(cup, x), x.date && day(x.date)].filter(Boolean).join(' · ');
   const lines = others.map(x => matchLine(where, names, x, noteOf(x)));
   return others.length > 0 && card(texts.match.others, ul({ class: 'matches' }, ...lines));
@@ -146,7 +183,7 @@ function OtherMeetings({ where, match, list, cup, names }) {
 
 export function MatchPage({ where }) {
   const words = texts.match;
-  const source = read(leaguePath(where) + 'fixtures');
+  const source = read(`${leaguePath(where)}fixtures`);
   const missing = instead(source, words.theMatch, 6);
   if (missing) return div({}, heading(words.title), missing);
   const list = source.data;

@@ -17,6 +17,8 @@ import { RemindClubs } from './remind_clubs.js';
 import { goalBoxes, ScoreTyping } from './score_typing.js';
 import { texts } from '../fixtures/texts/matches.js';
 
+/** @import { LeagueMatch } from '../fixtures/league_matches.js' */
+
 const words = texts.row;
 
 /** Up and down, as in a table. */
@@ -38,6 +40,8 @@ export const typedLeague = () => currentRow?.props.item.division.where.league ??
 /**
  * Properties: `season`, the LeagueSeason; `item`, a LeagueMatch; `position` of its division in the
  * league, from 0; `hasClash`; `isLinked` if the address names this match.
+ * @extends {Component<{item: LeagueMatch, position: number, season: Api.LeagueSeason, hasClash: boolean,
+ *   isLinked: boolean}>}
  */
 export class MatchRow extends Component {
   constructor(properties) {
@@ -149,6 +153,7 @@ export class MatchRow extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ season, item, hasClash, isLinked }, { menu }) {
     const { match } = this;
     return li(

@@ -15,6 +15,8 @@ import { day, scoreNote } from '../shared/words.js';
 import { outcomeOf } from '../fixtures/league_matches.js';
 import { texts } from '../fixtures/texts/matches.js';
 
+/** @import { LeagueMatch } from '../fixtures/league_matches.js' */
+
 const words = texts.row;
 
 /** A button that leaves the focus, and a phone's keyboard, in the goal box. */
@@ -32,7 +34,10 @@ export const rowButton = (text, onClick, kind = '') =>
 
 const linkButton = (text, onClick) => button({ type: 'button', class: 'link', onClick }, text);
 
-/** A score that the boxes can show. */
+/**
+ * A score that the boxes can show.
+ * @param {Api.Score} score
+ */
 export const goalsOf = score => (score && isByGoals(score) ? score : null);
 
 /** A telephone number or an address as a link. */
@@ -42,7 +47,10 @@ function reach(contact) {
   return contact;
 }
 
-/** For a result that is due: what one club has reported, or whom to ask at the home team. */
+/**
+ * For a result that is due: what one club has reported, or whom to ask at the home team.
+ * @param {LeagueMatch} match
+ */
 export function reminder({ division: { where, names }, match }) {
   const report = deskOf(where)?.reports.find(x => x.number === match.number);
   if (report?.state === 'ONE_REPORT') {

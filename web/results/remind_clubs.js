@@ -41,7 +41,10 @@ function outcomeText(reminders, names) {
     .join(' ');
 }
 
-/** Property: `item`, a LeagueMatch. Shows nothing unless its result is overdue and email is on. */
+/**
+ * Property: `item`, a LeagueMatch. Shows nothing unless its result is overdue and email is on.
+ * @extends {Component<{item: LeagueMatch}>}
+ */
 export class RemindClubs extends Component {
   constructor(properties) {
     super(properties);
@@ -65,6 +68,7 @@ export class RemindClubs extends Component {
     this.setState(ok ? { reminders: body.reminders, refusal: '' } : { refusal: body.detail });
   }
 
+  /** @param {this['props']} properties */
   render({ item }, { reminders, refusal }) {
     const { where, names } = item.division;
     if (!may('mail.remind', where) || !isScheduled(item.match) || !isOver(item.match)) return null;

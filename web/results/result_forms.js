@@ -17,6 +17,8 @@ import { reasonField } from '../fixtures/change_form.js';
 import { Form } from '../signed_in/forms.js';
 import { texts } from '../fixtures/texts/matches.js';
 
+/** @import { LeagueMatch } from '../fixtures/league_matches.js' */
+
 const sides = ['home', 'away'];
 
 /** A pair of boxes, as they were typed. */
@@ -24,7 +26,14 @@ const typedOf = (home, away) => ({ home: String(home ?? ''), away: String(away ?
 
 const numbersOf = ({ home, away }) => ({ home: Number(home), away: Number(away) });
 
-/** Home, then away, labelled with the teams' names. One filled box makes the other required. */
+/**
+ * Home, then away, labelled with the teams' names. One filled box makes the other required.
+ * @param {LeagueMatch} match
+ * @param {string} name
+ * @param {string} title
+ * @param {(...values: any[]) => any} change
+ * @param {boolean} [isRequired]
+ */
 const scoreBoxes = ({ division, match }, name, title, typed, change, isRequired = false) =>
   fieldset(
     { class: 'score-boxes', key: name },
@@ -49,7 +58,10 @@ function queue(command) {
   return { ok: true };
 }
 
-/** Also takes `typed`, a score that is not saved yet. */
+/**
+ * Also takes `typed`, a score that is not saved yet.
+ * @extends {Component<{item: LeagueMatch, close: Function, typed: any}>}
+ */
 export class ResultForm extends Component {
   constructor(properties) {
     super(properties);
@@ -92,6 +104,7 @@ export class ResultForm extends Component {
     return queue(recordScore(division.where, match, division.names, score, reason.trim()));
   }
 
+  /** @param {this['props']} properties */
   render({ item, close, typed }, { goals, shootout, reason }) {
     const words = texts.result;
     const { list } = item.division.entry;
@@ -121,6 +134,7 @@ export class ResultForm extends Component {
   }
 }
 
+/** @extends {Component<{item: LeagueMatch, close: Function}>} */
 export class WalkoverForm extends Component {
   constructor(properties) {
     super(properties);
@@ -134,6 +148,7 @@ export class WalkoverForm extends Component {
     };
   }
 
+  /** @param {this['props']} properties */
   render({ item, close }, { award, goals, reason }) {
     const words = texts.result;
     const { match, division } = item;
@@ -164,7 +179,10 @@ export class WalkoverForm extends Component {
   }
 }
 
-/** Also takes `outcome`, the one chosen at first, and `rearrange()`, called for a replay. */
+/**
+ * Also takes `outcome`, the one chosen at first, and `rearrange()`, called for a replay.
+ * @extends {Component<{item: LeagueMatch, close: Function, rearrange: Function, outcome?: string}>}
+ */
 export class AbandonForm extends Component {
   constructor(properties) {
     super(properties);
@@ -176,6 +194,7 @@ export class AbandonForm extends Component {
     };
   }
 
+  /** @param {this['props']} properties */
   render({ item, close, rearrange }, { outcome, goals, reason }) {
     const words = texts.result;
     const { match, division } = item;
@@ -207,7 +226,10 @@ export class AbandonForm extends Component {
 const ownGoal = '*';
 const otherPlayer = '+';
 
-/** Scorers are chosen from the squads, so that a player has one spelling, or typed. */
+/**
+ * Scorers are chosen from the squads, so that a player has one spelling, or typed.
+ * @extends {Component<{item: LeagueMatch, close: Function}>}
+ */
 export class ScorersForm extends Component {
   constructor(properties) {
     super(properties);
@@ -268,6 +290,7 @@ export class ScorersForm extends Component {
     ];
   }
 
+  /** @param {this['props']} properties */
   render({ item: { division, match }, close }, { chosen }) {
     const { where } = division;
     const source = read(`${leaguePath(where)}goals?number=${match.number}`);

@@ -6,11 +6,16 @@ import { leaguePath, toLeague } from '../shared/route.js';
 import { positionText } from '../shared/table_positions.js';
 import { texts } from '../fixtures/texts/matches.js';
 
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+
 const words = texts.week;
 
-/** The table of the division whose results are being typed. */
+/**
+ * The table of the division whose results are being typed.
+ * @param {{division: DivisionView}} properties
+ */
 export function SmallTable({ division }) {
-  const known = division.isCup ? null : read(leaguePath(division.where) + 'table').data;
+  const known = division.isCup ? null : read(`${leaguePath(division.where)}table`).data;
   if (!known?.rows.length) return null;
   return section(
     { class: 'card flush small-table', 'aria-label': words.table },

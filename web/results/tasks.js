@@ -28,6 +28,8 @@ import { TeamRegistrations } from '../squads/team_registrations.js';
 import { texts } from '../fixtures/texts/matches.js';
 import { Warnings } from '../signed_in/warnings.js';
 
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+
 /** @typedef {import('../fixtures/league_matches.js').LeagueMatch} LeagueMatch */
 
 const words = texts.attention;
@@ -53,7 +55,11 @@ const matchTask = (kind, item, body, ...choices) =>
     ...choices
   );
 
-/** The clubs, or a club and the saved result, disagree. */
+/**
+ * The clubs, or a club and the saved result, disagree.
+ * @param {LeagueMatch} item
+ * @param {Api.ReportedMatch} report
+ */
 function reportTask(item, report) {
   const { match } = item;
   const { where, names } = item.division;
@@ -79,13 +85,18 @@ function reportTask(item, report) {
   );
 }
 
-/** The clashes that approving a request would cause. */
+/**
+ * The clashes that approving a request would cause.
+ * @extends {Component<{item: LeagueMatch, request: Api.FixtureRequest, all: LeagueMatch[]}>}
+ */
 class RequestWarnings extends Component {
   constructor(properties) {
     super(properties);
+    /** @type {Preview<Api.ChangedMatches>} */
     this.preview = new Preview(() => this.setState({}));
   }
 
+  /** @param {this['props']} properties */
   render({ item, request: { date, time, ground }, all }) {
     const { where } = item.division;
     const change = {
@@ -103,6 +114,12 @@ class RequestWarnings extends Component {
   }
 }
 
+/**
+ * @param {LeagueMatch} item
+ * @param {Api.FixtureRequest} request
+ * @param {Api.Consent | undefined} consent
+ * @param {LeagueMatch[]} all
+ */
 function requestTask(item, request, consent, all) {
   const { match } = item;
   const { where, names } = item.division;
@@ -124,13 +141,18 @@ function requestTask(item, request, consent, all) {
   );
 }
 
-/** A line-up has a player who is suspended, not registered or outside the age limits. */
+/**
+ * A line-up has a player who is suspended, not registered or outside the age limits.
+ * @param {LeagueMatch} item
+ * @param {Api.LineUp} lineUp
+ */
 function ineligibleTask(item, lineUp) {
   const { match } = item;
   const { where, names } = item.division;
   const players = lineUp.players.filter(x => x.barred);
   if (!players.length) return null;
   const award = lineUp.team === match.home ? 'TO_AWAY' : 'TO_HOME';
+  /** @param {Api.LinedPlayer} x */
   const sentenceAbout = x => words.ineligible(names.get(lineUp.team), x.name, phraseText(x.phrase, x.barred));
   const failedAgeCheck = players
     .map(x => ({ ...x, team: lineUp.team }))
@@ -155,6 +177,10 @@ function ineligibleTask(item, lineUp) {
   );
 }
 
+/**
+ * @param {DivisionView} view
+ * @param {Api.Registration[]} all
+ */
 function registrationTasks({ where, names, name }, all) {
   const waiting = all.filter(x => !isDecided(where, x));
   return grouped(waiting, x => x.team).map(([team, registrations]) =>
@@ -166,7 +192,11 @@ function registrationTasks({ where, names, name }, all) {
   );
 }
 
-/** A referee's note waits until somebody marks it as read. */
+/**
+ * A referee's note waits until somebody marks it as read.
+ * @param {LeagueMatch} item
+ * @param {Api.MatchSheet} sheet
+ */
 function noteTask(item, sheet) {
   const { where } = item.division;
   const about = `${aboutOf(where, item.match)}/note`;
@@ -178,7 +208,9 @@ function noteTask(item, sheet) {
     act(words.markRead, () => ({
       method: 'POST',
       path: `${leaguePath(where)}fixtures/${item.match.number}/note/acknowledgement`,
-      body: { text: sheet.text },
+      body: /** @satisfies {Api.Request<'POST', '/v1/leagues/{}/seasons/{}/fixtures/{}/note/acknowledgement'>} */ ({
+        text: sheet.text
+      }),
       about,
       label: words.refereeNote
     }))
@@ -199,7 +231,7 @@ const isCurrent = item =>
 
 /**
  * A competition's tasks, as list items.
- * @param {any} season A LeagueSeason.
+ * @param {Api.LeagueSeason} season
  * @param {import('../signed_in/league_season.js').DivisionView} division
  * @param {LeagueMatch[]} all The matches of the whole league.
  */
@@ -207,8 +239,11 @@ export function tasksOf(season, division, all) {
   const { where } = division;
   const desk = division.fixtures.length > 0 ? deskOf(where) : null;
   const items = new Map(all.filter(x => x.division === division).map(x => [x.match.number, x]));
+  /** @param {LeagueMatch} match */
   const isSettled = ({ match }) => isAnswered(aboutOf(where, match)) || isAnswered(aboutReport(where, match));
-  const each = (list, make) => (list ?? []).map(x => items.has(x.number) && make(items.get(x.number), x));
+  /** @type {<T extends {number: number}>(list: T[] | undefined, make: (item: LeagueMatch, x: T) => any) => any[]} */
+  const each = (list, make) =>
+    (list ?? []).map(x => items.has(x.number) && make(/** @type {LeagueMatch} */ (items.get(x.number)), x));
   return [
     ...each(desk?.reports, (item, x) => undecided.has(x.state) && !isSettled(item) && reportTask(item, x)),
     ...each(

@@ -27,6 +27,10 @@ import { texts as personTexts } from '../people/texts/persons.js';
 import { texts as refereeTexts } from '../referees/texts/referees.js';
 import { Ties } from '../rules/ties.js';
 
+/** @import { LeagueMatch } from '../fixtures/league_matches.js' */
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+/** @import { Week } from '../signed_in/weeks.js' */
+
 const words = texts.week;
 
 /** The clashes that This week spells out; Fixtures shows all of them. */
@@ -36,7 +40,10 @@ const link = (label, href, kind = '') => a({ class: 'button ' + kind, href, key:
 
 const appointmentDays = 7;
 
-/** The coming matches without a referee, in the competitions that appoint them. */
+/**
+ * The coming matches without a referee, in the competitions that appoint them.
+ * @param {LeagueMatch[]} all
+ */
 function appointmentTask(where, all) {
   const dates = all
     .filter(x => isScheduled(x.match) && x.match.date >= today() && x.match.date <= later(today(), appointmentDays))
@@ -53,12 +60,17 @@ function duplicatesTask(where) {
   return count > 0 && task('duplicates', personTexts.duplicatesTask(count), '', review);
 }
 
-/** `otherWeeks` are the weeks that are not shown. */
+/**
+ * `otherWeeks` are the weeks that are not shown.
+ * @param {{where: any, season: Api.LeagueSeason, divisions: DivisionView[], all: LeagueMatch[],
+ *   otherWeeks: Week<LeagueMatch>[]}} properties
+ */
 function Attention({ where, season, divisions, all, otherWeeks }) {
   const { attention } = texts;
   const playing = divisions.filter(x => x.fixtures.length > 0);
   const cups = divisions.filter(x => x.isCup);
   const isOver = [...playing, ...cups].every(x => x.entry.list.complete) && !hasLaterSeason(where);
+  /** @param {LeagueMatch} x */
   const isLate = x => isDue(x.match);
   const late = otherWeeks.flatMap(x => x.items).filter(isLate);
   const undated = all.filter(x => needsDate(x.match));
@@ -98,7 +110,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
         'late',
         attention.missing(late.length),
         '',
-        link(attention.enterResults, toLeague(where, 'weekend', otherWeeks.find(x => x.items.some(isLate)).monday))
+        link(attention.enterResults, toLeague(where, 'weekend', otherWeeks.find(x => x.items.some(isLate))?.monday))
       )
   ].filter(Boolean);
   return div(
@@ -109,19 +121,25 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
   );
 }
 
-/** One date's matches, by division. */
+/**
+ * One date's matches, by division.
+ * @extends {Component<{where: any, season: Api.LeagueSeason, divisions: DivisionView[], date: any,
+ *   items: LeagueMatch[]}>}
+ */
 class Matchday extends Component {
   constructor(properties) {
     super(properties);
     this.state = { isPostponing: false };
   }
 
+  /** @param {this['props']} properties */
   render({ where, season, divisions, date, items }, { isPostponing }) {
     const open = items.filter(x => takesResult(x.match));
     const clashing = clashingKeys(season);
     const toggle = event =>
       mayDiscard(event.currentTarget.closest('.entries').querySelector('.postpone-all')) &&
       this.setState({ isPostponing: !isPostponing });
+    /** @param {LeagueMatch} item */
     const row = item =>
       el(MatchRow, {
         key: item.key,
@@ -179,6 +197,11 @@ class Matchday extends Component {
   }
 }
 
+/**
+ * @param {Week<LeagueMatch>[]} weeks
+ * @param {number} at
+ * @param {number} now
+ */
 function weekBar(where, weeks, at, now) {
   const { first, last } = weeks[at];
   const open = index => replace(toLeague(where, 'weekend', weeks[index].monday));
@@ -219,7 +242,8 @@ export function WeekPage({ where }) {
     );
   const now = currentWeek(weeks);
   const linked = all.find(x => x.key === linkedKey(where));
-  const chosen = weeks.findIndex(x => x.monday === where.rest[0] || x.items.includes(linked));
+  const chosen = weeks.findIndex(x => x.monday === where.rest[0] || x.items.some(y => y === linked));
+  /** @param {DivisionView} x */
   const isLoaded = x => x.fixtures.length === 0 || deskOf(x.where);
   const at = chosen < 0 ? now : chosen;
   const { items } = weeks[at];

@@ -6,16 +6,29 @@ import { divisionsOf, teamId } from '../signed_in/league_season.js';
 import { fewestTeams } from '../calendar/scheduling_rules.js';
 import { roundsNeeded, usualCalendar } from '../calendar/season_dates.js';
 
-/** A planned team's id in the season that is over; empty for a new team. */
+/**
+ * A planned team's id in the season that is over; empty for a new team.
+ * @param {string} pyramid
+ * @param {Api.PlannedTeam} team
+ */
 const presentId = (pyramid, team) => (team.from_team ? teamId(pyramid, team.from_league, team.from_team) : '');
 
-/** The divisions that will have a season. */
+/**
+ * The divisions that will have a season.
+ * @param {Api.RolloverPlan} plan
+ */
 export const playing = plan => plan.divisions.filter(x => x.teams.length > 0);
 
-/** Next season's teams, as a calendar's rules name them. */
+/**
+ * Next season's teams, as a calendar's rules name them.
+ * @param {Api.RolloverPlan} plan
+ */
 export const plannedTeams = plan => plan.divisions.flatMap(x => x.teams.map(({ team, name }) => ({ id: team, name })));
 
-/** Dates on which clubs have said that their grounds will be closed, as rules. */
+/**
+ * Dates on which clubs have said that their grounds will be closed, as rules.
+ * @param {Api.LeagueSeason} season
+ */
 const closureRules = (season, since) =>
   divisionsOf(season)
     .flatMap(({ where, entry }) =>
@@ -30,9 +43,9 @@ const closureRules = (season, since) =>
 /**
  * The server's proposal with the keys that teams and divisions will have, and without the rules
  * about teams that leave.
- * @param {any} season The LeagueSeason that is over.
- * @param {any} proposal Next season's Calendar. It has no dates when last season had none.
- * @param {any} plan
+ * @param {Api.LeagueSeason} season The LeagueSeason that is over.
+ * @param {Api.Calendar} proposal Next season's Calendar. It has no dates when last season had none.
+ * @param {Api.RolloverPlan} plan
  */
 export function proposedCalendar(season, proposal, plan) {
   const teams = plan.divisions.flatMap(x => x.teams);
@@ -50,9 +63,16 @@ export function proposedCalendar(season, proposal, plan) {
   };
 }
 
-/** The calendar without the teams and divisions that the plan has lost since it was proposed. */
+/**
+ * The calendar without the teams and divisions that the plan has lost since it was proposed.
+ * @param {Api.RolloverPlan} plan
+ */
 export const fitted = (calendar, plan) => withKnownTeams(calendar, plannedTeams(plan), plan.divisions);
 
+/**
+ * @param {string} pyramid
+ * @param {Api.RolloverPlan} plan
+ */
 export const draftNextSeason = (pyramid, plan, calendar) =>
   requestDraft(pyramid, plan.next_season, {
     calendar: fitted(calendar, plan),

@@ -28,19 +28,22 @@ import { texts as setupTexts } from '../setup/texts/setup.js';
 /** The most divisions that the server drafts together. */
 const mostDrafted = 64;
 
-/** Properties: `where`; `season`, a LeagueSeason that is over; `confirming(isConfirming)`. */
+/**
+ * Properties: `where`; `season`, a LeagueSeason that is over; `confirming(isConfirming)`.
+ * @extends {Component<{where: any, season: Api.LeagueSeason, confirming: Function}>}
+ */
 class Rollover extends Component {
   constructor(properties) {
     super(properties);
     this.state = {
       step: 0,
       request: { next_season: '', placements: [] },
-      plan: /** @type {any} */ (null),
+      plan: /** @type {Api.RolloverPlan} */ (/** @type {unknown} */ (null)),
       /** The fields of the calendar that the secretary has changed. */
       dates: {},
       /** How often teams will meet, by division, where the secretary has chosen it. */
       meetings: {},
-      draft: /** @type {any} */ (null),
+      draft: /** @type {Api.ScheduleDraft} */ (/** @type {unknown} */ (null)),
       busy: '',
       wrong: '',
       isDone: false
@@ -54,7 +57,7 @@ class Rollover extends Component {
   /** Previews a changed request, and keeps it if the server accepts it. */
   async preview(change) {
     const request = { ...this.state.request, ...change };
-    const path = seasonPath(this.props.where) + '/rollover/preview';
+    const path = /** @type {const} */ (`${seasonPath(this.props.where)}/rollover/preview`);
     const outcome = await ask({ method: 'POST', path, body: request });
     if (outcome.ok) this.setState({ request, plan: outcome.body, draft: null, wrong: '' });
     return outcome;
@@ -71,16 +74,18 @@ class Rollover extends Component {
 
   proposal() {
     const next = { ...this.props.where, season: this.state.plan.next_season };
-    return read(seasonPath(next) + '/calendar/proposal');
+    return read(`${seasonPath(next)}/calendar/proposal`);
   }
 
   /** The plan, with the chosen numbers of meetings. */
   planned() {
     const { plan, meetings } = this.state;
+    /** @param {Api.RolloverPlan_Entry} x */
     const rulesOf = x => ({ ...x.rules, meetings: meetings[x.league] ?? usualMeetings(x.rules) });
     return { ...plan, divisions: plan.divisions.map(x => ({ ...x, rules: rulesOf(x) })) };
   }
 
+  /** @param {Api.RolloverPlan_Entry} entry */
   meetingsField({ league, name, rules }) {
     return selectField({
       label: texts.meetingsIn(name),
@@ -91,10 +96,13 @@ class Rollover extends Component {
     });
   }
 
+  /** @returns {Api.Calendar} */
   calendar() {
     const { data } = this.proposal();
     const { season } = this.props;
-    return data && { ...proposedCalendar(season, data, this.planned()), ...this.state.dates };
+    return (
+      data && { .../** @type {Api.Calendar} */ (proposedCalendar(season, data, this.planned())), ...this.state.dates }
+    );
   }
 
   draft() {
@@ -126,19 +134,19 @@ class Rollover extends Component {
     const outcome = await inTurn([
       // Somebody else may have started the season meanwhile, and its calendar must then stay.
       async () => {
-        const path = seasonPath(where) + '/rollover/preview';
+        const path = /** @type {const} */ (`${seasonPath(where)}/rollover/preview`);
         const now = await ask({ method: 'POST', path, body: request });
         const isSame = now.body.fingerprint === fingerprint && !now.body.issues.some(x => x.blocks);
         if (now.ok && !isSame) this.goTo(0, { plan: now.body, draft: null });
         return !now.ok || isSame ? now : refused(texts.planChanged);
       },
       async () => {
-        const path = seasonPath({ ...where, season: next_season }) + '/calendar';
+        const path = /** @type {const} */ (`${seasonPath({ ...where, season: next_season })}/calendar`);
         return !calendar ? undefined : send({ method: 'PUT', path, body: { calendar }, label });
       },
       () => {
         const body = { ...request, next_season, fingerprint, fixtures };
-        const path = seasonPath(where) + '/rollover';
+        const path = /** @type {const} */ (`${seasonPath(where)}/rollover`);
         return send({ method: 'POST', path, body, label });
       }
     ]);
@@ -271,6 +279,7 @@ class Rollover extends Component {
     );
   }
 
+  /** @param {this['props']} _ */
   render(_, { step, request, dates, isDone, plan }) {
     const hasChanges = step > 1 || request.placements.length > 0 || Object.keys(dates).length > 0;
     return div(

@@ -3,6 +3,7 @@ import { action, buttonRow, hint, row, selectField, textField } from '../compone
 import { a, classes, Component, div, el, h2, li, section, span, ul } from '../components/elements.js';
 import { notice } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
+import { leagueEntry } from '../shared/league_data.js';
 import { mayDiscard } from '../signed_in/unsaved.js';
 import { toLeague } from '../shared/route.js';
 import { ordinal } from '../shared/words.js';
@@ -21,12 +22,19 @@ const moveOrder = ['RELEGATED', 'PROMOTED', 'MOVED', 'JOINS', 'STAYS'];
 
 const newcomersFirst = (x, y) => moveOrder.indexOf(x.move) - moveOrder.indexOf(y.move) || x.position - y.position;
 
-/** Whether a Placement is about a PlannedTeam. A new team has only its name. */
+/**
+ * Whether a Placement is about a PlannedTeam. A new team has only its name.
+ * @param {Api.PlannedTeam} team
+ */
 const isAbout = (placement, team) =>
   placement.team
     ? placement.team === team.from_team && placement.from_league === team.from_league
     : team.move === 'JOINS' && placement.name === team.name;
 
+/**
+ * @param {Api.RolloverIssue} issue
+ * @param {string} season
+ */
 const issueNotice = (issue, season) =>
   notice(
     issue.blocks ? 'bad' : 'warn',
@@ -39,6 +47,8 @@ const issueNotice = (issue, season) =>
 /**
  * Properties: `season`, the LeagueSeason; `plan`, the RolloverPlan; `placements`; and
  * `place(placements)`, which previews them and gives the outcome.
+ * @extends {Component<{place: Function, plan: Api.RolloverPlan, placements: any[],
+ *   season: Api.LeagueSeason & {focus?: string}}>}
  */
 export class RolloverTeams extends Component {
   constructor(properties) {
@@ -75,6 +85,10 @@ export class RolloverTeams extends Component {
     });
   }
 
+  /**
+   * @param {Api.PlannedTeam} team
+   * @param {string} league
+   */
   changeForm(team, league) {
     const { plan, placements } = this.props;
     const placementsOf = ({ to_league, name }) => {
@@ -96,6 +110,10 @@ export class RolloverTeams extends Component {
     ]);
   }
 
+  /**
+   * @param {Api.PlannedTeam} team
+   * @param {string} league
+   */
   team(team, league) {
     const id = `team ${team.from_league} ${team.from_team} ${team.name}`;
     const isOpen = this.state.form === id;
@@ -136,15 +154,17 @@ export class RolloverTeams extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ plan, season }) {
     const hidden = plan.issues.length - mostIssues;
-    const issues = hidden > 0 ? [...plan.issues].sort((x, y) => y.blocks - x.blocks) : plan.issues;
+    const issues = hidden > 0 ? [...plan.issues].sort((x, y) => Number(y.blocks) - Number(x.blocks)) : plan.issues;
+    const divisions = plan.divisions.map(x => ({ ...x, age_group: leagueEntry(x.from_league)?.age_group ?? '' }));
     const draw = shown => shown.map(x => this.division(x));
     return div(
       { class: 'rollover-teams' },
       issues.slice(0, mostIssues).map(x => issueNotice(x, season.season)),
       hidden > 0 && hint(texts.moreIssues(hidden)),
-      el(DivisionFinder, { divisions: plan.divisions, first: season.focus, draw }),
+      el(DivisionFinder, { divisions, first: season.focus, draw }),
       plan.leaving.length > 0 &&
         section(
           { class: 'card', 'aria-label': texts.leaving },

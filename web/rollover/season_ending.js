@@ -9,16 +9,22 @@ import { divisionsOf } from '../signed_in/league_season.js';
 import { Editing, publishedText } from '../signed_in/setup_pieces.js';
 import { texts } from './texts/rollover.js';
 
-/** The divisions of a LeagueSeason that have the season and have not completed it. */
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+
+/**
+ * The divisions of a LeagueSeason that have the season and have not completed it.
+ * @param {Api.LeagueSeason} season
+ */
 export const unfinishedDivisions = season =>
   divisionsOf(season).filter(x => x.fixtures.length > 0 && !x.entry.list.complete);
 
-/** @param {{where: any, season: any}} properties */
+/** @param {{where: any, season: Api.LeagueSeason}} properties */
 export function SeasonEnding({ where, season }) {
   const open = unfinishedDivisions(season);
   const hasUndated = open.some(x => x.fixtures.some(needsDate));
+  /** @param {DivisionView} division */
   const end = (division, body) =>
-    send({ method: 'POST', path: leaguePath(division.where) + 'end', body, label: division.name });
+    send({ method: 'POST', path: `${leaguePath(division.where)}end`, body, label: division.name });
   // One division's refusal does not stop the others, so only it is left to end in another way.
   const endAll = async body => {
     const outcomes = await Promise.all(open.map(x => end(x, body)));

@@ -6,7 +6,12 @@ import { texts } from './texts/rules.js';
 
 /** @typedef {{home: string, away: string}} Pairing */
 
-/** How often two teams meet. This mirrors `meetings_of` in the fixture manager. */
+/**
+ * How often two teams meet. This mirrors `meetings_of` in the fixture manager.
+ * @param {{home: string, away: string}} pair
+ * @param {Api.SeasonRules} rules
+ * @param {number} meetings
+ */
 function meetingsOf({ home, away }, rules, meetings) {
   const groupOf = team => rules.groups.findIndex(x => x.teams.includes(team));
   const together = groupOf(home) === groupOf(away);
@@ -14,7 +19,10 @@ function meetingsOf({ home, away }, rules, meetings) {
   return meetings + (together && rules.groups.length > 0 ? rules.split.meetings || 1 : 0);
 }
 
-/** Every two teams once, round by round, and each team at home in about half of its matches. */
+/**
+ * Every two teams once, round by round, and each team at home in about half of its matches.
+ * @param {Api.TeamRef[]} teams
+ */
 const pairingsOf = teams =>
   teams
     .flatMap((x, i) =>
@@ -58,18 +66,21 @@ export function missingMatches({ entry, teams, fixtures }, meetings) {
  * @returns {Promise<string>} Why not all of them were added; empty if they were.
  */
 export async function addMatches({ where, name, entry }, pairings) {
-  const post = (path, body) =>
-    send({ method: 'POST', path: leaguePath(where) + path, body, label: texts.newMatchIn(name) });
+  const label = texts.newMatchIn(name);
+  const add = body => send({ method: 'POST', path: `${leaguePath(where)}fixtures/extra`, body, label });
   const outcomes = [];
   // Queued together, so that the outbox still has them if the page is closed meanwhile.
   for (let at = 0; at < pairings.length; at += maxEntries / 2) {
     const part = pairings.slice(at, at + maxEntries / 2);
-    outcomes.push(...(await Promise.all(part.map(x => post('fixtures/extra', x)))));
+    outcomes.push(...(await Promise.all(part.map(add))));
   }
   const hasWithdrawn = team => entry.list.rules.withdrawn.some(x => x.team === team);
   const matches = outcomes
     .filter(x => x.ok && [x.body.home, x.body.away].some(hasWithdrawn))
     .map(x => ({ number: x.body.number, make_void: true }));
-  if (matches.length > 0) outcomes.push(await post('fixtures/changes', { matches }));
+  if (matches.length > 0)
+    outcomes.push(
+      await send({ method: 'POST', path: `${leaguePath(where)}fixtures/changes`, body: { matches }, label })
+    );
   return outcomes.find(x => !x.ok)?.body.detail ?? '';
 }

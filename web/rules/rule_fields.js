@@ -97,7 +97,12 @@ export function tieBreakFields({ tieBreaks }, set) {
 
 const timesOptions = (...counts) => counts.map(x => [String(x), texts.times(x)]);
 
-/** The third argument is the division's FixtureList. */
+/**
+ * The third argument is the division's FixtureList.
+ * @param {any} values
+ * @param {(...values: any[]) => any} set
+ * @param {Api.FixtureList} list
+ */
 export function formatFields(values, set, { rules, teams }) {
   if (rules.split && rules.groups.length > 0)
     return group(texts.format, p({}, texts.hasSplit(rules.groups.map(x => x.teams.length))));

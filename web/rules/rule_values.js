@@ -3,8 +3,8 @@ import { usualMeetings } from '../shared/match_rules.js';
 
 /**
  * The values of the form. Numbers are texts, as they are typed.
- * @param {any} rules SeasonRules.
- * @param {any} table The LeagueTable, which has the points and tie-breaks that are in force.
+ * @param {Api.SeasonRules} rules
+ * @param {Api.LeagueTable} table The LeagueTable, which has the points and tie-breaks that are in force.
  * @param {number} teams
  */
 export function valuesOf(rules, table, teams) {
@@ -70,7 +70,10 @@ export const rulesOf = x => ({
 export const differences = (before, wanted) =>
   Object.fromEntries(Object.entries(wanted).filter(([name, x]) => JSON.stringify(x) !== JSON.stringify(before[name])));
 
-/** The body of a season.update that sets these fields, and clears those that are null. */
+/**
+ * The body of a season.update that sets these fields, and clears those that are null.
+ * @param {Record<string, any>} changes
+ */
 export const updateOf = changes => ({
   rules: Object.fromEntries(Object.entries(changes).filter(([, x]) => x !== null)),
   mask: Object.keys(changes)

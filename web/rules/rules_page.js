@@ -19,6 +19,8 @@ import { texts } from './texts/rules.js';
 import { texts as sharedTexts } from '../signed_in/texts/shared.js';
 import { Warnings } from '../signed_in/warnings.js';
 
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+
 loadStyle('/page/rules/rules.css');
 
 /**
@@ -26,14 +28,17 @@ loadStyle('/page/rules/rules.css');
  * @typedef {object} RuleChange
  * @property {import('../signed_in/league_season.js').DivisionView} division
  * @property {Record<string, any>} changes Fields of SeasonRules.
- * @property {any[]} matches Those that it voids or restores, as they are afterwards.
+ * @property {Api.Fixture[]} matches Those that it voids or restores, as they are afterwards.
  * @property {import('./missing_matches.js').Pairing[]} missing Those to add without dates.
  * @property {boolean} [splits] The division splits at once.
- * @property {any[]} [warnings]
+ * @property {Api.Clash[]} [warnings]
  */
 
+/** @param {DivisionView} division */
 const pathOf = division => leaguePath(division.where).slice(0, -1);
+/** @param {Api.Fixture[]} matches */
 const voided = matches => matches.filter(x => x.state === 'VOID');
+/** @param {Api.Fixture[]} matches */
 const restored = matches => matches.filter(x => x.state !== 'VOID');
 
 const fitsTeams = ({ sizes }, teams) =>
@@ -112,7 +117,10 @@ function savedNotice(done, where) {
   );
 }
 
-/** Properties: `own` and `all` divisions, the `table` of its own, and the `calendar`. */
+/**
+ * Properties: `own` and `all` divisions, the `table` of its own, and the `calendar`.
+ * @extends {Component<{own: DivisionView, table: Api.LeagueTable, all: DivisionView[], calendar: Api.Calendar}>}
+ */
 class RulesForm extends Component {
   constructor(properties) {
     super(properties);
@@ -188,6 +196,7 @@ class RulesForm extends Component {
     return { ok: true, status: 200, body: {} };
   }
 
+  /** @param {this['props']} properties */
   render({ own, all }, { edits, toAll, review, done, saves, isEdited }) {
     if (review)
       return div(
@@ -235,10 +244,11 @@ class RulesForm extends Component {
 /** @param {{where: import('../signed_in/league_season.js').Where}} properties */
 export function RulesPage({ where }) {
   const season = readLeagueSeason(where);
-  const table = read(leaguePath(where) + 'table');
+  const table = read(`${leaguePath(where)}table`);
   const head = divisionHeading(where, texts.title);
   const missing = instead(table, texts.theRules) ?? instead(season, texts.theRules);
   if (missing) return div({}, head, missing);
+  /** @param {DivisionView} cup */
   const hasGroups = cup => cup.entry.list.cup.format.rounds.some(x => x.groups);
   const all = competitionsOf(season.data).filter(x =>
     x.isCup ? hasGroups(x) || x.where.league === where.league : x.fixtures.length > 0

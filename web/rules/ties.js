@@ -37,6 +37,7 @@ class DeciderForm extends FieldsInState {
     this.state = { home: properties.rows[0].team, away: properties.rows[1].team };
   }
 
+  /** @param {Api.Ground[]} grounds */
   async save(grounds) {
     const { where, rows, done } = this.props;
     const { home, away, date = '', time = '', ground: chosen } = this.state;
@@ -45,7 +46,7 @@ class DeciderForm extends FieldsInState {
     const title = versus(...[home, away].map(key => rows.find(x => x.team === key).name));
     const outcome = await send({
       method: 'POST',
-      path: leaguePath(where) + 'fixtures/extra',
+      path: `${leaguePath(where)}fixtures/extra`,
       body: {
         home,
         away,
@@ -98,7 +99,7 @@ class DeciderResult extends FieldsInState {
     const score = Object.fromEntries(fields.map((x, i) => [x, numbers[i]]));
     const outcome = await send({
       method: 'POST',
-      path: leaguePath(where) + 'results',
+      path: `${leaguePath(where)}results`,
       body: { number: match.number, score },
       label: versus(home, away)
     });
@@ -126,7 +127,11 @@ export class Ties extends Component {
     this.state = { opened: '', saved: '', warnings: [] };
   }
 
-  /** A card with a button that opens a form. */
+  /**
+   * A card with a button that opens a form.
+   * @param {{key: string, title: string, sentences: any[], verb: string, other?: any, form: any,
+   *   properties: {rows?: Api.Standing[], match?: Api.Fixture, home?: string, away?: string}}} given
+   */
   task({ key, title, sentences, verb, other = null, form, properties }) {
     const cancel = () => this.setState({ opened: '' });
     const done = (saved, warnings = []) =>
@@ -144,6 +149,7 @@ export class Ties extends Component {
     );
   }
 
+  /** @param {{rows: Api.Standing[], undecided: string[]}} given */
   tie({ rows, undecided }) {
     const { where } = this.props;
     const prizes = Object.keys(words.prizes).filter(x => undecided.includes(x));
@@ -164,6 +170,10 @@ export class Ties extends Component {
     });
   }
 
+  /**
+   * @param {Api.Fixture} match
+   * @param {Map<string, string>} names
+   */
   decider(match, names) {
     const [home, away] = [names.get(match.home), names.get(match.away)];
     const when = match.date ? [day(match.date), match.time, match.ground] : [words.noDate];
@@ -178,13 +188,14 @@ export class Ties extends Component {
   }
 
   render({ where }, { saved, warnings }) {
-    const table = read(leaguePath(where) + 'table').data;
+    const table = read(`${leaguePath(where)}table`).data;
     const isLatest = (leagueEntry(where.league)?.seasons.at(-1) ?? where.season) === where.season;
     if (!table?.complete || !isLatest) return null;
-    const list = read(leaguePath(where) + 'fixtures').data;
+    const list = read(`${leaguePath(where)}fixtures`).data;
     if (!list) return null;
     const names = new Map(list.teams.map(x => [x.team, x.name]));
     const open = list.fixtures.filter(x => x.decider && isOpen(x));
+    /** @param {{rows: Api.Standing[]}} given */
     const isArranged = ({ rows }) => open.some(x => [x.home, x.away].every(key => rows.some(row => row.team === key)));
     const ties = decisiveTies(table, list.rules).filter(x => !isArranged(x));
     if (!saved && !open.length && !ties.length) return null;

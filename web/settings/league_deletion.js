@@ -13,8 +13,9 @@ import { texts as settingsTexts } from './texts/settings.js';
 
 const texts = settingsTexts.deletion;
 
-const readDeletion = where => read(pyramidPath(where) + 'deletion');
+const readDeletion = where => read(`${pyramidPath(where)}deletion`);
 
+/** @param {Api.LeagueDeletion} deletion */
 const isRequested = deletion => deletion.stage !== 'NO_DELETION';
 
 /** Not sent through the queue of unsent entries, which could deliver it days later. */

@@ -13,6 +13,8 @@ import { saveFile } from '../signed_in/save_file.js';
 import { texts } from '../fixtures/texts/matches.js';
 import { texts as shared } from '../signed_in/texts/shared.js';
 
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+
 /** Messages that have a designed form, or that only clubs, referees and programs send. */
 const elsewhere =
   /^(?:cup|result|fixture|fixtures|fixturelist|lineup|match|player|account|token|site|person|text|import|interpretation|decision|sponsor|table|transfer|history)\.|^(?:league\.(?:configure|reserve)|season\.(?:next|restore|update)|team\.(?:create|fine|withdraw))$/u;
@@ -27,6 +29,7 @@ const isOfDivision = x =>
 /** A cup refuses these, or its own page has them. */
 const ofDivisionsOnly = ['team.merge', 'season.close', 'season.reopen', 'season.remove'];
 
+/** @param {DivisionView} view */
 const actionsOf = ({ where, entry, isCup }) =>
   [...catalogue().values()]
     .filter(x => !isCup || !ofDivisionsOnly.includes(x.name))

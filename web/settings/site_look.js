@@ -27,6 +27,7 @@ async function smallPicture(file) {
   return png.length * 0.75 <= most ? png : canvas.toDataURL('image/jpeg', 0.85).split(',')[1];
 }
 
+/** @extends {SiteSender<{site: Api.Site, joined?: string[]}>} */
 export class SiteLook extends SiteSender {
   /** @param {object} fields Of site.update. */
   change(fields) {
@@ -66,6 +67,7 @@ export class SiteLook extends SiteSender {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ site }) {
     const choice = (name, title) =>
       checkField({ name, label: title, value: site[name], change: x => this.change({ [name]: x }) });

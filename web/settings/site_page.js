@@ -14,8 +14,8 @@ import { HiddenPeople, StruckTexts } from './site_privacy.js';
 
 /**
  * @param {import('../signed_in/league_season.js').Where} where
- * @param {any} site
- * @param {any} season A LeagueSeason.
+ * @param {Api.Site} site
+ * @param {Api.LeagueSeason} season
  */
 function siteCards(where, site, season) {
   const own = pyramidOf(where.league);
@@ -36,7 +36,7 @@ function siteCards(where, site, season) {
 
 /** @param {{where: import('../signed_in/league_season.js').Where}} properties */
 export function SitePage({ where }) {
-  const site = read(leagueOf(where) + 'site');
+  const site = read(`${leagueOf(where)}site`);
   const season = readLeagueSeason(where);
   const missing = instead(site.data ? season : site, texts.site.theSite, 6);
   return div({ class: 'narrow' }, heading(texts.site.title), missing ?? siteCards(where, site.data, season.data));

@@ -10,9 +10,12 @@ import { SiteSender } from './site_sender.js';
 const words = texts.site;
 
 /** @param {{league: string}} where */
-const peopleRules = where => read(leagueOf(where) + 'hidden-people').data;
+const peopleRules = where => read(`${leagueOf(where)}hidden-people`).data;
 
-/** More properties: `site`, and `teams`, whose players can be hidden. */
+/**
+ * More properties: `site`, and `teams`, whose players can be hidden.
+ * @extends {SiteSender<{site: Api.Site, joined: string[], teams: Api.TeamRef[]}>}
+ */
 export class HiddenPeople extends SiteSender {
   /** @param {string} people */
   showNames(people) {
@@ -59,6 +62,7 @@ export class HiddenPeople extends SiteSender {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ where, site, teams }) {
     const hidden = peopleRules(where)?.hidden ?? [];
     const hiddenRow = ({ person, name, team }) =>
@@ -93,7 +97,10 @@ export class HiddenPeople extends SiteSender {
   }
 }
 
-/** Removes a published reason or ground, and lists the texts that were removed. */
+/**
+ * Removes a published reason or ground, and lists the texts that were removed.
+ * @extends {SiteSender<{joined: string[]}>}
+ */
 export class StruckTexts extends SiteSender {
   /** @param {SubmitEvent & {currentTarget: HTMLFormElement}} event */
   async strike(event) {
@@ -104,6 +111,7 @@ export class StruckTexts extends SiteSender {
   }
 
   /** @param {{where: {league: string}}} properties */
+  /** @param {this['props']} properties */
   render({ where }) {
     /** @type {string[]} */
     const struck = peopleRules(where)?.struck ?? [];

@@ -6,7 +6,11 @@ import { leagueOf } from '../signed_in/catalogue.js';
 import { failureText } from '../signed_in/failure.js';
 import { texts } from '../signed_in/texts/office.js';
 
-/** Properties: `where`, and `joined`, the keys of the leagues that are joined with its league. */
+/**
+ * `joined` has the keys of the leagues that are joined with its league.
+ * @template {{joined?: string[]}} Properties
+ * @extends {Component<{where: import('../shared/route.js').Competition} & Properties>}
+ */
 export class SiteSender extends Component {
   constructor(properties) {
     super(properties);
@@ -22,8 +26,9 @@ export class SiteSender extends Component {
   async send(path, body, method, elsewhere) {
     const { where, joined } = this.props;
     try {
-      await postSecret(leagueOf(where) + path, body, method);
-      for (const league of elsewhere ? joined : []) await postSecret(leagueOf({ league }) + path, elsewhere, method);
+      await postSecret(`${leagueOf(where)}${path}`, body, method);
+      for (const league of (elsewhere && joined) || [])
+        await postSecret(`${leagueOf({ league })}${path}`, elsewhere, method);
       this.setState({ outcome: texts.form.done, hasFailed: false });
       refreshLeague();
       return true;

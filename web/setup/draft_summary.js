@@ -24,12 +24,17 @@ export const requestDraft = (pyramid, season, body) =>
     body: { ...body, seed: parseInt(drawKey().slice(0, 8), 16) }
   });
 
-/** One division's draft. Its matches are drawn only when asked for, as there may be thousands. */
+/**
+ * One division's draft. Its matches are drawn only when asked for, as there may be thousands.
+ * @extends {Component<{list: Api.FixtureListGenerate, name: string}>}
+ */
 class DivisionDraft extends Component {
   round(name, names) {
     const matches = this.props.list.fixtures.filter(x => x.round === name);
+    /** @param {Api.Fixture} x */
     const when = x => (x.date ? `${dayOfSeason(x.date)} ${x.time}` : texts.noDate);
     const usual = when(matches[0]);
+    /** @param {Api.Fixture} x */
     const match = x =>
       li(
         { key: x.number },
@@ -43,6 +48,7 @@ class DivisionDraft extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ name, list }, { isOpen }) {
     const names = new Map(list.teams.map(x => [x.team, x.name]));
     const rounds = [...new Set(list.fixtures.map(x => x.round))];
@@ -59,7 +65,9 @@ class DivisionDraft extends Component {
   }
 }
 
+/** @param {Api.ScheduleProblem[]} problems */
 function problemList(problems) {
+  /** @param {Api.ScheduleProblem[]} some */
   const items = some => ul({ class: 'plain' }, ...some.map(x => li({}, phraseText(x.phrase, x.text))));
   return notice(
     'warn',
@@ -73,7 +81,7 @@ function problemList(problems) {
 
 /**
  * @param {object} properties
- * @param {any} properties.draft A ScheduleDraft.
+ * @param {Api.ScheduleDraft} properties.draft
  * @param {{league: string, name: string}[]} properties.divisions
  * @param {any} [properties.children] The buttons, shown below the problems.
  */

@@ -20,6 +20,8 @@ import { setupQuestions } from './setup_questions.js';
 import { likelyKey, ownPyramid, storeLeague } from './setup_store.js';
 import { texts } from './texts/setup.js';
 
+/** @import { Progress } from './setup_store.js' */
+
 const storageKey = () => `touchline.set-up.${holder()?.account}`;
 
 /** `drafted` has a ScheduleDraft and the defaults that were shown; `progress` is that of storing. */
@@ -44,6 +46,7 @@ function remember(work) {
   }
 }
 
+/** @extends {Component<{existing: Api.LeagueEntry | undefined}>} */
 class Setup extends Component {
   constructor(properties) {
     super(properties);
@@ -52,7 +55,13 @@ class Setup extends Component {
     this.state = { busy: '', wrong: '', created: null };
   }
 
-  /** The work survives a reload, and a visit to another page. */
+  /**
+   * The work survives a reload, and a visit to another page.
+   * @param {{answers?: any, progress?: Progress, drafted?: {draft: Api.ScheduleDraft & {code: string, detail: string,
+   *   field: string, phrase: Api.Problem['phrase'], status: number, title: string, type: string}, divisions: any[],
+   *   shown: any}}} change
+   * @param {(...values: any[]) => any} [then]
+   */
   keep(change, then) {
     this.work = { ...this.work, ...change };
     this.isKept = remember(this.work);
@@ -85,7 +94,9 @@ class Setup extends Component {
     });
     this.setState({ busy: '', wrong: outcome.ok ? '' : outcome.body.detail });
     if (!outcome.ok || answers !== this.work.answers) return undefined;
-    const lists = divisions.map(x => outcome.body.lists.find(y => y.league === x.league));
+    const lists = /** @type {Api.FixtureListGenerate[]} */ (
+      divisions.map(x => outcome.body.lists.find(y => y.league === x.league))
+    );
     const drafted = {
       draft: { ...outcome.body, lists },
       divisions,
@@ -164,6 +175,7 @@ class Setup extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ existing }, { created, busy }) {
     if (created)
       return page(
@@ -180,7 +192,10 @@ class Setup extends Component {
   }
 }
 
-/** An account that belongs to a league cannot create a second one. */
+/**
+ * An account that belongs to a league cannot create a second one.
+ * @param {Api.LeagueEntry} entry
+ */
 function ownLeague({ league, seasons, pyramid_name: name }) {
   const divisions = toLeague({ league, season: seasons.at(-1) }, 'settings', 'divisions');
   return page(
@@ -198,7 +213,7 @@ function ownLeague({ league, seasons, pyramid_name: name }) {
 export function SetupPage() {
   const account = holder()?.account;
   if (account && !me())
-    return page(texts.title, instead(read('/v1/accounts/' + encodeURIComponent(account)), texts.yourAccount));
+    return page(texts.title, instead(read(`/v1/accounts/${encodeURIComponent(account)}`), texts.yourAccount));
   if (!isOfficial(me()))
     return page(
       texts.title,

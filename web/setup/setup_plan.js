@@ -58,7 +58,8 @@ export function planOf(answers) {
   const clubs = clubsOf(pasted, answers.clubs);
   const grounds = groundsOf(pasted, clubs, answers.grounds);
   const rounds = Math.max(0, ...members.map(x => roundsNeeded(x.length, answers.meetings)));
-  const calendar = withKnownTeams(usualCalendar(name, rounds, answers.calendar), teams, divisions);
+  /** @type {Api.Calendar} */
+  const calendar = withKnownTeams(/** @type {any} */ (usualCalendar(name, rounds, answers.calendar)), teams, divisions);
   const separatesClubTeams = answers.separatesClubTeams && divisions.length > 1;
   const problems = [
     ...reading.problems,

@@ -31,7 +31,13 @@ export const ownPyramid = () => pyramidOfAccount(me()?.account ?? '');
 /** The key that a new league will probably get. */
 export const likelyKey = (name, taken = []) => ownPyramid() || suggestKey(uniqueKey(name, new Set(), 'league'), taken);
 
-const pathOf = pyramid => `/v1/pyramids/${encodeURIComponent(pyramid)}`;
+const pathOf = pyramid => /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(pyramid)}`);
+/**
+ * @param {string} method
+ * @param {string} path
+ * @param {{revision?: number, settings?: any, divisions?: any[], calendar?: Api.Calendar, disclosure?: any,
+ *   mask?: string[], people?: string}} body
+ */
 const command = (method, path, body) => send({ method, path, body, label: texts.title });
 const isUnsupported = outcome => outcome.body.code === 'unsupported';
 
@@ -44,7 +50,7 @@ async function describe(plan, pyramid, progress, save) {
   );
   if (!reserved.ok) return reserved;
   const isOurs = progress.pyramid === pyramid || ownPyramid();
-  const known = isOurs ? await ask({ method: 'GET', path: pathOf(pyramid) + '/league' }) : null;
+  const known = isOurs ? await ask({ method: 'GET', path: `${pathOf(pyramid)}/league` }) : null;
   save({ pyramid });
   const outcome = await command('PATCH', pathOf(pyramid), {
     revision: known?.body.revision ?? 0,
@@ -79,6 +85,7 @@ async function createOrUpdate(path, key, fields, changes) {
   return outcome.body.code === 'already-exists' ? command('PATCH', `${path}/${key}`, changes) : outcome;
 }
 
+/** @param {{pyramid: string, season: string, clubs: any, grounds: any, calendar: Api.Calendar}} given */
 function storeDetails({ pyramid, season, clubs, grounds, calendar }) {
   const base = pathOf(pyramid);
   return inTurn([
@@ -88,9 +95,12 @@ function storeDetails({ pyramid, season, clubs, grounds, calendar }) {
   ]);
 }
 
-/** Stores a division's drafted fixtures, unless it has that season already. */
+/**
+ * Stores a division's drafted fixtures, unless it has that season already.
+ * @param {Api.Given<Api.FixtureListGenerate>} list
+ */
 export async function storeFixtures(where, list) {
-  const path = leaguePath(where) + 'fixtures';
+  const path = /** @type {const} */ (`${leaguePath(where)}fixtures`);
   const outcome = await command('POST', path, { ...list, ...where, create_only: true });
   // A cluster does not know this field until its upgrade is finished.
   return isUnsupported(outcome) ? command('POST', path, { ...list, ...where, create_only: false }) : outcome;
@@ -98,7 +108,7 @@ export async function storeFixtures(where, list) {
 
 /**
  * @param {Plan} plan
- * @param {any[]} lists Of the draft, in the order of the divisions.
+ * @param {Api.FixtureListGenerate[]} lists Of the draft, in the order of the divisions.
  * @param {Progress} progress
  * @param {(progress: Progress) => void} remember
  * @returns {Promise<{ok: boolean, body: any}>} On success the body has the top division's `league`
@@ -137,14 +147,14 @@ export async function storeLeague(plan, lists, progress, remember) {
     async () =>
       isUpgrading && plan.isPublic
         ? undefined
-        : command('PATCH', leagueOf(divisions[0]) + 'rules', {
+        : command('PATCH', `${leagueOf(divisions[0])}rules`, {
             disclosure: { audience },
             mask: ['audience']
           }),
     // Age groups cannot be stored during an upgrade, so the server would not know to hide the names.
     async () =>
       isUpgrading && plan.hasChildren
-        ? command('PATCH', leagueOf(divisions[0]) + 'site', { people: 'NO_NAMES' })
+        ? command('PATCH', `${leagueOf(divisions[0])}site`, { people: 'NO_NAMES' })
         : undefined,
     ...divisions.map((x, i) => () => storeList(x, i))
   ]);

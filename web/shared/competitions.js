@@ -14,6 +14,10 @@ import { leaguePath } from './route.js';
 export const readTeam = (league, team) =>
   read(`/v1/leagues/${encodeURIComponent(league)}/teams/${encodeURIComponent(team)}`);
 
+/**
+ * @param {(Api.Standing | Api.TeamRef)[]} teams
+ * @param {string} team
+ */
 export const hasTeam = (teams, team) => Boolean(teams?.some(x => x.team === team));
 
 /**
@@ -36,7 +40,7 @@ const siblingsOf = where =>
 export function divisionOf(where, team, current) {
   if (!isCup(where)) return where;
   const divisions = siblingsOf(where).filter(x => !x.cup);
-  const tableOf = x => read(leaguePath(x) + 'table');
+  const tableOf = x => read(`${leaguePath(x)}table`);
   const likely = divisions.find(x => x.league === current);
   if (likely && !tableOf(likely).data && !tableOf(likely).problem) return undefined;
   if (likely && hasTeam(tableOf(likely).data?.rows, team)) return likely;
@@ -57,17 +61,19 @@ export function cupsOf(where, team) {
  * A team's matches by date, with those that have none at the end.
  * @param {string} team
  * @param {Where | undefined} division
- * @param {any[]} cups
- * @returns {{match: any, where: Where, list: any, cup: any}[]} `list` is the match's fixture list.
+ * @param {Api.Cup[]} cups
+ * @returns {{match: Api.Fixture, where: Where, list: Api.FixtureList, cup: Api.Cup | undefined}[]} `list` is the
+ *   match's fixture list.
  */
 export function matchesOf(team, division, cups) {
+  /** @param {{match: Api.Fixture}} given */
   const startOf = ({ match }) => (match.date || '9') + match.time;
   return [...(division ? [division] : []), ...cups]
     .flatMap(where => {
-      const list = read(leaguePath(where) + 'fixtures').data;
+      const list = read(`${leaguePath(where)}fixtures`).data;
       return (list?.fixtures ?? [])
         .filter(x => (x.home === team || x.away === team) && !isSuperseded(x))
-        .map(match => ({ match, where, list, cup: where === division ? undefined : where }));
+        .map(match => ({ match, where, list, cup: where === division ? undefined : /** @type {Api.Cup} */ (where) }));
     })
     .sort((x, y) => startOf(x).localeCompare(startOf(y)) || x.match.number - y.match.number);
 }

@@ -4,25 +4,46 @@ import { phraseText } from '../components/phrases.js';
 import { hasShootout, isUnarranged } from './match_rules.js';
 import { dayOfSeason, scoreNote } from './words.js';
 
-/** "Semi-finals". */
+/**
+ * "Semi-finals".
+ * @param {Api.CupStage} stage
+ */
 export const stageName = stage => phraseText(stage.phrase, stage.name);
 
-/** "Ash Rovers", "Ash or Bay" or "Winner of Group A". */
+/**
+ * "Ash Rovers", "Ash or Bay" or "Winner of Group A".
+ * @param {Api.CupSide} side
+ */
 export const sideName = side => (side.vacant ? texts.cup.vacant : phraseText(side.phrase, side.name));
 
-/** The name of a team that has entered. */
+/**
+ * The name of a team that has entered.
+ * @param {Api.Cup} cup
+ * @param {string} team
+ */
 export const teamName = (cup, team) => cup.teams.find(x => x.team === team)?.name ?? '';
 
-/** A replay is listed only after a result, and two legs have an aggregate from their first result. */
+/**
+ * A replay is listed only after a result, and two legs have an aggregate from their first result.
+ * @param {Api.CupTie} tie
+ */
 const hasLegs = tie => tie.matches.length > 1 && Boolean(tie.aggregate || !tie.matches[0].score);
 
-/** "1st leg" or "Replay". Empty for a tie's only match, and for the match before a replay. */
+/**
+ * "1st leg" or "Replay". Empty for a tie's only match, and for the match before a replay.
+ * @param {Api.CupTie} tie
+ * @param {Api.Fixture} match
+ */
 export function legName(tie, match) {
   if (hasLegs(tie)) return texts.cup.leg(match.leg);
   return match.leg > 1 ? texts.cup.replay(match.leg - 1) : '';
 }
 
-/** The round and the tie or group of a match. */
+/**
+ * The round and the tie or group of a match.
+ * @param {Api.Cup} cup
+ * @param {Api.Fixture} match
+ */
 export function placeInCup(cup, match) {
   const stage = cup.stages[match.stage - 1];
   return {
@@ -32,21 +53,32 @@ export function placeInCup(cup, match) {
   };
 }
 
-/** A match's place within its round: "Group A", "2nd leg", or nothing. */
+/**
+ * A match's place within its round: "Group A", "2nd leg", or nothing.
+ * @param {Api.Cup} cup
+ * @param {Api.Fixture} match
+ */
 export function partOfRound(cup, match) {
   const { tie, group } = placeInCup(cup, match);
   if (group) return texts.cup.group(group.name);
   return tie ? legName(tie, match) : '';
 }
 
-/** "Group A", "Final" or "Semi-finals, 2nd leg". */
+/**
+ * "Group A", "Final" or "Semi-finals, 2nd leg".
+ * @param {Api.Fixture} match
+ */
 export function roundOfMatch(cup, match) {
   const { stage, group } = placeInCup(cup, match);
   if (!stage) return match.round;
   return [!group && stageName(stage), partOfRound(cup, match)].filter(Boolean).join(', ');
 }
 
-/** "Sat 3 Oct, 14:00", or why a match has no date. A tournament's matches have time and pitch. */
+/**
+ * "Sat 3 Oct, 14:00", or why a match has no date. A tournament's matches have time and pitch.
+ * @param {Api.Cup} cup
+ * @param {Api.Fixture} match
+ */
 export function whenText(cup, match) {
   const state = isUnarranged(match) ? '' : texts.match.states[match.state];
   if (state && !match.score) return state;
@@ -57,17 +89,26 @@ export function whenText(cup, match) {
   return parts.filter(Boolean).join(', ');
 }
 
-/** The score of the last match that a tie has played. */
+/**
+ * The score of the last match that a tie has played.
+ * @param {Api.CupTie} tie
+ */
 const lastScore = tie => tie.matches.findLast(x => x.score)?.score;
 
-/** "Walkover" or "Awarded", which leaves the goals of a match that was played. */
+/**
+ * "Walkover" or "Awarded", which leaves the goals of a match that was played.
+ * @param {Api.CupTie} tie
+ */
 function awardText(tie) {
   const score = tie.matches.findLast(x => x.score && x.score.award !== 'BY_GOALS')?.score;
   if (!tie.winner) return texts.cup.bothOut;
   return score?.home || score?.away ? texts.match.states.AWARDED : texts.cup.walkover;
 }
 
-/** How a tie was decided, unless its goals say it all: "3–3 on aggregate, won on away goals". */
+/**
+ * How a tie was decided, unless its goals say it all: "3–3 on aggregate, won on away goals".
+ * @param {Api.CupTie} tie
+ */
 export function verdictText(tie) {
   const words = texts.cup;
   if (tie.decided === 'UNOPPOSED') return tie.winner ? words.unopposed : '';
@@ -85,7 +126,10 @@ export function verdictText(tie) {
     .join(', ');
 }
 
-/** The same as an abbreviation, for a crowded sheet that shows a shoot-out beside the goals. */
+/**
+ * The same as an abbreviation, for a crowded sheet that shows a shoot-out beside the goals.
+ * @param {Api.CupTie} tie
+ */
 export function verdictMark(tie) {
   const mark = texts.cup.marks[tie.decided];
   return mark ?? scoreNote({ home: 0, away: 0, extra_time: lastScore(tie)?.extra_time });

@@ -7,7 +7,7 @@ import { withoutSeason } from './words.js';
 
 /** The name of a division; empty while it is loading. */
 export const divisionName = where =>
-  withoutSeason(leagueEntry(where.league)?.name || read(leaguePath(where) + 'table').data?.league_name || '');
+  withoutSeason(leagueEntry(where.league)?.name || read(`${leaguePath(where)}table`).data?.league_name || '');
 
 /** The name of a division's league; empty when it adds nothing to the division's. */
 export function leagueName(where) {

@@ -133,7 +133,7 @@ export function loadOffice() {
     // What it asks for first comes meanwhile.
     if (holder()) {
       read('/openapi.json');
-      read('/v1/accounts/' + encodeURIComponent(holder().account));
+      read(`/v1/accounts/${encodeURIComponent(holder().account)}`);
     }
     const code = loadSignedInTexts().then(loaders.office);
     loadPage(() => Promise.all([code, loadStyle('/page/signed_in/office.css')])).then(

@@ -41,12 +41,12 @@ export { pyramidOf };
 /**
  * All pages of /v1/leagues as one list. `data` is null until the last has arrived.
  * @param {string} query
- * @returns {{data: {leagues: any[]} | null, problem: any}}
+ * @returns {{data: {leagues: Api.LeagueEntry[]} | null, problem: any}}
  */
 export function readLeagueList(query) {
   const leagues = [];
   for (let after = ''; ;) {
-    const page = read(listPath + query + after);
+    const page = read(`${listPath}${query}${after}`);
     // No league has an invalid key.
     if (page.problem?.body.field === 'pyramid') return { data: { leagues }, problem: null };
     if (!page.data) return page;
@@ -66,9 +66,12 @@ export const readLeague = key => readLeagueList('pyramid=' + encodeURIComponent(
 export const entriesOf = key => (key && readLeague(key).data?.leagues) || [];
 
 /** The start of the list. It has no `next` on a server with few leagues. */
-export const readFirstLeagues = () => read(listPath + 'limit=64');
+export const readFirstLeagues = () => read(`${listPath}limit=64`);
 
-/** The key of the league that an entry of /v1/leagues belongs to. */
+/**
+ * The key of the league that an entry of /v1/leagues belongs to.
+ * @param {Api.LeagueEntry} entry
+ */
 export const pyramidOfEntry = entry => entry.pyramid || pyramidOf(entry.league);
 
 /** A division's entry in /v1/leagues; undefined while that is loading. */
@@ -81,18 +84,18 @@ export function isCup(where) {
   const list = readLeague(where.league);
   if (!list.data && !list.problem) return undefined;
   // The list may be older than the cup.
-  const { data, problem } = read(leaguePath(where) + 'fixtures');
+  const { data, problem } = read(`${leaguePath(where)}fixtures`);
   return data || problem ? Boolean(data?.rules?.cup) : undefined;
 }
 
 /** A cup's bracket, as `read` gives it. */
-export const readCup = where => read(leaguePath(where) + 'cup');
+export const readCup = where => read(`${leaguePath(where)}cup`);
 
 /** The key of the league that a division belongs to now, which it may have joined. */
 export const pyramidFor = where => leagueEntry(where.league)?.pyramid || pyramidOf(where.league);
 
 /** "/v1/pyramids/P/". */
-export const pyramidPath = where => `/v1/pyramids/${encodeURIComponent(pyramidFor(where))}/`;
+export const pyramidPath = where => /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(pyramidFor(where))}/`);
 
 /**
  * The id under which a league's clubs, grounds and calendar know a team of one of its divisions.

@@ -58,7 +58,11 @@ const names = ['--brand', '--brand-2', '--on-brand', '--lift', '--stripe', '--ac
 const onColour = colour => (contrast(colour, white) >= 4.5 ? '#ffffff' : '#000000');
 const other = text => (text === '#ffffff' ? '0 0 0' : '255 255 255');
 
-/** Shows a league in its colours; without any it has those of the style sheet. */
+/**
+ * Shows a league in its colours; without any it has those of the style sheet.
+ * @param {Api.Site | undefined} site
+ * @param {boolean} isDark
+ */
 export function wear(site, isDark) {
   const { style } = document.documentElement;
   const colour = colourOf(site?.colour);

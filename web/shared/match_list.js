@@ -7,13 +7,23 @@ import { isByGoals, isStruck, isSuperseded, isUnarranged } from './match_rules.j
 import { leaguePath, toLeague } from './route.js';
 import { dayOfSeason, scoreNote, shortName, winnerOf } from './words.js';
 
-/** A match that is to come, with its day. */
+/** @import { Where } from './route.js' */
+
+/**
+ * A match that is to come, with its day.
+ * @param {Where} where
+ * @param {Map<string, string>} names
+ * @param {Api.Fixture} x
+ */
 export const comingLine = (where, names, x) => matchLine(where, names, x, dayOfSeason(x.date));
 
-/** What has become of a match, when that is not what one expects; or ''. `where.rules` saves a read. */
+/**
+ * What has become of a match, when that is not what one expects; or ''. `where.rules` saves a read.
+ * @param {Api.Fixture} x
+ */
 export const stateOf = (where, x) => {
   const { score } = x;
-  const rules = where.rules ?? read(leaguePath(where) + 'fixtures').data?.rules;
+  const rules = where.rules ?? read(`${leaguePath(where)}fixtures`).data?.rules;
   if (score && rules && isStruck(x, rules)) return texts.match.struck;
   if (score && !isByGoals(score)) return texts.match.awarded;
   if (score && scoreNote(score)) return scoreNote(score);
@@ -26,16 +36,24 @@ export const stateOf = (where, x) => {
 export const teamNames = where =>
   new Map(
     [
-      ...(read(leaguePath(where) + 'table').data?.rows ?? []),
-      ...(read(leaguePath(where) + 'fixtures').data?.teams ?? [])
+      ...(read(`${leaguePath(where)}table`).data?.rows ?? []),
+      ...(read(`${leaguePath(where)}fixtures`).data?.teams ?? [])
     ].map(x => [x.team, x.name])
   );
 
-/** By day and time; those without a day are the last. */
+/**
+ * By day and time; those without a day are the last.
+ * @param {Api.Fixture} x
+ * @param {Api.Fixture} y
+ */
 export const byDay = (x, y) =>
   (x.date || '9').localeCompare(y.date || '9') || x.time.localeCompare(y.time) || x.number - y.number;
 
-/** `note` is shown below the teams: the date, in lists that do not say it otherwise, or the ground. */
+/**
+ * `note` is shown below the teams: the date, in lists that do not say it otherwise, or the ground.
+ * @param {Map<string, string>} names
+ * @param {Api.Fixture} x
+ */
 export function matchLine(where, names, x, note = '') {
   const side = (team, isHome) =>
     span(

@@ -4,8 +4,8 @@ import { isSuperseded } from './match_rules.js';
 
 /**
  * A match with a `cause` stores an English sentence as its reason, so it is worded here instead.
- * @param {any} match
- * @param {{teams: {team: string, name: string}[], rules?: any}} list Its division's fixtures.
+ * @param {Api.Fixture} match
+ * @param {{teams: {team: string, name: string}[], rules?: Api.SeasonRules}} list Its division's fixtures.
  * @returns {string}
  */
 export function reasonOf(match, { teams, rules }) {

@@ -1,36 +1,66 @@
 // What a match's state and score mean. messages/league/matches/match_rules.hpp is the server's version;
 // tests/data/match_rules.json holds the cases on which both must agree.
 
-/** @typedef {{home: number, away: number, award?: string, shootout_home?: number, shootout_away?: number, extra_time?: boolean}} Score */
+/** @typedef {Pick<Api.Score, 'home' | 'away'> & Partial<Omit<Api.Score, 'award'>> & {award?: string}} Score */
 
-/** Void, or deleted from the list. */
+/**
+ * Void, or deleted from the list.
+ * @param {Api.Fixture} match
+ */
 export const isVoid = match => ['VOID', 'REMOVED'].includes(match.state);
 
-/** Whether a match still has to be played, with or without a date. */
+/**
+ * Whether a match still has to be played, with or without a date.
+ * @param {Api.Fixture} match
+ */
 export const isOpen = match => !match.score && !isVoid(match);
 
-/** Part of a knock-out tie: in a cup, or in a division's promotion play-offs. */
+/**
+ * Part of a knock-out tie: in a cup, or in a division's promotion play-offs.
+ * @param {Api.Fixture} match
+ */
 export const isKnockout = match => Boolean(match.play_off || match.tie > 0);
 
-/** Whether a cup match is still waiting for its first date. Its state is POSTPONED until then. */
+/**
+ * Whether a cup match is still waiting for its first date. Its state is POSTPONED until then.
+ * @param {Api.Fixture} match
+ */
 export const isUnarranged = match => match.stage > 0 && match.state === 'POSTPONED' && !match.postponed_from;
 
-/** Whether a cup match was cancelled because an earlier result or the draw changed. */
+/**
+ * Whether a cup match was cancelled because an earlier result or the draw changed.
+ * @param {Api.Fixture} match
+ */
 export const isSuperseded = match => isVoid(match) && match.cause === 'BRACKET_CHANGED';
 
-/** Whether a match is open and has not been postponed. */
+/**
+ * Whether a match is open and has not been postponed.
+ * @param {Api.Fixture} match
+ */
 export const takesResult = match => isOpen(match) && (match.state !== 'POSTPONED' || isUnarranged(match));
 
-/** Whether a match is open but has no date to be played on. An abandoned one keeps its old date. */
+/**
+ * Whether a match is open but has no date to be played on. An abandoned one keeps its old date.
+ * @param {Api.Fixture} match
+ */
 export const needsDate = match => isOpen(match) && (!match.date || match.state === 'ABANDONED');
 
-/** Whether a match is open and has a date on which it will be played. */
+/**
+ * Whether a match is open and has a date on which it will be played.
+ * @param {Api.Fixture} match
+ */
 export const isScheduled = match => isOpen(match) && !needsDate(match);
 
-/** How often every two teams meet: twice, unless the rules say otherwise. */
+/**
+ * How often every two teams meet: twice, unless the rules say otherwise.
+ * @param {Api.SeasonRules} rules
+ */
 export const usualMeetings = rules => rules?.meetings || 2;
 
-/** Whether a team's results count for nobody. */
+/**
+ * Whether a team's results count for nobody.
+ * @param {Api.SeasonRules} rules
+ */
 const isExpelled = (rules, team) =>
   Boolean(
     rules.expelled?.includes(team) ||
@@ -39,10 +69,17 @@ const isExpelled = (rules, team) =>
     rules.mergers?.some(x => x.duplicate === team)
   );
 
-/** Whether a match counts for nobody because of one of its teams. */
+/**
+ * Whether a match counts for nobody because of one of its teams.
+ * @param {Api.SeasonRules} rules
+ */
 export const isStruck = (match, rules) => isExpelled(rules, match.home) || isExpelled(rules, match.away);
 
-/** Whether a match's result counts in the table, or will once it has one. */
+/**
+ * Whether a match's result counts in the table, or will once it has one.
+ * @param {Api.Fixture} match
+ * @param {Api.SeasonRules} rules
+ */
 export const countsInTable = (match, rules) =>
   !isKnockout(match) && !match.decider && !isVoid(match) && !isStruck(match, rules);
 
@@ -55,7 +92,11 @@ export const isByGoals = score => (score.award ?? 'BY_GOALS') === 'BY_GOALS';
 /** @param {Score} score */
 export const hasShootout = score => Boolean(score.shootout_home || score.shootout_away);
 
-/** Whether a level match may be decided by a shoot-out under a season's rules. */
+/**
+ * Whether a level match may be decided by a shoot-out under a season's rules.
+ * @param {Api.Fixture} match
+ * @param {Api.SeasonRules} rules
+ */
 export const allowsShootout = (match, rules) =>
   Boolean(isKnockout(match) || match.decider || rules?.points?.shootout_win || rules?.points?.shootout_loss);
 

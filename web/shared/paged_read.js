@@ -2,9 +2,10 @@
 
 /**
  * The first pages of a list whose answers have `next`, which is 0 or empty on the last page.
- * @param {(next: any) => {data: any, problem: any}} readPage Gets 0 for the first page.
+ * @template {{next: unknown}} Page
+ * @param {(next: any) => {data: Page, problem: any}} readPage Gets 0 for the first page.
  * @param {number} count
- * @returns {{pages: any[], waiting: {data: any, problem: any} | null, hasMore: boolean}} `waiting`
+ * @returns {{pages: Page[], waiting: {data: any, problem: any} | null, hasMore: boolean}} `waiting`
  *   is the page that is still loading or has failed.
  */
 export function readPages(readPage, count) {

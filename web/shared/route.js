@@ -58,7 +58,7 @@ export const toLeague = (where, ...names) => to('league', where.league, where.se
 
 /** Where the front has a season. */
 export const leaguePath = where =>
-  `/v1/leagues/${encodeURIComponent(where.league)}/seasons/${encodeURIComponent(where.season)}/`;
+  /** @type {const} */ (`/v1/leagues/${encodeURIComponent(where.league)}/seasons/${encodeURIComponent(where.season)}/`);
 
 const moved = () => dispatchEvent(new Event('touchline-moved'));
 

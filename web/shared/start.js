@@ -8,8 +8,6 @@ import { pyramidOf, pyramidOfEntry, readFirstLeagues, readLeague } from './leagu
 import { followedTeam, lastLeague } from './remembered.js';
 import { go, replace, to, toLeague } from './route.js';
 
-/** @typedef {{league: string, pyramid?: string, seasons: string[], cup?: boolean, former_keys?: string[]}} Entry */
-
 /** The last page before the sign-in form, and whether it asked the visitor to sign in. */
 let beforeSignIn = { address: '', hasAsked: false };
 let isSigningIn = false;
@@ -30,7 +28,7 @@ export function afterSignIn() {
 
 /**
  * The newest season of a league's first division, or of its first cup if it has no division.
- * @param {Entry[]} entries
+ * @param {Api.LeagueEntry[]} entries
  * @param {string} pyramid
  */
 export function firstCompetition(entries, pyramid) {
@@ -42,7 +40,7 @@ export function firstCompetition(entries, pyramid) {
 /**
  * The entries of the league that was visited last and of the signed-in account's league. Without
  * either, the start of the list.
- * @returns {{data: {leagues: Entry[]} | null, problem: any}}
+ * @returns {{data: {leagues: Api.LeagueEntry[]} | null, problem: any}}
  */
 export function readUsualLeagues() {
   const own = holder()?.account.split('/').slice(0, -1) ?? [];
@@ -56,7 +54,7 @@ export function readUsualLeagues() {
 
 /**
  * The league that the visitor saw last, or the only one; '' if they must choose.
- * @param {Entry[]} entries
+ * @param {Api.LeagueEntry[]} entries
  */
 export function usualLeague(entries) {
   const all = new Set(entries.map(pyramidOfEntry));
@@ -66,7 +64,7 @@ export function usualLeague(entries) {
 
 /**
  * The page with a signed-in person's work; '' if they have none, and undefined while loading.
- * @param {Entry[]} entries
+ * @param {Api.LeagueEntry[]} entries
  * @param {any} office
  */
 function workPage(entries, office) {
@@ -80,13 +78,13 @@ function workPage(entries, office) {
 
 /**
  * The league of a competition, and any that it belonged to before.
- * @param {Entry} x
+ * @param {Api.LeagueEntry} x
  */
 const leaguesOf = x => [pyramidOfEntry(x), x.league, ...(x.former_keys ?? [])].map(pyramidOf);
 
 /**
  * Where "/" leads; undefined while loading.
- * @param {Entry[]} entries
+ * @param {Api.LeagueEntry[]} entries
  * @param {any} office
  */
 function startAddress(entries, office) {
@@ -104,7 +102,7 @@ function startAddress(entries, office) {
 
 /**
  * The current table of a division, also under the key that it had before it joined a league.
- * @param {Entry[]} entries
+ * @param {Api.LeagueEntry[]} entries
  * @param {string} key
  */
 function tableAddress(entries, key) {

@@ -2,29 +2,47 @@
 
 /**
  * The teams that share a row's position, including its own. Before the first result nobody is tied.
- * @param {any} table A LeagueTable.
- * @param {any} row One of its rows.
- * @returns {any[]}
+ * @param {Api.LeagueTable} table
+ * @param {Api.Standing} row One of its rows.
+ * @returns {Api.Standing[]}
  */
 export const tiedWith = (table, row) =>
   table.results > 0 && row.place > 0 ? table.rows.filter(x => x.place === row.place && x.group === row.group) : [row];
 
-/** The position of a row as a number: the shared one if it is tied. */
+/**
+ * The position of a row as a number: the shared one if it is tied.
+ * @param {Api.LeagueTable} table
+ * @param {Api.Standing} row
+ */
 export const positionOf = (table, row) =>
   table.results > 0 ? row.place || row.position : ranking(table, row).indexOf(row) + 1;
 
-/** "1", or "1=" for a tied team. */
+/**
+ * "1", or "1=" for a tied team.
+ * @param {Api.LeagueTable} table
+ * @param {Api.Standing} row
+ */
 export const positionText = (table, row) => positionOf(table, row) + (tiedWith(table, row).length > 1 ? '=' : '');
 
-/** Whether the groups of a table stand side by side, each with a winner of its own. */
+/**
+ * Whether the groups of a table stand side by side, each with a winner of its own.
+ * @param {Api.LeagueTable} table
+ */
 const hasParallelGroups = table => table.rows.some(x => x.group && x.place === 1 && x.group !== table.rows[0].group);
 
-/** The rows among which a row is ranked. The sections of a split are one ranking. */
+/**
+ * The rows among which a row is ranked. The sections of a split are one ranking.
+ * @param {Api.LeagueTable} table
+ * @param {Api.Standing} row
+ */
 export const ranking = (table, row) =>
   hasParallelGroups(table) ? table.rows.filter(x => x.group === row.group) : table.rows;
 
 /**
  * What a position leads to by the season's rules; it can be several things.
+ * @param {number} position
+ * @param {number} teams
+ * @param {Api.SeasonRules} rules
  * @returns {string[]} The one that the table marks comes first.
  */
 function prizesAt(position, teams, { promoted = 0, play_offs = 0, relegated = 0 }) {
@@ -39,9 +57,9 @@ function prizesAt(position, teams, { promoted = 0, play_offs = 0, relegated = 0 
 
 /**
  * What a row's position leads to.
- * @param {any} table
- * @param {any} row
- * @param {any} rules The season's; undefined while they are loading.
+ * @param {Api.LeagueTable} table
+ * @param {Api.Standing} row
+ * @param {Api.SeasonRules | undefined} rules The season's; undefined while they are loading.
  * @returns {{certain: string[], undecided: string[]}} `undecided` is what only some of the tied
  *   teams will get.
  */
@@ -56,7 +74,9 @@ export function prizesOf(table, row, rules) {
 
 /**
  * The ties that leave the title, promotion, a play-off place or relegation undecided.
- * @returns {{rows: any[], undecided: string[]}[]}
+ * @param {Api.LeagueTable} table
+ * @param {Api.SeasonRules | undefined} rules
+ * @returns {{rows: Api.Standing[], undecided: string[]}[]}
  */
 export const decisiveTies = (table, rules) =>
   table.rows

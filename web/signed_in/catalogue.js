@@ -26,10 +26,10 @@ export function catalogue() {
 export const sendsMail = () => catalogue().has('account.setmail');
 
 /** The signed-in account, as `read` gives it. */
-export const readAccount = () => read('/v1/accounts/' + encodeURIComponent(holder()?.account ?? ''));
+export const readAccount = () => read(`/v1/accounts/${encodeURIComponent(holder()?.account ?? '')}`);
 
-/** The signed-in account: {account, name, role, teams, sponsors, …}, or null. */
-export const me = () => (holder() ? readAccount().data : null);
+/** The signed-in account. Null without one, which the signed-in pages rule out before they are drawn. */
+export const me = () => /** @type {Api.AccountDetails} */ (holder() ? readAccount().data : null);
 
 /** The pages of accounts that have been read, by their paths. */
 const accountPages = new Map();
@@ -49,13 +49,13 @@ const mostAccountPages = 64;
 /**
  * The accounts of a pyramid, or those of no pyramid, read page by page. `data` is null until all have arrived.
  * @param {string} [pyramid]
- * @returns {{data: {accounts: any[], next: string | null} | null, problem: any}}
+ * @returns {{data: {accounts: Api.AccountDetails[], next: string | null} | null, problem: any}}
  */
 export function accountsOf(pyramid) {
   const query = new URLSearchParams(pyramid ? { pyramid } : { global: 'true' });
   const accounts = [];
   for (let pages = 1; ; ++pages) {
-    const page = read('/v1/accounts?' + query);
+    const page = read(`/v1/accounts?${query}`);
     accountPages.set(page.url, page);
     if (!page.data) return page;
     const { next } = page.data;
@@ -66,20 +66,25 @@ export function accountsOf(pyramid) {
   }
 }
 
-export const leagueOf = where => `/v1/leagues/${encodeURIComponent(where.league)}/`;
+export const leagueOf = where => /** @type {const} */ (`/v1/leagues/${encodeURIComponent(where.league)}/`);
 
-export const teamPath = (where, team) => `${leagueOf(where)}teams/${encodeURIComponent(team)}`;
+export const teamPath = (where, team) => /** @type {const} */ (`${leagueOf(where)}teams/${encodeURIComponent(team)}`);
 
 /** A team's details, as `read` gives them. */
 export const readTeam = (where, team) => read(teamPath(where, team));
 
-/** The players of a club by their numbers; none until they are known. */
+/**
+ * The players of a club by their numbers; none until they are known.
+ * @param {{league: string, season?: string, teams?: Api.TeamRef[], sponsors?: Api.SponsorDetails[],
+ *   matches?: any[]}} where
+ * @param {string} team
+ */
 export const squadOf = (where, team) =>
   [...((team && readTeam(where, team).data?.squad) || [])].sort((x, y) => x.shirt_number - y.shirt_number);
 
 export { pyramidOf };
 
-const settingsOf = where => read(pyramidPath(where) + 'league').data?.settings;
+const settingsOf = where => read(`${pyramidPath(where)}league`).data?.settings;
 
 export const pyramidOfAccount = account => (account.includes('/') ? account.split('/')[0] : '');
 
@@ -88,6 +93,7 @@ export const readRights = () => read(`/v1/accounts/${encodeURIComponent(holder()
 
 /**
  * The leagues in which the signed-in account acts: its own, and those joined with it.
+ * @param {Api.AccountDetails} who
  * @returns {{pyramid: string, teams: string[], sponsors: string[]}[]}
  */
 function ownLeagues(who) {
@@ -97,9 +103,17 @@ function ownLeagues(who) {
   return readRights().data?.leagues ?? [{ pyramid, teams, sponsors }];
 }
 
+/**
+ * @param {Api.AccountDetails} who
+ * @param {string} league
+ */
 const rightsIn = (who, league) => ownLeagues(who).find(x => x.pyramid === pyramidOf(league));
 
-/** Whether an account is of no league, of a division's own, or of one joined with it. */
+/**
+ * Whether an account is of no league, of a division's own, or of one joined with it.
+ * @param {Api.AccountDetails} who
+ * @param {string} league
+ */
 export const belongsTo = (who, league) =>
   !pyramidOfAccount(who.account) ||
   pyramidOfAccount(who.account) === pyramidFor({ league }) ||
@@ -108,7 +122,7 @@ export const belongsTo = (who, league) =>
 /**
  * Whether the pages offer wages: the league uses them, or one of these players has a wage.
  * @param {{league: string}} where
- * @param {any[]} players
+ * @param {Api.Player[]} players
  */
 export const usesWages = (where, players) =>
   Boolean(settingsOf(where)?.uses_wages) || players.some(x => Number(x.wage_minor_units) > 0);
@@ -119,9 +133,12 @@ export const usesWages = (where, players) =>
  * @param {{league: string}} where
  */
 export const usesTransfers = where =>
-  Boolean(settingsOf(where)?.uses_transfers) || read(leagueOf(where) + 'rules').data?.windows.length > 0;
+  Boolean(settingsOf(where)?.uses_transfers) || read(`${leagueOf(where)}rules`).data?.windows.length > 0;
 
-/** Whether an account runs leagues: all, or those of its pyramid. */
+/**
+ * Whether an account runs leagues: all, or those of its pyramid.
+ * @param {Api.AccountDetails | undefined} who
+ */
 export const isOfficial = (who, league = '') =>
   who?.role === 'OPERATOR' || (who?.role === 'LEAGUE_ADMINISTRATOR' && (!league || belongsTo(who, league)));
 
@@ -139,8 +156,8 @@ export function may(name, about = {}) {
   const holds = {
     ANYONE: true,
     OWN_LEAGUE: isOwnLeague,
-    OWN_TEAM: own?.teams.includes(about.team),
-    OWN_SPONSOR: own?.sponsors.includes(about.sponsor),
+    OWN_TEAM: own?.teams.includes(about.team ?? ''),
+    OWN_SPONSOR: own?.sponsors.includes(about.sponsor ?? ''),
     OWN_ACCOUNT: true
   };
   return (catalogue().get(name)?.allow ?? []).some(x => x.role === who.role && holds[x.about]);

@@ -3,18 +3,29 @@ import { allowsShootout, isVoid } from '../shared/match_rules.js';
 
 /** @typedef {import('../shared/match_rules.js').Score} Score */
 
-/** Whether a match belongs to a knock-out round of a cup. */
+/**
+ * Whether a match belongs to a knock-out round of a cup.
+ * @param {Api.Fixture} match
+ */
 export const isCupTie = match => match.tie > 0;
 
+/**
+ * @param {Api.FixtureList} list
+ * @param {Api.Fixture} match
+ */
 const rulesOfTie = (list, match) => list.cup.format.rounds[match.stage - 1].rules;
 
+/**
+ * @param {Api.FixtureList} list
+ * @param {Api.Fixture} match
+ */
 const otherLeg = (list, match) =>
   list.fixtures.find(x => x.stage === match.stage && x.tie === match.tie && x.leg !== match.leg && !isVoid(x));
 
 /**
  * Whether a cup tie is level after its last match, if this match ends with these goals.
- * @param {any} list The cup's FixtureList.
- * @param {any} match
+ * @param {Api.FixtureList} list The cup's FixtureList.
+ * @param {Api.Fixture} match
  * @param {Score} goals
  */
 function endsLevel(list, match, { home, away }) {
@@ -29,18 +40,26 @@ function endsLevel(list, match, { home, away }) {
 
 /**
  * Whether a match cannot end with these goals unless it has a shoot-out.
- * @param {any} list The FixtureList of the match's competition.
- * @param {any} match
+ * @param {Api.FixtureList} list The FixtureList of the match's competition.
+ * @param {Api.Fixture} match
  * @param {Score} goals
  */
 export const needsShootout = (list, match, goals) =>
   isCupTie(match) ? endsLevel(list, match, goals) : Boolean(match.decider) && goals.home === goals.away;
 
-/** Whether a result form offers a shoot-out. The parameters are those of `needsShootout`. */
+/**
+ * Whether a result form offers a shoot-out. The parameters are those of `needsShootout`.
+ * @param {Api.FixtureList} list
+ * @param {Api.Fixture} match
+ */
 export const offersShootout = (list, match, goals) =>
   isCupTie(match) ? endsLevel(list, match, goals) : goals.home === goals.away && allowsShootout(match, list.rules);
 
-/** Whether a match can go to extra time. A first leg cannot. */
+/**
+ * Whether a match can go to extra time. A first leg cannot.
+ * @param {Api.FixtureList} list
+ * @param {Api.Fixture} match
+ */
 export function allowsExtraTime(list, match) {
   if (!isCupTie(match)) return false;
   const rules = rulesOfTie(list, match);
@@ -48,6 +67,10 @@ export function allowsExtraTime(list, match) {
   return Boolean(rules.extra_time) && !isFirstLeg;
 }
 
-/** Whether a match can be made void. A tie needs a match that decides it. */
+/**
+ * Whether a match can be made void. A tie needs a match that decides it.
+ * @param {Api.FixtureList} list
+ * @param {Api.Fixture} match
+ */
 export const allowsVoid = (list, match) =>
   !isCupTie(match) || (rulesOfTie(list, match).format === 'TWO_LEGS' && Boolean(otherLeg(list, match)));

@@ -20,10 +20,16 @@ export function PartNotice({ where }) {
   );
 }
 
-/** The keys of the divisions that best match a search; null for an empty one. */
+/** @typedef {Pick<Api.Division, 'league' | 'name' | 'age_group'>} Findable */
+
+/**
+ * The keys of the divisions that best match a search; null for an empty one.
+ * @param {Findable[]} divisions
+ */
 function keysMatching(divisions, query) {
   const wanted = comparable(query);
   if (!wanted) return null;
+  /** @param {Findable} x */
   const isExact = x => Number(comparable(x.name) === wanted);
   return divisions
     .filter(x => comparable(`${x.age_group ?? ''} ${x.name}`).includes(wanted))
@@ -35,8 +41,10 @@ function keysMatching(divisions, query) {
 /**
  * Properties: `divisions`; `first`, the key of the one to start with; and `draw(shown)`. The state
  * has the keys that were found, so that a division stays while it is being renamed.
+ * @extends {Component<{divisions: Findable[], first: any, draw: Function}>}
  */
 export class DivisionFinder extends Component {
+  /** @param {this['props']} properties */
   render({ divisions, first, draw }, { query = '', found }) {
     if (divisions.length <= mostListed) return draw(divisions);
     const start = Math.max(

@@ -11,7 +11,7 @@ import { texts } from './texts/office.js';
 /**
  * @typedef {object} Change
  * @property {string} text
- * @property {any[]} [warnings]
+ * @property {Api.Clash[]} [warnings]
  * @property {import('./outbox.js').Command | null} [undo]
  * @property {boolean} [isRefusal]
  * @property {() => void} [confirm] Accepts the consequences that `text` lists.

@@ -12,9 +12,9 @@ export { pyramidFor, pyramidPath, teamId };
  * @property {Where} where For calls about the division.
  * @property {string} name
  * @property {boolean} isCup
- * @property {any} entry Its LeagueSeason.Entry.
- * @property {any[]} teams Without those that have moved to another division.
- * @property {any[]} fixtures
+ * @property {Api.LeagueSeason_Entry} entry
+ * @property {Api.TeamRef[]} teams Without those that have moved to another division.
+ * @property {Api.Fixture[]} fixtures
  * @property {Map<string, string>} names Its teams' names, by key.
  */
 
@@ -22,7 +22,8 @@ export { pyramidFor, pyramidPath, teamId };
  * "/v1/pyramids/P/seasons/S", without a slash at the end.
  * @param {Where} where
  */
-export const seasonPath = where => `${pyramidPath(where)}seasons/${encodeURIComponent(where.season)}`;
+export const seasonPath = where =>
+  /** @type {const} */ (`${pyramidPath(where)}seasons/${encodeURIComponent(where.season)}`);
 
 /** The paths of seasons that the server gives only in part, because their league is large. */
 const partialSeasons = new Set();
@@ -35,12 +36,12 @@ export const isPartial = where => partialSeasons.has(seasonPath(where));
  * it has only that division and those that share its teams or grounds.
  * @param {Where} where
  * @param {boolean} [listsAll] Its `league` must list every division, as it is about to be changed.
- * @returns {{data: any, problem: any}}
+ * @returns {{data: Api.LeagueSeason, problem: any}}
  */
 export function readLeagueSeason(where, listsAll = false) {
   const leagues = readLeague(where.league);
   // Only the list says whether the division has joined another league.
-  if (!leagues.data && !leagues.problem) return leagues;
+  if (!leagues.data && !leagues.problem) return /** @type {any} */ (leagues);
   const path = seasonPath(where);
   if (!partialSeasons.has(path)) {
     const whole = read(path);
@@ -48,12 +49,13 @@ export function readLeagueSeason(where, listsAll = false) {
     partialSeasons.add(path);
   }
   const part = read(`${path}?league=${encodeURIComponent(where.league)}${listsAll ? '&all_divisions=true' : ''}`);
-  if (part.data) part.data.focus = where.league;
+  if (part.data) Object.assign(part.data, { focus: where.league });
   return part;
 }
 
 /**
  * The divisions of a LeagueSeason in the league's order, and then its cups.
+ * @param {Api.LeagueSeason} season
  * @returns {DivisionView[]}
  */
 export const competitionsOf = season =>
@@ -71,17 +73,21 @@ export const competitionsOf = season =>
     };
   });
 
+/** @param {Api.LeagueSeason} season */
 export const divisionsOf = season => competitionsOf(season).filter(x => !x.isCup);
 
+/** @param {Api.LeagueSeason} season */
 export const cupsOf = season => competitionsOf(season).filter(x => x.isCup);
 
 /**
  * The competitions with each team only once: the divisions, and then the cups with their guests.
+ * @param {Api.LeagueSeason} season
  * @returns {DivisionView[]}
  */
 export function competitionsByTeam(season) {
   const seen = new Set();
   return competitionsOf(season).map(competition => {
+    /** @param {Api.TeamRef} x */
     const idOf = x => teamId(season.league.pyramid, competition.where.league, x.team);
     const teams = competition.teams.filter(x => !competition.isCup || !seen.has(idOf(x)));
     for (const x of teams) seen.add(idOf(x));

@@ -4,19 +4,24 @@ import { leagueEntry } from '../shared/league_data.js';
 import { leagueOf } from './catalogue.js';
 import { divisionsOf, seasonPath, teamId } from './league_season.js';
 
+/** @import { DivisionView } from './league_season.js' */
+
 /**
  * @typedef {object} LeagueTeam
  * @property {string} id As clubs, grounds and calendars name it.
  * @property {string} team Its key.
  * @property {string} name
  * @property {import('./league_season.js').DivisionView} division
- * @property {any} [club]
- * @property {any} [ground]
+ * @property {Api.Club} [club]
+ * @property {Api.Ground} [ground]
  * @property {boolean} isListed Its division's fixture list has it.
  * @property {boolean} isWithdrawn
  */
 
-/** The league's newest season and a division that has it, if that is later than this season. */
+/**
+ * The league's newest season and a division that has it, if that is later than this season.
+ * @param {Api.LeagueSeason} season
+ */
 export function laterSeason(season) {
   const later = divisionsOf(season).flatMap(({ entry: { division } }) => {
     const newest = leagueEntry(division.league)?.seasons.at(-1) ?? '';
@@ -27,14 +32,19 @@ export function laterSeason(season) {
 
 /**
  * The teams of a LeagueSeason. In the newest season they include those without matches.
+ * @param {Api.LeagueSeason} season
  * @returns {LeagueTeam[]}
  */
 export function teamsOf(season) {
   const isNewest = !laterSeason(season);
   const divisions = divisionsOf(season).map(division => ({
     division,
-    members: (isNewest && read(leagueOf(division.where) + 'teams').data?.teams) || []
+    members: (isNewest && read(`${leagueOf(division.where)}teams`).data?.teams) || []
   }));
+  /**
+   * @param {DivisionView} division
+   * @param {Api.TeamRef} x
+   */
   const idOf = (division, x) => teamId(season.league.pyramid, division.where.league, x.team);
   const current = new Set(divisions.flatMap(x => x.members.map(y => idOf(x.division, y))));
   return divisions.flatMap(({ division, members }) => {
@@ -58,7 +68,8 @@ export function teamsOf(season) {
 
 /**
  * A season's stored calendar, or else the one that its fixtures suggest.
- * @returns {{data: any, problem: any}}
+ * @param {Api.LeagueSeason} season
+ * @returns {{data: Api.Calendar, problem: any}}
  */
 export const readCalendar = (where, season) =>
-  season.calendar?.revision ? { data: season.calendar, problem: null } : read(seasonPath(where) + '/calendar/proposal');
+  season.calendar?.revision ? { data: season.calendar, problem: null } : read(`${seasonPath(where)}/calendar/proposal`);

@@ -10,9 +10,15 @@ import { texts } from './texts/office.js';
 
 /** @typedef {{league: string, season: string}} Where */
 
+/** @param {Api.Fixture} x */
 export const aboutOf = (where, x) => `${where.league}/${where.season}/match/${x.number}`;
 
-/** A match as it is once everything that was entered here has arrived. */
+/**
+ * A match as it is once everything that was entered here has arrived.
+ * @param {Where} where
+ * @param {Api.Fixture} x
+ * @returns {Api.Fixture}
+ */
 export function expected(where, x) {
   const last = latest(aboutOf(where, x));
   return last?.shown && last.shown.revision > x.revision ? { ...x, ...last.shown } : x;
@@ -21,21 +27,31 @@ export function expected(where, x) {
 /** "Ash Rovers v Elm Town". */
 export const pairOf = (names, x) => versus(names.get(x.home) ?? x.home, names.get(x.away) ?? x.away);
 
-/** A cup match's round in the language of the page, or as it is stored while the cup is loading. */
+/**
+ * A cup match's round in the language of the page, or as it is stored while the cup is loading.
+ * @param {Api.Fixture} match
+ */
 export function roundInCup(where, match) {
   const cup = readCup(where).data;
   return cup ? roundOfMatch(cup, match) : match.round;
 }
 
-/** "League Cup, Semi-finals". */
+/**
+ * "League Cup, Semi-finals".
+ * @param {Api.FixtureList} list
+ * @param {Api.Fixture} match
+ */
 export const cupRoundOf = (list, match) => `${list.league_name}, ${roundInCup(list, match)}`;
 
-/** Why a match has no date, or no result: "Postponed", "Date to be arranged". */
+/**
+ * Why a match has no date, or no result: "Postponed", "Date to be arranged".
+ * @param {Api.Fixture} match
+ */
 export const stateText = match => (isUnarranged(match) ? texts.match.undated : texts.match.states[match.state]);
 
 /**
  * An award without goals of its own. A cup tie that is overturned keeps the goals that were scored.
- * @param {any} match
+ * @param {Api.Fixture} match
  * @param {string} award
  */
 export function awardOf(match, award) {
@@ -43,12 +59,15 @@ export function awardOf(match, award) {
   return { home, away, award };
 }
 
-const pathOf = (where, x) => `${leaguePath(where)}fixtures/${x.number}`;
+/** @param {Api.Fixture} x */
+const pathOf = (where, x) => /** @type {const} */ (`${leaguePath(where)}fixtures/${x.number}`);
 
 /**
  * @param {Where} where
- * @param {any} now The match as expected.
+ * @param {Api.Fixture} now The match as expected.
  * @param {Map<string, string>} names
+ * @param {string} words
+ * @param {Api.Given<Api.Fixture>} shown
  */
 const common = (where, now, names, words, shown) => ({
   about: aboutOf(where, now),
@@ -56,18 +75,29 @@ const common = (where, now, names, words, shown) => ({
   shown: { ...shown, revision: now.revision + 1 }
 });
 
-/** The first result, or another one in its place. */
+/**
+ * The first result, or another one in its place.
+ * @param {Api.Fixture} now
+ * @param {Map<string, string>} names
+ * @param {string} words
+ * @param {Api.Request<'PUT', '/v1/leagues/{}/seasons/{}/results'>} said
+ * @param {Api.Given<Api.Fixture>} shown
+ */
 function resultOf(where, now, names, words, said, shown) {
   const isCorrection = Boolean(now.score);
   return {
     ...common(where, now, names, words, shown),
     method: isCorrection ? 'PUT' : 'POST',
-    path: leaguePath(where) + 'results',
+    path: `${leaguePath(where)}results`,
     body: { number: now.number, ...said, ...(isCorrection ? { revision: now.revision } : {}) }
   };
 }
 
-/** @param {import('../shared/match_rules.js').Score} score */
+/**
+ * @param {Api.Fixture} now
+ * @param {Map<string, string>} names
+ * @param {import('../shared/match_rules.js').Score} score
+ */
 export const recordScore = (where, now, names, score, reason = '') =>
   resultOf(
     where,
@@ -78,7 +108,12 @@ export const recordScore = (where, now, names, score, reason = '') =>
     { score: { ...score, award: 'BY_GOALS' }, state: 'PLAYED' }
   );
 
-/** @param {import('../shared/match_rules.js').Score} score With its `award`. */
+/**
+ * @param {Api.Fixture} now
+ * @param {Map<string, string>} names
+ * @param {import('../shared/match_rules.js').Score} score With its `award`.
+ * @param {string} reason
+ */
 export const awardMatch = (where, now, names, score, reason) =>
   resultOf(
     where,
@@ -90,6 +125,8 @@ export const awardMatch = (where, now, names, score, reason) =>
   );
 
 /**
+ * @param {Api.Fixture} now
+ * @param {Map<string, string>} names
  * @param {'STANDS' | 'TO_BE_REPLAYED' | 'ANNULLED'} abandoned
  * @param {import('../shared/match_rules.js').Score | null} score When the match ended.
  */
@@ -105,6 +142,11 @@ export function abandon(where, now, names, abandoned, score, reason) {
   );
 }
 
+/**
+ * @param {Api.Fixture} now
+ * @param {Map<string, string>} names
+ * @param {Api.Goal[]} goals
+ */
 export const setScorers = (where, now, names, goals) =>
   resultOf(
     where,
@@ -115,6 +157,10 @@ export const setScorers = (where, now, names, goals) =>
     { score: now.score }
   );
 
+/**
+ * @param {Api.Fixture} now
+ * @param {Map<string, string>} names
+ */
 export const takeBack = (where, now, names, reason = '') => ({
   ...common(where, now, names, texts.match.takenBack, {
     score: null,
@@ -123,9 +169,17 @@ export const takeBack = (where, now, names, reason = '') => ({
   }),
   method: 'DELETE',
   path: `${leaguePath(where)}results/${now.number}`,
-  body: { reason, revision: now.revision }
+  body: /** @satisfies {Api.Request<'DELETE', '/v1/leagues/{}/seasons/{}/results/{}'>} */ ({
+    reason,
+    revision: now.revision
+  })
 });
 
+/**
+ * @param {Api.Fixture} now
+ * @param {Map<string, string>} names
+ * @param {string} reason
+ */
 export const postpone = (where, now, names, reason) => ({
   ...common(where, now, names, texts.match.states.POSTPONED, {
     state: 'POSTPONED',
@@ -136,10 +190,18 @@ export const postpone = (where, now, names, reason) => ({
   }),
   method: 'PATCH',
   path: pathOf(where, now),
-  body: { postponed: true, reason, revision: now.revision }
+  body: /** @satisfies {Api.Request<'PATCH', '/v1/leagues/{}/seasons/{}/fixtures/{}'>} */ ({
+    postponed: true,
+    reason,
+    revision: now.revision
+  })
 });
 
-/** `venue` may have `ground`, `ground_id` and `pitch`. */
+/**
+ * `venue` may have `ground`, `ground_id` and `pitch`.
+ * @param {Api.Fixture} now
+ * @param {Map<string, string>} names
+ */
 export const move = (where, now, names, { date, time = '', reason = '', ...venue }) => ({
   ...common(where, now, names, texts.match.moved(dayOfSeason(date), time), {
     date,
@@ -149,9 +211,19 @@ export const move = (where, now, names, { date, time = '', reason = '', ...venue
   }),
   method: 'PATCH',
   path: pathOf(where, now),
-  body: { date, ...(time ? { time } : {}), ...venue, reason, revision: now.revision }
+  body: /** @satisfies {Api.Request<'PATCH', '/v1/leagues/{}/seasons/{}/fixtures/{}'>} */ ({
+    date,
+    ...(time ? { time } : {}),
+    ...venue,
+    reason,
+    revision: now.revision
+  })
 });
 
+/**
+ * @param {Api.Fixture} now
+ * @param {Map<string, string>} names
+ */
 export const removeMatch = (where, now, names) => ({
   method: 'DELETE',
   path: pathOf(where, now),

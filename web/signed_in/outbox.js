@@ -8,10 +8,12 @@ import { request } from '../offline/command_request.js';
 import { texts } from './texts/office.js';
 
 /**
+ * @template {string} [Method=string]
+ * @template {string} [Path=string]
  * @typedef {object} Command What the league is asked to do.
- * @property {string} method
- * @property {string} path
- * @property {any} [body]
+ * @property {Method} method
+ * @property {Path} path
+ * @property {NoInfer<Api.Request<Method, Path>>} [body]
  * @property {string} label What people read while it waits.
  * @property {string} [about] Of what it is: of entries about the same thing the last one counts.
  * @property {any} [shown] How that thing looks when it is done.
@@ -23,10 +25,11 @@ import { texts } from './texts/office.js';
  */
 
 /**
+ * @template [Reply=any]
  * @typedef {object} Outcome
  * @property {boolean} ok
  * @property {number} status
- * @property {any} body Of the answer; of a refusal its problem.
+ * @property {Reply & Api.Problem} body Of the answer; of a refusal its problem.
  * @property {() => Promise<Outcome>} [confirm] Set if the command was refused only because it would
  *   cancel later cup matches. Sends it again, accepting that.
  */
@@ -138,12 +141,16 @@ export const held = () => entries.filter(x => x.state === 'waiting' && !isOwn(x)
 
 /**
  * Sends a command as soon as that is possible. With `about` a refused entry stays until `drop`.
- * @param {Command} command
- * @returns {Promise<Outcome>}
+ * @template {string} Method
+ * @template {string} Path
+ * @param {Command<Method, Path>} command
+ * @returns {Promise<Outcome<Api.Reply<Method, Path>>>}
  */
 export function send(command) {
   if (unfinished().length >= maxEntries)
-    return Promise.resolve({ ok: false, status: 0, body: { detail: texts.outbox.full(maxEntries) } });
+    return Promise.resolve(
+      /** @type {Outcome} */ ({ ok: false, status: 0, body: { detail: texts.outbox.full(maxEntries) } })
+    );
   /** @type {Entry} */
   const entry = {
     ...command,
@@ -235,8 +242,10 @@ async function work() {
 
 /**
  * Asks for something that changes nothing, once and now.
- * @param {{method: string, path: string, body?: object, timeout?: number}} question
- * @returns {Promise<Outcome>}
+ * @template {string} Method
+ * @template {string} Path
+ * @param {Pick<Command<Method, Path>, 'method' | 'path' | 'body'> & {timeout?: number}} question
+ * @returns {Promise<Outcome<Api.Reply<Method, Path>>>}
  */
 export const ask = async question =>
   (await request(question)) ?? {

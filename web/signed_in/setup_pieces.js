@@ -93,7 +93,10 @@ export function teamChooser({ name, of, teams, chosen, change, fewest = 0 }) {
 
 export const findDatesLink = where => linkButton(texts.findDates, toLeague(where, 'schedule', 'rearrange'), 'main');
 
-/** The season's clashes, and the way to resolve them. Many are folded, to keep the page in sight. */
+/**
+ * The season's clashes, and the way to resolve them. Many are folded, to keep the page in sight.
+ * @param {Api.Clash[]} clashes
+ */
 export function clashesWithRemedy(where, clashes) {
   if (!clashes?.length) return null;
   const list = el(Warnings, { clashes });

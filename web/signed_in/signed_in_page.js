@@ -18,7 +18,7 @@ export function SignedInPage({ where, page, banner, isForAdmins }) {
     const signIn = linkButton(texts.signIn, '#/account', 'main');
     return only(notice('sign', words.signIn, words.forOfficials, signIn));
   }
-  const own = read('/v1/accounts/' + encodeURIComponent(now.account));
+  const own = read(`/v1/accounts/${encodeURIComponent(now.account)}`);
   const leagues = where.league ? readLeague(where.league) : readUsualLeagues();
   if (!catalogue().size || !own.data) return only(instead(own.data ? read('/openapi.json') : own, words.theOffice, 8));
   // The list says which league a division has joined, and so who runs it.

@@ -1,6 +1,8 @@
 // Matches by the week in which they are played: the secretary's unit of work.
 import { isOpen } from '../shared/match_rules.js';
 
+/** @import { LeagueMatch } from '../fixtures/league_matches.js' */
+
 /** Today, where the reader is: "2026-09-05". */
 export const today = (now = new Date()) => {
   const two = x => String(x).padStart(2, '0');
@@ -16,17 +18,22 @@ export function later(date, days) {
 
 export const mondayOf = date => later(date, -((new Date(date + 'T00:00:00Z').getUTCDay() + 6) % 7));
 
-/** A postponed match belongs to the week in which it was missing. */
+/**
+ * A postponed match belongs to the week in which it was missing.
+ * @param {Api.Fixture} x
+ */
 export const dayOf = x => x.date || x.postponed_from;
 
 /**
- * @typedef {{monday: string, first: string, last: string, items: any[]}} Week
+ * @template [T=any]
+ * @typedef {{monday: string, first: string, last: string, items: T[]}} Week
  */
 
 /**
  * The weeks that have matches, each with its matches by date and time.
- * @param {{match: any}[]} items
- * @returns {Week[]}
+ * @template {{match: Api.Fixture}} T
+ * @param {T[]} items
+ * @returns {Week<T>[]}
  */
 export function weeksOf(items) {
   /** @type {Map<string, Week>} */
@@ -54,7 +61,10 @@ export function weeksOf(items) {
   return [...found.values()].sort((x, y) => x.monday.localeCompare(y.monday));
 }
 
-/** The week that is worked on: the last one that has begun. */
+/**
+ * The week that is worked on: the last one that has begun.
+ * @param {Week<LeagueMatch>[]} weeks
+ */
 export const currentWeek = (weeks, day = today()) => Math.max(0, weeks.filter(x => x.first <= day).length - 1);
 
 /** When matches of a day begin, of most of them. */
@@ -65,5 +75,8 @@ export function usualTime(fixtures, date) {
   return [...counts].sort((x, y) => y[1] - x[1])[0]?.[0] ?? '';
 }
 
-/** Whether a match should have a result by now. */
+/**
+ * Whether a match should have a result by now.
+ * @param {Api.Fixture} match
+ */
 export const isDue = match => isOpen(match) && Boolean(match.date) && match.date <= today();

@@ -3,11 +3,9 @@ import { texts } from './texts/registrations.js';
 import { p } from '../components/elements.js';
 import { birthday } from '../shared/words.js';
 
-/** @typedef {{under: number, over: number, cut_off: string}} AgeLimits */
-
 /**
  * "Players must be under 12 on 31 Aug 2026."; empty if there are no limits.
- * @param {AgeLimits | null | undefined} limits
+ * @param {Api.AgeLimits | null | undefined} limits
  */
 export function ageLimitsText(limits) {
   if (!limits) return '';
@@ -17,13 +15,16 @@ export function ageLimitsText(limits) {
   return under ? texts.limits.under(under, date) : texts.limits.over(over, date);
 }
 
-/** A desk's age limits as a paragraph, if it has any. */
+/**
+ * A desk's age limits as a paragraph, if it has any.
+ * @param {{rules?: Api.DeskRules}} desk
+ */
 export const ageLimitsNote = desk =>
   desk?.rules?.age_limits && p({ class: 'quiet' }, ageLimitsText(desk.rules.age_limits));
 
 /**
  * Why a player's age makes them ineligible; empty if it does not, or they have a dispensation.
- * @param {any} desk As it is read for the player's team.
+ * @param {Api.Desk} desk As it is read for the player's team.
  * @param {string} player The player's key.
  * @returns {string}
  */

@@ -22,9 +22,14 @@ import { Form, openAfterSave } from '../signed_in/forms.js';
 import { competitionsOf } from '../signed_in/league_season.js';
 import { texts as registrationTexts } from './texts/registrations.js';
 
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+
 const texts = registrationTexts.limits;
 
-/** Properties: `competition`, its desk's `rules`, `done()` and `cancel()`. */
+/**
+ * Properties: `competition`, its desk's `rules`, `done()` and `cancel()`.
+ * @extends {Component<{competition: DivisionView, done: Function, cancel: Function, rules: any}>}
+ */
 class LimitsForm extends Component {
   constructor(properties) {
     super(properties);
@@ -41,12 +46,13 @@ class LimitsForm extends Component {
     const age_limits = { under: Number(under), over: Number(over), cut_off };
     return send({
       method: 'PATCH',
-      path: leaguePath(where) + 'desk',
+      path: `${leaguePath(where)}desk`,
       body: { rules: { age_limits, registration, line_ups } },
       label: texts.editOf(name)
     });
   }
 
+  /** @param {this['props']} properties */
   render({ done, cancel }, values) {
     const field = (name, label, more = {}) => ({
       name,

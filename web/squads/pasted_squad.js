@@ -181,7 +181,11 @@ const comparable = name =>
 /** Two players of one name are different people only if their dates of birth differ. */
 const isSamePlayer = (x, y) => comparable(x.name) === comparable(y.name) && !(x.born && y.born && x.born !== y.born);
 
-/** Flags duplicates and numbers that are taken, and gives out the free numbers. */
+/**
+ * Flags duplicates and numbers that are taken, and gives out the free numbers.
+ * @param {any[]} players
+ * @param {Api.Player[]} squad
+ */
 function fitIntoSquad(players, squad) {
   const known = squad.map(x => ({ name: x.name, number: x.shirt_number, born: x.date_of_birth }));
   for (const player of players.filter(x => !x.problem)) {
@@ -205,7 +209,7 @@ function fitIntoSquad(players, squad) {
 /**
  * @param {string} text
  * @param {object} options
- * @param {any[]} options.squad The players that the team has.
+ * @param {Api.Player[]} options.squad The players that the team has.
  * @param {string} options.today "YYYY-MM-DD".
  * @param {boolean} options.isMonthFirst How to read 03/04/2011, unless another date settles it.
  * @returns {{players: PastedPlayer[], isOrderUnclear: boolean, ignored: string[]}} `ignored` has the

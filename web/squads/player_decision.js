@@ -35,7 +35,7 @@ export const isDecided = (where, x) => Boolean(latest(aboutPlayer(where, x)));
 export const decide = (where, x, decision) =>
   send({
     method: 'PUT',
-    path: leaguePath(where) + 'registrations',
+    path: `${leaguePath(where)}registrations`,
     body: { team: x.team, players: [x.player], ...decision },
     about: aboutPlayer(where, x),
     label: texts.of(decision.approved ? texts.approve : texts.reject, x.name)
@@ -66,7 +66,11 @@ function details(where, x) {
   );
 }
 
-/** Properties: `where`, and `candidate`, a Candidate. */
+/**
+ * Properties: `where`, and `candidate`, a Candidate.
+ * @extends {Component<{where: any, candidate: {team: string} & (Api.Registration | (Api.LinedPlayer &
+ *   Partial<Api.Registration>))}>}
+ */
 export class PlayerDecision extends Component {
   /** @type {{form: '' | 'reject' | 'dispense', reason: string}} */
   state = { form: '', reason: '' };
@@ -94,6 +98,7 @@ export class PlayerDecision extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ where, candidate }, { form }) {
     const choice = (words, onClick) =>
       action(words, onClick, 'small', { 'aria-label': texts.of(words, candidate.name) });

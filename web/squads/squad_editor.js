@@ -38,7 +38,11 @@ const playerLine = (number, name, details, ...more) =>
     ...more
   );
 
-/** Properties: `path` of the team's players, `player` (none for a new one), `hasWages`, `done(text)`, `cancel()`. */
+/**
+ * Properties: `path` of the team's players, `player` (none for a new one), `hasWages`, `done(text)`, `cancel()`.
+ * @extends {Component<{path: string, player: Api.Player, hasWages: boolean, done: Function, cancel: Function,
+ *   squad: Api.Player[]}>}
+ */
 class PlayerForm extends Component {
   constructor(properties) {
     super(properties);
@@ -71,6 +75,7 @@ class PlayerForm extends Component {
     });
   }
 
+  /** @param {this['props']} properties */
   render({ player, hasWages, done, cancel }, state) {
     const field = name => ({
       label: texts[name],
@@ -194,9 +199,12 @@ class PasteForm extends Component {
   }
 }
 
-/** The other record may be another club's, so only the league is told whose it is. */
+/**
+ * The other record may be another club's, so only the league is told whose it is.
+ * @param {Api.Player} player
+ */
 const duplicateNote = (where, team, player) =>
-  read(teamPath(where, team) + '/duplicates').data?.players.includes(player.player) && hint(texts.duplicate);
+  read(`${teamPath(where, team)}/duplicates`).data?.players.includes(player.player) && hint(texts.duplicate);
 
 /**
  * Properties: `where`, the key `team`, and for administrators `addressOf(key)` of a player's page.
@@ -209,6 +217,11 @@ export class SquadEditor extends Component {
     this.state = { open: '', saved: '', refused: '' };
   }
 
+  /**
+   * @param {string} path
+   * @param {Api.Player} player
+   * @param {string} team
+   */
   async release(path, player, team) {
     if (!confirm(texts.confirmRelease(player.name, team))) return;
     const outcome = await send({
@@ -227,7 +240,7 @@ export class SquadEditor extends Component {
     const source = read(teamPath(where, team));
     if (!source.data) return instead(source, texts.theSquad, 6);
     const squad = squadOf(where, team);
-    const path = teamPath(where, team) + '/players';
+    const path = /** @type {const} */ (`${teamPath(where, team)}/players`);
     const show = part => event =>
       mayDiscard(event.currentTarget.closest('.squad-editor')) && this.setState({ open: part, saved: '', refused: '' });
     const shared = {
@@ -242,6 +255,7 @@ export class SquadEditor extends Component {
       cancel: () => this.setState({ open: '' })
     };
     const isAdding = open === 'register' || open === 'paste';
+    /** @param {Api.Player} x */
     const row = x =>
       li(
         { key: x.player },

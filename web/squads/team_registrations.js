@@ -9,13 +9,17 @@ import { texts } from './texts/registrations.js';
 /** A longer list opens on request, so that whole squads do not bury the other tasks. */
 const mostShownAtOnce = 3;
 
-/** Properties: `where`, and the team's undecided `registrations`. */
+/**
+ * Properties: `where`, and the team's undecided `registrations`.
+ * @extends {Component<{where: any, registrations: Api.Registration[]}>}
+ */
 export class TeamRegistrations extends Component {
   constructor(properties) {
     super(properties);
     this.state = { isOpen: properties.registrations.length <= mostShownAtOnce };
   }
 
+  /** @param {this['props']} properties */
   render({ where, registrations }, { isOpen }) {
     const wanted = registrations.filter(x => x.state === 'WANTED').length;
     const plain = registrations.filter(x => !isFlagged(x) && !x.rejected_before);

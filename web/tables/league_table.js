@@ -21,7 +21,10 @@ import { footnoteMarks, tableNotes } from './table_notes.js';
 import { positionText, prizesOf } from '../shared/table_positions.js';
 import { signed } from '../shared/words.js';
 
-/** How many places each team moved since before the round that is being played. */
+/**
+ * How many places each team moved since before the round that is being played.
+ * @param {Api.Positions | undefined} positions
+ */
 function movements(positions) {
   const out = new Map();
   for (const x of positions?.teams ?? []) {
@@ -72,30 +75,35 @@ class MovingRows extends Component {
   }
 }
 
+/** @typedef {[string, string, (row: Api.Standing) => any]} NumberColumn */
+
 /**
  * The columns between the team and its form: [name in texts.table.columns, class, value of a row].
  * Those for shoot-outs and bonuses appear only in divisions that have them.
+ * @param {Api.LeagueTable} table
  */
 function numberColumns({ rows, points }) {
   const hasShootOuts = points?.shootout_win > 0;
+  /** @param {Api.Standing} x */
   const plainDraws = x => x.drawn - (x.shootouts_won ?? 0) - (x.shootouts_lost ?? 0);
-  return /** @type {[string, string, (row: any) => any][]} */ (
-    [
-      ['played', 'n', x => x.played],
-      ['won', 'n', x => x.won],
-      hasShootOuts && ['shootOutsWon', 'n', x => x.shootouts_won],
-      hasShootOuts && ['shootOutsLost', 'n', x => x.shootouts_lost],
-      (!hasShootOuts || rows.some(plainDraws)) && ['drawn', 'n', plainDraws],
-      ['lost', 'n', x => x.lost],
-      ['goalsFor', 'n widest', x => x.goals_for],
-      ['goalsAgainst', 'n widest', x => x.goals_against],
-      ['difference', 'n', x => signed(x.goals_for - x.goals_against)],
-      points?.bonuses?.length > 0 && ['bonus', 'n', x => x.bonus_points],
-      ['points', 'n points', x => (x.points < 0 ? signed(x.points) : x.points)]
-    ].filter(Boolean)
-  );
+  /** @type {(NumberColumn | false)[]} */
+  const all = [
+    ['played', 'n', x => x.played],
+    ['won', 'n', x => x.won],
+    hasShootOuts && ['shootOutsWon', 'n', x => x.shootouts_won],
+    hasShootOuts && ['shootOutsLost', 'n', x => x.shootouts_lost],
+    (!hasShootOuts || rows.some(plainDraws)) && ['drawn', 'n', plainDraws],
+    ['lost', 'n', x => x.lost],
+    ['goalsFor', 'n widest', x => x.goals_for],
+    ['goalsAgainst', 'n widest', x => x.goals_against],
+    ['difference', 'n', x => signed(x.goals_for - x.goals_against)],
+    points?.bonuses?.length > 0 && ['bonus', 'n', x => x.bonus_points],
+    ['points', 'n points', x => (x.points < 0 ? signed(x.points) : x.points)]
+  ];
+  return all.filter(x => x !== false);
 }
 
+/** @param {Api.Standing} row */
 const tableRow = (where, row, { columns, position, zone, zoneName, mark, form, moved, isPlain }) =>
   tr(
     {
@@ -136,7 +144,8 @@ const groupHeading = (name, columns) =>
 
 /**
  * The rows of a table, what their colours mean, and its footnotes.
- * @param {{where: any, data: any, season?: any, stats?: any, positions?: any, correct?: Function, isPlain?: boolean}} known
+ * @param {{where: any, data: Api.LeagueTable, season?: Api.FixtureList, stats?: Api.LeagueStats,
+ *   positions?: Api.Positions, correct?: Function, isPlain?: boolean}} known
  *   `data` is the table, `season` the fixture list with the rules. `correct` is `actualMoves`, for
  *   pages that show past seasons. `isPlain` leaves out movement and form.
  */

@@ -13,7 +13,7 @@ import { leaguePath, toLeague } from '../shared/route.js';
 
 export function ScorersPage({ where }) {
   const words = texts.scorers;
-  const stats = read(leaguePath(where) + 'stats');
+  const stats = read(`${leaguePath(where)}stats`);
   const missing = instead(stats, words.theScorers, 12);
   if (missing) return div({}, divisionHeading(where, words.title), missing);
   const names = new Map(stats.data.teams.map(x => [x.team, x.name]));
@@ -22,6 +22,7 @@ export function ScorersPage({ where }) {
     return div({}, divisionHeading(where, words.title), empty(words.none, words.noneHelp, nextStep(where, 'results')));
   const most = Math.max(...scorers.map(x => x.goals));
   // Who has as many goals has the same place.
+  /** @param {Api.TopScorer} x */
   const placeOf = x => (isRemovedName(x.player) ? '–' : 1 + scorers.findIndex(y => y.goals === x.goals));
   return div(
     {},

@@ -28,7 +28,7 @@ const winnersOf = cup => ({
 });
 
 const row = (league, season, isNewest, isCup) => {
-  const path = leaguePath({ league, season }) + (isCup ? 'cup' : 'table');
+  const path = /** @type {const} */ (`${leaguePath({ league, season })}${isCup ? 'cup' : 'table'}`);
   const { teams, title } = (isCup ? winnersOf : leadersOf)((isNewest ? read : readOnce)(path).data);
   return li(
     { key: season },

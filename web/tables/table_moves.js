@@ -4,7 +4,7 @@ import { divisionEntries, leagueEntry } from '../shared/league_data.js';
 import { leaguePath } from '../shared/route.js';
 
 /** The keys of a division's teams in a season; empty while they are loading. */
-const teamsIn = (league, season) => (read(leaguePath({ league, season }) + 'table').data?.rows ?? []).map(x => x.team);
+const teamsIn = (league, season) => (read(`${leaguePath({ league, season })}table`).data?.rows ?? []).map(x => x.team);
 
 /**
  * A promotion can pass to another team, and the secretary can place any team elsewhere.
@@ -16,10 +16,10 @@ const teamsIn = (league, season) => (read(leaguePath({ league, season }) + 'tabl
 export function actualMoves(where, zones) {
   const entry = leagueEntry(where.league);
   const at = entry?.seasons.indexOf(where.season) ?? -1;
-  const next = at >= 0 && entry.seasons[at + 1];
+  const next = at >= 0 && entry?.seasons[at + 1];
   const due = [...zones.keys()].filter(x => ['promoted', 'relegated'].includes(zones.get(x) ?? ''));
   const stayed = next && due.length ? due.filter(x => teamsIn(where.league, next).includes(x)) : [];
-  if (!stayed.length) return { zones, stayed };
+  if (!entry || !next || !stayed.length) return { zones, stayed };
   const above = divisionEntries(where)
     .filter(x => x.tier === entry.tier - 1 && x.seasons.includes(next))
     .flatMap(x => teamsIn(x.league, next));

@@ -7,12 +7,17 @@ import { toLeague } from '../shared/route.js';
 import { decisiveTies } from '../shared/table_positions.js';
 import { birthday } from '../shared/words.js';
 
-/** A node of an earlier release sends only the sum. */
+/**
+ * A node of an earlier release sends only the sum.
+ * @param {Api.Standing} row
+ * @returns {(Pick<Api.Adjustment, 'points'> & Partial<Api.Adjustment>)[]}
+ */
 const adjustmentsOf = row =>
   row.adjustments?.length ? row.adjustments : row.deducted > 0 ? [{ points: -row.deducted }] : [];
 
 /**
  * The letter that leads from each team with a deduction or an award to its footnote.
+ * @param {Api.Standing[]} rows
  * @returns {Map<string, string>} By the team's key.
  */
 export const footnoteMarks = rows =>
@@ -22,9 +27,14 @@ export const footnoteMarks = rows =>
       .map((x, i) => [x.team, String.fromCharCode(97 + (i % 26)).repeat(1 + Math.floor(i / 26))])
   );
 
+/** @param {Pick<Api.Adjustment, 'points'> & Partial<Api.Adjustment>} adjustment */
 const adjustmentText = ({ points, date, reason }) =>
   texts.table.notes.adjusted(points, date && birthday(date)) + (reason ? `: ${reason}` : '');
 
+/**
+ * @param {Map<string, string>} names
+ * @param {Api.Fixture} match
+ */
 function deciderNote(where, names, match) {
   const { home, away, shootout_home, shootout_away } = match.score;
   const how = hasShootout(match.score)
@@ -38,7 +48,7 @@ function deciderNote(where, names, match) {
 }
 
 /**
- * @param {{where: any, data: any, season?: any, stayed: string[]}} known `data` is the table,
+ * @param {{where: any, data: Api.LeagueTable, season?: Api.FixtureList, stayed: string[]}} known `data` is the table,
  *   `season` the fixtures, and `stayed` has the teams that did not move although their position says so.
  */
 export function tableNotes({ where, data, season, stayed }) {

@@ -28,12 +28,13 @@ const matches = (title, list, none, ...more) =>
 
 const Ties = later(() => loadSignedInTexts().then(async () => (await import('../rules/ties.js')).Ties), true);
 
+/** @param {{where: import('../shared/route.js').Where, site?: Api.Site}} properties */
 export function TablePage({ where, site }) {
   const words = texts.table;
-  const source = read(leaguePath(where) + 'table');
-  const stats = read(leaguePath(where) + 'stats');
-  const fixtures = read(leaguePath(where) + 'fixtures');
-  const positions = read(leaguePath(where) + 'positions');
+  const source = read(`${leaguePath(where)}table`);
+  const stats = read(`${leaguePath(where)}stats`);
+  const fixtures = read(`${leaguePath(where)}fixtures`);
+  const positions = read(`${leaguePath(where)}positions`);
   const missing = instead(source, words.theTable, 20);
   if (missing) return div({}, divisionHeading(where, words.title), missing);
   const { rows, results, fixtures: all, complete } = source.data;

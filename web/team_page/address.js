@@ -36,7 +36,7 @@ export const stableAddress = (where, key) => to('team', pyramidOf(where.league),
  */
 function firstWithTeam(candidates, team) {
   for (const where of candidates) {
-    const { data, problem } = read(leaguePath(where) + 'fixtures');
+    const { data, problem } = read(`${leaguePath(where)}fixtures`);
     if (!data && problem?.status !== 404) return undefined;
     if (hasTeam(data?.teams, team) && !data.rules?.moved?.includes(team)) return where;
   }
@@ -46,16 +46,18 @@ function firstWithTeam(candidates, team) {
 /**
  * Where to look for a team: where it says it plays, and then in its league's latest seasons. A
  * cup's guest has no division, and a promoted team has no season in its new one yet.
- * @param {any[]} entries Of /v1/leagues.
+ * @param {Api.LeagueEntry[]} entries Of /v1/leagues.
  * @param {string} tenant
- * @param {any} details
+ * @param {Api.TeamDetails} details
  * @returns {Competition[]}
  */
 function candidatesFor(entries, tenant, details) {
+  /** @param {Api.LeagueEntry} x */
+  const newestOf = x => x.seasons.at(-1) ?? '';
   const latest = entries
     .filter(x => pyramidOf(x.league) === tenant && x.seasons.length > 0)
-    .sort((x, y) => y.seasons.at(-1).localeCompare(x.seasons.at(-1)) || x.cup - y.cup)
-    .map(x => ({ league: x.league, season: x.seasons.at(-1) }));
+    .sort((x, y) => newestOf(y).localeCompare(newestOf(x)) || Number(x.cup) - Number(y.cup))
+    .map(x => ({ league: x.league, season: newestOf(x) }));
   return details?.season ? [{ league: details.league, season: details.season }, ...latest] : latest;
 }
 

@@ -8,7 +8,7 @@ import { stableId } from './address.js';
 
 const star = 'M12 3.5l2.6 5.4 5.9.8-4.3 4.1 1 5.9-5.2-2.8-5.2 2.8 1-5.9L3.5 9.7l5.9-.8z';
 
-/** @param {{where: import('../shared/route.js').Competition, team: any}} properties */
+/** @param {{where: import('../shared/route.js').Competition, team: Api.TeamDetails}} properties */
 export function FollowButton({ where, team }) {
   const id = stableId(where, team.team);
   const isOn = isFollowed(id);

@@ -9,7 +9,12 @@ import { transfersOf } from './transfers.js';
 /** The server keeps this many entries. */
 const mostEntries = 64;
 
-/** What a payment was for. The reference of a sponsor's payment or a transfer fee is a key. */
+/**
+ * What a payment was for. The reference of a sponsor's payment or a transfer fee is a key.
+ * @param {any} where
+ * @param {string} team
+ * @param {Api.LedgerEntry} entry
+ */
 function purposeOf(where, team, { kind, reference }) {
   if (kind === 'transfer') return transfersOf(where, team).find(x => x.transfer === reference)?.player?.name;
   if (kind !== 'sponsor') return reference;
@@ -18,11 +23,13 @@ function purposeOf(where, team, { kind, reference }) {
   return [season, all?.find(x => x.sponsor === sponsor)?.name].filter(Boolean).join(' ');
 }
 
+/** @param {Api.Money} amount */
 const isDebt = amount => Number(amount?.minor_units) < 0;
 
-/** @param {{where: import('../shared/route.js').Competition, team: any}} properties */
+/** @param {{where: import('../shared/route.js').Competition, team: Api.TeamDetails}} properties */
 export function Ledger({ where, team }) {
   if (!team.ledger.length) return empty(texts.emptyLedger, texts.emptyLedgerHelp);
+  /** @param {Api.LedgerEntry} x */
   const entryRow = (x, i) =>
     tr(
       { key: i },

@@ -14,6 +14,8 @@ import { readVenue, venueLines } from './venue.js';
 import { stableAddress } from './address.js';
 import { matchesOf } from '../shared/competitions.js';
 
+/** @import { Where } from '../shared/competitions.js' */
+
 const dayMs = 86400000;
 
 /**
@@ -28,11 +30,16 @@ function todayIn(timeZone) {
   }
 }
 
+/** @param {{match: Api.Fixture, list: Api.FixtureList}} given */
 function pairOf({ match, list }) {
   const name = team => list.teams.find(x => x.team === team)?.name ?? '';
   return versus(name(match.home), name(match.away));
 }
 
+/**
+ * @param {Api.Fixture} fixture
+ * @param {string} today
+ */
 function whenText({ date, time }, today) {
   const days = (Date.parse(date) - Date.parse(today)) / dayMs;
   const near = [texts.next.today, texts.next.tomorrow][days];
@@ -40,11 +47,16 @@ function whenText({ date, time }, today) {
   return [near ? `${near}, ${dayOfSeason(date)}` : day(date), ' · ', span({}, kickOff)];
 }
 
+/** @param {{match: Api.Fixture, list: Api.FixtureList, cup: Where | undefined}} given */
 function competitionText({ match, list, cup }) {
   const round = cup ? roundOfMatch(cup, match) : match.round && common.round(match.round);
   return [withoutSeason(list.league_name), round].filter(Boolean).join(' · ');
 }
 
+/**
+ * @param {{match: Api.Fixture, where: any, list: Api.FixtureList, cup: Where | undefined}} next
+ * @param {string} today
+ */
 function matchDetails(next, today) {
   const { match, where, list } = next;
   const venue = readVenue(where, match, list);
@@ -56,10 +68,13 @@ function matchDetails(next, today) {
   ];
 }
 
-/** @param {{where: any, team: any, division: any, cups: any[]}} properties */
+/**
+ * @param {{where: any, team: Api.TeamDetails, division: import('../shared/route.js').Competition | undefined,
+ *   cups: Api.Cup[]}} properties
+ */
 export function NextMatch({ where, team, division, cups }) {
   // With a list missing, a later match would appear as the next one.
-  const lists = [division, ...cups].filter(Boolean).map(x => read(leaguePath(x) + 'fixtures'));
+  const lists = [division, ...cups].filter(Boolean).map(x => read(`${leaguePath(x)}fixtures`));
   const matches = matchesOf(team.team, division, cups);
   if (!matches.length || lists.some(x => !x.data && !x.problem)) return null;
   const today = todayIn(matches[0].list.rules?.time_zone);

@@ -29,19 +29,29 @@ import { Results } from './results.js';
 import { Squad } from './squad.js';
 import { showsTransfers, Transfers } from './transfers.js';
 
+/** @import { Where } from '../shared/route.js' */
+
 loadStyle('/page/team_page/team.css');
 
 const tabPages = { results: Results, squad: Squad, transfers: Transfers, ledger: Ledger };
 
+/**
+ * @param {Api.LeagueTable} standings
+ * @param {Api.Standing} row
+ */
 const placeOf = (standings, row) =>
   texts.place(positionOf(standings, row), ranking(standings, row).length, tiedWith(standings, row).length > 1);
 
+/**
+ * @param {{where: Where, team: Api.TeamDetails, division: import('../shared/competitions.js').Where | undefined,
+ *   table: Api.LeagueTable | undefined, row: Api.Standing | undefined, record: Api.TeamStats | undefined}} properties
+ */
 function Head({ where, team, division, table, row, record }) {
   const facts = [
     readGrounds(where)({ home: team.team })?.name ?? team.stadium,
     team.relegated && texts.left,
     row && divisionName(division),
-    row && table.results > 0 && placeOf(table, row)
+    row && table && table.results > 0 && placeOf(table, row)
   ];
   return div(
     { class: 'team-head' },
@@ -55,9 +65,17 @@ function Head({ where, team, division, table, row, record }) {
   );
 }
 
+/**
+ * @param {string} name
+ * @param {Api.Splits} x
+ */
 const recordTile = (name, x) =>
   tile(name, `${x.won}–${x.drawn}–${x.lost}`, texts.countOfGoals(x.goals_for, x.goals_against));
 
+/**
+ * @param {Api.Standing} row
+ * @param {Api.TeamStats | undefined} record
+ */
 const standingTiles = (row, record) =>
   div(
     { class: 'tiles' },
@@ -67,15 +85,24 @@ const standingTiles = (row, record) =>
     record && recordTile(texts.away, record.away)
   );
 
+/**
+ * @param {Api.Cup} cup
+ * @param {string} team
+ */
 function cupTile(cup, team) {
   const { title, detail, isGood } = progressOf(cup, team);
   const name = a({ href: toLeague(cup, 'table') }, cup.league_name);
   return tile(name, title, detail || undefined, classes('cup-tile', isGood && 'good'));
 }
 
+/**
+ * @param {Api.Cup[]} cups
+ * @param {string} team
+ */
 const cupTiles = (cups, team) =>
   div({ class: 'tiles', role: 'group', 'aria-label': texts.cups }, ...cups.map(x => cupTile(x, team)));
 
+/** @param {{where: Where, team: Api.TeamDetails, tab: string}} properties */
 function Tabs({ where, team, tab }) {
   const isShown = x =>
     x === tab || (x === 'ledger' ? team.ledger.length > 0 : x !== 'transfers' || showsTransfers(where, team.team));
@@ -85,20 +112,25 @@ function Tabs({ where, team, tab }) {
   return tabs(texts.about, links);
 }
 
-/** A cup's guest, which the league may know only by its name there. */
+/**
+ * A cup's guest, which the league may know only by its name there.
+ * @param {Api.Cup[]} cups
+ * @param {string} key
+ */
 function guestOf(cups, key) {
   const entered = cups[0]?.teams.find(x => x.team === key);
   return entered && { ...entered, squad: [], former_players: [], ledger: [] };
 }
 
+/** @param {{where: Where, source: Api.Source<Api.TeamDetails>}} properties */
 function MissingTeam({ where, source }) {
-  const isCupLoading = isCup(where) && !read(leaguePath(where) + 'cup').at;
+  const isCupLoading = isCup(where) && !read(`${leaguePath(where)}cup`).at;
   if (source.problem?.status === 404 && !isCupLoading) return el(TeamNotFound, { pyramid: pyramidFor(where) });
   const problem = source.problem?.status === 404 ? null : source.problem;
   return div({}, heading(texts.title), instead({ problem }, texts.theTeam, 8));
 }
 
-/** @param {{where: import('../shared/route.js').Where, site: any}} properties */
+/** @param {{where: import('../shared/route.js').Where, site: Api.Site}} properties */
 export function TeamPage({ where, site }) {
   const [key = '', named = 'results'] = where.rest;
   const tab = Object.hasOwn(tabPages, named) ? named : 'results';
@@ -107,9 +139,9 @@ export function TeamPage({ where, site }) {
   const team = source.data ?? (source.problem?.status === 404 && guestOf(cups, key));
   if (!team || isCup(where) === undefined) return el(MissingTeam, { where, source });
   const division = divisionOf(where, key, team.league);
-  const [table, stats, positions] = ['table', 'stats', 'positions'].map(
-    x => division && read(leaguePath(division) + x).data
-  );
+  const table = division && read(`${leaguePath(division)}table`).data;
+  const stats = division && read(`${leaguePath(division)}stats`).data;
+  const positions = division && read(`${leaguePath(division)}positions`).data;
   const row = table?.rows.find(x => x.team === key);
   const record = stats?.teams.find(x => x.team === key);
   const names = teamNames(where);

@@ -11,7 +11,13 @@ import { texts as teamTexts } from './texts/team.js';
 import { birthday, dayOfSeason } from '../shared/words.js';
 import { number } from '../components/formats.js';
 
-/** A match in which the player scored, with the minutes of the goals. */
+/**
+ * A match in which the player scored, with the minutes of the goals.
+ * @param {any} where
+ * @param {Map<string, string>} names
+ * @param {any} team
+ * @param {{match: Api.Fixture, goals: Api.Goal[]}} given
+ */
 function scoringMatch(where, names, team, { match, goals }) {
   const isHome = match.home === team;
   const other = isHome ? match.away : match.home;
@@ -30,8 +36,8 @@ function scoringMatch(where, names, team, { match, goals }) {
 export function PlayerPage({ where }) {
   const words = texts.player;
   const [team = '', name = ''] = where.rest;
-  const goals = read(leaguePath(where) + 'goals');
-  const fixtures = read(leaguePath(where) + 'fixtures');
+  const goals = read(`${leaguePath(where)}goals`);
+  const fixtures = read(`${leaguePath(where)}fixtures`);
   const club = read(`/v1/leagues/${encodeURIComponent(where.league)}/teams/${encodeURIComponent(team)}`);
   const missing = instead(goals, words.theGoals, 6) ?? instead(fixtures, words.theGoals, 6);
   if (missing) return div({}, heading(name), missing);
@@ -40,12 +46,12 @@ export function PlayerPage({ where }) {
   const names = new Map(fixtures.data.teams.map(x => [x.team, x.name]));
   const scored = goals.data.matches
     .map(x => ({
-      match: matches.get(x.number),
+      match: /** @type {Api.Fixture} */ (matches.get(x.number)),
       goals: x.goals.filter(y => y.player === name && y.team === team && !y.own_goal)
     }))
     .filter(x => x.match && x.goals.length)
     .sort((x, y) => byDay(x.match, y.match));
-  const played = read(leaguePath(where) + 'line-ups').data?.appearances.find(x => x.team === team && x.name === name);
+  const played = read(`${leaguePath(where)}line-ups`).data?.appearances.find(x => x.team === team && x.name === name);
   // Nobody is named who is in no list.
   if (!player && !played && !scored.length) {
     const scorers = linkButton(texts.scorers.title, toLeague(where, 'scorers'));
@@ -65,7 +71,7 @@ export function PlayerPage({ where }) {
       { class: 'tiles' },
       tile(words.goals, number(all.length), words.ofPenalties(all.filter(x => x.penalty).length)),
       played && tile(words.appearances, number(played.matches)),
-      player?.shirt_number > 0 && tile(words.number, number(player.shirt_number)),
+      player && player.shirt_number > 0 && tile(words.number, number(player.shirt_number)),
       player?.date_of_birth && tile(words.born, birthday(player.date_of_birth))
     ),
     card(

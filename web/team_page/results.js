@@ -13,6 +13,8 @@ import { dayOfSeason, outcome, scoreNote } from '../shared/words.js';
 import { texts } from './texts/team.js';
 import { matchesOf } from '../shared/competitions.js';
 
+/** @import { Where } from '../shared/competitions.js' */
+
 /** Coming matches that are listed before the link to the rest. */
 const listed = 6;
 
@@ -44,7 +46,10 @@ function sparkOptions(rounds, total, count) {
   };
 }
 
-/** A score with the away team first. */
+/**
+ * A score with the away team first.
+ * @param {Api.Score} x
+ */
 const reversed = x => ({
   ...x,
   home: x.away,
@@ -53,6 +58,7 @@ const reversed = x => ({
   shootout_away: x.shootout_home
 });
 
+/** @param {{team: Api.TeamDetails, positions: Api.Positions}} properties */
 function PositionChart({ team, positions }) {
   const own = positions?.teams.find(x => x.team === team.team)?.positions ?? [];
   if (!own.length) return null;
@@ -71,7 +77,11 @@ function PositionChart({ team, positions }) {
   );
 }
 
-/** The cup and round, and whatever the score or the date does not say. */
+/**
+ * The cup and round, and whatever the score or the date does not say.
+ * @param {{match: Api.Fixture, where: any, cup: Api.Cup | undefined}} given
+ * @param {Api.Score | undefined} ownScore
+ */
 function noteOf({ match, where, cup }, ownScore) {
   const played = ownScore && (isByGoals(ownScore) ? scoreNote(ownScore) : common.match.awarded);
   return [cup && `${cup.league_name}: ${roundOfMatch(cup, match)}`, played ?? stateOf(where, match)]
@@ -79,7 +89,11 @@ function noteOf({ match, where, cup }, ownScore) {
     .join(' · ');
 }
 
-/** A match from a team's point of view. */
+/**
+ * A match from a team's point of view.
+ * @param {string} team
+ * @param {{match: Api.Fixture, where: any, list: Api.FixtureList, cup: Api.Cup | undefined}} entry
+ */
 function ownMatch(team, entry) {
   const { match, where, list, cup } = entry;
   const { score } = match;
@@ -99,7 +113,7 @@ function ownMatch(team, entry) {
     ),
     span({ class: 'venue', title }, span({ 'aria-hidden': 'true' }, letter), unseen(spoken)),
     a({ href: toLeague(where, 'match', String(match.number)) }, crest(other, name, 20), span({}, name)),
-    result
+    result && ownScore
       ? span(
           { class: 'own-score' },
           span({ class: 'mark ' + result, 'aria-hidden': 'true' }, common.form.letters[result]),
@@ -111,9 +125,18 @@ function ownMatch(team, entry) {
   );
 }
 
+/**
+ * @param {string} team
+ * @param {{match: Api.Fixture, where: any, list: Api.FixtureList, cup: Api.Cup | undefined}[]} matches
+ * @param {string} none
+ */
 const matchList = (team, matches, none) =>
   matches.length ? ul({ class: 'own-matches' }, ...matches.map(x => ownMatch(team, x))) : p({ class: 'quiet' }, none);
 
+/**
+ * @param {{team: string, matches: {match: Api.Fixture, where: any, list: Api.FixtureList, cup: Api.Cup | undefined}[],
+ *   linked: any}} properties
+ */
 function ComingMatches({ team, matches, linked }) {
   // The link leads to one competition, so all matches of the others are listed here.
   const more = matches.slice(listed).filter(x => x.where.league === linked.league);
@@ -129,9 +152,12 @@ function ComingMatches({ team, matches, linked }) {
   );
 }
 
-/** @param {{where: any, team: any, division: any, cups: any[], positions: any}} properties */
+/**
+ * @param {{where: any, team: Api.TeamDetails, division: import('../shared/route.js').Competition | undefined,
+ *   cups: Api.Cup[], positions: Api.Positions}} properties
+ */
 export function Results({ where, team, division, cups, positions }) {
-  const missing = instead(read(leaguePath(where) + 'fixtures'), common.fixtures.theFixtures, 8);
+  const missing = instead(read(`${leaguePath(where)}fixtures`), common.fixtures.theFixtures, 8);
   if (missing) return missing;
   const matches = matchesOf(team.team, division, cups);
   if (!matches.length) {

@@ -40,20 +40,29 @@ function squadActions(where, team) {
   };
 }
 
-/** The columns that the reader may see, and that have anything in them. */
+/**
+ * The columns that the reader may see, and that have anything in them.
+ * @param {Api.TeamDetails} team
+ */
 function optionalColumns(team) {
   const currency = team.balances?.[0]?.currency ?? 'EUR';
   const wage = x => Number(x.wage_minor_units) && money({ minor_units: x.wage_minor_units, currency });
   return [
-    { title: texts.born, kind: 'wide', valueOf: x => x.date_of_birth && birthday(x.date_of_birth) },
+    {
+      title: texts.born,
+      kind: 'wide',
+      valueOf: (/** @type {Api.Player} */ x) => x.date_of_birth && birthday(x.date_of_birth)
+    },
     { title: texts.wage, kind: 'n wide', valueOf: wage }
   ].filter(column => team.squad.some(column.valueOf));
 }
 
+/** @param {{where: any, team: Api.TeamDetails, stats: Api.LeagueStats, actionsOf: Function}} properties */
 function SquadTable({ where, team, stats, actionsOf }) {
   const scorers = (stats?.top_scorers ?? []).filter(x => x.team === team.team && !isRemovedName(x.player));
   const goals = { title: texts.goals, kind: 'n', valueOf: x => scorers.find(y => y.player === x.name)?.goals };
   const columns = [...optionalColumns(team), goals];
+  /** @param {Api.Player} x */
   const playerRow = x =>
     tr(
       { key: x.player || x.shirt_number },
@@ -99,20 +108,23 @@ function SquadTable({ where, team, stats, actionsOf }) {
   );
 }
 
+/** @param {{team: Api.TeamDetails}} properties */
 function FormerPlayers({ team }) {
   // Players whom the league hides have no name.
   const former = team.former_players
     .filter(x => x.player?.name && !team.squad.some(y => y.player === x.player.player))
     .reverse();
+  /** @param {Api.FormerPlayer} x */
   const details = x =>
     [common.player.positions[x.player.position], x.season, texts.how[x.transfer ? 'transfer' : 'deleted']]
       .filter(Boolean)
       .join(' · ');
+  /** @param {Api.FormerPlayer} x */
   const line = (x, i) => li({ key: i }, strong({}, x.player.name), ' ', span({ class: 'quiet' }, details(x)));
   return former.length > 0 && card(texts.whoLeft, ul({ class: 'plain' }, ...former.map(line)));
 }
 
-/** @param {{where: any, team: any, stats: any}} properties */
+/** @param {{where: any, team: Api.TeamDetails, stats: Api.LeagueStats}} properties */
 export function Squad({ where, team, stats }) {
   const { ofTeam, ofPlayer } = squadActions(where, team.team);
   const mayRegister = loadedOffice()?.may('player.add', { league: where.league, team: team.team });

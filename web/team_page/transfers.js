@@ -19,7 +19,6 @@ const readTransfers = where => read(`/v1/leagues/${encodeURIComponent(where.leag
  * A team's transfers: the open ones, then the newest first.
  * @param {Competition} where
  * @param {string} team
- * @returns {any[]}
  */
 export function transfersOf(where, team) {
   const { open = [], closed = [] } = readTransfers(where).data ?? {};
@@ -44,6 +43,11 @@ function counterpart(where, names, team) {
 
 const stateKinds = { COMPLETED: 'good', CANCELLED: 'bad' };
 
+/**
+ * @param {Map<string, string>} names
+ * @param {string} team
+ * @param {Api.TransferDetails} x
+ */
 function transferCard(where, names, team, x) {
   const isSigning = x.to_team === team;
   return li(
@@ -70,7 +74,7 @@ function transferCard(where, names, team, x) {
   );
 }
 
-/** @param {{where: Competition, team: any, names: Map<string, string>}} properties */
+/** @param {{where: Competition, team: Api.TeamDetails, names: Map<string, string>}} properties */
 export function Transfers({ where, team, names }) {
   const missing = instead(readTransfers(where), texts.theTransfers, 5);
   if (missing) return missing;

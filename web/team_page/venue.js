@@ -17,20 +17,22 @@ import { texts } from './texts/team.js';
 
 const pin = ['M12 21s-7-6.2-7-11a7 7 0 0 1 14 0c0 4.8-7 11-7 11z', 'M12 7.5a2.5 2.5 0 1 0 .01 0'];
 
+/** @param {{data: Api.Grounds | Api.TeamDetails, problem: any}} source */
 const isLoading = source => !source.data && !source.problem;
 
 /**
  * As in the calendar: the match's own ground, or the home team's, or else the stadium in its details.
  * @param {import('../shared/route.js').Competition} where
- * @param {any} match
- * @param {any} list The match's fixture list.
+ * @param {Api.Fixture} match
+ * @param {Api.FixtureList} list The match's fixture list.
  * @returns {Venue | undefined} Undefined while loading.
  */
 export function readVenue(where, match, list) {
-  if (leagueEntry(where.league) && isLoading(read(pyramidPath(where) + 'grounds'))) return undefined;
+  if (leagueEntry(where.league) && isLoading(read(`${pyramidPath(where)}grounds`))) return undefined;
   const hasOwn = Boolean(match.ground || match.ground_id);
   // A tournament is not played at its teams' grounds.
   const isNeutral = !hasOwn && list.cup?.format?.tournament;
+  /** @type {Partial<Api.Ground> | undefined} */
   let ground = isNeutral ? undefined : readGrounds(where)(match);
   if (!ground && !hasOwn && !isNeutral) {
     const home = readTeam(where.league, match.home);

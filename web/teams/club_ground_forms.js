@@ -10,6 +10,8 @@ import { pitchNames } from '../setup/team_groups.js';
 import { texts as setupTexts } from '../setup/texts/setup.js';
 import { texts } from './texts/teams.js';
 
+/** @import { LeagueTeam } from '../signed_in/league_teams.js' */
+
 /** @typedef {import('./team_forms.js').Context} Context */
 
 /** Properties: `words`, `question`, `remove()`, which gives an outcome, and `done()`. */
@@ -37,6 +39,7 @@ const nameField = (label, values, change, note) =>
     note
   });
 
+/** @param {LeagueTeam[]} teams */
 const teamsField = (of, teams, values, change) =>
   fieldset(
     {},
@@ -50,7 +53,7 @@ const teamsField = (of, teams, values, change) =>
     })
   );
 
-/** @param {Context & {club: any}} properties */
+/** @param {Context & {club: Api.Club}} properties */
 export function ClubForm({ where, teams, club, close, done }) {
   const draw = (values, change) =>
     el(
@@ -76,7 +79,7 @@ export function ClubForm({ where, teams, club, close, done }) {
   );
 }
 
-/** @param {Context & {ground: any}} properties */
+/** @param {Context & {ground: Api.Ground}} properties */
 export function GroundForm({ where, teams, ground, close, done }) {
   const save = ({ before, name, address, pitches, closed, teams: chosen }) => {
     const left = teams.filter(x => before.teams.includes(x.id) && !chosen.includes(x.id));

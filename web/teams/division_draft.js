@@ -17,10 +17,11 @@ import { texts } from './texts/teams.js';
 export class DivisionDraftForm extends Component {
   constructor(properties) {
     super(properties);
-    /** @type {{start: string, end: string, meetings: number, draft: any}} */
+    /** @type {{start: string, end: string, meetings: number, draft: Api.ScheduleDraft}} */
     this.state = { start: '', end: '', meetings: 2, draft: null };
   }
 
+  /** @param {Api.Calendar} calendar */
   draft(calendar) {
     const { season, division, teams } = this.props;
     const { league } = division.where;

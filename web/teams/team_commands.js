@@ -8,9 +8,16 @@ import { texts } from './texts/teams.js';
 
 /** @typedef {import('../signed_in/league_teams.js').LeagueTeam} LeagueTeam */
 
+/**
+ * @template {string} Method
+ * @template {string} Path
+ * @param {Method} method
+ * @param {Path} path
+ * @param {NoInfer<Api.Request<Method, Path>>} [body]
+ */
 const command = (method, path, body) => send({ method, path, body, label: texts.title });
-const groundsPath = where => pyramidPath(where) + 'grounds';
-const clubsPath = where => pyramidPath(where) + 'clubs';
+const groundsPath = where => /** @type {const} */ (`${pyramidPath(where)}grounds`);
+const clubsPath = where => /** @type {const} */ (`${pyramidPath(where)}clubs`);
 
 /** @param {LeagueTeam} team */
 export const updateTeam = (team, fields) => command('PATCH', teamPath(team.division.where, team.team), fields);
@@ -31,6 +38,7 @@ async function createOrJoin(path, list, body, where, join) {
 
 /**
  * Changes a ground. One with revision 0 is new, or only a stadium that teams name, and is created.
+ * @param {Partial<Api.Ground>} ground
  * @param {object} fields Those of a Ground that change.
  */
 export function saveGround(where, ground, fields) {
@@ -56,6 +64,10 @@ export function saveGround(where, ground, fields) {
  */
 export const clearStadiums = teams => inTurn(teams.map(x => () => updateTeam(x, { stadium: '' })));
 
+/**
+ * @param {Api.Ground} ground
+ * @param {LeagueTeam[]} teams
+ */
 export const removeGround = (where, ground, teams) =>
   inTurn([
     async () =>
@@ -69,14 +81,14 @@ export const removeGround = (where, ground, teams) =>
 
 /**
  * @param {LeagueTeam} team
- * @param {any} ground A Ground, a new one with only a name, or nothing.
+ * @param {Partial<Api.Ground> | undefined} ground A new one has only a name.
  */
 export const setHomeGround = (where, team, ground) =>
   inTurn([
     async () => {
       if (ground) return saveGround(where, ground, { teams: [...(ground.teams ?? []), team.id] });
-      const teams = team.ground.teams.filter(x => x !== team.id);
-      return team.ground.revision ? saveGround(where, team.ground, { teams }) : undefined;
+      const teams = team.ground?.teams.filter(x => x !== team.id);
+      return team.ground?.revision ? saveGround(where, team.ground, { teams }) : undefined;
     },
     () => clearStadiums(team.ground ? [team] : [])
   ]);
@@ -93,6 +105,7 @@ export function saveClub(where, club, { name, teams }) {
   });
 }
 
+/** @param {Api.Club} club */
 export const removeClub = (where, club) =>
   command('DELETE', `${clubsPath(where)}/${encodeURIComponent(club.club)}`, {
     revision: club.revision
@@ -153,6 +166,7 @@ export class Newcomers {
 
 /**
  * Registers teams in a division, each with its club and ground.
+ * @param {Api.LeagueSeason} season
  * @param {import('../signed_in/league_season.js').DivisionView} division
  * @param {LeagueTeam[]} teams Those that the league has.
  * @param {import('../setup/pasted_teams.js').PastedTeam[]} added
@@ -165,7 +179,7 @@ export function addTeams(where, season, division, teams, added) {
   const add = async team => {
     // A renamed team keeps its key, so the key that this name suggests may be in use.
     const isTaken = keys.has(uniqueKey(team.name, new Set(), 'team'));
-    const created = await command('POST', leagueOf(division.where) + 'teams', {
+    const created = await command('POST', `${leagueOf(division.where)}teams`, {
       name: team.name,
       team: isTaken ? uniqueKey(team.name, keys, 'team') : ''
     });

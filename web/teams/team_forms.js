@@ -15,10 +15,12 @@ import { texts as setupTexts } from '../setup/texts/setup.js';
 import { texts } from './texts/teams.js';
 import { Warnings } from '../signed_in/warnings.js';
 
+/** @import { LeagueTeam } from '../signed_in/league_teams.js' */
+
 /**
  * @typedef {object} Context What every form of Teams and clubs gets.
  * @property {any} where
- * @property {any} season The LeagueSeason.
+ * @property {Api.LeagueSeason} season
  * @property {import('../signed_in/league_teams.js').LeagueTeam[]} teams
  * @property {(form: string) => void} open Shows another form; '' closes this one.
  * @property {() => void} close Closes it without asking.
@@ -98,17 +100,29 @@ export function TeamForm({ where, season, team, open, close, done }) {
   );
 }
 
-/** The divisions that a team can move to, with those that a large league's season leaves out. */
+/**
+ * The divisions that a team can move to, with those that a large league's season leaves out.
+ * @param {Api.LeagueSeason} season
+ */
 const destinationsOf = season =>
   season.omitted_competitions
     ? season.league.divisions
     : divisionsOf(season).map(x => ({ league: x.where.league, name: x.name }));
 
-/** The team.move that takes a team to a division; within its own division, it gets its matches. */
+/**
+ * The team.move that takes a team to a division; within its own division, it gets its matches.
+ * @param {LeagueTeam} team
+ * @param {string} to_league
+ */
 export const moveOf = (where, team, to_league, more = {}) => ({
   method: 'POST',
-  path: seasonPath(where) + '/team-moves',
-  body: { team: team.team, from_league: team.division.where.league, to_league, ...more },
+  path: `${seasonPath(where)}/team-moves`,
+  body: /** @satisfies {Api.Request<'POST', '/v1/pyramids/{}/seasons/{}/team-moves'>} */ ({
+    team: team.team,
+    from_league: team.division.where.league,
+    to_league,
+    ...more
+  }),
   label: team.name
 });
 

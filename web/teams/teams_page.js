@@ -16,16 +16,31 @@ import { MoveForm, moveOf, NewTeamsForm, TeamForm } from './team_forms.js';
 import { texts as shared } from '../signed_in/texts/shared.js';
 import { texts } from './texts/teams.js';
 
+/** @import { DivisionView } from '../signed_in/league_season.js' */
+/** @import { LeagueTeam } from '../signed_in/league_teams.js' */
+
 const noClub = { name: '', teams: [], revision: 0 };
 const noGround = { ...noClub, ground_id: '', address: '', pitches: [], closed: [] };
+/**
+ * @param {Api.Club | Api.Ground} x
+ * @param {Api.Club | Api.Ground} y
+ */
 const byName = (x, y) => x.name.localeCompare(y.name);
 
+/**
+ * @param {string[]} ids
+ * @param {LeagueTeam[]} teams
+ */
 const namesOf = (ids, teams) =>
   shared.listed(teams.filter(x => ids.includes(x.id)).map(x => x.name)) || texts.noTeamsInGroup;
 
-/** Whether a team joined after its division's fixtures were made. */
+/**
+ * Whether a team joined after its division's fixtures were made.
+ * @param {LeagueTeam} team
+ */
 const lacksMatches = team => team.division.fixtures.length > 0 && !team.isListed;
 
+/** @extends {Component<{where: any, season: Api.LeagueSeason, teams: LeagueTeam[], tab: any}>} */
 class Tab extends Component {
   constructor(properties) {
     super(properties);
@@ -46,7 +61,13 @@ class Tab extends Component {
     };
   }
 
-  /** The form of this name, while it is open. */
+  /**
+   * The form of this name, while it is open.
+   * @param {string} name
+   * @param {{team?: LeagueTeam, moved?: Function, division?: DivisionView, club?: any, ground?: {address: string,
+   *   closed: Api.DateRange[], ground_id: string, name: string, pitches: string[], revision: number,
+   *   teams: string[]}}} properties
+   */
   form(name, component, properties) {
     return this.state.form === name && el(InlineEditor, {}, el(component, { ...this.formContext(), ...properties }));
   }
@@ -65,12 +86,14 @@ class Tab extends Component {
     this.formContext().done(text, findDatesLink(this.props.where));
   }
 
+  /** @param {LeagueTeam} team */
   async addMatches(team) {
     const outcome = await send(moveOf(this.props.where, team, team.division.where.league));
     if (outcome.ok) this.moved(phraseText(outcome.body.phrase, outcome.body.text));
     else this.setState({ saved: '', wrong: outcome.body.detail }, showFromTop);
   }
 
+  /** @param {LeagueTeam} team */
   team(team, isPast) {
     const details = [team.ground?.name, lacksMatches(team) && texts.withoutMatches];
     return li(
@@ -89,6 +112,7 @@ class Tab extends Component {
   teams() {
     const { season, teams } = this.props;
     const later = laterSeason(season);
+    /** @param {DivisionView} division */
     const card = division => {
       const { league } = division.where;
       const own = teams.filter(x => x.division.where.league === league);
@@ -117,6 +141,7 @@ class Tab extends Component {
   clubs() {
     const { season, teams } = this.props;
     const alone = teams.filter(x => !x.club).map(x => x.name);
+    /** @param {Api.Club} club */
     const listItem = club =>
       li(
         { key: club.club },
@@ -135,6 +160,7 @@ class Tab extends Component {
 
   grounds() {
     const { season, teams } = this.props;
+    /** @param {Api.Ground} ground */
     const listItem = ground => {
       const details = [
         namesOf(ground.teams, teams),
@@ -158,8 +184,10 @@ class Tab extends Component {
     );
   }
 
+  /** @param {this['props']} properties */
   render({ where, season, teams, tab }, { saved, next, wrong }) {
     const late = tab === 'teams' ? teams.filter(lacksMatches) : [];
+    /** @param {LeagueTeam} x */
     const offer = x => action(texts.addMatchesFor(x.name), () => this.addMatches(x), 'small main');
     return [
       confirmation(saved, next, ...late.map(offer)),

@@ -107,9 +107,14 @@ export function nameFor(url, webhooks) {
   return name;
 }
 
-/** @param {{tenant: string, name?: string}} id Without a name, the path is that of the list. */
+/**
+ * @param {{tenant: string, name?: string}} id Without a name, the path is that of the list.
+ * @returns {string}
+ */
 export const webhookPath = ({ tenant, name }, suffix = '') =>
-  `/v1/webhooks${name ? '/' + encodeURIComponent(name) : ''}${suffix}?tenant=${encodeURIComponent(tenant)}`;
+  /** @type {const} */ (
+    `/v1/webhooks${name ? '/' + encodeURIComponent(name) : ''}${suffix}?tenant=${encodeURIComponent(tenant)}`
+  );
 
 /**
  * @param {import('../signed_in/league_season.js').Where} where

@@ -19,9 +19,11 @@ import {
   waitingText
 } from './webhook_pieces.js';
 
+/** @param {Api.WebhookCall} call */
 const failureText = ({ error, status }) =>
   error === 'status' ? texts.errorStatus(status) : (texts.errors[error] ?? error);
 
+/** @param {Api.WebhookDetails} webhook */
 function stateNote(webhook) {
   if (webhook.state === 'retrying') return hint(texts.retrying(dayAndTime(Number(webhook.retry_ms))));
   if (webhook.state !== 'paused') return null;
@@ -29,6 +31,7 @@ function stateNote(webhook) {
   return hasStopped(webhook) ? hint(reason) : p({}, reason);
 }
 
+/** @param {Api.WebhookCall} delivery */
 const deliveryKey = delivery => `${delivery.event_id}/${delivery.time_ms}`;
 
 /** Properties: `where`, `id` (a WebhookId), `hosts` and `hasFormats`. */
@@ -65,6 +68,7 @@ export class WebhookPage extends Component {
     );
   }
 
+  /** @param {Api.WebhookDetails} webhook */
   addressForm(webhook) {
     const { id, hosts } = this.props;
     const draw = ({ url }, set) =>
@@ -80,6 +84,7 @@ export class WebhookPage extends Component {
     return el(InlineEditor, { key: 'address' }, el(Editing, { initial: { url: webhook.url }, draw }));
   }
 
+  /** @param {Api.WebhookDetails} webhook */
   formatForm(webhook) {
     const draw = ({ format }, set) =>
       el(
@@ -94,6 +99,7 @@ export class WebhookPage extends Component {
     return el(InlineEditor, { key: 'format' }, el(Editing, { initial: { format: webhook.content_type }, draw }));
   }
 
+  /** @param {Api.WebhookDetails} webhook */
   controls(webhook) {
     const { where, id, hasFormats } = this.props;
     const { open, busy } = this.state;
@@ -123,6 +129,10 @@ export class WebhookPage extends Component {
     );
   }
 
+  /**
+   * @param {Api.WebhookDetails} webhook
+   * @param {Api.WebhookCall} delivery
+   */
   deliveryRow(webhook, delivery) {
     const key = deliveryKey(delivery);
     const position = Number(delivery.position);
@@ -153,6 +163,7 @@ export class WebhookPage extends Component {
     ];
   }
 
+  /** @param {Api.WebhookDetails} webhook */
   details(webhook) {
     const { saved, refused } = this.state;
     const { deliveries } = webhook;
@@ -183,6 +194,7 @@ export class WebhookPage extends Component {
 
   render({ where, id }, { secret }) {
     if (secret) return el(SecretCard, { secret, close: () => this.setState({ secret: '' }) });
+    /** @type {Api.Source<Api.WebhookDetails>} */
     const source = read(webhookPath(id));
     // Another administrator may delete it while it is shown.
     const shown = source.problem?.status === 404 ? { problem: source.problem } : source;

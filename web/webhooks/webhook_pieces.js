@@ -7,21 +7,31 @@ import { entriesOf } from '../shared/league_data.js';
 import { texts } from './texts/webhooks.js';
 import { choiceOf, formats } from './webhook_data.js';
 
-/** Whether the server paused it, not a person. */
+/**
+ * Whether the server paused it, not a person.
+ * @param {Api.WebhookDetails} webhook
+ */
 export const hasStopped = webhook => webhook.state === 'paused' && webhook.pause_reason !== 'owner';
 
+/** @param {Api.WebhookDetails} webhook */
 export function stateBadge(webhook) {
   if (hasStopped(webhook)) return badge(texts.states.stopped, 'bad');
   return badge(texts.states[webhook.state], { active: 'good', retrying: 'under-way' }[webhook.state]);
 }
 
-/** The server counts changes before it applies the filter. */
+/**
+ * The server counts changes before it applies the filter.
+ * @param {Api.WebhookDetails} details
+ */
 export function waitingText({ lag, filter }) {
   if (Number(lag) === 0) return texts.nothingWaiting;
   return Object.keys(filter).length > 0 ? texts.waitingAtMost(Number(lag)) : texts.waiting(Number(lag));
 }
 
-/** "Results · Division One". */
+/**
+ * "Results · Division One".
+ * @param {Api.WebhookDetails} details
+ */
 export function contentText({ filter, private_data: hasPrivateData }) {
   const { league } = filter;
   const competition = entriesOf(league).find(x => x.league === league)?.name || league;

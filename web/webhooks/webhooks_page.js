@@ -45,7 +45,7 @@ export class StoppedWebhooks extends Component {
 
   render({ where }) {
     const stopped = listPaths(where)
-      .flatMap(x => readOnce(x).data?.webhooks ?? [])
+      .flatMap(x => /** @type {Api.WebhookList} */ (readOnce(x).data)?.webhooks ?? [])
       .filter(hasStopped);
     if (stopped.length === 0) return null;
     return notice(
@@ -57,6 +57,10 @@ export class StoppedWebhooks extends Component {
   }
 }
 
+/**
+ * @param {{where: any, webhooks: Api.WebhookDetails[], hosts: string[], hasFormats: boolean, done: Function,
+ *   cancel: Function}} properties
+ */
 function AddForm({ where, webhooks, hosts, hasFormats, done, cancel }) {
   const own = pyramidFor(where);
   const competitions = competitionEntries(where);
@@ -100,6 +104,7 @@ function AddForm({ where, webhooks, hosts, hasFormats, done, cancel }) {
   return card(texts.newWebhook, el(Editing, { initial, draw }));
 }
 
+/** @param {Api.WebhookDetails} webhook */
 const webhookRow = (where, webhook) =>
   linkRow(
     {
@@ -123,6 +128,7 @@ export class WebhooksPage extends Component {
   }
 
   render({ where }, { isAdding, created }) {
+    /** @type {Api.Source<Api.WebhookList>[]} */
     const sources = listPaths(where).map(read);
     const missing = sources.find(x => !x.data);
     if (missing) return instead(missing, texts.theWebhooks);

@@ -19,17 +19,28 @@ import { Preview } from '../../fixtures/preview.js';
 import { publishedName } from '../../signed_in/setup_pieces.js';
 import { texts } from './texts/cups.js';
 
+/** @import { LeagueTeam } from '../../signed_in/league_teams.js' */
+/** @import { Answers } from './cup_plan.js' */
+/** @import { Entrant } from './cup_teams_field.js' */
+
 const words = texts.creation;
 
-/** A team's position in its division's table; 0 while that is not known. */
+/**
+ * A team's position in its division's table; 0 while that is not known.
+ * @param {Entrant} entrant
+ */
 const positionOf = ({ member }) =>
   (member &&
-    read(leaguePath(member.division.where) + 'table').data?.rows.find(x => x.team === member.team)?.position) ??
+    read(`${leaguePath(member.division.where)}table`).data?.rows.find(x => x.team === member.team)?.position) ??
   0;
 
-/** Teams by division and position, unless the secretary has put them in another order. */
+/**
+ * Teams by division and position, unless the secretary has put them in another order.
+ * @param {Entrant[]} entrants
+ */
 function inSeedingOrder(entrants, seeding) {
   const groups = [...new Set(entrants.map(x => x.group))];
+  /** @param {Entrant} x */
   const chosen = x => (seeding.includes(x.id) ? seeding.indexOf(x.id) : seeding.length);
   return [...entrants].sort(
     (x, y) =>
@@ -37,14 +48,18 @@ function inSeedingOrder(entrants, seeding) {
   );
 }
 
-/** Properties: `season`, the LeagueSeason; its `teams`, a list of LeagueTeam; its `calendar`. */
+/**
+ * Properties: `season`, the LeagueSeason; its `teams`, a list of LeagueTeam; its `calendar`.
+ * @extends {Component<{teams: LeagueTeam[], season: Api.LeagueSeason, calendar: Api.Calendar}>}
+ */
 export class CreateCupForm extends Component {
   constructor(properties) {
     super(properties);
     /** Only what was changed, so that teams that are still loading are ticked too. */
     this.state = { edits: /** @type {Record<string, any>} */ ({}) };
+    /** @type {Preview<Api.Cup>} */
     this.preview = new Preview(() => this.setState({}));
-    /** @type {any} The latest preview that succeeded. It stays in view while the next one loads. */
+    /** @type {Api.Cup | null} The latest preview that succeeded. It stays in view while the next one loads. */
     this.cup = null;
   }
 
@@ -82,12 +97,20 @@ export class CreateCupForm extends Component {
     return proposeDates({ calendar, taken, matches, after: today() }, count);
   }
 
-  /** A date for each of `datesOfCup`. */
+  /**
+   * A date for each of `datesOfCup`.
+   * @param {Answers} answers
+   * @param {Api.Cup} cup
+   */
   dates(answers, cup) {
     return this.proposal(answers.ticked, datesOfCup(cup).length).map((x, i) => answers.dates[i] ?? x);
   }
 
-  /** The cup.create. Without `cup`, its preview, which tells how many dates the rounds need. */
+  /**
+   * The cup.create. Without `cup`, its preview, which tells how many dates the rounds need.
+   * @param {Answers} answers
+   * @param {Api.Cup & {code: string, detail: string, field: string, status: number, title: string, type: string}} [cup]
+   */
   creation(answers, cup) {
     const { season, calendar } = this.props;
     const name = cup ? answers.name.trim() : words.example;
@@ -98,12 +121,18 @@ export class CreateCupForm extends Component {
     const schedule = answers.isTournament
       ? { format: { ...format, tournament: tournamentOf(season, answers.tournament) } }
       : cup
-        ? { format: withDates(format, cup, this.dates(answers, cup), timeOn) }
+        ? { format: withDates(/** @type {Api.CupFormat} */ (format), cup, this.dates(answers, cup), timeOn) }
         : { format, start: today() };
     const rules = { time_zone: timeZoneOf(season) };
     return {
       path: cupPath(where),
-      body: { league_name: name, teams: teamRefs(entrants), rules, ...schedule, preview: !cup }
+      body: /** @satisfies {Api.Request<'POST', '/v1/leagues/{}/seasons/{}/cup'>} */ ({
+        league_name: name,
+        teams: teamRefs(entrants),
+        rules,
+        ...schedule,
+        preview: !cup
+      })
     };
   }
 
@@ -117,6 +146,11 @@ export class CreateCupForm extends Component {
     return send({ method: 'POST', ...this.creation(answers, planned.body), label: answers.name });
   }
 
+  /**
+   * @param {Answers} answers
+   * @param {(...values: any[]) => any} change
+   * @param {Api.Cup} cup
+   */
   dateFields(answers, change, cup) {
     const dates = this.dates(answers, cup);
     const planned = datesOfCup(cup);
@@ -155,6 +189,10 @@ export class CreateCupForm extends Component {
     );
   }
 
+  /**
+   * @param {Answers} answers
+   * @param {Api.Cup} cup
+   */
   summary(answers, cup) {
     const [first] = cup.stages;
     const rounds = cup.stages.filter(x => x.section === 'MAIN_DRAW').length;
@@ -163,6 +201,7 @@ export class CreateCupForm extends Component {
     return words.summary(cup.teams.length, rounds, span, stageName(first), sizeOf(cup, first));
   }
 
+  /** @param {this['props']} properties */
   render({ season }) {
     const { answers, preview } = this;
     const change = fields => this.setState(x => ({ edits: { ...x.edits, ...fields } }));

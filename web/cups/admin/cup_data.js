@@ -8,25 +8,39 @@ import { texts } from './texts/cups.js';
 /** @typedef {import('../../signed_in/league_season.js').Where} Where */
 
 /** @param {Where} where */
-export const cupPath = where => leaguePath(where) + 'cup';
+export const cupPath = where => /** @type {const} */ (`${leaguePath(where)}cup`);
 
 /** @param {Where} where */
 export const toCupAdmin = where => toLeague(where, 'cups', 'manage');
 
-/** The matches of a CupStage whose teams are known. */
+/**
+ * The matches of a CupStage whose teams are known.
+ * @param {Api.CupStage} stage
+ */
 export const matchesOfStage = stage =>
   [...stage.ties, ...stage.groups].flatMap(x => x.matches).filter(x => x.number > 0);
 
-/** The first round that is waiting for its draw and for nothing else. */
+/**
+ * The first round that is waiting for its draw and for nothing else.
+ * @param {Api.Cup} cup
+ */
 export const dueDraw = cup => cup.stages.find(x => x.ready_to_draw && x.teams.every(side => side.team || side.vacant));
 
-/** "3 ties, 13 byes" or "4 groups". */
+/**
+ * "3 ties, 13 byes" or "4 groups".
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ */
 export function sizeOf(cup, stage) {
   const { groups, ties } = roundOf(cup, stage);
   return groups ? texts.round.groups(groups.count) : texts.round.ties(ties, stage.teams.length - 2 * ties);
 }
 
-/** A round's size, dates, kick-off and ground, on one line. */
+/**
+ * A round's size, dates, kick-off and ground, on one line.
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ */
 export function roundLine(cup, stage) {
   const { dates, time, ground } = roundOf(cup, stage);
   if (cup.format.tournament) return sizeOf(cup, stage);

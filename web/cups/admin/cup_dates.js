@@ -7,6 +7,10 @@ const week = 7;
 /** How many days ahead dates are looked for. */
 const horizonDays = 400;
 
+/**
+ * @param {Api.DateRange[]} ranges
+ * @param {string} date
+ */
 const isWithin = (ranges, date) => ranges.some(x => x.start <= date && date <= (x.end || x.start));
 
 /** `count` of the dates, evenly spread, always including the last. */
@@ -21,9 +25,9 @@ function spread(dates, count) {
  * plays, then such midweek days, then the weeks after the season. No date displaces a league match,
  * because once the free dates are used up, that match would have nowhere to go.
  * @param {object} from
- * @param {any} from.calendar A Calendar.
+ * @param {Api.Calendar} from.calendar
  * @param {string[]} from.taken The dates of other cups' rounds.
- * @param {any[]} from.matches The matches that the cup's teams already have.
+ * @param {Api.Fixture[]} from.matches The matches that the cup's teams already have.
  * @param {string} from.after The day before the earliest date.
  * @param {number} count
  * @returns {string[]} In order.
@@ -37,6 +41,7 @@ export function proposeDates({ calendar, taken, matches, after }, count) {
   const isMidweek = date => midweek.some(x => x.weekday === weekdayOf(date));
   const free = ahead.filter(x => x >= start && !isWithin(closed, x) && !busy.has(x));
   // A reserved weekend or fortnight stands for its match days.
+  /** @param {Api.DateRange} range */
   const ofRange = range => {
     const within = ahead.filter(x => isWithin([range], x));
     return within.some(isMatchDay) ? within.filter(isMatchDay) : within.slice(0, 1);
@@ -55,7 +60,11 @@ export function proposeDates({ calendar, taken, matches, after }, count) {
   return chosen;
 }
 
-/** The calendar's usual kick-off on a date's weekday, or else on its first match day. The date may be empty. */
+/**
+ * The calendar's usual kick-off on a date's weekday, or else on its first match day. The date may be empty.
+ * @param {Api.Calendar} calendar
+ * @param {string} date
+ */
 export function kickOffOn({ days, midweek }, date) {
   const day = [...days, ...midweek].find(x => date && x.weekday === weekdayOf(date)) ?? days[0];
   return day?.kick_offs[0] ?? '';

@@ -19,11 +19,16 @@ import { Warnings } from '../../signed_in/warnings.js';
 const words = texts.draw;
 
 /**
- * @param {any[][]} entries The CupSides of each tie or group.
+ * @param {Api.CupSide[][]} entries The sides of each tie or group.
  * @param {boolean} hasGroups
  */
 function drawList(entries, hasGroups) {
+  /** @param {Api.CupSide[]} sides */
   const tie = sides => versus(sideName(sides[0]), sides[1] ? sideName(sides[1]) : '…');
+  /**
+   * @param {Api.CupSide[]} sides
+   * @param {number} i
+   */
   const group = (sides, i) => [strong({}, groupName(i)), ': ', shared.listed(sides.map(sideName))];
   return ol(
     { class: hasGroups ? 'cup-draw plain' : 'cup-draw' },
@@ -31,11 +36,15 @@ function drawList(entries, hasGroups) {
   );
 }
 
-/** Properties: those of a CupFormContext; the CupStage `stage`; `isByHand`. */
+/**
+ * Properties: those of a CupFormContext; the CupStage `stage`; `isByHand`.
+ * @extends {Component<import('./cup_forms.js').CupFormContext & {stage: Api.CupStage, isByHand?: boolean}>}
+ */
 export class DrawForm extends Component {
   constructor(properties) {
     super(properties);
     this.state = { hat: fullHat };
+    /** @type {Preview<Api.Cup>} */
     this.preview = new Preview(() => this.setState({}));
     this.displaced = new Displaced(() => this.setState({}));
   }
@@ -82,16 +91,25 @@ export class DrawForm extends Component {
         cancel: close,
         submit: moves ? words.confirmAndMove(moves) : words.confirm
       },
-      drawn.byes.length > 0 && p({ class: 'quiet' }, words.byes(drawn.byes.map(sideName).sort())),
+      drawn && drawn.byes.length > 0 && p({ class: 'quiet' }, words.byes(drawn.byes.map(sideName).sort())),
       displaced.isSearching && p({ class: 'quiet', role: 'status' }, matchTexts.displaced.searching),
       displaced.view(season),
       !displaced.isSearching && !moves && el(Warnings, { clashes: this.preview.outcome?.body.warnings })
     );
   }
 
+  /** @param {this['props']} properties */
   render({ where, cup, stage, isByHand, close }, { hat }) {
     const { wanted, preview } = this;
-    preview.follow(wanted && { path: `${cupPath(where)}/draws`, body: { ...wanted, preview: true } });
+    preview.follow(
+      wanted && {
+        path: `${cupPath(where)}/draws`,
+        body: /** @satisfies {Api.Request<'POST', '/v1/leagues/{}/seasons/{}/cup/draws'>} */ ({
+          ...wanted,
+          preview: true
+        })
+      }
+    );
     const { drawn, draw } = this;
     this.displaced.follow(where, draw && { draw: { league: where.league, season: where.season, ...draw } });
     const entries = drawn

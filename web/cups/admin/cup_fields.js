@@ -4,10 +4,18 @@ import { div, fieldset, legend, li, ol, span } from '../../components/elements.j
 import { texts } from './texts/cups.js';
 import { venueFields, venueNow, venueValues } from '../../fixtures/venue_fields.js';
 
+/** @import { Venue } from '../../fixtures/venue_fields.js' */
+
 /** As on the server. */
 const mostPitches = 64;
 
-/** The properties that tie a field to one of the values. */
+/**
+ * The properties that tie a field to one of the values.
+ * @param {Api.TieRules} values
+ * @param {(...values: any[]) => any} change
+ * @param {string} name
+ * @param {string} label
+ */
 export const bound = (values, change, name, label) => ({
   name,
   label,
@@ -21,8 +29,8 @@ export const countField = (values, change, name, label) =>
 export const fieldGroup = (name, ...fields) => fieldset({ class: 'group' }, legend({}, name), ...fields);
 
 /**
- * @param {any} rules TieRules.
- * @param {(rules: any) => void} changed
+ * @param {Api.TieRules} rules
+ * @param {(rules: Api.TieRules) => void} changed
  */
 export function tieRuleFields(rules, changed) {
   const words = texts.rules;
@@ -39,7 +47,13 @@ export function tieRuleFields(rules, changed) {
   ];
 }
 
-/** Chooses a ground for a round or a tournament, neither of which has one pitch. */
+/**
+ * Chooses a ground for a round or a tournament, neither of which has one pitch.
+ * @param {Api.LeagueSeason} season
+ * @param {Venue} venue
+ * @param {(...values: any[]) => any} change
+ * @param {string} [homeLabel]
+ */
 export const groundFields = (season, venue, change, homeLabel) =>
   venueFields({
     season: { ...season, grounds: season.grounds.map(x => ({ ...x, pitches: [] })) },
@@ -48,13 +62,20 @@ export const groundFields = (season, venue, change, homeLabel) =>
     homeLabel
   });
 
-/** A venue as the `ground` and `ground_id` of a round or a tournament. */
+/**
+ * A venue as the `ground` and `ground_id` of a round or a tournament.
+ * @param {Api.LeagueSeason} season
+ */
 export function groundValues(season, venue) {
   const { ground, ground_id } = venueValues(season, venue);
   return { ground, ground_id };
 }
 
-/** A Tournament as the values of `tournamentFields`. */
+/**
+ * A Tournament as the values of `tournamentFields`.
+ * @param {Api.LeagueSeason} season
+ * @param {Api.Tournament} x
+ */
 export const tournamentValues = (season, x) => ({
   date: x.date,
   time: x.time,
@@ -65,7 +86,10 @@ export const tournamentValues = (season, x) => ({
   venue: venueNow(season, x)
 });
 
-/** The Tournament that `tournamentFields` describe. Pitches have the ground's names if it has enough. */
+/**
+ * The Tournament that `tournamentFields` describe. Pitches have the ground's names if it has enough.
+ * @param {Api.LeagueSeason} season
+ */
 export function tournamentOf(season, values) {
   const count = Math.min(Number(values.pitches) || 0, mostPitches);
   const named = season.grounds.find(x => x.ground_id === values.venue.choice)?.pitches ?? [];
@@ -83,6 +107,10 @@ export function tournamentOf(season, values) {
   };
 }
 
+/**
+ * @param {Api.LeagueSeason} season
+ * @param {(...values: any[]) => any} changed
+ */
 export function tournamentFields(season, values, changed) {
   const words = texts.tournament;
   const change = x => changed({ ...values, ...x });

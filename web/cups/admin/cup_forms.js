@@ -16,19 +16,26 @@ import { Editing, publishedName } from '../../signed_in/setup_pieces.js';
 import { texts } from './texts/cups.js';
 import { texts as matchTexts } from '../../fixtures/texts/matches.js';
 
+/** @import { Entrant } from './cup_teams_field.js' */
+
 /**
  * @typedef {object} CupFormContext
  * @property {import('../../signed_in/league_season.js').Where} where
- * @property {any} season The LeagueSeason.
- * @property {any} cup The Cup.
+ * @property {Api.LeagueSeason} season
+ * @property {Api.Cup} cup
  * @property {(text: string, answer: any) => void} done Closes the form, and confirms.
  * @property {() => void} close
  */
 
 const seasonOfCup = where => leaguePath(where).slice(0, -1);
 
+/** @param {Api.LeagueSeason} season */
 const competitionAt = (season, where) => cupsOf(season).find(x => x.where.league === where.league);
 
+/**
+ * @param {Api.Cup} cup
+ * @param {Api.Request<'PATCH', '/v1/leagues/{}/seasons/{}/cup'>} body
+ */
 const cupUpdate = (where, cup, body) => ({
   method: 'PATCH',
   path: cupPath(where),
@@ -45,6 +52,7 @@ export function TeamsForm({ where, season, cup, done, close }) {
   const listed = [...own, ...guests];
   const entered = cup.teams.map(x => x.team);
   // The order is the seeding, so new teams come last.
+  /** @param {Entrant} entrant */
   const seedOf = ({ id }) => (entered.includes(id) ? entered.indexOf(id) : entered.length);
   const draw = (choice, change) => {
     const teams = teamRefs(chosenEntrants(listed, choice).sort((x, y) => seedOf(x) - seedOf(y)));
@@ -85,16 +93,20 @@ export function TimetableForm({ where, season, cup, done, close }) {
   return el(Editing, { initial: { values, revision: cup.revision }, draw });
 }
 
-/** Shows what a withdrawal does before it is saved. */
+/**
+ * Shows what a withdrawal does before it is saved.
+ * @extends {Component<CupFormContext>}
+ */
 export class WithdrawForm extends Component {
   constructor(properties) {
     super(properties);
     this.state = { team: '', reason: '' };
+    /** @type {Preview<Api.Changes>} */
     this.preview = new Preview(() => this.setState({}));
   }
 
   get path() {
-    return leaguePath(this.props.where) + 'withdrawals';
+    return `${leaguePath(this.props.where)}withdrawals`;
   }
 
   async save() {
@@ -112,6 +124,7 @@ export class WithdrawForm extends Component {
     return p({ class: 'hint', role: 'status' }, phraseText(outcome.body.phrase, outcome.body.text));
   }
 
+  /** @param {this['props']} properties */
   render({ cup, season, where, done, close }, { team, reason }) {
     const words = texts.withdrawal;
     const teams = cup.teams
@@ -126,7 +139,7 @@ export class WithdrawForm extends Component {
       Form,
       {
         save: () => this.save(),
-        done: answer => done(words.saved(teams.find(x => x.team === team).name), answer),
+        done: answer => done(words.saved(teams.find(x => x.team === team)?.name), answer),
         cancel: close,
         submit: words.save
       },

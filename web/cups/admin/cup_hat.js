@@ -17,10 +17,18 @@ const words = texts.hat;
 /** @type {Hat} */
 export const fullHat = { drawn: [], filling: 'turns' };
 
-/** Either team of an undecided tie stands for its winner. */
+/**
+ * Either team of an undecided tie stands for its winner.
+ * @param {Api.CupSide} side
+ */
 const keyOf = side => side.team || side.candidates[0];
 
-/** For each team that comes out of the hat, the number of its tie or group, from 0. */
+/**
+ * For each team that comes out of the hat, the number of its tie or group, from 0.
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ * @param {Hat} hat
+ */
 function destinations(cup, stage, { filling }) {
   const { groups, ties } = roundOf(cup, stage);
   const teams = stage.teams.filter(x => !x.vacant).length;
@@ -31,8 +39,10 @@ function destinations(cup, stage, { filling }) {
 
 /**
  * The CupSides that have been drawn into each tie or group.
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
  * @param {Hat} hat
- * @returns {any[][]}
+ * @returns {Api.CupSide[][]}
  */
 export function drawnSides(cup, stage, hat) {
   const places = destinations(cup, stage, hat);
@@ -43,6 +53,8 @@ export function drawnSides(cup, stage, hat) {
 
 /**
  * The `ties` or `groups` of a cup.draw; null until the draw is complete.
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
  * @param {Hat} hat
  */
 export function typedDraw(cup, stage, hat) {
@@ -55,6 +67,8 @@ export function typedDraw(cup, stage, hat) {
 
 /**
  * A team's button stays in its place once it is drawn, so that the next tap does not miss.
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
  * @param {Hat} hat
  * @param {(hat: Hat) => void} change
  */
@@ -63,6 +77,7 @@ export function hatFields(cup, stage, hat, change) {
   const hasGroups = Boolean(roundOf(cup, stage).groups);
   const next = destinations(cup, stage, hat)[drawn.length];
   const prompt = () => (hasGroups ? words.intoGroup(groupName(next)) : words.intoTie(next + 1, drawn.length % 2 === 0));
+  /** @param {{side: Api.CupSide, position: number}} given */
   const ball = ({ side, position }) =>
     button(
       {

@@ -20,6 +20,11 @@ const tick = (answers, change, name) => checkField(bound(answers, change, name, 
 const choice = (answers, change, name, options) =>
   selectField({ ...bound(answers, change, name, words[name]), options: Object.entries(options) });
 
+/**
+ * @param {Answers} answers
+ * @param {(...values: any[]) => any} change
+ * @param {Entrant[]} entrants
+ */
 function drawFields(answers, change, entrants) {
   const hasSeeding = isSeeded(answers.draw);
   return fieldGroup(
@@ -32,6 +37,11 @@ function drawFields(answers, change, entrants) {
   );
 }
 
+/**
+ * @param {Answers} answers
+ * @param {(...values: any[]) => any} change
+ * @param {Entrant[]} entrants
+ */
 function lateEntryFields({ late }, change, entrants) {
   const row = (entry, i) => {
     const set = fields => change({ late: replaced(late, i, { ...entry, ...fields }) });
@@ -87,7 +97,7 @@ function groupFields(answers, change) {
 }
 
 /**
- * @param {any} season The LeagueSeason.
+ * @param {Api.LeagueSeason} season
  * @param {Answers} answers
  * @param {(fields: object) => void} change
  * @param {Entrant[]} entrants In the order of their seeding.
@@ -110,7 +120,7 @@ export const furtherOptions = (season, answers, change, entrants) =>
       !answers.isTournament &&
         fieldGroup(
           texts.rules.title,
-          tieRuleFields(answers.rules, rules => change({ rules })),
+          tieRuleFields(/** @type {Api.TieRules} */ (answers.rules), rules => change({ rules })),
           p({ class: 'quiet' }, words.finalHelp)
         ),
       lateEntryFields(answers, change, entrants)

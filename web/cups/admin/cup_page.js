@@ -19,10 +19,16 @@ import { texts } from './texts/cups.js';
 
 const link = (words, href, kind = '') => a({ class: 'button small ' + kind, href }, words);
 
-/** A walkover that follows from a withdrawal does not count. */
+/**
+ * A walkover that follows from a withdrawal does not count.
+ * @param {Api.CupStage} stage
+ */
 const hasResults = stage => matchesOfStage(stage).some(x => x.score && x.cause !== 'TEAM_WITHDREW');
 
-/** Properties: `where`; `season`, the LeagueSeason; `cup`, the Cup. */
+/**
+ * Properties: `where`; `season`, the LeagueSeason; `cup`, the Cup.
+ * @extends {Component<{season: Api.LeagueSeason, where: any, cup: Api.Cup}>}
+ */
 export class CupPage extends Component {
   constructor(properties) {
     super(properties);
@@ -46,9 +52,13 @@ export class CupPage extends Component {
     return action(words, open, kind, title === words ? {} : { 'aria-label': `${words}: ${title}` });
   }
 
-  /** A tie's line, with a link to each of its matches. */
+  /**
+   * A tie's line, with a link to each of its matches.
+   * @param {Api.CupTie} tie
+   */
   tie(tie) {
-    const { competition: division } = this;
+    const division = /** @type {import('../../signed_in/league_season.js').DivisionView} */ (this.competition);
+    /** @param {Api.Fixture} match */
     const matchLink = match =>
       a(
         { href: toLeague(this.props.where, 'match', String(match.number)), key: match.number },
@@ -61,7 +71,9 @@ export class CupPage extends Component {
     );
   }
 
+  /** @param {Api.CupStage} stage */
   level(stage) {
+    /** @param {{place: string, rows: Api.Standing[]}} given */
     const listItem = ({ place, rows }) => {
       const title = texts.order.level(
         place,
@@ -74,6 +86,7 @@ export class CupPage extends Component {
     return all.length > 0 && ul({ class: 'rows cup-level' }, ...all.map(listItem));
   }
 
+  /** @param {Api.CupStage} stage */
   round(stage) {
     const { where, cup } = this.props;
     const title = stageName(stage);
@@ -127,10 +140,12 @@ export class CupPage extends Component {
     );
   }
 
+  /** @param {Api.CupStage} stage */
   hasDraw(stage) {
     return Boolean(this.competition?.entry.list.cup.draws.some(x => x.stage === stage.stage));
   }
 
+  /** @param {this['props']} properties */
   render({ where, season, cup }, { form, saved }) {
     if (form) {
       const close = () => this.setState({ form: null }, showFromTop);

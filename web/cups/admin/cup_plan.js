@@ -47,7 +47,7 @@ export const usualAnswers = {
 /**
  * The key of a new cup. One that was played in an earlier season keeps its key, so that its seasons
  * are listed together.
- * @param {any} season The LeagueSeason.
+ * @param {Api.LeagueSeason} season
  * @param {string} name
  */
 export function cupKey(season, name) {
@@ -66,7 +66,10 @@ export function cupKey(season, name) {
   return `${pyramid}.${number}`;
 }
 
-/** The league's time zone, or else the one that its divisions use. */
+/**
+ * The league's time zone, or else the one that its divisions use.
+ * @param {Api.LeagueSeason} season
+ */
 export const timeZoneOf = season =>
   season.league.settings?.time_zone || (season.divisions.map(x => x.list?.rules?.time_zone).find(Boolean) ?? '');
 
@@ -120,14 +123,15 @@ export function formatOf(answers, entrants) {
 
 /**
  * The different dates of a previewed cup, in order. Rounds that share one are played side by side.
+ * @param {Api.Cup} cup
  * @returns {string[]}
  */
 export const datesOfCup = cup => [...new Set(cup.format.rounds.flatMap(x => x.dates))].filter(Boolean).sort();
 
 /**
  * A format with all of the rounds of its preview, each moved to the chosen dates.
- * @param {any} format
- * @param {any} cup The preview.
+ * @param {Api.CupFormat} format
+ * @param {Api.Cup} cup The preview.
  * @param {string[]} dates One for each of `datesOfCup`.
  * @param {(date: string) => string} timeOn
  */

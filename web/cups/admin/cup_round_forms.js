@@ -21,15 +21,26 @@ import { venueNow } from '../../fixtures/venue_fields.js';
 
 const words = texts.round;
 
-/** The cup.updateround that sets some fields of a round. */
+/**
+ * The cup.updateround that sets some fields of a round.
+ * @param {Api.CupStage} stage
+ */
 const roundUpdate = (where, stage, round, revision) => ({
   method: 'PATCH',
   path: `${cupPath(where)}/rounds/${stage.stage}`,
-  body: { round, mask: Object.keys(round), revision },
+  body: /** @satisfies {Api.Request<'PATCH', '/v1/leagues/{}/seasons/{}/cup/rounds/{}'>} */ ({
+    round,
+    mask: Object.keys(round),
+    revision
+  }),
   label: stageName(stage)
 });
 
-/** The label of each date that a round can have. */
+/**
+ * The label of each date that a round can have.
+ * @param {Api.CupStage} stage
+ * @param {Api.CupRound} round
+ */
 function dateLabels(stage, { groups }, rules) {
   const numbered = (count, label) => Array.from({ length: count }, (_, i) => label(i + 1));
   if (groups) {
@@ -40,6 +51,7 @@ function dateLabels(stage, { groups }, rules) {
   return [words.date, ...(rules.format === 'REPLAY' ? numbered(rules.replays || 1, words.replay) : [])];
 }
 
+/** @extends {Component<import('./cup_forms.js').CupFormContext & {stage: Api.CupStage}>} */
 export class RoundForm extends Component {
   constructor(properties) {
     super(properties);
@@ -136,6 +148,7 @@ export class RoundForm extends Component {
     ];
   }
 
+  /** @param {this['props']} properties */
   render({ stage, season, done, close }, { name, rules }) {
     this.followDates();
     const moves = this.displaced.matches.length;
@@ -172,7 +185,8 @@ export class RoundForm extends Component {
 /**
  * The teams of a group stage that have finished level on points, in their groups or among the
  * best-placed teams.
- * @returns {{place: string, rows: any[]}[]}
+ * @param {Api.CupStage} stage
+ * @returns {{place: string, rows: Api.Standing[]}[]}
  */
 export const levelTeams = stage =>
   [
@@ -187,11 +201,14 @@ export const levelTeams = stage =>
       .map(([, rows]) => ({ place, rows }))
   );
 
-/** Also takes `rows`, the Standings of the level teams. */
+/**
+ * Also takes `rows`, the Standings of the level teams.
+ * @param {import('./cup_forms.js').CupFormContext & {stage: Api.CupStage, rows: Api.Standing[]}} properties
+ */
 export function OrderForm({ where, cup, stage, rows, done, close }) {
   const draw = ({ ids, revision }, change) => {
     const order = [...roundOf(cup, stage).order.filter(x => !ids.includes(x)), ...ids];
-    const teams = ids.map(id => ({ id, name: rows.find(x => x.team === id).name }));
+    const teams = ids.map(id => ({ id, name: rows.find(x => x.team === id)?.name ?? id }));
     return el(
       Form,
       {
@@ -227,6 +244,8 @@ export const CancelDrawForm = context =>
   question(context, texts.cancelDraw, {
     method: 'DELETE',
     path: `${cupPath(context.where)}/draws/${context.stage.stage}`,
-    body: { revision: context.cup.revision },
+    body: /** @satisfies {Api.Request<'DELETE', '/v1/leagues/{}/seasons/{}/cup/draws/{}'>} */ ({
+      revision: context.cup.revision
+    }),
     label: texts.cancelDraw.open
   });

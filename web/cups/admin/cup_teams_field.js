@@ -42,6 +42,7 @@ export function chosenEntrants(listed, { ticked, guests }) {
   const keys = new Set(listed.map(x => x.id));
   const chosen = listed.filter(x => ticked.includes(x.id));
   for (const name of guests.split('\n').map(x => x.trim())) {
+    /** @param {Entrant} x */
     const isNamed = x => comparable(x.name) === comparable(name);
     if (!name || chosen.some(isNamed)) continue;
     chosen.push(listed.find(isNamed) ?? { id: uniqueKey(name, keys, 'guest'), name, group: words.guests });

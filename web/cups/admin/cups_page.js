@@ -20,7 +20,10 @@ loadStyle('/page/cups/admin/cups.css');
 /** A league without fixtures has no calendar to propose. */
 const noCalendar = { start: '', end: '', days: [], midweek: [], closed: [] };
 
-/** How far a cup has got. */
+/**
+ * How far a cup has got.
+ * @param {Api.Cup} cup
+ */
 function progressOf(cup) {
   const winner = cup.teams.find(x => x.team === cup.winner);
   const due = dueDraw(cup);
@@ -29,6 +32,7 @@ function progressOf(cup) {
   return winner ? texts.wonBy(winner.name) : current && stageName(current);
 }
 
+/** @param {Api.LeagueSeason} season */
 function cupList(where, season) {
   const row = ({ where: own, name, teams }) => {
     const cup = readCup(own).data;
@@ -43,6 +47,7 @@ function cupList(where, season) {
   );
 }
 
+/** @param {Api.LeagueSeason} season */
 function newCup(where, season) {
   const calendar = readCalendar(where, season);
   const teams = teamsOf(season);

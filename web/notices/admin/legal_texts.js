@@ -15,7 +15,7 @@ const words = texts.legal;
 const longestText = 20000;
 
 /** @param {string} pyramid */
-const legalPath = pyramid => `/v1/pyramids/${encodeURIComponent(pyramid)}/legal`;
+const legalPath = pyramid => /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(pyramid)}/legal`);
 
 /** Properties: `tenants`, the league's own key followed by those of its joined leagues. */
 export class LegalTexts extends Component {

@@ -18,13 +18,16 @@ import { fullNotice, NoticeList } from '../notice_list.js';
 import { Form } from '../../signed_in/forms.js';
 import { texts } from './texts/notices.js';
 
-/** @typedef {import('../notice.js').Notice} Notice */
+/** @typedef {Api.Notice} Notice */
 
 /** As `max_name_code_points` and `max_notice_code_points`. */
 const longestTitle = 100;
 const longestText = 4000;
 
-/** Properties: `notice`, which is absent for a new one; `save(fields)`, `done` and `cancel`. */
+/**
+ * Properties: `notice`, which is absent for a new one; `save(fields)`, `done` and `cancel`.
+ * @extends {Component<{notice?: Api.Notice, save: Function, done: Function, cancel: Function}>}
+ */
 class NoticeForm extends Component {
   constructor(properties) {
     super(properties);
@@ -32,6 +35,7 @@ class NoticeForm extends Component {
     this.state = { title, text, on_home_page, email: false };
   }
 
+  /** @param {this['props']} properties */
   render({ notice, save, done, cancel }, { email, ...fields }) {
     const field = (name, label) => ({
       name,
@@ -77,7 +81,7 @@ export class NoticeBoard extends Component {
    * @param {object} [body]
    */
   send(method, rest, body) {
-    const path = `/v1/pyramids/${encodeURIComponent(this.props.pyramid)}/notices${rest}`;
+    const path = /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(this.props.pyramid)}/notices${rest}`);
     return send({ method, path, body, label: texts.title });
   }
 

@@ -18,7 +18,7 @@ function readComingMatches() {
   prepareForms(teamsIn(competitions), appointmentsIn(competitions));
   for (const { list } of competitions) {
     const where = { league: list.league, season: list.season };
-    read(leagueOf(where) + 'site');
+    read(`${leagueOf(where)}site`);
     readGrounds(where);
     if (isCup(where)) readCup(where);
   }

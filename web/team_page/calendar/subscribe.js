@@ -16,9 +16,9 @@ import { calendarAddress, privateCalendarAddress, subscriptionLinks } from './ad
  * @param {{where: import('../../shared/route.js').Competition}} properties
  */
 export function TimeZoneWarning({ where }) {
-  const list = read(leaguePath(where) + 'fixtures').data;
+  const list = read(`${leaguePath(where)}fixtures`).data;
   if (!list || list.rules?.time_zone) return null;
-  const league = read(pyramidPath(where) + 'league');
+  const league = read(`${pyramidPath(where)}league`);
   if (league.data ? league.data.settings?.time_zone : !league.problem) return null;
   const office = loadedOffice();
   const isAdmin = office?.isOfficial(office.me(), where.league);

@@ -1,0 +1,3637 @@
+// The API's types. tools/page-types.mjs generates this file from /openapi.json; do not edit it.
+declare namespace Api {
+    type Accepted = {
+        flow: string;
+        id: string;
+        warnings: string[];
+    };
+    type AccountDetails = {
+        account: string;
+        active: boolean;
+        contact: string;
+        invitation: string | number;
+        language: string;
+        league: string;
+        locks: PasswordLock[];
+        mail: string;
+        name: string;
+        notices: string[];
+        role: "ROLE_UNSPECIFIED" | "LEAGUE_ADMINISTRATOR" | "TEAM_OWNER" | "SPONSOR" | "VIEWER" | "OPERATOR";
+        sponsors: string[];
+        suspended: boolean;
+        teams: string[];
+        without_mail: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES")[];
+    };
+    type AccountMatches = {
+        competitions: AccountMatches_Competition[];
+    };
+    type AccountMatches_Competition = {
+        goals: Goals;
+        list: FixtureList;
+        refereed: RefereeMatches;
+        teams: AccountMatches_Team[];
+    };
+    type AccountMatches_Team = {
+        desk: Desk;
+        team: string;
+    };
+    type Accounts = {
+        accounts: AccountDetails[];
+        next: string | null;
+    };
+    type Adjustment = {
+        cause: "LEAGUE_DECISION" | "SPLIT_HALVING";
+        date: string;
+        points: number;
+        reason: string;
+        team: string;
+    };
+    type AgeLimits = {
+        cut_off: string;
+        over: number;
+        under: number;
+    };
+    type Aliases = {
+        league: string;
+        teams: TeamNames[];
+    };
+    type Appearances = {
+        matches: number;
+        name: string;
+        player: string;
+        team: string;
+    };
+    type Appointment = {
+        account: string;
+        name: string;
+        number: number;
+        reason: string;
+        state: "APPOINTED" | "ACCEPTED" | "REFUSED";
+        warnings: Clash[];
+    };
+    type Availabilities = {
+        referees: Availability[];
+    };
+    type Availability = {
+        account: string;
+        revision: number;
+        unavailable: UnavailableDates[];
+    };
+    type Bonus = {
+        goals: number;
+        kind: "NO_BONUS" | "GOALS_SCORED" | "WINNING_MARGIN" | "NARROW_DEFEAT" | "CLEAN_SHEET";
+        points: number;
+    };
+    type Calendar = {
+        closed: DateRange[];
+        cup_dates: DateRange[];
+        days: MatchDay[];
+        division_days: Calendar_DivisionDays[];
+        end: string;
+        match_minutes: number;
+        midweek: MatchDay[];
+        revision: number;
+        rules: SchedulingRule[];
+        start: string;
+    };
+    type Calendar_DivisionDays = {
+        days: MatchDay[];
+        league: string;
+    };
+    type Card = {
+        kind: "YELLOW" | "SECOND_YELLOW" | "RED";
+        minute: number;
+        name: string;
+        player: string;
+        team: string;
+    };
+    type CarriedTeam = {
+        team: string;
+        to_league: string;
+        to_team: string;
+    };
+    type CarriedTeams = {
+        teams: CarriedTeam[];
+    };
+    type ChangedMatch = {
+        after: Fixture;
+        before: Fixture;
+        league: string;
+    };
+    type ChangedMatches = {
+        change: number;
+        matches: ChangedMatch[];
+        warnings: Clash[];
+    };
+    type Changes = {
+        changed: number;
+        matches: Fixture[];
+        phrase: string;
+        season: string;
+        text: string;
+        warnings: Clash[];
+    };
+    type Clash = {
+        date: string;
+        kind: "NO_CLASH" | "PITCH_CLASH" | "TEAM_CLASH" | "REFEREE_CLASH" | "GROUND_CLOSED" | "DATE_CLOSED" | "REFEREE_UNAVAILABLE";
+        matches: Clash_Match[];
+        phrase: string;
+        subject: string;
+        text: string;
+    };
+    type Clash_Match = {
+        away_name: string;
+        home_name: string;
+        league: string;
+        league_name: string;
+        number: number;
+        time: string;
+    };
+    type ClosedDays = {
+        from: string;
+        reason: string;
+        to: string;
+    };
+    type ClosedGround = {
+        days: ClosedDays[];
+        team: string;
+    };
+    type Club = {
+        club: string;
+        name: string;
+        officials: string[];
+        revision: number;
+        teams: string[];
+    };
+    type ClubReport = {
+        goals: Goal[];
+        reported_ms: string | number;
+        score: Score;
+    };
+    type Clubs = {
+        clubs: Club[];
+    };
+    type ClusterActors = {
+        actors: {
+            address: string;
+            handled: number;
+            idle_ms: number;
+            kind: string;
+            mailbox: number;
+            node: number;
+            partition: number;
+            passive: boolean;
+            position: number;
+            restarts: number;
+            state: string;
+        }[];
+        missing_partitions: number[];
+        next: string | null;
+        unreached: number[];
+    };
+    type ClusterDeadLetters = {
+        dead_letters: {
+            attempts: number;
+            command: string;
+            deadline_ms: number;
+            error: string;
+            flow: string;
+            from: string;
+            id: string;
+            message: string;
+            to: string;
+        }[];
+        next: string | null;
+    };
+    type ClusterFlows = {
+        counts: {
+            [key: string]: {
+                completed: number;
+                lost_a_step: number;
+                overdue: number;
+                running: number;
+            };
+        };
+        flows: {
+            began_ms: number;
+            deadline_ms: number;
+            ended_ms: number;
+            flow: string;
+            handled: number;
+            id: string;
+            lost: {
+                dead_letter: string;
+                message: string;
+                to: string;
+            }[];
+            message: string;
+            parts: string[];
+            state: string;
+            waits_for: {
+                causation: string;
+                dead_letter: string;
+                deadline_ms: number;
+                from: string;
+                id: string;
+                message: string;
+                to: string;
+            }[];
+        }[];
+        next: string | null;
+    };
+    type ClusterNodes = {
+        known: number[];
+        leader_zone: string;
+        nodes: {
+            address: string;
+            connected: number[];
+            counters: {
+                [key: string]: number;
+            };
+            disk_bytes: number;
+            load_permille: number;
+            memory_bytes: number;
+            node: number;
+            replicas: {
+                applied_index: number;
+                commit_index: number;
+                failure: string;
+                first_index: number;
+                installing: boolean;
+                last_index: number;
+                leader: number;
+                log_bytes: number;
+                partition: number;
+                role: string;
+                standbys: number[];
+                term: number;
+                voters: number[];
+            }[];
+            roles: string[];
+            state: string;
+            troubles: {
+                kind: string;
+                text: string;
+            }[];
+            unhealthy: string;
+            uptime_ms: number;
+            version: string;
+            zone: string;
+        }[];
+        not_reached: {
+            node: number;
+            troubles: {
+                kind: string;
+                text: string;
+            }[];
+            zone: string;
+        }[];
+        zone_warnings: {
+            partitions: number[];
+            text: string;
+            zone: string;
+        }[];
+    };
+    type ClusterPartitions = {
+        partitions: {
+            lag: number;
+            last_snapshot: number;
+            leader: number | null;
+            partition: number;
+            replicas: {
+                [key: string]: {
+                    applied_index: number;
+                    commit_index: number;
+                    failure: string;
+                    first_index: number;
+                    installing: boolean;
+                    last_index: number;
+                    leader: number;
+                    log_bytes: number;
+                    partition: number;
+                    role: string;
+                    standbys: number[];
+                    term: number;
+                    voters: number[];
+                };
+            };
+            silent: number[];
+        }[];
+    };
+    type ClusterSupervisors = {
+        nodes: {
+            failures: number;
+            last_failures: {
+                address: string;
+                cause: string;
+                partition: number;
+                time_ms: number;
+            }[];
+            node: number;
+            partitions: {
+                entity_restarts: number;
+                kinds: {
+                    active: number;
+                    kind: string;
+                    restarts: number;
+                }[];
+                partition: number;
+                restarts: number;
+                running: boolean;
+                up_ms: number;
+            }[];
+        }[];
+        unreached: number[];
+    };
+    type Committed = {
+        id: string;
+        warnings: string[];
+    };
+    type Consent = {
+        agrees: boolean;
+        reason: string;
+        request: number;
+        team: string;
+    };
+    type Crest = {
+        image: string;
+    };
+    type Cup = {
+        complete: boolean;
+        format: CupFormat;
+        league: string;
+        league_name: string;
+        matches: Fixture[];
+        phrase: string;
+        plate_winner: string;
+        revision: number;
+        runner_up: string;
+        season: string;
+        stages: CupStage[];
+        teams: TeamRef[];
+        text: string;
+        third: string;
+        warnings: Clash[];
+        winner: string;
+        withdrawn: Withdrawal[];
+    };
+    type CupDraw = {
+        groups: Group[];
+        league: string;
+        matches: Fixture[];
+        preview: boolean;
+        season: string;
+        seed: string | number;
+        stage: number;
+        ties: CupDraw_Pairing[];
+    };
+    type CupDraw_Pairing = {
+        away: string;
+        home: string;
+    };
+    type CupForecast = {
+        league_name: string;
+        rounds: string[];
+        runs: number;
+        season: string;
+        seed: string | number;
+        teams: CupForecast_Team[];
+    };
+    type CupForecast_Team = {
+        eliminated: boolean;
+        name: string;
+        reached: number;
+        reaches: number[];
+        team: string;
+        wins: number;
+    };
+    type CupFormat = {
+        draw: "DRAW_EACH_ROUND" | "DRAWN_BRACKET" | "SEEDED_BRACKET" | "RESEEDED";
+        final_rules: TieRules;
+        keep_apart: Group[];
+        plate: boolean;
+        preliminary_round: boolean;
+        rounds: CupRound[];
+        rules: TieRules;
+        third_place: boolean;
+        tournament: Tournament;
+    };
+    type CupGroup = {
+        complete: boolean;
+        matches: Fixture[];
+        name: string;
+        qualified: string[];
+        table: Standing[];
+        teams: CupSide[];
+    };
+    type CupRound = {
+        dates: string[];
+        entrants: string[];
+        ground: string;
+        ground_id: string;
+        groups: GroupRules;
+        name: string;
+        order: string[];
+        reinstated: string[];
+        rules: TieRules;
+        section: "MAIN_DRAW" | "THIRD_PLACE" | "PLATE";
+        ties: number;
+        time: string;
+    };
+    type CupSetup = {
+        draws: RecordedDraw[];
+        format: CupFormat;
+        revision: number;
+    };
+    type CupSide = {
+        candidates: string[];
+        from: number;
+        from_stage: number;
+        name: string;
+        phrase: string;
+        position: number;
+        source: "ENTRANT" | "WINNER_OF_TIE" | "LOSER_OF_TIE" | "GROUP_POSITION" | "BEST_PLACED" | "UNDRAWN";
+        team: string;
+        vacant: boolean;
+    };
+    type CupStage = {
+        best_placed: Standing[];
+        byes: CupSide[];
+        complete: boolean;
+        drawn: boolean;
+        groups: CupGroup[];
+        name: string;
+        phrase: string;
+        planned: Fixture[];
+        ready_to_draw: boolean;
+        section: "MAIN_DRAW" | "THIRD_PLACE" | "PLATE";
+        seed: string | number;
+        stage: number;
+        teams: CupSide[];
+        ties: CupTie[];
+    };
+    type CupTie = {
+        aggregate: Score;
+        away: CupSide;
+        decided: "UNDECIDED" | "ON_GOALS" | "ON_AWAY_GOALS" | "ON_PENALTIES" | "BY_AWARD" | "UNOPPOSED";
+        home: CupSide;
+        matches: Fixture[];
+        number: number;
+        winner: string;
+    };
+    type CupTiedPlayer = {
+        date: string;
+        player: string;
+        team: string;
+    };
+    type DateRange = {
+        end: string;
+        reason: string;
+        start: string;
+    };
+    type Decider = {
+        loser: string;
+        winner: string;
+    };
+    type Deduction = {
+        points: number;
+        team: string;
+    };
+    type Desk = {
+        ages: PlayerAge[];
+        appointments: Appointment[];
+        closed: ClosedGround[];
+        consents: Consent[];
+        cup_tied: CupTiedPlayer[];
+        declined: Appointment[];
+        league: string;
+        line_ups: LineUp[];
+        registrations: Registration[];
+        reports: ReportedMatch[];
+        rules: DeskRules;
+        season: string;
+        sheets: MatchSheet[];
+        suspensions: Suspension[];
+    };
+    type DeskRules = {
+        age_limits: AgeLimits;
+        cards: boolean;
+        line_ups: boolean;
+        one_report_hours: number;
+        red_card_fine: Money;
+        red_card_matches: number;
+        referees: boolean;
+        refuse_barred: boolean;
+        registration: boolean;
+        suspension_scope: "ALL_COMPETITIONS" | "RED_CARDS_IN_ALL" | "EACH_COMPETITION";
+        yellow_card_fine: Money;
+        yellow_cards: number;
+    };
+    type DifferentPeople = {
+        other: string;
+        person: string;
+    };
+    type Disclosure = {
+        audience: "BY_FRONT" | "OWN_ACCOUNTS" | "ALL_ACCOUNTS" | "EVERYBODY";
+        opened: ("NOT_CONFIDENTIAL" | "WAGES" | "DATES_OF_BIRTH" | "FINANCES")[];
+    };
+    type Division = {
+        age_group: string;
+        cup: boolean;
+        former_keys: string[];
+        league: string;
+        name: string;
+        promotion: PromotionPath;
+        tier: number;
+    };
+    type DivisionChanges = {
+        league: string;
+        matches: MatchChange[];
+    };
+    type DivisionFixtures = {
+        fixtures: Fixture[];
+        league: string;
+        meetings: number;
+    };
+    type Draft = {
+        contradiction: {
+            line: number;
+            must: boolean;
+            wish: string;
+        }[];
+        list: FixtureListGenerate;
+        playable: boolean;
+        report: string;
+        unmet: {
+            instead: {
+                line: number;
+                must: boolean;
+                wish: string;
+            }[];
+            line: number;
+            matches: number[];
+            must: boolean;
+            wish: string;
+        }[];
+    };
+    type DraftRequest = {
+        calendar: Calendar;
+        divisions: DraftRequest_Entry[];
+        grounds: Ground[];
+        new_league: boolean;
+        pyramid: string;
+        season: string;
+        seed: string | number;
+    };
+    type DraftRequest_Entry = {
+        league: string;
+        meetings: number;
+        name: string;
+        present_ids: {
+            [key: string]: string;
+        };
+        teams: TeamRef[];
+    };
+    type Duplicates = {
+        has_more: boolean;
+        pairs: {
+            first: {
+                date_of_birth: string;
+                has_left: boolean;
+                name: string;
+                player: string;
+                team_name: string;
+            };
+            second: {
+                date_of_birth: string;
+                has_left: boolean;
+                name: string;
+                player: string;
+                team_name: string;
+            };
+        }[];
+    };
+    type DurableSubscription = {
+        acknowledged_ms: number;
+        complete: boolean;
+        created_ms: number;
+        filter: {
+            [key: string]: string;
+        };
+        lag: number;
+        name: string;
+        owner: string;
+        position: number;
+        tenant: string;
+    };
+    type DurableSubscriptions = {
+        subscriptions: DurableSubscription[];
+    };
+    type EarlierRejection = {
+        reason: string;
+        team: string;
+    };
+    type EventPage = {
+        complete: boolean;
+        events: {
+            data: {
+                [key: string]: any;
+            };
+            datacontenttype: string;
+            id: string;
+            sequence: string;
+            source: string;
+            specversion: string;
+            subject: string;
+            time: string;
+            type: string;
+        }[];
+        lag: number;
+        position: number;
+    };
+    type FairPlay = {
+        points: number;
+        team: string;
+    };
+    type FirstAccount = {
+        account: string;
+        code: string;
+        name: string;
+        password: string;
+    };
+    type FirstAccountState = {
+        mail: boolean;
+        open: boolean;
+    };
+    type Fixture = {
+        abandoned_on: string;
+        away: string;
+        cause: "NO_CAUSE" | "TEAM_WITHDREW" | "SEASON_ENDED" | "TEAMS_MERGED" | "FEWER_MEETINGS" | "TEAM_MOVED" | "BRACKET_CHANGED";
+        cause_team: string;
+        date: string;
+        decider: boolean;
+        former_score: Score;
+        ground: string;
+        ground_id: string;
+        group: number;
+        home: string;
+        leg: number;
+        listed: string;
+        listed_slot: MatchSlot;
+        number: number;
+        pitch: string;
+        play_off: boolean;
+        postponed_from: string;
+        reason: string;
+        reversed: boolean;
+        revision: number;
+        round: string;
+        score: Score;
+        stage: number;
+        state: "SCHEDULED" | "POSTPONED" | "PLAYED" | "AWARDED" | "ABANDONED" | "VOID" | "REMOVED";
+        tie: number;
+        time: string;
+        warnings: Clash[];
+    };
+    type FixtureList = {
+        complete: boolean;
+        cup: CupSetup;
+        fixtures: Fixture[];
+        league: string;
+        league_name: string;
+        requests: FixtureRequest[];
+        rules: SeasonRules;
+        season: string;
+        teams: TeamRef[];
+    };
+    type FixtureListGenerate = {
+        create_only: boolean;
+        end: string;
+        fixtures: Fixture[];
+        league: string;
+        league_name: string;
+        rules: SeasonRules;
+        season: string;
+        seed: string | number;
+        start: string;
+        teams: TeamRef[];
+    };
+    type FixtureRequest = {
+        answer: string;
+        date: string;
+        ground: string;
+        number: number;
+        postponed: boolean;
+        reason: string;
+        request: number;
+        state: "OPEN" | "GRANTED" | "DECLINED";
+        team: string;
+        time: string;
+        warnings: Clash[];
+    };
+    type Flow = {
+        began_ms: number;
+        deadline_ms: number;
+        ended_ms: number;
+        handled: number;
+        id: string;
+        lost: {
+            dead_letter: string;
+            message: string;
+            to: string;
+        }[];
+        message: string;
+        parts: string[];
+        state: "completed" | "running" | "overdue";
+        steps: {
+            at: string;
+            cause: number;
+            dead_letter: string;
+            from: string;
+            handled_ms: number;
+            message: string;
+            node: string;
+        }[];
+        waits_for: {
+            dead_letter: string;
+            message: string;
+            to: string;
+        }[];
+    };
+    type Forecast = {
+        league: string;
+        matches: number;
+        played: number;
+        runs: number;
+        season: string;
+        seed: string | number;
+        teams: Forecast_Team[];
+        too_few_results: boolean;
+        until: string;
+        upcoming: Forecast_Match[];
+    };
+    type Forecast_Chance = {
+        probability: number;
+        proved: string;
+    };
+    type Forecast_Chances = {
+        champion: Forecast_Chance;
+        promoted: Forecast_Chance;
+        promotion_play_off: Forecast_Chance;
+        relegated: Forecast_Chance;
+        relegation_play_off: Forecast_Chance;
+    };
+    type Forecast_LikelyScore = {
+        probability: number;
+        score: string;
+    };
+    type Forecast_Match = {
+        away: string;
+        away_goals: number;
+        away_stake: Forecast_Stake;
+        away_win: number;
+        date: string;
+        draw: number;
+        home: string;
+        home_goals: number;
+        home_stake: Forecast_Stake;
+        home_win: number;
+        likeliest: Forecast_LikelyScore[];
+        round: number;
+    };
+    type Forecast_Stake = {
+        after_defeat: number;
+        after_win: number;
+        what: string;
+    };
+    type Forecast_Team = {
+        chances: Forecast_Chances;
+        expected_points: number;
+        high_points: number;
+        low_points: number;
+        places: number[];
+        played: number;
+        points: number;
+        position: number;
+        team: string;
+    };
+    type ForecastQuality = {
+        baselines: ForecastQuality_Baselines;
+        calibration: ForecastQuality_Calibration[];
+        log_loss: number;
+        matches: number;
+        rps: number;
+        seasons: ForecastQuality_Season[];
+    };
+    type ForecastQuality_Baselines = {
+        plain_fit: ForecastQuality_Score;
+        same_odds: ForecastQuality_Score;
+        table: ForecastQuality_Score;
+    };
+    type ForecastQuality_Calibration = {
+        cases: number;
+        happened: number;
+        said: number;
+    };
+    type ForecastQuality_Score = {
+        log_loss: number;
+        rps: number;
+    };
+    type ForecastQuality_Season = {
+        forecast: ForecastQuality_Score;
+        league: string;
+        matches: number;
+        plain_fit: ForecastQuality_Score;
+        same_odds: ForecastQuality_Score;
+        season: string;
+        table: ForecastQuality_Score;
+    };
+    type FormerPlayer = {
+        player: Player;
+        season: string;
+        transfer: string;
+    };
+    type Goal = {
+        minute: number;
+        own_goal: boolean;
+        penalty: boolean;
+        player: string;
+        team: string;
+    };
+    type Goals = {
+        matches: Goals_Match[];
+    };
+    type Goals_Match = {
+        goals: Goal[];
+        number: number;
+    };
+    type Ground = {
+        address: string;
+        closed: DateRange[];
+        ground_id: string;
+        name: string;
+        pitches: string[];
+        revision: number;
+        teams: string[];
+    };
+    type Grounds = {
+        grounds: Ground[];
+    };
+    type Group = {
+        name: string;
+        teams: string[];
+    };
+    type GroupRules = {
+        advance: number;
+        best_placed: number;
+        count: number;
+        meetings: number;
+    };
+    type HiddenPerson = {
+        name: string;
+        person: number;
+        player: string;
+        team: string;
+    };
+    type History = {
+        entries: {
+            account: string;
+            adjustment: Adjustment;
+            at_ms: number;
+            changed: number;
+            duplicate: string;
+            ended: {
+                how: string;
+                reason: string;
+            };
+            fixtures: {
+                after: Fixture;
+                before: Fixture | null;
+            }[];
+            former_goals: Goal[];
+            from: string;
+            import: {
+                file: string;
+                id: string;
+                undone: boolean;
+            };
+            message: string;
+            position: number;
+            reason: string;
+            rules_changed: boolean;
+            withdrawal: Withdrawal;
+        }[];
+        next: number | null;
+    };
+    type HistoryEntry = {
+        account: string;
+        changed: number;
+        detail_phrases: string[];
+        details: string[];
+        from: string;
+        id: string;
+        kind: "OTHER" | "FIXTURES_CREATED" | "RESULT_ENTERED" | "RESULT_CORRECTED" | "RESULT_REMOVED" | "MATCH_ADDED" | "MATCH_REMOVED" | "MATCH_POSTPONED" | "MATCH_ABANDONED" | "MATCH_VOIDED" | "MATCH_MOVED" | "MATCH_REVERSED" | "MATCH_RELOCATED" | "MATCH_ROUND_CHANGED" | "MATCH_CHANGED" | "MATCHES_CHANGED" | "PLAY_OFF_DRAWN" | "REQUEST_MADE" | "REQUEST_ANSWERED" | "POINTS_ADJUSTED" | "ADJUSTMENT_REMOVED" | "TEAM_ENTERED" | "TEAM_WITHDRAWN" | "WITHDRAWAL_CANCELLED" | "TEAMS_MERGED" | "MERGER_CANCELLED" | "TEAM_RELEGATED" | "TEAM_RENAMED" | "DIVISION_RENAMED" | "DIVISION_SPLIT" | "RULES_CHANGED" | "SEASON_ENDED_EARLY" | "EARLY_END_CANCELLED" | "SEASON_COMPLETED" | "SEASON_RESUMED" | "SEASON_END_CORRECTED" | "SEASON_SUCCEEDED" | "SEASON_REMOVED" | "DECISION_UNDONE" | "FILE_IMPORTED" | "IMPORT_UNDONE" | "CUP_CREATED" | "CUP_CHANGED" | "CUP_ROUND_CHANGED" | "CUP_ROUND_DRAWN" | "CUP_DRAW_CANCELLED" | "TEAM" | "SQUAD_RULES" | "PLAYER" | "FINE" | "TRANSFER" | "SPONSOR" | "ACCOUNT" | "INVITATION" | "SITE" | "HIDDEN_PERSON" | "DESK_RULES" | "SUSPENSION" | "LEAGUE" | "CLUB" | "GROUND" | "CALENDAR" | "TEAM_MOVE" | "ROLLOVER" | "LEAGUE_JOINED" | "AVAILABILITY" | "REGISTRATION" | "NOTICE" | "LEGAL_TEXTS" | "PERSON_MERGED" | "PEOPLE_DISTINGUISHED";
+        leagues: string[];
+        matches: ChangedMatch[];
+        message: string;
+        obstacle: string;
+        obstacle_phrase: string;
+        reason: string;
+        state: "IRREVERSIBLE" | "UNDOABLE" | "UNDONE" | "CHANGED_SINCE" | "CLOSED" | "TOO_MANY_MATCHES";
+        team: string;
+        text: string;
+        text_phrase: string;
+        time_ms: string | number;
+        undo: UndoCommand;
+        undoes: string;
+    };
+    type Holder = {
+        account: string;
+    };
+    type HomeCompetition = {
+        age_group: string;
+        complete: boolean;
+        cup: boolean;
+        league: string;
+        more_rows: number;
+        name: string;
+        round: string;
+        round_phrase: string;
+        season: string;
+        table: LeagueTable;
+        teams: TeamRef[];
+        winner: TeamRef;
+    };
+    type HomeMatch = {
+        away_name: string;
+        fixture: Fixture;
+        home_name: string;
+        league: string;
+        season: string;
+    };
+    type Identities = {
+        different: DifferentPeople[];
+        people: MergedPerson[];
+        revision: number;
+    };
+    type Import = {
+        called_off: {
+            after: string;
+            after_phrase: string;
+            before: string;
+            before_phrase: string;
+            match: string;
+            number: number;
+        }[];
+        corrected: {
+            after: string;
+            after_phrase: string;
+            before: string;
+            before_phrase: string;
+            match: string;
+            number: number;
+        }[];
+        cup: boolean;
+        fixtures: number;
+        format: string;
+        interpretation: {
+            choices: {
+                alternatives: string[];
+                basis: string;
+                heading: string;
+                parameter: string;
+                reason: string;
+                reason_phrase: string;
+                samples: string[];
+                sheet: string;
+                subject: string;
+                value: string;
+            }[];
+            parts: {
+                competition: string;
+                count: number;
+                counts: boolean;
+                league: string;
+                rows: string;
+                rows_phrase: string;
+                season: string;
+                stage: string;
+            }[];
+            rows: {
+                imported: number;
+                left_out: {
+                    count: number;
+                    reason: string;
+                    reason_phrase: string;
+                    rows: string;
+                    rows_phrase: string;
+                }[];
+                read: number;
+            };
+        };
+        kept: {
+            after: string;
+            after_phrase: string;
+            before: string;
+            before_phrase: string;
+            match: string;
+            number: number;
+        }[];
+        league: string;
+        league_name: string;
+        left_out: {
+            place: string;
+            place_phrase: string;
+            reason: string;
+            reason_phrase: string;
+        }[];
+        moved: {
+            after: string;
+            after_phrase: string;
+            before: string;
+            before_phrase: string;
+            match: string;
+            number: number;
+        }[];
+        new_matches: {
+            after: string;
+            after_phrase: string;
+            before: string;
+            before_phrase: string;
+            match: string;
+            number: number;
+        }[];
+        new_teams: string[];
+        notes: string[];
+        notes_phrases: string[];
+        open_questions: {
+            alternatives: string[];
+            parameter: string;
+            question: string;
+            question_phrase: string;
+            subject: string;
+        }[];
+        other_names: string[];
+        other_names_phrases: string[];
+        plate_winner: string;
+        preview: boolean;
+        questions: string[];
+        questions_phrases: string[];
+        results: {
+            after: string;
+            after_phrase: string;
+            before: string;
+            before_phrase: string;
+            match: string;
+            number: number;
+        }[];
+        results_before: number;
+        results_now: number;
+        rounds: {
+            [key: string]: any;
+        }[];
+        runner_up: string;
+        season: string;
+        seasons: {
+            [key: string]: any;
+        }[];
+        table: string;
+        team_questions: {
+            name: string;
+            question: string;
+            similar: string[];
+        }[];
+        teams: number;
+        third: string;
+        winner: string;
+        winner_key: string;
+    };
+    type ImportStatement = {
+        parameter: string;
+        subject: string;
+        value: string;
+    };
+    type Imports = {
+        fixtures: Fixture[];
+        imports: SeasonImport[];
+        league: string;
+        over: boolean;
+        removals: number;
+        said: Fixture[];
+        season: string;
+        undone_imports: number;
+    };
+    type JoinRequest = {
+        divisions: Division[];
+        joining: string;
+    };
+    type League = {
+        automatic_rollover: boolean;
+        cups: Division[];
+        divisions: Division[];
+        joined_to: string;
+        pyramid: string;
+        revision: number;
+        settings: LeagueSettings;
+    };
+    type LeagueChanges = {
+        changes: {
+            account: string;
+            after: Record<string, any> | null;
+            at_ms: number;
+            before: Record<string, any> | null;
+            from: string;
+            id: string;
+            key: string;
+            kind: string;
+            latest: boolean;
+            replaced: Record<string, any> | null;
+            team: string;
+        }[];
+        complete: boolean;
+        next: string | null;
+    };
+    type LeagueDeletion = {
+        due_ms: string | number;
+        keys: string[];
+        requested_by: string;
+        stage: "NO_DELETION" | "GRACE_PERIOD" | "CLOSING_KEYS" | "ERASING_DATA";
+    };
+    type LeagueHistory = {
+        complete: boolean;
+        entries: HistoryEntry[];
+        next: string;
+    };
+    type LeagueHome = {
+        competitions: HomeCompetition[];
+        fixtures: HomeMatch[];
+        more_competitions: number;
+        more_notices: boolean;
+        name: string;
+        notices: Notice[];
+        pyramid: string;
+        results: HomeMatch[];
+        season: string;
+        site: Site;
+        time_zone: string;
+    };
+    type LeagueMatch = {
+        before: Fixture;
+        fixture: Fixture;
+        league: string;
+        season: string;
+    };
+    type LeagueRules = {
+        disclosure: Disclosure;
+        revision: number;
+        squad_max: number;
+        squad_min: number;
+        windows: TransferWindow[];
+    };
+    type LeagueSeason = {
+        availability: Availability[];
+        calendar: Calendar;
+        clashes: Clash[];
+        clubs: Club[];
+        divisions: LeagueSeason_Entry[];
+        grounds: Ground[];
+        incomplete_clashes: boolean;
+        league: League;
+        omitted_competitions: number;
+        season: string;
+    };
+    type LeagueSeason_Entry = {
+        closed: ClosedGround[];
+        declined: Appointment[];
+        division: Division;
+        home_grounds: {
+            [key: string]: string;
+        };
+        list: FixtureList;
+        referees: Appointment[];
+    };
+    type LeagueSettings = {
+        name: string;
+        sender_address: string;
+        sender_name: string;
+        separate_club_teams: boolean;
+        time_zone: string;
+        uses_transfers: boolean;
+        uses_wages: boolean;
+    };
+    type LeagueStats = {
+        league: string;
+        season: string;
+        teams: TeamStats[];
+        top_scorers: TopScorer[];
+    };
+    type LeagueTable = {
+        complete: boolean;
+        fixtures: number;
+        league: string;
+        league_name: string;
+        note: string;
+        phrase: string;
+        points: Points;
+        results: number;
+        rows: Standing[];
+        season: string;
+        tie_breaks: ("NOTHING" | "GOAL_DIFFERENCE" | "GOALS_FOR" | "WINS" | "AWAY_GOALS" | "AWAY_WINS" | "HEAD_TO_HEAD_POINTS" | "HEAD_TO_HEAD_GOAL_DIFFERENCE" | "HEAD_TO_HEAD_GOALS" | "HEAD_TO_HEAD_AWAY_GOALS" | "DRAWING_OF_LOTS" | "FEWER_GOALS_CONCEDED" | "GOAL_AVERAGE" | "FEWER_MATCHES" | "FAIR_PLAY")[];
+    };
+    type Leagues = {
+        leagues: {
+            age_group: string;
+            cup: boolean;
+            former_keys: string[];
+            league: string;
+            name: string;
+            pyramid: string;
+            pyramid_name: string;
+            seasons: string[];
+            tier: number;
+        }[];
+        next: string | null;
+        truncated: boolean;
+    };
+    type LedgerEntry = {
+        amount: Money;
+        kind: string;
+        reference: string;
+    };
+    type LedgerTotal = {
+        amount: Money;
+        kind: string;
+    };
+    type LegalTexts = {
+        legal_notice: string;
+        privacy_notice: string;
+        revision: number;
+    };
+    type LineUp = {
+        number: number;
+        players: LinedPlayer[];
+        team: string;
+    };
+    type LineUps = {
+        appearances: Appearances[];
+        line_ups: LineUps_Side[];
+    };
+    type LineUps_Side = {
+        number: number;
+        players: NamedPlayer[];
+        team: string;
+    };
+    type LinedPlayer = {
+        age: "WITHIN_LIMITS" | "TOO_OLD" | "TOO_YOUNG" | "NO_DATE_OF_BIRTH";
+        barred: string;
+        name: string;
+        phrase: string;
+        player: string;
+        shirt_number: number;
+        substitute: boolean;
+    };
+    type Link = {
+        league: string;
+        link: string;
+        name: string;
+    };
+    type Links = {
+        links: Link[];
+    };
+    type LoadedLeague = {
+        entities: number;
+        keys: string[];
+        pyramid: string;
+        records: number;
+        saved_ms: number;
+    };
+    type MadeLink = {
+        key: string;
+        league: string;
+        link: string;
+        name: string;
+    };
+    type Mail = {
+        delivered: string | number;
+        dropped: string | number;
+        failed: MailLetter[];
+        letters: MailLetter[];
+        next_ms: string | number;
+        pause: MailPause;
+        pyramid: string;
+        subscribers: number;
+        waiting: number;
+    };
+    type MailItem = {
+        before: Fixture;
+        counts_ms: string | number;
+        date: string;
+        league: string;
+        number: number;
+        player: string;
+        proposal: string;
+        queue_ms: string | number;
+        request: number;
+        season: string;
+        team: string;
+        text: string;
+        title: string;
+        to_account: string;
+        to_administrators: boolean;
+        to_clubs: boolean;
+        to_team: string;
+        topic: "TOPIC_UNSPECIFIED" | "APPOINTMENT_CHANGED" | "APPOINTMENT_DECLINED" | "REFEREE_NOTE" | "REGISTRATIONS_PENDING" | "REQUEST_OPEN" | "SCORE_UNCONFIRMED" | "SCORE_REMINDER" | "SCORE_DISPUTED" | "TRANSFER_OFFER" | "SUSPENSION" | "RESULT_REMINDER" | "NOTICE" | "REQUEST_ANSWERED" | "ERASURES_DUE" | "WEBHOOK_PAUSED";
+        webhook: string;
+    };
+    type MailLetter = {
+        account: string;
+        attempts: number;
+        due_ms: string | number;
+        from: string;
+        invitation: string | number;
+        items: MailItem[];
+        kind: "MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES";
+        letter: string | number;
+        made_ms: string | number;
+        matches: LeagueMatch[];
+        reason: string;
+        to: string;
+    };
+    type MailPause = {
+        reason: string;
+        since_ms: string | number;
+        tried_ms: string | number;
+    };
+    type MatchChange = {
+        date: string;
+        ground: string;
+        ground_id: string;
+        make_void: boolean;
+        number: number;
+        pitch: string;
+        postpone: boolean;
+        reverse: boolean;
+        revision: number;
+        time: string;
+        with_return_match: boolean;
+    };
+    type MatchDay = {
+        kick_offs: string[];
+        weekday: number;
+    };
+    type MatchSheet = {
+        cards: Card[];
+        from_clubs: boolean;
+        number: number;
+        text: string;
+        unread: boolean;
+    };
+    type MatchSlot = {
+        date: string;
+        ground: string;
+        ground_id: string;
+        pitch: string;
+        round: string;
+        time: string;
+    };
+    type Matchday = {
+        date: string;
+        matches: Matchday_Match[];
+        unavailable: string[];
+    };
+    type Matchday_Match = {
+        ground: string;
+        league: string;
+        number: number;
+        overlaps: number[];
+    };
+    type MergedPerson = {
+        ids: string[];
+    };
+    type Merger = {
+        duplicate: string;
+        team: string;
+    };
+    type Minutes = {
+        league: string;
+        minutes: {
+            by: string;
+            match: number;
+            position: number;
+            reason: string;
+            teams: string[];
+            text: string;
+            time_ms: number;
+        }[];
+        next: string | null;
+        season: string;
+    };
+    type Money = {
+        currency: string;
+        minor_units: string | number;
+    };
+    type NamedPlayer = {
+        name: string;
+        player: string;
+    };
+    type NewLink = {
+        league: string;
+        name: string;
+        reads: string;
+    };
+    type NewSubscription = {
+        filter: {
+            [key: string]: string;
+        };
+        name: string;
+        start: "now" | "beginning";
+    };
+    type NewWebhook = {
+        content_type: "application/cloudevents+json" | "application/json";
+        filter: {
+            [key: string]: string;
+        };
+        name: string;
+        private_data: boolean;
+        start: "now" | "beginning";
+        url: string;
+    };
+    type Notice = {
+        emailed: boolean;
+        notice: number;
+        on_home_page: boolean;
+        posted_ms: string | number;
+        revision: number;
+        text: string;
+        title: string;
+    };
+    type NoticeUpdate_Removed = {
+        emailed: boolean;
+        posted_ms: string | number;
+    };
+    type Notices = {
+        next: number;
+        notices: Notice[];
+    };
+    type PasswordLock = {
+        failures: number;
+        from: string;
+        until_ms: string | number;
+    };
+    type PasswordReset = {
+        user: string;
+    };
+    type Payment = {
+        minor_units: string | number;
+        position: number;
+        season: string;
+        team: string;
+    };
+    type PeopleList = {
+        next: string;
+        people: {
+            date_of_birth: string;
+            earlier_names: string[];
+            id: string;
+            ids: string[];
+            keys: string[];
+            left: string;
+            name: string;
+            pyramid: string;
+            roles: string[];
+            teams: {
+                joined: string;
+                left: string;
+                team: string;
+            }[];
+        }[];
+        total: number;
+    };
+    type PeopleRules = {
+        hidden: HiddenPerson[];
+        shown: "FULL_NAMES" | "SHORT_NAMES" | "NO_NAMES";
+        struck: string[];
+        youth_names: boolean;
+    };
+    type PeopleSearch = {
+        after: string;
+        ids: string[];
+        name: string;
+    };
+    type PersonDetails = {
+        details: string[];
+        duplicates: {
+            date_of_birth: string;
+            earlier_names: string[];
+            id: string;
+            ids: string[];
+            keys: string[];
+            left: string;
+            name: string;
+            pyramid: string;
+            roles: string[];
+            teams: {
+                joined: string;
+                left: string;
+                team: string;
+            }[];
+        }[];
+        exported: string;
+        league: string;
+        omitted: number;
+        person: {
+            date_of_birth: string;
+            earlier_names: string[];
+            id: string;
+            ids: string[];
+            keys: string[];
+            left: string;
+            name: string;
+            pyramid: string;
+            roles: string[];
+            teams: {
+                joined: string;
+                left: string;
+                team: string;
+            }[];
+        };
+        summary: {
+            [key: string]: {
+                [key: string]: any;
+            }[];
+        };
+    };
+    type PersonErasure = {
+        stage: string;
+        unreleased: string[];
+    };
+    type PersonErasurePreview = {
+        deleted_accounts: string[];
+        details: string[];
+        duplicates: string[];
+        kept: string[];
+        names: string[];
+        omitted: number;
+        possible_texts: string[];
+        replacement: string;
+        shared_accounts: string[];
+        squads: string[];
+        texts: string[];
+    };
+    type PersonErasureRequest = {
+        also: string[];
+        confirm: string;
+    };
+    type PersonExport = {
+        details: string[];
+        exported: string;
+        league: string;
+        omitted: number;
+        person: {
+            date_of_birth: string;
+            earlier_names: string[];
+            id: string;
+            ids: string[];
+            left: string;
+            name: string;
+            roles: string[];
+            teams: {
+                joined: string;
+                left: string;
+                team: string;
+            }[];
+        };
+        records: {
+            [key: string]: any;
+        }[];
+        summary: {
+            [key: string]: {
+                [key: string]: any;
+            }[];
+        };
+    };
+    type Placement = {
+        from_league: string;
+        name: string;
+        team: string;
+        to_league: string;
+    };
+    type PlannedTeam = {
+        from_league: string;
+        from_team: string;
+        move: "STAYS" | "PROMOTED" | "RELEGATED" | "MOVED" | "JOINS" | "LEAVES";
+        name: string;
+        position: number;
+        team: string;
+    };
+    type Player = {
+        date_of_birth: string;
+        name: string;
+        player: string;
+        position: string;
+        shirt_number: number;
+        transfer: string;
+        wage_minor_units: string | number;
+    };
+    type PlayerAge = {
+        finding: "WITHIN_LIMITS" | "TOO_OLD" | "TOO_YOUNG" | "NO_DATE_OF_BIRTH";
+        player: string;
+    };
+    type PlayerChange = {
+        date_of_birth: string;
+        name: string;
+        player: string;
+        position: string;
+        shirt_number: number;
+        transfer: string;
+        wage_minor_units: string | number;
+    };
+    type Points = {
+        bonuses: Bonus[];
+        draw: number;
+        loss: number;
+        shootout_loss: number;
+        shootout_win: number;
+        win: number;
+    };
+    type PositionBonus = {
+        from: number;
+        minor_units: string | number;
+        to: number;
+    };
+    type Positions = {
+        league: string;
+        rounds: {
+            fixtures: number;
+            name: string;
+            results: number;
+        }[];
+        season: string;
+        season_rounds: number;
+        teams: {
+            name: string;
+            places: number[];
+            points: number[];
+            positions: number[];
+            team: string;
+        }[];
+    };
+    type Problem = {
+        code: string;
+        detail: string;
+        field: string;
+        phrase: {
+            code: string;
+            parameters: {
+                [key: string]: any;
+            };
+            pattern: string;
+        };
+        status: number;
+        title: string;
+        type: string;
+    };
+    type PromotionPath = {
+        down: number;
+        league: string;
+        play_offs: number;
+        up: number;
+    };
+    type PyramidDetails = {
+        completed_seasons: number;
+        moving: string[];
+        name: string;
+        pyramid: string;
+        season: string;
+        seasons: PyramidSeason[];
+        simulation_model: number;
+        tiers: PyramidDetails_Tier[];
+    };
+    type PyramidDetails_Tier = {
+        completed: boolean;
+        league: string;
+        name: string;
+        teams: TeamRef[];
+    };
+    type PyramidSeason = {
+        season: string;
+        tiers: PyramidSeason_Tier[];
+    };
+    type PyramidSeason_Tier = {
+        champion: string;
+        league: string;
+        promoted: string[];
+        relegated: string[];
+    };
+    type PyramidTier = {
+        league: string;
+        name: string;
+        play_offs: number;
+        promoted: number;
+        teams: TeamRef[];
+    };
+    type RearrangeRequest = {
+        changes: DivisionChanges[];
+        draw: CupDraw;
+        league: string;
+        matches: RearrangeRequest_Match[];
+        pyramid: string;
+        season: string;
+        start: string;
+    };
+    type RearrangeRequest_Match = {
+        league: string;
+        number: number;
+    };
+    type Rearrangement = {
+        change: ScheduleChange;
+        matches: ChangedMatch[];
+        problems: ScheduleProblem[];
+    };
+    type RecordedDraw = {
+        entries: RecordedDraw_Entry[];
+        matches: RecordedDraw_Entry[];
+        names: string[];
+        seed: string | number;
+        stage: number;
+    };
+    type RecordedDraw_Entry = {
+        positions: number[];
+    };
+    type RefereeMatches = {
+        appointments: Appointment[];
+        cards: boolean;
+        line_ups: LineUp[];
+        sheets: MatchSheet[];
+    };
+    type Registration = {
+        age: "WITHIN_LIMITS" | "TOO_OLD" | "TOO_YOUNG" | "NO_DATE_OF_BIRTH";
+        dispensation: boolean;
+        name: string;
+        player: string;
+        reason: string;
+        rejected_before: EarlierRejection;
+        state: "WANTED" | "REGISTERED" | "REJECTED";
+        team: string;
+    };
+    type Registrations = {
+        registrations: Registration[];
+    };
+    type Reminder = {
+        outcome: "OUTCOME_UNSPECIFIED" | "QUEUED" | "ALREADY_REMINDED" | "NO_ADDRESS" | "TURNED_OFF" | "FORWARDED";
+        team: string;
+    };
+    type Reminders = {
+        reminders: Reminder[];
+    };
+    type ReportedMatch = {
+        away: ClubReport;
+        enough_ms: string | number;
+        home: ClubReport;
+        number: number;
+        phrase: string;
+        problem: string;
+        referee: ClubReport;
+        state: "NOT_REPORTED" | "ONE_REPORT" | "SETTLED" | "REPORTS_DIFFER" | "RESULT_DISPUTED" | "NOT_RECORDED";
+    };
+    type RestoredMatch = {
+        fixture: Fixture;
+        goals: Goal[];
+        without_goals: boolean;
+    };
+    type RetainedPerson = {
+        erase_ms: string | number;
+        erasing: boolean;
+        kept_until_ms: string | number;
+        left_ms: string | number;
+        person: string;
+    };
+    type Retention = {
+        checked_ms: string | number;
+        deleted_accounts: string[];
+        months: number;
+        next_check_ms: string | number;
+        people: RetainedPerson[];
+        waiting: number;
+    };
+    type Rights = {
+        has_cluster: boolean;
+        leagues: Rights_Entry[];
+        public_reads: boolean;
+    };
+    type Rights_Entry = {
+        pyramid: string;
+        sponsors: string[];
+        teams: string[];
+    };
+    type RolloverIssue = {
+        blocks: boolean;
+        kind: "NO_ISSUE" | "SEASON_NOT_OVER" | "UNDECIDED_TIE" | "CLUB_TWICE_IN_DIVISION" | "TOO_FEW_TEAMS" | "TOO_MANY_TEAMS" | "NAME_TAKEN" | "ALREADY_STARTED" | "PROMOTION_PASSED_ON" | "TEAM_RENAMED" | "TEAM_NOT_INCLUDED" | "NO_DIVISION_TO_GO_TO";
+        league: string;
+        phrase: string;
+        text: string;
+    };
+    type RolloverPlan = {
+        divisions: RolloverPlan_Entry[];
+        fingerprint: string;
+        issues: RolloverIssue[];
+        leaving: PlannedTeam[];
+        next_season: string;
+    };
+    type RolloverPlan_Entry = {
+        from_league: string;
+        league: string;
+        name: string;
+        rules: SeasonRules;
+        teams: PlannedTeam[];
+    };
+    type RolloverRequest = {
+        next_season: string;
+        placements: Placement[];
+        pyramid: string;
+        season: string;
+    };
+    type SavedInterpretation = {
+        statements: ImportStatement[];
+    };
+    type ScheduleChange = {
+        close: DateRange[];
+        divisions: DivisionChanges[];
+        preview: boolean;
+        pyramid: string;
+        reason: string;
+        season: string;
+    };
+    type ScheduleDraft = {
+        lists: FixtureListGenerate[];
+        problems: ScheduleProblem[];
+        spare_dates: string[];
+        warnings: Clash[];
+    };
+    type ScheduleProblem = {
+        phrase: string;
+        rule: number;
+        text: string;
+    };
+    type SchedulingRule = {
+        dates: DateRange[];
+        home_day: MatchDay;
+        kind: "NO_RULE" | "TEAM_UNAVAILABLE" | "NOT_AT_HOME" | "AT_HOME" | "ALTERNATE_AT_HOME" | "MATCH_ON" | "HOME_DAY";
+        preference: boolean;
+        teams: string[];
+    };
+    type Score = {
+        award: "BY_GOALS" | "TO_HOME" | "TO_AWAY" | "TO_NOBODY";
+        away: number;
+        extra_time: boolean;
+        home: number;
+        shootout_away: number;
+        shootout_home: number;
+    };
+    type SearchResult = {
+        club_name: string;
+        division_name: string;
+        name: string;
+        pyramid: string;
+        pyramid_name: string;
+        team: string;
+    };
+    type SearchResults = {
+        next: string;
+        results: SearchResult[];
+    };
+    type Season = {
+        matches: {
+            date: string;
+            round: string;
+            score: {
+                ft: number[];
+            };
+            team1: string;
+            team2: string;
+            time: string;
+        }[];
+        name: string;
+    };
+    type SeasonImport = {
+        added: number[];
+        before: Fixture[];
+        file: string;
+        import: string;
+        rules_after: SeasonRules;
+        rules_before: SeasonRules;
+        said_before: Fixture[];
+    };
+    type SeasonRules = {
+        adjustments: Adjustment[];
+        cup: boolean;
+        deciders: Decider[];
+        deductions: Deduction[];
+        ending: "PLAYED_OUT" | "AS_IT_STANDS" | "ON_POINTS_PER_GAME" | "WITHOUT_RESULT";
+        ending_reason: string;
+        expelled: string[];
+        fair_play: FairPlay[];
+        groups: Group[];
+        meetings: number;
+        mergers: Merger[];
+        moved: string[];
+        play_offs: number;
+        points: Points;
+        points_per_game: boolean;
+        promoted: number;
+        pyramid: string;
+        relegated: number;
+        results_stand_from: number;
+        rule_set: string;
+        seed: string | number;
+        simulation_model: number;
+        split: Split;
+        start_year: number;
+        tie_breaks: ("NOTHING" | "GOAL_DIFFERENCE" | "GOALS_FOR" | "WINS" | "AWAY_GOALS" | "AWAY_WINS" | "HEAD_TO_HEAD_POINTS" | "HEAD_TO_HEAD_GOAL_DIFFERENCE" | "HEAD_TO_HEAD_GOALS" | "HEAD_TO_HEAD_AWAY_GOALS" | "DRAWING_OF_LOTS" | "FEWER_GOALS_CONCEDED" | "GOAL_AVERAGE" | "FEWER_MATCHES" | "FAIR_PLAY")[];
+        tier: number;
+        time_zone: string;
+        withdrawn: Withdrawal[];
+    };
+    type SignIn = {
+        lifetime_ms: number;
+        password: string;
+        user: string;
+    };
+    type SignInResult = Token | {
+        choices: {
+            account: string;
+            name: string;
+        }[];
+    };
+    type Site = {
+        colour: string;
+        crest: number;
+        has_legal_notice: boolean;
+        has_privacy_notice: boolean;
+        people: "FULL_NAMES" | "SHORT_NAMES" | "NO_NAMES";
+        second_colour: string;
+        shown_elsewhere: boolean;
+        without_forecast: boolean;
+        youth_names: boolean;
+    };
+    type Split = {
+        closed: DateRange[];
+        meetings: number;
+        points_halved: boolean;
+        rounded_up: boolean;
+        sizes: number[];
+        start: string;
+    };
+    type Splits = {
+        drawn: number;
+        goals_against: number;
+        goals_for: number;
+        lost: number;
+        played: number;
+        won: number;
+    };
+    type SponsorDetails = {
+        amount_per_season: Money;
+        bonuses: PositionBonus[];
+        end: string;
+        name: string;
+        paid_minor_units: string | number;
+        paid_seasons: number;
+        payments: Payment[];
+        proposed: SponsorTerms;
+        sponsor: string;
+        start: string;
+        team: string;
+    };
+    type SponsorTerms = {
+        amount_per_season: Money;
+        bonuses: PositionBonus[];
+        end: string;
+        start: string;
+    };
+    type Sponsors = {
+        league: string;
+        sponsors: SponsorDetails[];
+    };
+    type Standing = {
+        adjustments: Adjustment[];
+        bonus_points: number;
+        decided_by: string;
+        deducted: number;
+        drawn: number;
+        goals_against: number;
+        goals_for: number;
+        group: string;
+        halved: number;
+        lost: number;
+        name: string;
+        note: string;
+        place: number;
+        played: number;
+        points: number;
+        position: number;
+        shootouts_lost: number;
+        shootouts_won: number;
+        team: string;
+        won: number;
+    };
+    type SubscriptionPosition = {
+        position: number;
+    };
+    type Suspension = {
+        already_played: number[];
+        date: string;
+        league: string;
+        left: number;
+        matches: number;
+        name: string;
+        number: number;
+        phrase: string;
+        played_elsewhere: Suspension_OtherMatch[];
+        player: string;
+        reason: string;
+        team: string;
+        this_competition_only: boolean;
+    };
+    type Suspension_OtherMatch = {
+        league: string;
+        number: number;
+    };
+    type TeamDetails = {
+        balances: Money[];
+        fixtures: Fixture[];
+        former_players: FormerPlayer[];
+        league: string;
+        ledger: LedgerEntry[];
+        moved_to_league: string;
+        moved_to_team: string;
+        name: string;
+        relegated: boolean;
+        season: string;
+        short_name: string;
+        squad: Player[];
+        stadium: string;
+        team: string;
+        totals: LedgerTotal[];
+        transfers: TeamTransfer[];
+    };
+    type TeamDuplicates = {
+        players: string[];
+    };
+    type TeamNames = {
+        aliases: string[];
+        former: boolean;
+        name: string;
+        team: string;
+    };
+    type TeamRef = {
+        name: string;
+        players: number;
+        revision: number;
+        team: string;
+    };
+    type TeamStats = {
+        away: Splits;
+        form: string;
+        home: Splits;
+        name: string;
+        team: string;
+        transfers_in: number;
+        transfers_out: number;
+    };
+    type TeamTransfer = {
+        fee: Money;
+        player: Player;
+        step: "NO_STEP" | "RESERVE" | "RELEASE" | "SIGN" | "PAY" | "CANCEL";
+        transfer: string;
+    };
+    type Teams = {
+        former: TeamRef[];
+        league: string;
+        rules: LeagueRules;
+        season: string;
+        teams: TeamRef[];
+    };
+    type TieRules = {
+        away_goals: boolean;
+        extra_time: boolean;
+        format: "ONE_MATCH" | "REPLAY" | "TWO_LEGS";
+        neutral: boolean;
+        replays: number;
+    };
+    type Token = {
+        account: string;
+        expires_ms: number;
+        id: string;
+        token: string;
+        token_type: string;
+    };
+    type TopScorer = {
+        goals: number;
+        penalties: number;
+        player: string;
+        team: string;
+    };
+    type Tournament = {
+        changeover_minutes: number;
+        date: string;
+        ground: string;
+        ground_id: string;
+        match_minutes: number;
+        pitches: string[];
+        rest_minutes: number;
+        time: string;
+    };
+    type TransferDetails = {
+        date: string;
+        deadline_ms: string | number;
+        fee: Money;
+        from_team: string;
+        league: string;
+        player: Player;
+        reason: string;
+        state: "TRANSFER_STATE_UNSPECIFIED" | "RESERVING" | "RELEASING" | "SIGNING" | "PAYING" | "CANCELLING" | "COMPLETED" | "CANCELLED";
+        to_team: string;
+        transfer: string;
+    };
+    type TransferProposal = {
+        buys: boolean;
+        date: string;
+        fee: Money;
+        league: string;
+        new_shirt_number: number;
+        player: string;
+        proposal: string;
+        team: string;
+        with: string;
+    };
+    type TransferWindow = {
+        from: string;
+        name: string;
+        to: string;
+    };
+    type Transfers = {
+        cancelled: string | number;
+        closed: TransferDetails[];
+        completed: string | number;
+        league: string;
+        open: TransferDetails[];
+        outside: Money[];
+        proposals: TransferProposal[];
+    };
+    type UnavailableDates = {
+        end: string;
+        start: string;
+    };
+    type UndoCommand = {
+        body: string;
+        confirmation: string;
+        confirmation_phrase: string;
+        message: string;
+        method: string;
+        path: string;
+    };
+    type WebhookCall = {
+        duration_ms: number;
+        error: "" | "timeout" | "connection" | "tls" | "redirect" | "status" | "host-not-allowed";
+        event_id: string;
+        position: number;
+        status: number;
+        time_ms: number;
+        type: string;
+    };
+    type WebhookDetails = {
+        acknowledged_ms: number;
+        complete: boolean;
+        content_type: "application/cloudevents+json" | "application/json";
+        created_ms: number;
+        deliveries: WebhookCall[];
+        failures: number;
+        filter: {
+            [key: string]: string;
+        };
+        lag: number;
+        name: string;
+        owner: string;
+        pause_reason: "" | "owner" | "failures" | "gone" | "rights";
+        position: number;
+        private_data: boolean;
+        retry_ms: number;
+        secret: string;
+        state: "active" | "retrying" | "paused";
+        tenant: string;
+        url: string;
+    };
+    type WebhookList = {
+        allowed_hosts: string[];
+        content_types: string[];
+        webhooks: WebhookDetails[];
+    };
+    type WebhookPosition = {
+        position: number;
+    };
+    type WebhookUpdate = {
+        content_type: "application/cloudevents+json" | "application/json";
+        paused: boolean;
+        url: string;
+    };
+    type Wishes = {
+        seconds: number;
+        seed: number;
+        teams: string[];
+        wishes: string;
+    };
+    type Withdrawal = {
+        date: string;
+        reason: string;
+        results_stand: boolean;
+        stage: number;
+        team: string;
+    };
+    type YouthCompetitions = {
+        adult_teams: string[];
+        competitions: YouthCompetitions_Competition[];
+        cups: string[];
+    };
+    type YouthCompetitions_Competition = {
+        league: string;
+        season: string;
+    };
+    type Routes = {
+        "GET /v1/accounts": {
+            request: Record<string, any>;
+            reply: Accounts;
+        };
+        "POST /v1/accounts": {
+            request: {
+                account: string;
+                contact: string;
+                language: string;
+                mail: string;
+                name: string;
+                role: "ROLE_UNSPECIFIED" | "LEAGUE_ADMINISTRATOR" | "TEAM_OWNER" | "SPONSOR" | "VIEWER" | "OPERATOR";
+                sponsors: string[];
+                teams: string[];
+            };
+            reply: {
+                account: string;
+                active: boolean;
+                contact: string;
+                invitation: string | number;
+                invitation_code: string;
+                language: string;
+                league: string;
+                locks: PasswordLock[];
+                mail: string;
+                name: string;
+                notices: string[];
+                role: "ROLE_UNSPECIFIED" | "LEAGUE_ADMINISTRATOR" | "TEAM_OWNER" | "SPONSOR" | "VIEWER" | "OPERATOR";
+                sponsors: string[];
+                suspended: boolean;
+                teams: string[];
+                without_mail: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES")[];
+            };
+        };
+        "DELETE /v1/accounts/{}": {
+            request: Record<string, any>;
+            reply: Committed;
+        };
+        "GET /v1/accounts/{}": {
+            request: Record<string, any>;
+            reply: AccountDetails;
+        };
+        "PATCH /v1/accounts/{}": {
+            request: {
+                contact: string;
+                mail: string;
+                name: string;
+                revision: number;
+                role: "ROLE_UNSPECIFIED" | "LEAGUE_ADMINISTRATOR" | "TEAM_OWNER" | "SPONSOR" | "VIEWER" | "OPERATOR";
+                sponsors: string[];
+                suspended: boolean;
+                teams: string[];
+            };
+            reply: AccountDetails;
+        };
+        "POST /v1/accounts/{}/activation": {
+            request: {
+                invitation: string;
+                password: string;
+            };
+            reply: Holder;
+        };
+        "POST /v1/accounts/{}/invitations": {
+            request: Record<string, any>;
+            reply: {
+                account: string;
+                active: boolean;
+                contact: string;
+                invitation: string | number;
+                invitation_code: string;
+                language: string;
+                league: string;
+                locks: PasswordLock[];
+                mail: string;
+                name: string;
+                notices: string[];
+                role: "ROLE_UNSPECIFIED" | "LEAGUE_ADMINISTRATOR" | "TEAM_OWNER" | "SPONSOR" | "VIEWER" | "OPERATOR";
+                sponsors: string[];
+                suspended: boolean;
+                teams: string[];
+                without_mail: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES")[];
+            };
+        };
+        "DELETE /v1/accounts/{}/locks": {
+            request: Record<string, any>;
+            reply: AccountDetails;
+        };
+        "POST /v1/accounts/{}/lost-password": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "PATCH /v1/accounts/{}/mail": {
+            request: {
+                language: string;
+                mail: string;
+                off: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES")[];
+                on: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES")[];
+            };
+            reply: AccountDetails;
+        };
+        "PUT /v1/accounts/{}/password": {
+            request: {
+                new_password: string;
+                password: string;
+            };
+            reply: Holder;
+        };
+        "GET /v1/accounts/{}/rights": {
+            request: Record<string, any>;
+            reply: Rights;
+        };
+        "POST /v1/accounts/{}/tokens": {
+            request: {
+                lifetime_ms: number;
+                password: string;
+            };
+            reply: Token;
+        };
+        "DELETE /v1/accounts/{}/tokens/{}": {
+            request: Record<string, any>;
+            reply: Committed;
+        };
+        "GET /v1/cluster/actors": {
+            request: Record<string, any>;
+            reply: ClusterActors;
+        };
+        "GET /v1/cluster/dead-letters": {
+            request: Record<string, any>;
+            reply: ClusterDeadLetters;
+        };
+        "GET /v1/cluster/flows": {
+            request: Record<string, any>;
+            reply: ClusterFlows;
+        };
+        "GET /v1/cluster/nodes": {
+            request: Record<string, any>;
+            reply: ClusterNodes;
+        };
+        "GET /v1/cluster/partitions": {
+            request: Record<string, any>;
+            reply: ClusterPartitions;
+        };
+        "GET /v1/cluster/supervisors": {
+            request: Record<string, any>;
+            reply: ClusterSupervisors;
+        };
+        "GET /v1/events": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "GET /v1/first-account": {
+            request: Record<string, any>;
+            reply: FirstAccountState;
+        };
+        "POST /v1/first-account": {
+            request: FirstAccount;
+            reply: Token;
+        };
+        "GET /v1/flows/{}": {
+            request: Record<string, any>;
+            reply: Flow;
+        };
+        "POST /v1/imports": {
+            request: Season;
+            reply: Import;
+        };
+        "POST /v1/league-data": {
+            request: Record<string, any>;
+            reply: LoadedLeague;
+        };
+        "GET /v1/leagues": {
+            request: Record<string, any>;
+            reply: Leagues;
+        };
+        "GET /v1/leagues/{}/aliases": {
+            request: Record<string, any>;
+            reply: Aliases;
+        };
+        "GET /v1/leagues/{}/carried-teams": {
+            request: Record<string, any>;
+            reply: CarriedTeams;
+        };
+        "GET /v1/leagues/{}/crest": {
+            request: Record<string, any>;
+            reply: Crest;
+        };
+        "GET /v1/leagues/{}/data": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "GET /v1/leagues/{}/hidden-people": {
+            request: Record<string, any>;
+            reply: PeopleRules;
+        };
+        "POST /v1/leagues/{}/hidden-people": {
+            request: {
+                name: string;
+                player: string;
+                revision: number;
+                team: string;
+            };
+            reply: HiddenPerson;
+        };
+        "DELETE /v1/leagues/{}/hidden-people/{}": {
+            request: {
+                revision: number;
+            };
+            reply: HiddenPerson;
+        };
+        "GET /v1/leagues/{}/interpretation": {
+            request: Record<string, any>;
+            reply: SavedInterpretation;
+        };
+        "PUT /v1/leagues/{}/interpretation": {
+            request: {
+                statements: ImportStatement[];
+            };
+            reply: SavedInterpretation;
+        };
+        "POST /v1/leagues/{}/reservation": {
+            request: {
+                attempt: string;
+                names: string[];
+            };
+            reply: Committed;
+        };
+        "GET /v1/leagues/{}/rules": {
+            request: Record<string, any>;
+            reply: LeagueRules;
+        };
+        "PATCH /v1/leagues/{}/rules": {
+            request: {
+                disclosure: Disclosure;
+                mask: string[];
+                squad_max: number;
+                squad_min: number;
+                windows: TransferWindow[];
+                without_windows: boolean;
+            };
+            reply: LeagueRules;
+        };
+        "PUT /v1/leagues/{}/rules": {
+            request: {
+                revision: number;
+                rules: LeagueRules;
+            };
+            reply: Committed;
+        };
+        "DELETE /v1/leagues/{}/seasons/{}": {
+            request: {
+                reason: string;
+                with_results: boolean;
+            };
+            reply: Changes;
+        };
+        "PATCH /v1/leagues/{}/seasons/{}": {
+            request: {
+                confirm: boolean;
+                league_name: string;
+                mask: string[];
+                preview: boolean;
+                reason: string;
+                rules: SeasonRules;
+                time_zone: string;
+            };
+            reply: Changes;
+        };
+        "POST /v1/leagues/{}/seasons/{}/adjustments": {
+            request: {
+                cause: "LEAGUE_DECISION" | "SPLIT_HALVING";
+                confirm: boolean;
+                date: string;
+                points: number;
+                reason: string;
+                team: string;
+            };
+            reply: Changes;
+        };
+        "GET /v1/leagues/{}/seasons/{}/changes": {
+            request: Record<string, any>;
+            reply: LeagueChanges;
+        };
+        "GET /v1/leagues/{}/seasons/{}/cup": {
+            request: Record<string, any>;
+            reply: Cup;
+        };
+        "PATCH /v1/leagues/{}/seasons/{}/cup": {
+            request: {
+                confirm: boolean;
+                format: CupFormat;
+                preview: boolean;
+                revision: number;
+                teams: TeamRef[];
+            };
+            reply: Cup;
+        };
+        "POST /v1/leagues/{}/seasons/{}/cup": {
+            request: {
+                end: string;
+                format: CupFormat;
+                league_name: string;
+                preview: boolean;
+                rules: SeasonRules;
+                start: string;
+                teams: TeamRef[];
+            };
+            reply: Cup;
+        };
+        "POST /v1/leagues/{}/seasons/{}/cup/draws": {
+            request: {
+                groups: Group[];
+                matches: Fixture[];
+                preview: boolean;
+                seed: string | number;
+                stage: number;
+                ties: CupDraw_Pairing[];
+            };
+            reply: Cup;
+        };
+        "DELETE /v1/leagues/{}/seasons/{}/cup/draws/{}": {
+            request: {
+                revision: number;
+            };
+            reply: Cup;
+        };
+        "GET /v1/leagues/{}/seasons/{}/cup/forecast": {
+            request: Record<string, any>;
+            reply: CupForecast;
+        };
+        "PATCH /v1/leagues/{}/seasons/{}/cup/rounds/{}": {
+            request: {
+                confirm: boolean;
+                mask: string[];
+                revision: number;
+                round: CupRound;
+            };
+            reply: Cup;
+        };
+        "GET /v1/leagues/{}/seasons/{}/desk": {
+            request: Record<string, any>;
+            reply: Desk;
+        };
+        "PATCH /v1/leagues/{}/seasons/{}/desk": {
+            request: {
+                revision: number;
+                rules: DeskRules;
+            };
+            reply: DeskRules;
+        };
+        "DELETE /v1/leagues/{}/seasons/{}/end": {
+            request: {
+                reason: string;
+            };
+            reply: Changes;
+        };
+        "POST /v1/leagues/{}/seasons/{}/end": {
+            request: {
+                how: "PLAYED_OUT" | "AS_IT_STANDS" | "ON_POINTS_PER_GAME" | "WITHOUT_RESULT";
+                reason: string;
+            };
+            reply: Changes;
+        };
+        "GET /v1/leagues/{}/seasons/{}/fixtures": {
+            request: Record<string, any>;
+            reply: FixtureList;
+        };
+        "POST /v1/leagues/{}/seasons/{}/fixtures": {
+            request: {
+                create_only: boolean;
+                end: string;
+                fixtures: Fixture[];
+                league_name: string;
+                rules: SeasonRules;
+                seed: string | number;
+                start: string;
+                teams: TeamRef[];
+            };
+            reply: {
+                changed: number;
+                flow: string;
+                id: string;
+                matches: Fixture[];
+                phrase: string;
+                season: string;
+                text: string;
+                warnings: string[];
+            };
+        };
+        "GET /v1/leagues/{}/seasons/{}/fixtures.csv": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "GET /v1/leagues/{}/seasons/{}/fixtures.ics": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "GET /v1/leagues/{}/seasons/{}/fixtures.xlsx": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "POST /v1/leagues/{}/seasons/{}/fixtures/changes": {
+            request: {
+                matches: MatchChange[];
+                preview: boolean;
+                reason: string;
+            };
+            reply: ChangedMatches;
+        };
+        "POST /v1/leagues/{}/seasons/{}/fixtures/draft": {
+            request: Wishes;
+            reply: Draft;
+        };
+        "POST /v1/leagues/{}/seasons/{}/fixtures/extra": {
+            request: {
+                away: string;
+                date: string;
+                decider: boolean;
+                ground: string;
+                ground_id: string;
+                home: string;
+                pitch: string;
+                reason: string;
+                round: string;
+                time: string;
+            };
+            reply: Fixture;
+        };
+        "DELETE /v1/leagues/{}/seasons/{}/fixtures/{}": {
+            request: {
+                reason: string;
+            };
+            reply: Changes;
+        };
+        "PATCH /v1/leagues/{}/seasons/{}/fixtures/{}": {
+            request: {
+                away: string;
+                date: string;
+                ground: string;
+                ground_id: string;
+                home: string;
+                pitch: string;
+                postponed: boolean;
+                reason: string;
+                revision: number;
+                round: string;
+                time: string;
+            };
+            reply: Fixture;
+        };
+        "POST /v1/leagues/{}/seasons/{}/fixtures/{}/note/acknowledgement": {
+            request: {
+                text: string;
+            };
+            reply: Committed;
+        };
+        "PUT /v1/leagues/{}/seasons/{}/fixtures/{}/referee": {
+            request: {
+                account: string;
+                name: string;
+            };
+            reply: Appointment;
+        };
+        "POST /v1/leagues/{}/seasons/{}/fixtures/{}/referee/answer": {
+            request: {
+                accepts: boolean;
+                account: string;
+                reason: string;
+            };
+            reply: Appointment;
+        };
+        "POST /v1/leagues/{}/seasons/{}/fixtures/{}/reminders": {
+            request: {
+                teams: string[];
+            };
+            reply: Reminders;
+        };
+        "GET /v1/leagues/{}/seasons/{}/forecast": {
+            request: Record<string, any>;
+            reply: Forecast;
+        };
+        "GET /v1/leagues/{}/seasons/{}/forecast/quality": {
+            request: Record<string, any>;
+            reply: ForecastQuality;
+        };
+        "GET /v1/leagues/{}/seasons/{}/goals": {
+            request: Record<string, any>;
+            reply: Goals;
+        };
+        "GET /v1/leagues/{}/seasons/{}/history": {
+            request: Record<string, any>;
+            reply: History;
+        };
+        "GET /v1/leagues/{}/seasons/{}/imports": {
+            request: Record<string, any>;
+            reply: Imports;
+        };
+        "POST /v1/leagues/{}/seasons/{}/imports": {
+            request: {
+                added: number[];
+                before: Fixture[];
+                file: string;
+                finished: boolean;
+                import: string;
+                rules_before: SeasonRules;
+                said: Fixture[];
+                undone: boolean;
+            };
+            reply: Committed;
+        };
+        "GET /v1/leagues/{}/seasons/{}/line-ups": {
+            request: Record<string, any>;
+            reply: LineUps;
+        };
+        "POST /v1/leagues/{}/seasons/{}/line-ups": {
+            request: {
+                number: number;
+                players: LinedPlayer[];
+                team: string;
+            };
+            reply: LineUp;
+        };
+        "POST /v1/leagues/{}/seasons/{}/match-reports": {
+            request: {
+                account: string;
+                cards: Card[];
+                goals: Goal[];
+                number: number;
+                score: Score;
+                teams_without_goals: string[];
+                text: string;
+            };
+            reply: MatchSheet;
+        };
+        "POST /v1/leagues/{}/seasons/{}/merges": {
+            request: {
+                duplicate: string;
+                reason: string;
+                team: string;
+            };
+            reply: Changes;
+        };
+        "GET /v1/leagues/{}/seasons/{}/minutes": {
+            request: Record<string, any>;
+            reply: Minutes;
+        };
+        "POST /v1/leagues/{}/seasons/{}/next": {
+            request: {
+                end: string;
+                join: TeamRef[];
+                leave: string[];
+                lower: string[];
+                next_season: string;
+                seed: string | number;
+                start: string;
+                stay: string[];
+            };
+            reply: Changes;
+        };
+        "GET /v1/leagues/{}/seasons/{}/positions": {
+            request: Record<string, any>;
+            reply: Positions;
+        };
+        "GET /v1/leagues/{}/seasons/{}/referees/{}": {
+            request: Record<string, any>;
+            reply: RefereeMatches;
+        };
+        "POST /v1/leagues/{}/seasons/{}/registrations": {
+            request: {
+                players: NamedPlayer[];
+                team: string;
+            };
+            reply: Registrations;
+        };
+        "PUT /v1/leagues/{}/seasons/{}/registrations": {
+            request: {
+                approved: boolean;
+                dispensation: boolean;
+                players: string[];
+                reason: string;
+                team: string;
+            };
+            reply: Registrations;
+        };
+        "POST /v1/leagues/{}/seasons/{}/reports": {
+            request: {
+                cards: Card[];
+                goals: Goal[];
+                number: number;
+                score: Score;
+                team: string;
+                without_cards: boolean;
+                without_goals: boolean;
+            };
+            reply: ReportedMatch;
+        };
+        "DELETE /v1/leagues/{}/seasons/{}/reports/{}": {
+            request: Record<string, any>;
+            reply: ReportedMatch;
+        };
+        "POST /v1/leagues/{}/seasons/{}/requests": {
+            request: {
+                date: string;
+                ground: string;
+                number: number;
+                postponed: boolean;
+                reason: string;
+                team: string;
+                time: string;
+            };
+            reply: FixtureRequest;
+        };
+        "POST /v1/leagues/{}/seasons/{}/requests/{}/answer": {
+            request: {
+                granted: boolean;
+                reason: string;
+            };
+            reply: FixtureRequest;
+        };
+        "POST /v1/leagues/{}/seasons/{}/requests/{}/consent": {
+            request: {
+                agrees: boolean;
+                reason: string;
+                team: string;
+            };
+            reply: Consent;
+        };
+        "POST /v1/leagues/{}/seasons/{}/restorations": {
+            request: {
+                adjustment: Adjustment;
+                confirm: boolean;
+                league_name: string;
+                matches: RestoredMatch[];
+                merged_team: string;
+                reason: string;
+                reopen: boolean;
+                revision: number;
+                rules: SeasonRules;
+                withdrawn_team: string;
+            };
+            reply: Changes;
+        };
+        "POST /v1/leagues/{}/seasons/{}/results": {
+            request: {
+                abandoned: "NOT_ABANDONED" | "STANDS" | "TO_BE_REPLAYED" | "ANNULLED";
+                away: string;
+                date: string;
+                goals: Goal[];
+                home: string;
+                number: number;
+                reason: string;
+                score: Score;
+            };
+            reply: Accepted;
+        };
+        "PUT /v1/leagues/{}/seasons/{}/results": {
+            request: {
+                abandoned: "NOT_ABANDONED" | "STANDS" | "TO_BE_REPLAYED" | "ANNULLED";
+                away: string;
+                confirm: boolean;
+                date: string;
+                goals: Goal[];
+                home: string;
+                number: number;
+                reason: string;
+                revision: number;
+                score: Score;
+                without_goals: boolean;
+            };
+            reply: Accepted;
+        };
+        "GET /v1/leagues/{}/seasons/{}/results.csv": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "DELETE /v1/leagues/{}/seasons/{}/results/{}": {
+            request: {
+                away: string;
+                confirm: boolean;
+                home: string;
+                reason: string;
+                revision: number;
+            };
+            reply: Fixture;
+        };
+        "GET /v1/leagues/{}/seasons/{}/stats": {
+            request: Record<string, any>;
+            reply: LeagueStats;
+        };
+        "POST /v1/leagues/{}/seasons/{}/suspensions": {
+            request: {
+                matches: number;
+                name: string;
+                number: number;
+                player: string;
+                reason: string;
+                revision: number;
+                team: string;
+                this_competition_only: boolean;
+            };
+            reply: Suspension;
+        };
+        "GET /v1/leagues/{}/seasons/{}/table": {
+            request: Record<string, any>;
+            reply: LeagueTable;
+        };
+        "GET /v1/leagues/{}/seasons/{}/table.csv": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "GET /v1/leagues/{}/seasons/{}/table.xlsx": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "PUT /v1/leagues/{}/seasons/{}/teams/{}/closed-days": {
+            request: {
+                days: ClosedDays[];
+            };
+            reply: ClosedGround;
+        };
+        "GET /v1/leagues/{}/seasons/{}/teams/{}/fixtures.ics": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "POST /v1/leagues/{}/seasons/{}/undo": {
+            request: {
+                confirm: boolean;
+                number: number;
+                reason: string;
+                team: string;
+            };
+            reply: Changes;
+        };
+        "POST /v1/leagues/{}/seasons/{}/withdrawals": {
+            request: {
+                confirm: boolean;
+                date: string;
+                preview: boolean;
+                reason: string;
+                results_stand: boolean;
+                team: string;
+            };
+            reply: Changes;
+        };
+        "GET /v1/leagues/{}/site": {
+            request: Record<string, any>;
+            reply: Site;
+        };
+        "PATCH /v1/leagues/{}/site": {
+            request: {
+                colour: string;
+                crest: string;
+                people: "FULL_NAMES" | "SHORT_NAMES" | "NO_NAMES";
+                revision: number;
+                second_colour: string;
+                shown_elsewhere: boolean;
+                without_forecast: boolean;
+                youth_names: boolean;
+            };
+            reply: Site;
+        };
+        "GET /v1/leagues/{}/sponsors": {
+            request: Record<string, any>;
+            reply: Sponsors;
+        };
+        "POST /v1/leagues/{}/sponsors": {
+            request: {
+                amount_per_season: Money;
+                bonuses: PositionBonus[];
+                end: string;
+                name: string;
+                revision: number;
+                sponsor: string;
+                start: string;
+                team: string;
+            };
+            reply: Committed;
+        };
+        "DELETE /v1/leagues/{}/sponsors/{}": {
+            request: {
+                revision: number;
+            };
+            reply: Committed;
+        };
+        "PATCH /v1/leagues/{}/sponsors/{}": {
+            request: {
+                amount_per_season: Money;
+                bonuses: PositionBonus[];
+                end: string;
+                name: string;
+                revision: number;
+                start: string;
+                without_bonuses: boolean;
+            };
+            reply: Committed;
+        };
+        "POST /v1/leagues/{}/sponsors/{}/acceptance": {
+            request: {
+                team: string;
+                terms: SponsorTerms;
+            };
+            reply: SponsorDetails;
+        };
+        "PUT /v1/leagues/{}/sponsors/{}/proposal": {
+            request: {
+                terms: SponsorTerms;
+            };
+            reply: SponsorDetails;
+        };
+        "POST /v1/leagues/{}/struck-texts": {
+            request: {
+                restore: boolean;
+                text: string;
+            };
+            reply: PeopleRules;
+        };
+        "GET /v1/leagues/{}/teams": {
+            request: Record<string, any>;
+            reply: Teams;
+        };
+        "POST /v1/leagues/{}/teams": {
+            request: {
+                balance: Money;
+                name: string;
+                short_name: string;
+                squad: Player[];
+                stadium: string;
+                team: string;
+            };
+            reply: TeamRef;
+        };
+        "GET /v1/leagues/{}/teams/{}": {
+            request: Record<string, any>;
+            reply: TeamDetails;
+        };
+        "PATCH /v1/leagues/{}/teams/{}": {
+            request: {
+                name: string;
+                revision: number;
+                short_name: string;
+                stadium: string;
+            };
+            reply: TeamRef;
+        };
+        "POST /v1/leagues/{}/teams/{}/aliases": {
+            request: {
+                add: string[];
+                remove: string[];
+            };
+            reply: TeamNames;
+        };
+        "GET /v1/leagues/{}/teams/{}/duplicates": {
+            request: Record<string, any>;
+            reply: TeamDuplicates;
+        };
+        "POST /v1/leagues/{}/teams/{}/fines": {
+            request: {
+                amount: Money;
+                reason: string;
+                revision: number;
+            };
+            reply: Accepted;
+        };
+        "GET /v1/leagues/{}/teams/{}/fixtures.ics": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "POST /v1/leagues/{}/teams/{}/players": {
+            request: {
+                player: Player;
+                revision: number;
+            };
+            reply: Player;
+        };
+        "DELETE /v1/leagues/{}/teams/{}/players/{}": {
+            request: {
+                revision: number;
+            };
+            reply: Player;
+        };
+        "PATCH /v1/leagues/{}/teams/{}/players/{}": {
+            request: {
+                player: PlayerChange;
+                revision: number;
+                without_position: boolean;
+            };
+            reply: Player;
+        };
+        "POST /v1/leagues/{}/teams/{}/transfers/in": {
+            request: {
+                date: string;
+                fee: Money;
+                from_team: string;
+                player: Player;
+                revision: number;
+            };
+            reply: TransferDetails;
+        };
+        "POST /v1/leagues/{}/teams/{}/transfers/out": {
+            request: {
+                date: string;
+                fee: Money;
+                new_shirt_number: number;
+                player: string;
+                revision: number;
+                shirt_number: number;
+                to_team: string;
+            };
+            reply: TransferDetails;
+        };
+        "POST /v1/leagues/{}/teams/{}/transfers/proposals": {
+            request: {
+                buys: boolean;
+                date: string;
+                fee: Money;
+                new_shirt_number: number;
+                player: string;
+                with: string;
+            };
+            reply: TransferProposal;
+        };
+        "DELETE /v1/leagues/{}/teams/{}/transfers/proposals/{}": {
+            request: Record<string, any>;
+            reply: TransferProposal;
+        };
+        "POST /v1/leagues/{}/teams/{}/transfers/proposals/{}/acceptance": {
+            request: Record<string, any>;
+            reply: TransferDetails;
+        };
+        "GET /v1/leagues/{}/transfers": {
+            request: Record<string, any>;
+            reply: Transfers;
+        };
+        "GET /v1/leagues/{}/transfers/{}": {
+            request: Record<string, any>;
+            reply: TransferDetails;
+        };
+        "GET /v1/leagues/{}/youth-competitions": {
+            request: Record<string, any>;
+            reply: YouthCompetitions;
+        };
+        "GET /v1/links": {
+            request: Record<string, any>;
+            reply: Links;
+        };
+        "POST /v1/links": {
+            request: NewLink;
+            reply: MadeLink;
+        };
+        "DELETE /v1/links/{}": {
+            request: Record<string, any>;
+            reply: Link;
+        };
+        "POST /v1/lost-password": {
+            request: PasswordReset;
+            reply: Record<string, any>;
+        };
+        "GET /v1/mail/{}": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "POST /v1/mail/{}": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "POST /v1/pyramids": {
+            request: {
+                end: string;
+                first_year: number;
+                name: string;
+                pyramid: string;
+                rule_set: string;
+                seed: string | number;
+                simulation_model: number;
+                start: string;
+                tiers: PyramidTier[];
+            };
+            reply: Committed;
+        };
+        "GET /v1/pyramids/{}": {
+            request: Record<string, any>;
+            reply: PyramidDetails;
+        };
+        "PATCH /v1/pyramids/{}": {
+            request: {
+                divisions: Division[];
+                mask: string[];
+                revision: number;
+                settings: LeagueSettings;
+            };
+            reply: League;
+        };
+        "GET /v1/pyramids/{}/accounts/{}/matches": {
+            request: Record<string, any>;
+            reply: AccountMatches;
+        };
+        "GET /v1/pyramids/{}/availability": {
+            request: Record<string, any>;
+            reply: Availabilities;
+        };
+        "GET /v1/pyramids/{}/club-notices": {
+            request: Record<string, any>;
+            reply: Notices;
+        };
+        "GET /v1/pyramids/{}/clubs": {
+            request: Record<string, any>;
+            reply: Clubs;
+        };
+        "POST /v1/pyramids/{}/clubs": {
+            request: {
+                club: string;
+                name: string;
+                teams: string[];
+            };
+            reply: Club;
+        };
+        "DELETE /v1/pyramids/{}/clubs/{}": {
+            request: {
+                revision: number;
+            };
+            reply: Club;
+        };
+        "PATCH /v1/pyramids/{}/clubs/{}": {
+            request: {
+                add_officials: string[];
+                add_teams: string[];
+                name: string;
+                remove_officials: string[];
+                remove_teams: string[];
+                revision: number;
+            };
+            reply: Club;
+        };
+        "DELETE /v1/pyramids/{}/deletion": {
+            request: Record<string, any>;
+            reply: Committed;
+        };
+        "GET /v1/pyramids/{}/deletion": {
+            request: Record<string, any>;
+            reply: LeagueDeletion;
+        };
+        "POST /v1/pyramids/{}/deletion": {
+            request: {
+                confirm: string;
+                grace_days: number;
+            };
+            reply: Committed;
+        };
+        "GET /v1/pyramids/{}/duplicates": {
+            request: Record<string, any>;
+            reply: Duplicates;
+        };
+        "GET /v1/pyramids/{}/grounds": {
+            request: Record<string, any>;
+            reply: Grounds;
+        };
+        "POST /v1/pyramids/{}/grounds": {
+            request: {
+                address: string;
+                closed: DateRange[];
+                ground_id: string;
+                name: string;
+                pitches: string[];
+                teams: string[];
+            };
+            reply: Ground;
+        };
+        "DELETE /v1/pyramids/{}/grounds/{}": {
+            request: {
+                revision: number;
+            };
+            reply: Ground;
+        };
+        "PATCH /v1/pyramids/{}/grounds/{}": {
+            request: {
+                ground: Ground;
+                mask: string[];
+                revision: number;
+            };
+            reply: Ground;
+        };
+        "GET /v1/pyramids/{}/home": {
+            request: Record<string, any>;
+            reply: LeagueHome;
+        };
+        "GET /v1/pyramids/{}/identities": {
+            request: Record<string, any>;
+            reply: Identities;
+        };
+        "POST /v1/pyramids/{}/identities/distinctions": {
+            request: {
+                forget: boolean;
+                other: string;
+                person: string;
+                revision: number;
+            };
+            reply: DifferentPeople;
+        };
+        "POST /v1/pyramids/{}/identities/merges": {
+            request: {
+                other: string;
+                person: string;
+                revision: number;
+            };
+            reply: MergedPerson;
+        };
+        "POST /v1/pyramids/{}/identities/splits": {
+            request: {
+                ids: string[];
+                revision: number;
+            };
+            reply: MergedPerson;
+        };
+        "POST /v1/pyramids/{}/joined-leagues": {
+            request: JoinRequest;
+            reply: League;
+        };
+        "DELETE /v1/pyramids/{}/joined-leagues/{}": {
+            request: Record<string, any>;
+            reply: League;
+        };
+        "GET /v1/pyramids/{}/league": {
+            request: Record<string, any>;
+            reply: League;
+        };
+        "GET /v1/pyramids/{}/legal": {
+            request: Record<string, any>;
+            reply: LegalTexts;
+        };
+        "PATCH /v1/pyramids/{}/legal": {
+            request: {
+                legal_notice: string;
+                privacy_notice: string;
+                revision: number;
+            };
+            reply: LegalTexts;
+        };
+        "GET /v1/pyramids/{}/mail": {
+            request: Record<string, any>;
+            reply: Mail;
+        };
+        "POST /v1/pyramids/{}/mail/{}/repetition": {
+            request: Record<string, any>;
+            reply: MailLetter;
+        };
+        "GET /v1/pyramids/{}/notices": {
+            request: Record<string, any>;
+            reply: Notices;
+        };
+        "POST /v1/pyramids/{}/notices": {
+            request: {
+                email: boolean;
+                on_home_page: boolean;
+                text: string;
+                title: string;
+            };
+            reply: Notice;
+        };
+        "DELETE /v1/pyramids/{}/notices/{}": {
+            request: {
+                revision: number;
+            };
+            reply: Notice;
+        };
+        "PATCH /v1/pyramids/{}/notices/{}": {
+            request: {
+                on_home_page: boolean;
+                restore: NoticeUpdate_Removed;
+                revision: number;
+                text: string;
+                title: string;
+            };
+            reply: Notice;
+        };
+        "GET /v1/pyramids/{}/people": {
+            request: Record<string, any>;
+            reply: PeopleList;
+        };
+        "POST /v1/pyramids/{}/people/search": {
+            request: PeopleSearch;
+            reply: PeopleList;
+        };
+        "GET /v1/pyramids/{}/people/{}": {
+            request: Record<string, any>;
+            reply: PersonDetails;
+        };
+        "GET /v1/pyramids/{}/people/{}/erasure": {
+            request: Record<string, any>;
+            reply: PersonErasure;
+        };
+        "POST /v1/pyramids/{}/people/{}/erasure": {
+            request: PersonErasureRequest;
+            reply: PersonErasure;
+        };
+        "POST /v1/pyramids/{}/people/{}/erasure-preview": {
+            request: PersonErasureRequest;
+            reply: PersonErasurePreview;
+        };
+        "GET /v1/pyramids/{}/people/{}/export.html": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "GET /v1/pyramids/{}/people/{}/export.json": {
+            request: Record<string, any>;
+            reply: PersonExport;
+        };
+        "GET /v1/pyramids/{}/referees/{}/availability": {
+            request: Record<string, any>;
+            reply: Availability;
+        };
+        "PUT /v1/pyramids/{}/referees/{}/availability": {
+            request: {
+                revision: number;
+                unavailable: UnavailableDates[];
+            };
+            reply: Availability;
+        };
+        "GET /v1/pyramids/{}/retention": {
+            request: Record<string, any>;
+            reply: Retention;
+        };
+        "PUT /v1/pyramids/{}/retention": {
+            request: {
+                months: number;
+            };
+            reply: Retention;
+        };
+        "POST /v1/pyramids/{}/retention/extensions": {
+            request: {
+                months: number;
+                person: string;
+            };
+            reply: Retention;
+        };
+        "GET /v1/pyramids/{}/seasons/{}": {
+            request: Record<string, any>;
+            reply: LeagueSeason;
+        };
+        "GET /v1/pyramids/{}/seasons/{}/calendar": {
+            request: Record<string, any>;
+            reply: Calendar;
+        };
+        "PUT /v1/pyramids/{}/seasons/{}/calendar": {
+            request: {
+                calendar: Calendar;
+                revision: number;
+            };
+            reply: Calendar;
+        };
+        "GET /v1/pyramids/{}/seasons/{}/calendar/proposal": {
+            request: Record<string, any>;
+            reply: Calendar;
+        };
+        "POST /v1/pyramids/{}/seasons/{}/changes": {
+            request: {
+                close: DateRange[];
+                divisions: DivisionChanges[];
+                preview: boolean;
+                reason: string;
+            };
+            reply: ChangedMatches;
+        };
+        "POST /v1/pyramids/{}/seasons/{}/changes/{}/undo": {
+            request: Record<string, any>;
+            reply: ChangedMatches;
+        };
+        "POST /v1/pyramids/{}/seasons/{}/draft": {
+            request: DraftRequest;
+            reply: ScheduleDraft;
+        };
+        "GET /v1/pyramids/{}/seasons/{}/history": {
+            request: Record<string, any>;
+            reply: LeagueHistory;
+        };
+        "GET /v1/pyramids/{}/seasons/{}/matchdays/{}": {
+            request: Record<string, any>;
+            reply: Matchday;
+        };
+        "POST /v1/pyramids/{}/seasons/{}/rearrangement": {
+            request: RearrangeRequest;
+            reply: Rearrangement;
+        };
+        "POST /v1/pyramids/{}/seasons/{}/rollover": {
+            request: {
+                end: string;
+                fingerprint: string;
+                fixtures: DivisionFixtures[];
+                next_season: string;
+                placements: Placement[];
+                seed: string | number;
+                start: string;
+            };
+            reply: Changes;
+        };
+        "POST /v1/pyramids/{}/seasons/{}/rollover/preview": {
+            request: RolloverRequest;
+            reply: RolloverPlan;
+        };
+        "POST /v1/pyramids/{}/seasons/{}/team-moves": {
+            request: {
+                from_league: string;
+                preview: boolean;
+                reason: string;
+                team: string;
+                to_league: string;
+            };
+            reply: Changes;
+        };
+        "GET /v1/search": {
+            request: Record<string, any>;
+            reply: SearchResults;
+        };
+        "GET /v1/subscriptions": {
+            request: Record<string, any>;
+            reply: DurableSubscriptions;
+        };
+        "POST /v1/subscriptions": {
+            request: NewSubscription;
+            reply: DurableSubscription;
+        };
+        "DELETE /v1/subscriptions/{}": {
+            request: Record<string, any>;
+            reply: DurableSubscription;
+        };
+        "GET /v1/subscriptions/{}": {
+            request: Record<string, any>;
+            reply: DurableSubscription;
+        };
+        "POST /v1/subscriptions/{}/acknowledgements": {
+            request: SubscriptionPosition;
+            reply: DurableSubscription;
+        };
+        "GET /v1/subscriptions/{}/events": {
+            request: Record<string, any>;
+            reply: EventPage;
+        };
+        "POST /v1/subscriptions/{}/replay": {
+            request: SubscriptionPosition;
+            reply: DurableSubscription;
+        };
+        "POST /v1/tokens": {
+            request: SignIn;
+            reply: SignInResult;
+        };
+        "GET /v1/webhooks": {
+            request: Record<string, any>;
+            reply: WebhookList;
+        };
+        "POST /v1/webhooks": {
+            request: NewWebhook;
+            reply: WebhookDetails;
+        };
+        "DELETE /v1/webhooks/{}": {
+            request: Record<string, any>;
+            reply: WebhookDetails;
+        };
+        "GET /v1/webhooks/{}": {
+            request: Record<string, any>;
+            reply: WebhookDetails;
+        };
+        "PATCH /v1/webhooks/{}": {
+            request: WebhookUpdate;
+            reply: WebhookDetails;
+        };
+        "POST /v1/webhooks/{}/replay": {
+            request: WebhookPosition;
+            reply: WebhookDetails;
+        };
+        "POST /v1/webhooks/{}/secret": {
+            request: Record<string, any>;
+            reply: WebhookDetails;
+        };
+        "POST /v1/webhooks/{}/test": {
+            request: Record<string, any>;
+            reply: WebhookCall;
+        };
+    };
+}
