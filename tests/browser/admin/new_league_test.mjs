@@ -573,3 +573,15 @@ test('no other host was asked, and no script failed', () => {
   assert.deepEqual([...secretary.browser.watched.hosts], [new URL(secretary.front.base).host]);
   assert.deepEqual(secretary.browser.watched.complaints, []);
 });
+
+test('the rollover of a large league finds a division by its age group', async () => {
+  const divisions = Array.from({ length: 33 }, (_, i) => ({ name: `Group ${i + 1}`, age_group: i < 32 ? 'U12' : 'U16' }));
+  await api('PATCH', '/v1/pyramids/wide', { settings: { name: 'Wide League' }, divisions });
+  for (let number = 1; number <= divisions.length; ++number) {
+    await secretary.oldLeague(`wide.${number}`, [`Ash${number}`, `Bay${number}`]);
+    await api('POST', `/v1/leagues/wide.${number}/seasons/2025-26/end`, { how: 'WITHOUT_RESULT' });
+  }
+  const page = await secretary.phone('/league/wide.1/2025-26/rollover');
+  await enter(page, { 'find-division': 'U16' });
+  await sees(page, 'Ash33');
+});
