@@ -37,6 +37,26 @@ wait_for() {
   fail "$1 does not answer; the lines above are what its server said."
 }
 
+table_path=/v1/leagues/english-premier-league/seasons/2022-23/table
+
+# start_table_server PROGRAM PORT NAME: serves the bundled season's table to everybody, practically without a rate limit.
+start_table_server() {
+  local data=$folder/$3
+  "$1" season replay data/2022-23/en.1.json --data-dir "$data" >/dev/null 2>&1
+  cat >"$data.conf" <<END
+front {
+  listen = "127.0.0.1:$2"
+  public-reads = true
+  limits {
+    requests-per-second = 1000000
+    burst = 1000000
+  }
+}
+END
+  start_server "$data.log" "$1" front --config "$data.conf" --data-dir "$data"
+  wait_for "http://127.0.0.1:$2$table_path" "$data.log"
+}
+
 # free_ports COUNT: ports where nobody listens, one a line.
 free_ports() {
   local port found=0
