@@ -10,6 +10,12 @@ function(pack_page source work)
     --entry-names=[name]-[hash])
   execute_process(COMMAND ${esbuild} embedded.js first.js style.css print.css WORKING_DIRECTORY ${work} COMMAND_ERROR_IS_FATAL ANY)
 
+  # Style sheets that are loaded on demand keep their addresses. The runtime's are embedded separately, as they are.
+  file(GLOB_RECURSE sheets RELATIVE ${source} ${source}/*.css)
+  list(FILTER sheets EXCLUDE REGEX "^(components|operator|vendor)/|^(style|print)\\.css$")
+  execute_process(COMMAND ${ESBUILD} --minify --charset=utf8 --log-level=error --outbase=. --outdir=${work} ${sheets}
+    WORKING_DIRECTORY ${source} COMMAND_ERROR_IS_FATAL ANY)
+
   # esbuild makes a file of each set of modules that the same pages need. When every page that is loaded later needs all of the
   # first view, that is one file.
   reachable_page_files(${source} app.js "[\n ](import|from) '(\\.[^']+)'" "^(components|texts)/" modules)
