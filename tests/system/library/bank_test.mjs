@@ -8,7 +8,7 @@ import { after, before, describe, test } from 'node:test';
 import { freePorts } from '../../support/free_ports.mjs';
 import { Installed } from '../packaging/installed.mjs';
 import { eventually as until } from '../../support/cluster/real_cluster.mjs';
-import { Project, attempt, skip, succeed } from './project.mjs';
+import { Project, attempt, skip, succeed, useCompilerCache } from './project.mjs';
 
 const eventually = (what, isTrue) => until(isTrue, what);
 const isComplete = partition => partition.leader && Object.keys(partition.replicas).length === 3 && partition.lag === 0;
@@ -72,6 +72,7 @@ describe('the bank', { skip }, () => {
 
   before(async () => {
     installed = new Installed();
+    useCompilerCache(installed.folder);
     project = new Project('bank', path.join(installed.folder, 'bank'));
     const ports = await freePorts(3, 1);
     for (const id of ids) project.edit('bank.conf', `port = 740${id}`, `port = ${ports[id - 1]}`);

@@ -29,6 +29,12 @@ export function succeed(program, words, options = {}) {
   return done.out;
 }
 
+/** Lets the projects below a temporary folder reuse what earlier runs compiled from the same sources. */
+export function useCompilerCache(folder) {
+  if (spawnSync('ccache', ['--version']).status !== 0) return;
+  Object.assign(process.env, { CMAKE_CXX_COMPILER_LAUNCHER: 'ccache', CCACHE_BASEDIR: folder });
+}
+
 export class Project {
   constructor(example, folder) {
     this.folder = folder;
@@ -59,8 +65,7 @@ export class Project {
 
   tryToCompile(...targets) {
     const chosen = targets.length ? ['--target', ...targets] : [];
-    // At low priority, so that the nodes of tests that run meanwhile do not time out.
-    return attempt('nice', ['-n', '10', 'cmake', '--build', this.build, '-j2', ...chosen], { maxBuffer: 1 << 26 });
+    return attempt('cmake', ['--build', this.build, '-j2', ...chosen], { maxBuffer: 1 << 26 });
   }
 
   compile(...targets) {
