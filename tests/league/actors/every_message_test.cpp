@@ -65,7 +65,7 @@ example short_season(const std::string& league, const std::vector<std::string>& 
               + "' season: '2026-27' league_name: 'Sunday' start: '2026-09-06' end: '2027-04-25' "
                 "rules { meetings: 1 tie_breaks: FAIR_PLAY } ";
   for (const auto& team : teams)
-    text += "teams { team: '" + team + "' name: '" + team + "' } ";
+    text.append("teams { team: '").append(team).append("' name: '").append(team).append("' } ");
   return {"fixturelist.generate", text};
 }
 
