@@ -15,8 +15,8 @@ using namespace touchline::bench;
 
 int main(int argc, char** argv) {
   auto seasons = std::max(1, argc > 1 ? std::atoi(argv[1]) : 20);
-  auto file
-    = nodes::read_season_file(std::string{touchline::paths::source} + "/data/2022-23/en.1.json", {});
+  auto file = nodes::read_season_file(
+    std::string{touchline::paths::source} + "/data/2022-23/en.1.json", {});
   nodes::configuration config;
   const nodes::league_settings settings;
   auto sponsors = nodes::sponsor_messages(settings.sponsors);

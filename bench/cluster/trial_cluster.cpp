@@ -124,8 +124,8 @@ std::unique_ptr<nodes::cluster_access> trial_cluster::connect() const {
 void trial_cluster::start(uint32_t id) {
   // NOLINTNEXTLINE(concurrency-mt-unsafe): nobody changes the environment
   const auto* other = std::getenv("TOUCHLINE_PROGRAM");
-  node(id) = child_process{{other ? other : std::string{paths::build} + "/touchline", "node", "--config",
-                            folder_ / "cluster.conf", "--id", std::to_string(id)},
+  node(id) = child_process{{other ? other : std::string{paths::build} + "/touchline", "node",
+                            "--config", folder_ / "cluster.conf", "--id", std::to_string(id)},
                            folder_ / (node_folder(id) + ".log")};
 }
 

@@ -161,7 +161,8 @@ BOOST_AUTO_TEST_CASE(events_of_a_calendar_are_matches) {
 
 BOOST_AUTO_TEST_CASE(what_libreoffice_saves_is_read_in_both_its_formats) {
   for (const std::string ending : {"ods", "xlsx"}) {
-    std::ifstream file{std::string{touchline::paths::source} + "/tests/data/spreadsheets/libreoffice." + ending};
+    std::ifstream file{std::string{touchline::paths::source}
+                       + "/tests/data/spreadsheets/libreoffice." + ending};
     BOOST_TEST(matches_of({std::istreambuf_iterator<char>{file}, {}})
                  == "2026-09-05 15:00 Mühle 1-1 =Bay; 2026-09-19 =Bay v Mühle; ",
                ending);

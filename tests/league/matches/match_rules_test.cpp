@@ -26,8 +26,8 @@ Message message_of(const nlohmann::json& value) {
 } // namespace
 
 BOOST_AUTO_TEST_CASE(the_shared_cases_hold) {
-  const auto cases
-    = nlohmann::json::parse(std::ifstream{std::string{touchline::paths::source} + "/tests/data/match_rules.json"});
+  const auto cases = nlohmann::json::parse(
+    std::ifstream{std::string{touchline::paths::source} + "/tests/data/match_rules.json"});
   const auto rules = message_of<SeasonRules>(cases.at("rules"));
   BOOST_TEST_REQUIRE(!cases.at("matches").empty());
   for (const auto& x : cases.at("matches"))

@@ -7,7 +7,9 @@ touchline_tests(league_model_tests
 
 # Simulated leagues on a node, and their audit.
 touchline_tests(simulated_league_tests
-  TESTS audit_test minute_book_test pyramid_configuration_test pyramid_model_test simulated_pyramid_test
+  # The two kinds of helper both define small_pyramid, so their users are in different batches.
+  BATCH 3
+  TESTS pyramid_configuration_test pyramid_model_test simulated_pyramid_test audit_test minute_book_test
   LINKS touchline_installed_league touchline_real_cluster
   NEEDS touchline
   TIMEOUT 600)

@@ -82,7 +82,8 @@ schema current_schema() {
 }
 
 schema released_schema(uint32_t revision) {
-  const auto file = std::string{touchline::paths::source} + "/tests/data/released/" + version_of_revision(revision);
+  const auto file = std::string{touchline::paths::source} + "/tests/data/released/"
+                    + version_of_revision(revision);
   std::ifstream in{file + ".txt"};
   BOOST_TEST_REQUIRE(in.good(), file << ".txt is missing; CONTRIBUTING.md says how to release");
   schema out;
@@ -137,9 +138,9 @@ BOOST_AUTO_TEST_CASE(everything_that_a_release_lacks_declares_a_later_revision) 
   for (auto revision = first_revision; revision < current_revision(); ++revision)
     BOOST_TEST(differences(today, released_schema(revision), revision) == "");
   const auto newest = version_of_revision(current_revision());
-  BOOST_TEST(
-    !std::filesystem::exists(std::string{touchline::paths::source} + "/tests/data/released/" + newest + ".txt"),
-    newest << " is released: add the next revision to league_application");
+  BOOST_TEST(!std::filesystem::exists(std::string{touchline::paths::source}
+                                      + "/tests/data/released/" + newest + ".txt"),
+             newest << " is released: add the next revision to league_application");
   BOOST_TEST(revision_of_version(nodes::program_version()) == current_revision());
 }
 

@@ -37,8 +37,8 @@ answer sent_to_another_node(const answer& x) {
 } // namespace
 
 BOOST_AUTO_TEST_CASE(the_cases_shared_with_the_page_hold) {
-  const auto all
-    = nlohmann::json::parse(std::ifstream{std::string{touchline::paths::source} + "/tests/data/phrases.json"});
+  const auto all = nlohmann::json::parse(
+    std::ifstream{std::string{touchline::paths::source} + "/tests/data/phrases.json"});
   const translation german{all.at("patterns").dump()};
   BOOST_TEST_REQUIRE(!all.at("cases").empty());
   for (const auto& x : all.at("cases")) {

@@ -1,5 +1,5 @@
-#include "tests/support/paths.hpp"
 #include "tests/system/fuzz/fuzz_target.hpp"
+#include "tests/support/paths.hpp"
 
 #include <algorithm>
 #include <cstdio>

@@ -162,9 +162,9 @@ BOOST_AUTO_TEST_CASE(contexts_use_the_public_api_and_not_the_runtimes_own_header
   for (const auto& x : sources())
     if (is_of_context(x.path.string()))
       for (const auto& file : x.own)
-        BOOST_TEST(((is_of_context(file) || !file.starts_with("actors/"))
-                    && !file.starts_with("storage/")),
-                   x.path << " includes " << file);
+        BOOST_TEST(
+          ((is_of_context(file) || !file.starts_with("actors/")) && !file.starts_with("storage/")),
+          x.path << " includes " << file);
 }
 
 BOOST_AUTO_TEST_CASE(actors_and_messages_are_either_runtime_or_league) {
