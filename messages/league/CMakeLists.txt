@@ -1,5 +1,9 @@
 # messages/league/: the league's catalogue, which is every .proto file below this folder, and who may send and see what.
 file(GLOB_RECURSE protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS *.proto)
+# The catalogue lists messages in the order of their files' names, whatever the folder.
+list(TRANSFORM protos REPLACE "^.*/([^/]+)$" "\\1|\\0")
+list(SORT protos)
+list(TRANSFORM protos REPLACE "^.*[|]" "")
 set(here messages/league)
 touchline_batch(hot ${here} ${here}/matches/fixtures ${here}/competitions/tables)
 touchline_batch(hot ${here}/clubs/teams ${here}/clubs/sponsors ${here}/clubs/transfers)

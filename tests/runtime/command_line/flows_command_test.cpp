@@ -303,6 +303,15 @@ BOOST_AUTO_TEST_CASE(audit_ends_with_an_error_when_it_does_not_add_up) {
     BOOST_TEST_REQUIRE(store.has_value());
     EntitySnapshot empty;
     empty.set_position((*store)->last_position("team/en/ash").value_or(0));
+    // Only the state is lost. Without its inbox, a message that the team has just received would
+    // count as in transit, and the audit would wait for it.
+    const auto senders = (*store)->outbox("", 100);
+    BOOST_TEST_REQUIRE(senders.has_value());
+    for (const auto& sender : *senders) {
+      auto& mark = *empty.add_inbox();
+      mark.set_from(sender.address);
+      mark.set_sequence(UINT64_MAX);
+    }
     std::array<storage::write_batch, 1> batch;
     batch[0].put_snapshot("team/en/ash", empty.position(), empty.SerializeAsString());
     BOOST_TEST_REQUIRE((*store)->commit(batch).has_value());
