@@ -7,7 +7,8 @@ file(GLOB_RECURSE page_files RELATIVE ${PROJECT_SOURCE_DIR}/web CONFIGURE_DEPEND
 list(FILTER page_files EXCLUDE REGEX "^(components|operator|vendor)/")
 touchline_page(page_content FUNCTION league_page_files INDEX index.html PACKED FILES ${page_files})
 
-touchline_batch(hot routes/league_hooks routes/access)
+touchline_batch(hot .)
+touchline_batch(hot routes/league_hooks routes/league_services routes/access)
 touchline_batch(hot simulation/drawn_result simulation/pyramid_model simulation/pyramid_player simulation/cup_player
   seasons/season_client seasons/season_messages imports/season_player)
 touchline_batch(warm history/tenant_entries)
@@ -17,13 +18,12 @@ touchline_batch(warm routes/site pages)
 touchline_batch(warm routes/seasons routes/history)
 touchline_batch(warm routes routes/people)
 touchline_batch(warm people exports)
-touchline_batch(warm .)
 touchline_batch(cold mail deletion retention)
 touchline_batch(cold commands)
 touchline_batch(cold shell demo settings)
 touchline_library(server HEADERS league LEVEL warm EXCEPT ^main\\.cpp$ GENERATED ${page_content}
   LINKS touchline_contexts touchline_command_line date::date-tz)
-set_property(SOURCE ${CMAKE_CURRENT_BINARY_DIR}/Unity/unity_warm_server_top_cxx.cxx
+set_property(SOURCE ${CMAKE_CURRENT_BINARY_DIR}/Unity/unity_hot_server_top_cxx.cxx
   PROPERTY COMPILE_DEFINITIONS TOUCHLINE_VERSION="${PROJECT_VERSION}")
 
 # What a program links to run the league.
