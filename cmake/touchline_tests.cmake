@@ -85,6 +85,11 @@ function(touchline_schedule_test name labels)
   else()
     set_tests_properties(${name} PROPERTIES PROCESSORS 3)
   endif()
+  # Under a sanitizer, even a test that mostly waits needs a whole processor.
+  get_test_property(${name} PROCESSORS slots)
+  if(TOUCHLINE_SANITIZE AND slots LESS 4)
+    set_tests_properties(${name} PROPERTIES PROCESSORS 4)
+  endif()
 endfunction()
 
 # touchline_tests(PROGRAM TESTS ... [SOURCES ...] LINKS ... [PREFIX text] [BATCH N] [NEEDS target...] [APART NAME...] [LABELS ...] [TIMEOUT SECONDS]):
