@@ -46,5 +46,5 @@ test('the build rejects a file of the runtime that includes the league', () => {
   assert.equal(check().status, 0, check().text);
   writeFileSync(path.join(tree, 'nodes/cluster/table.cpp'), '#include "messages/league/clubs/teams.hpp"\n');
   assert.notEqual(check().status, 0);
-  assert.match(check().text, /nodes\/cluster\/table.cpp is part of the runtime[^]*messages\/teams.hpp/);
+  assert.match(check().text, /nodes\/cluster\/table.cpp is part of the runtime[^]*clubs\/teams.hpp/);
 });
