@@ -6,8 +6,11 @@
 #include "messages/runtime/pseudonym.hpp"
 
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace touchline {
@@ -49,7 +52,35 @@ bool mentions(const ErasureSubject& subject, const hashed_words& text);
 /// Whether erasure strikes a field of this class that mentions the person.
 bool is_struck_class(Personal kind);
 
-/// Removes people from messages. Applying it again changes nothing.
+/// Whether a text has the subject's full name.
+bool has_full_name(const ErasureSubject& subject, const hashed_words& text);
+
+/// A value of a text field. Names and details count as different values for each `holder`, which is
+/// the id beside them, so that an edit never reaches a namesake.
+struct held_text {
+  Personal kind = FREE_TEXT;
+  std::string_view holder;
+  std::string_view text;
+};
+
+/// The `hash` of a `TextEdit` for this value.
+uint64_t edit_hash(const ErasureSubject& subject, const held_text& value);
+
+/// A range of bytes in a text: its begin and its end.
+using text_cut = std::pair<size_t, size_t>;
+
+/// The value with `struck_text` in place of each cut. If all of it is cut, a name becomes the
+/// subject's replacement, and a detail or a derived text becomes empty.
+std::string without_cuts(const ErasureSubject& subject, const held_text& value,
+                         std::vector<text_cut> cuts);
+
+/// What an erasure leaves of a value that is not the subject's own and has no edit. Nothing if it
+/// leaves the value alone.
+std::optional<std::string> default_redaction(const ErasureSubject& subject, const held_text& value,
+                                             const hashed_words& words);
+
+/// Removes people from messages. Applying it again changes nothing. The subjects must be in the
+/// order of their erasures, because an edit refers to the text that earlier erasures left.
 class person_redactor {
 public:
   explicit person_redactor(const EntityRedact& request);
@@ -66,10 +97,12 @@ public:
   bool is_erased_id(const std::string& id) const;
 
 private:
-  bool is_mentioned(std::string_view text) const;
+  bool redact_value(Personal kind, std::string_view holder, std::string& text) const;
   bool is_known_detail(std::string_view text) const;
 
   std::vector<ErasureSubject> subjects_;
+  /// The cuts of each subject's edits, by their hash.
+  std::vector<std::map<uint64_t, std::vector<text_cut>>> edits_;
   bool keeps_identified_;
   account_renamer renamer_;
 };

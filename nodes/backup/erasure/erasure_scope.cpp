@@ -79,7 +79,9 @@ actors::redaction_editor* erasure_scope::editor_for(std::uint64_t position, std:
   if (erasures.data() != redacted_.data() || erasures.size() != redacted_.size()
       || owner_ != redacted_owner_) {
     EntityRedact request;
-    for (const auto* x : erasures) {
+    // The redactor needs the oldest erasure first.
+    for (auto i = erasures.size(); i > 0; --i) {
+      const auto* x = erasures[i - 1];
       request.MergeFrom(renames_[x]);
       if (x->erasure.tenant() == owner_)
         *request.add_subjects() = x->erasure.subject();
