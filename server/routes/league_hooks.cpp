@@ -97,6 +97,7 @@ problem hidden_in_part(const refusal& why) {
 void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_season_routes(routes, services_);
   add_home_routes(routes, services_);
+  add_edition_route(routes, services_);
   add_rollover_routes(routes, services_);
   add_join_routes(routes, services_);
   add_schedule_routes(routes, services_);

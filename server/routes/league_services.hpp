@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/front/dispatch/gateway.hpp"
+#include "server/routes/access/edition_index.hpp"
 #include "server/routes/access/joined_leagues.hpp"
 #include "server/routes/access/league_problems.hpp"
 #include "server/routes/access/league_sources.hpp"
@@ -33,8 +34,8 @@ inline constexpr std::size_t max_waiting_people_reads = 16;
 /// Pages that may wait to be written. One more is sent without content.
 inline constexpr std::size_t max_waiting_pages = 256;
 
-/// Thread safe, except `index`, `leagues`, `directory` and `duplicates`, which belong to the model
-/// keeper.
+/// Thread safe, except `index`, `leagues`, `directory`, `duplicates` and `editions`, which belong
+/// to the model keeper.
 class league_services {
 public:
   /// `runtime` must outlive it.
@@ -66,6 +67,7 @@ public:
   league_list leagues;
   league_directory directory;
   duplicate_index duplicates{base.models};
+  edition_index editions{base.models};
   shown_leagues shown;
   publications published;
   joined_leagues joined;

@@ -71,6 +71,9 @@ void refuse_reads_during_load(route_list& routes, league_services& services);
 /// Lost passwords and unsubscribe links.
 void add_mail_routes(route_list& routes, gateway& services);
 
+/// The value that tells devices to drop their saved pages.
+void add_edition_route(route_list& routes, league_services& services);
+
 /// A league's web app manifest.
 void add_manifest_route(route_list& routes, league_services& services);
 

@@ -177,6 +177,7 @@ const ownRights = rowsOf(`
   cluster.nodes        none     -        -         -        all
   cluster.partitions   none     -        -         -        all
   cluster.supervisors  none     -        -         -        all
+  edition.get          all      all      all       all      all
   events.follow        all      all      all       all      all
   fixturelist.draft    pyramid  -        -         -        all
   fixtures.csv         all      all      all       all      all
