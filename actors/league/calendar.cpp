@@ -55,4 +55,9 @@ std::string day_of(int64_t time_ms) {
     std::chrono::sys_time<std::chrono::milliseconds>{std::chrono::milliseconds{time_ms}})});
 }
 
+std::string latest_day(int64_t time_ms) {
+  constexpr int64_t ahead_ms = int64_t{14} * 3'600'000;
+  return day_of(time_ms + ahead_ms);
+}
+
 } // namespace touchline::actors

@@ -30,8 +30,8 @@ decided<MatchDeskEvent> wait_for_season(const MatchDeskState& now, const Message
 }
 
 /// Decides the commands that have waited, one after the other, and answers those that need not wait
-/// again.
-void answer_waiting(const MatchDeskState& before, MatchDeskState now,
+/// again. `revision` is the one that the cluster uses.
+void answer_waiting(const MatchDeskState& before, MatchDeskState now, uint32_t revision,
                     decision<MatchDeskEvent>& result);
 
 } // namespace touchline::actors

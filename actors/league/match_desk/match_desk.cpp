@@ -381,7 +381,7 @@ decided<event> match_desk::decide(const state& now, const DeskGet& message, cons
 
 // -- the season -----------------------------------------------------------------------------------
 
-decided<event> match_desk::decide(const state& now, const DeskNews& message, const header&) {
+decided<event> match_desk::decide(const state& now, const DeskNews& message, const header& head) {
   decision<event> result;
   event fact;
   *fact.mutable_told() = message;
@@ -407,7 +407,7 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
     if (result.events.size() > before)
       apply(next, result.events.back());
   }
-  answer_waiting(now, std::move(next), result);
+  answer_waiting(now, std::move(next), head.revision, result);
   return result;
 }
 

@@ -5,6 +5,7 @@
 
 #include "actors/league/match_desk/match_desk.pb.h"
 #include "messages/league/clubs/person_links.hpp"
+#include "messages/league/clubs/squad_checks.hpp"
 #include "messages/league/competitions/ages.hpp"
 #include "messages/league/competitions/cup_links.hpp"
 #include "messages/league/matches/match_desk.hpp"
@@ -48,7 +49,7 @@ struct match_desk {
     = message_list<ResultReport, ReportDrop, FixtureConsent, GroundClose, DeskUpdate, LineUpReport,
                    MatchReport, RefereeAppoint, PlayerSuspend, PlayerRegister, PlayerApprove,
                    RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeadlinePassed,
-                   DeskLink, DeskShare, AgeChecked, DeskPeople>;
+                   DeskLink, DeskShare, AgeChecked, DeskPeople, SquadChecked>;
 
   /// Takes the report of one club in the place of what it said before. When the other one has said
   /// the same, that is the result. Refuses a match that is another's, has no day, or is not due. A
@@ -95,6 +96,10 @@ struct match_desk {
 
   /// Stores a team's verdicts on its players' ages, then answers the commands that waited for them.
   static decided<event> decide(const state&, const AgeChecked&, const header&);
+
+  /// Decides the command that waited for a team's reply, or refuses it if it names a player who is
+  /// not that team's.
+  static decided<event> decide(const state&, const SquadChecked&, const header&);
 
   /// Learns what has changed in the season, then answers the commands that waited for it. The next
   /// season gets the rules of this one.

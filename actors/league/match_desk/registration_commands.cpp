@@ -5,6 +5,7 @@
 #include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
+#include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/match_desk/registrations.hpp"
 #include "actors/league/match_values.hpp"
 #include "messages/league/field_names.hpp"
@@ -131,7 +132,10 @@ decided<event> match_desk::decide(const state& now, const PlayerRegister& messag
     made.set_player(x.player());
     made.set_name(x.name());
   }
-  return registered(now, message.team(), std::move(wanted));
+  auto result = registered(now, message.team(), std::move(wanted));
+  if (auto asked = result ? ask_about_players(now, message, head) : std::nullopt)
+    return std::move(*asked);
+  return result;
 }
 
 decided<event> match_desk::decide(const state& now, const PlayerApprove& message,
@@ -173,7 +177,7 @@ decided<event> match_desk::decide(const state& now, const PlayerApprove& message
   return registered(now, team, std::move(changed));
 }
 
-decided<event> match_desk::decide(const state& now, const AgeChecked& message, const header&) {
+decided<event> match_desk::decide(const state& now, const AgeChecked& message, const header& head) {
   decision<event> result;
   event checked;
   *checked.mutable_ages_checked() = message;
@@ -181,7 +185,7 @@ decided<event> match_desk::decide(const state& now, const AgeChecked& message, c
   if (now.known() && !now.waiting().empty()) {
     auto next = now;
     apply(next, checked);
-    answer_waiting(now, std::move(next), result);
+    answer_waiting(now, std::move(next), head.revision, result);
   }
   return result;
 }

@@ -10,6 +10,7 @@
 #include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/later_scorers.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
+#include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_rules.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -28,12 +29,6 @@ using event = MatchDeskEvent;
 using state = MatchDeskState;
 
 constexpr int64_t hour_ms = 3'600'000;
-
-/// The day of a time where it begins first, on islands of the Pacific.
-std::string latest_day(int64_t time_ms) {
-  constexpr int64_t ahead_ms = 14 * hour_ms;
-  return day_of(time_ms + ahead_ms);
-}
 
 /// Why nobody can say how a match ended, if so.
 std::optional<phrase> check_due(const Fixture& x, int64_t time_ms) {
@@ -418,6 +413,8 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
   decision<event> result;
   if (auto wrong = take_club_cards(now, match, message, result))
     return tl::unexpected{*wrong};
+  if (auto asked = ask_about_players(now, message, head))
+    return std::move(*asked);
   auto next = now;
   add_report(std::move(made), next, result);
   send_later_scorers(match, message, head, result);

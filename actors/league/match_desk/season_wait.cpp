@@ -13,8 +13,9 @@ namespace {
 using event = MatchDeskEvent;
 using state = MatchDeskState;
 
-header header_of(const WaitingCommand& x) {
+header header_of(const WaitingCommand& x, uint32_t revision) {
   header result;
+  result.revision = revision;
   result.id = x.id();
   result.correlation = x.flow().correlation();
   result.time_ms = x.flow().time_ms();
@@ -25,18 +26,20 @@ header header_of(const WaitingCommand& x) {
 }
 
 template <class Message>
-decided<event> decide_as(const state& now, const WaitingCommand& x) {
+decided<event> decide_as(const state& now, const WaitingCommand& x, uint32_t revision) {
   Message message;
   if (!message.ParseFromString(x.body()))
     return refuse(DAMAGED, "The stored command \"" + x.id() + "\" cannot be decoded.");
-  return match_desk::decide(now, message, header_of(x));
+  return match_desk::decide(now, message, header_of(x, revision));
 }
 
 template <class... Messages>
-decided<event> decide_any(message_list<Messages...>, const state& now, const WaitingCommand& x) {
+decided<event> decide_any(message_list<Messages...>, const state& now, const WaitingCommand& x,
+                          uint32_t revision) {
   decided<event> result
     = refuse(UNSUPPORTED, "This version of Touchline does not support the command.");
-  (void)((x.number() == number_of<Messages> && (result = decide_as<Messages>(now, x), true))
+  (void)((x.number()
+            == number_of<Messages> && (result = decide_as<Messages>(now, x, revision), true))
          || ...);
   return result;
 }
@@ -81,9 +84,9 @@ decided<event> wait_for_season(const state& now, const std::string& league,
   return std::move(result.defer());
 }
 
-void answer_waiting(const state& before, state now, decision<event>& result) {
+void answer_waiting(const state& before, state now, uint32_t revision, decision<event>& result) {
   for (auto& x : before.waiting()) {
-    auto made = decide_any(match_desk::commands{}, now, x);
+    auto made = decide_any(match_desk::commands{}, now, x, revision);
     if (!made) {
       result.refuse_later(x.id(), made.error().code, made.error().text);
       continue;
@@ -92,12 +95,11 @@ void answer_waiting(const state& before, state now, decision<event>& result) {
       match_desk::apply(now, fact);
       result.record(std::move(fact));
     }
-    if (made->deferred)
-      continue;
     const auto first = result.messages.size();
     std::ranges::move(made->messages, std::back_inserter(result.messages));
     result.continue_flow(x.flow(), first);
-    result.late_answers.push_back({x.id(), {OK, {}}, std::move(made->reply)});
+    if (!made->deferred)
+      result.late_answers.push_back({x.id(), {OK, {}}, std::move(made->reply)});
   }
 }
 

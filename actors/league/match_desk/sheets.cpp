@@ -10,6 +10,7 @@
 #include "actors/league/match_desk/eligibility.hpp"
 #include "actors/league/match_desk/later_scorers.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
+#include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/revisions.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "messages/league/field_names.hpp"
@@ -195,6 +196,8 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
     return refuse(INVALID_ARGUMENT, *wrong);
   if (team_ages{now, message.team()}.is_pending())
     return wait_for_season(now, message, head);
+  if (auto asked = ask_about_players(now, message, head))
+    return std::move(*asked);
   decision<event> result;
   event fact;
   auto& lined = *fact.mutable_lined();
@@ -279,6 +282,8 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
   if (message.has_score())
     if (auto wrong = check_said(now, fixture, message.score(), message.goals(), head.time_ms))
       return tl::unexpected{*wrong};
+  if (auto asked = ask_about_players(now, message, head))
+    return std::move(*asked);
   decision<event> result;
   auto next = now;
   if (message.has_score()) {

@@ -75,4 +75,16 @@ bool person_index::has_moved_with(std::string_view key, std::string_view team) c
   });
 }
 
+bool person_index::was_with(std::string_view key, std::string_view team,
+                            std::string_view date) const {
+  const auto moves = moves_of(key);
+  std::string_view since;
+  for (const auto* move : moves) {
+    if (move->from_team() == team && since <= date && date <= move->date())
+      return true;
+    since = move->date();
+  }
+  return !moves.empty() && moves.back()->to_team() == team && since <= date;
+}
+
 } // namespace touchline::actors

@@ -43,6 +43,10 @@ public:
   /// Whether a key has ever been transferred from or to a team.
   bool has_moved_with(std::string_view key, std::string_view team) const;
 
+  /// Whether a key's transfers place it in a team on a date. On the date of a transfer, it is in
+  /// both teams.
+  bool was_with(std::string_view key, std::string_view team, std::string_view date) const;
+
 private:
   std::map<std::string_view, const MergedPerson*> people_;
   std::map<std::string_view, std::vector<const PlayerMove*>> moves_;

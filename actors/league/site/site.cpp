@@ -1,6 +1,7 @@
 #include "actors/league/site/site.hpp"
 
 #include "actors/league/site/crest_image.hpp"
+#include "actors/league/squad_checks.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/privacy/shown_people.hpp"
 #include "messages/runtime/seen_revision.hpp"
@@ -159,11 +160,19 @@ decided<event> site::decide(const state& now, const CrestGet& message, const hea
   return decision<event>{}.answer_with(reply);
 }
 
-decided<event> site::decide(const state& now, const PersonHide& message, const header&) {
+decided<event> site::decide(const state& now, const PersonHide& message, const header& head) {
   if (auto stale = check_site_seen(now, message))
     return tl::unexpected{*stale};
   if (auto wrong = check_person(message))
     return refuse(INVALID_ARGUMENT, *wrong);
+  if (needs_squad_check(head)) {
+    HideCheck question;
+    question.set_league(message.league());
+    question.set_team(message.team());
+    question.set_command(head.id);
+    *question.mutable_waiting() = message;
+    return std::move(decision<event>{}.send(std::move(question)).defer());
+  }
   auto known = std::ranges::find_if(now.hidden(), [&message](const HiddenPerson& x) {
     return folded_name(x.name()) == folded_name(message.name()) && x.team() == message.team()
            && x.player() == message.player();
@@ -182,6 +191,18 @@ decided<event> site::decide(const state& now, const PersonHide& message, const h
   person.set_team(message.team());
   person.set_player(message.player());
   return std::move(decision<event>{}.answer_with(person).record(fact));
+}
+
+decided<event> site::decide(const state& now, const HideChecked& message, const header& head) {
+  const auto& hide = message.waiting();
+  if (message.allowed())
+    return answered_later(message.command(), decide(now, hide, head));
+  return std::move(decision<event>{}.refuse_later(
+    message.command(), FORBIDDEN,
+    phrase("site.not-own-player",
+           "{player} is not in {team, team}'s squad. Ask their club or a league administrator to "
+           "hide their name.",
+           {{"player", hide.name()}, {"team", hide.team()}})));
 }
 
 decided<event> site::decide(const state& now, const PersonShow& message, const header&) {

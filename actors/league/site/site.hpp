@@ -5,6 +5,7 @@
 
 #include "actors/league/site/site.pb.h"
 #include "messages/league/administration/joining.hpp"
+#include "messages/league/clubs/squad_checks.hpp"
 #include "messages/league/site/notices.hpp"
 #include "messages/league/site/site.hpp"
 #include "touchline/entity.hpp"
@@ -38,7 +39,7 @@ struct site {
   using messages
     = message_list<SiteUpdate, SiteGet, CrestGet, PersonHide, PersonShow, PeopleRulesGet,
                    TextStrike, PrivacyHandOver, PrivacyAdopt, NoticePost, NoticeUpdate,
-                   NoticeRemove, NoticeList, NoticeListAll, LegalUpdate, LegalGet>;
+                   NoticeRemove, NoticeList, NoticeListAll, LegalUpdate, LegalGet, HideChecked>;
 
   /// Changes what the message has. Refuses what is no colour, and pictures that are not small or of
   /// another kind.
@@ -49,6 +50,9 @@ struct site {
 
   /// Hides a person. One who is hidden already stays so under the same number.
   static decided<event> decide(const state&, const PersonHide&, const header&);
+
+  /// Decides a club official's person.hide, which has waited for their team's reply.
+  static decided<event> decide(const state&, const HideChecked&, const header&);
 
   static decided<event> decide(const state&, const PersonShow&, const header&);
   static decided<event> decide(const state&, const PeopleRulesGet&, const header&);

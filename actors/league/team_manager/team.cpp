@@ -361,6 +361,7 @@ void team::apply(state& now, const event& fact) {
     case event::EVENT_NOT_SET:
       break;
   }
+  store_departure(now, fact.date());
 }
 
 } // namespace touchline::actors

@@ -6,6 +6,7 @@
 #include "actors/league/team_manager/team_manager.pb.h"
 #include "messages/league/administration/joining.hpp"
 #include "messages/league/clubs/sponsors.hpp"
+#include "messages/league/clubs/squad_checks.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/competitions/ages.hpp"
@@ -35,7 +36,8 @@ struct team {
     = message_list<InfoTeamCreated, InfoTeamUpdated, InfoTeamRelegated, InfoTeamPromoted,
                    InfoFixtureListGenerated, InfoFixtureChanged, TeamGet, SquadAdd, SquadUpdate,
                    SquadRemove, TransferReserve, TransferRelease, TransferSign, TransferPay,
-                   TransferCancel, SponsorPay, TeamFine, TeamHandOver, BalanceCarry, AgeWatch>;
+                   TransferCancel, SponsorPay, TeamFine, TeamHandOver, BalanceCarry, AgeWatch,
+                   SquadCheck, HideCheck>;
 
   /// A new team, or a former one that is back: that one keeps its money, its part in transfers, and
   /// its squad when it brings no other.
@@ -91,6 +93,11 @@ struct team {
   /// Answers with age.checked, and remembers the limits.
   static decided<event> decide(const state&, const AgeWatch&, const header&);
 
+  /// Answers with those of the players who are or were in the squad.
+  static decided<event> decide(const state&, const SquadCheck&, const header&);
+  /// Answers no for a key that is not the team's, and for a player who has been transferred.
+  static decided<event> decide(const state&, const HideCheck&, const header&);
+
   /// Sends age.checked again when a change to the squad changes a verdict.
   static void add_consequences(const state& before, const header&, decision<event>& made);
 
@@ -98,6 +105,10 @@ struct team {
 
 private:
   static void store_age_watch(state& now, const AgeWatch& watch);
+
+  /// Adds the date to an event with which a player leaves, and stores it for the last who left.
+  static void date_departure(event& change, const header& head);
+  static void store_departure(state& now, const std::string& date);
 
   /// If the team was carried to another league, sends on the balance that `result` leaves here.
   static decision<event> forward_balance(const state& now, decision<event> result);

@@ -152,7 +152,7 @@ decided<event> team::decide(const state& now, const SquadUpdate& message, const 
   return answer_yes(message, 0, player, fact);
 }
 
-decided<event> team::decide(const state& now, const SquadRemove& message, const header&) {
+decided<event> team::decide(const state& now, const SquadRemove& message, const header& head) {
   if (auto stale = check_squad_revision(now.details(), message))
     return answer_no(message, *stale);
   const auto& details = now.details();
@@ -163,6 +163,7 @@ decided<event> team::decide(const state& now, const SquadRemove& message, const 
     return answer_no(message, {CONFLICT, team_phrases::squad_at_minimum(details)});
   event fact;
   fact.set_player_removed(message.shirt_number());
+  date_departure(fact, head);
   return answer_yes(message, -1, **player, fact);
 }
 

@@ -175,7 +175,7 @@ decided<event> team::decide(const state& now, const TransferSign& message, const
   return std::move(result.send(std::move(yes)).record(std::move(fact)));
 }
 
-decided<event> team::decide(const state& now, const TransferPay& message, const header&) {
+decided<event> team::decide(const state& now, const TransferPay& message, const header& head) {
   const auto& details = now.details();
   decision<event> result;
   result.send(confirmation(details, message, PAY));
@@ -187,10 +187,12 @@ decided<event> team::decide(const state& now, const TransferPay& message, const 
                               + details.name() + " have signed the player.");
   auto fact = done(PAY, message.transfer());
   auto& fee = *fact.mutable_transferred()->mutable_fee() = message.fee();
-  if (kept->step() == SIGN)
+  if (kept->step() == SIGN) {
     fee.set_minor_units(-fee.minor_units());
-  else
+  } else {
     *fact.mutable_transferred()->mutable_player() = kept->player();
+    date_departure(fact, head);
+  }
   return forward_balance(now, std::move(result.record(std::move(fact))));
 }
 
