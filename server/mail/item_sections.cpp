@@ -39,10 +39,14 @@ optional_section section_about(league_news& news, const MailItem& item) {
       return unconfirmed_section(news, item);
     case MailItem::SCORE_DISPUTED:
       return disputed_section(news, item);
+    case MailItem::SCORE_DECIDED:
+      return decided_section(news, item);
     case MailItem::TRANSFER_OFFER:
       return offer_section(news, item);
     case MailItem::SUSPENSION:
       return suspension_section(news, item);
+    case MailItem::SUSPENDED_SIGNING:
+      return suspended_signing_section(news, item);
     case MailItem::RESULT_REMINDER:
       return missing_result_section(news, item);
     case MailItem::NOTICE:

@@ -19,12 +19,14 @@ optional_section answered_request_section(league_news& news, const MailItem& ite
 /// In score_sections.cpp.
 optional_section unconfirmed_section(league_news& news, const MailItem& item);
 optional_section disputed_section(league_news& news, const MailItem& item);
+optional_section decided_section(league_news& news, const MailItem& item);
 optional_section missing_result_section(league_news& news, const MailItem& item);
 
 /// In player_sections.cpp.
 optional_section registrations_section(league_news& news, const MailItem& item);
 optional_section offer_section(league_news& news, const MailItem& item);
 optional_section suspension_section(league_news& news, const MailItem& item);
+optional_section suspended_signing_section(league_news& news, const MailItem& item);
 
 /// In retention_section.cpp.
 optional_section retention_section(league_news& news, const MailItem& item);

@@ -83,8 +83,16 @@ const LeagueTable* league_news::table(const season_key& season) {
   return ask<LeagueTable>(about_season<LeagueTableGet>(season));
 }
 
-const Desk& league_news::desk(const season_key& season) {
-  return or_empty(ask<Desk>(about_season<DeskGet>(season)));
+const Desk& league_news::desk(const season_key& season, const std::string& team) {
+  auto get = about_season<DeskGet>(season);
+  get.set_team(team);
+  return or_empty(ask<Desk>(get));
+}
+
+const RefereeMatches& league_news::refereed(const season_key& season, const std::string& account) {
+  auto get = about_season<RefereeGet>(season);
+  get.set_account(account);
+  return or_empty(ask<RefereeMatches>(get));
 }
 
 const TeamDetails* league_news::team(const std::string& division, const std::string& key) {

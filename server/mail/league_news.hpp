@@ -10,6 +10,7 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/grounds.hpp"
 #include "messages/league/matches/match_desk.hpp"
+#include "messages/league/matches/match_sheets.hpp"
 #include "messages/league/privacy/retention.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/subscriptions.hpp"
@@ -50,8 +51,11 @@ public:
   const TeamDetails* team(const std::string& division, const std::string& key);
   const Transfers* transfers(const std::string& division);
 
-  /// The league's view of a match desk, which includes private notes and reasons.
-  const Desk& desk(const season_key& season);
+  /// The league's view of a match desk, which includes private notes and reasons, or one team's.
+  const Desk& desk(const season_key& season, const std::string& team = {});
+
+  /// A referee's appointments and reports.
+  const RefereeMatches& refereed(const season_key& season, const std::string& account);
 
   /// Whether the league still has this notice.
   bool has_notice(const std::string& pyramid, uint32_t number);

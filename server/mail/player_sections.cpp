@@ -3,6 +3,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "server/mail/item_sections.hpp"
 #include "server/mail/match_text.hpp"
+#include "server/seasons/suspended_offers.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -58,6 +59,22 @@ phrase suspension_line(const Suspension& x) {
                  {"reason", reason}});
 }
 
+/// Players who are in no squad have no key, so one item can stand for several suspensions.
+bool is_suspension_of(const MailItem& item, const Suspension& x) {
+  return x.league().empty() && x.team() == item.to_team() && x.player() == item.player()
+         && x.number() == item.number() && x.date() == item.date();
+}
+
+phrase suspension_warning() {
+  return phrase("email.suspension",
+                "A suspended player must not play until the suspension has been served.");
+}
+
+email_link suspensions_link(const league_news::season_key& season, const std::string& team) {
+  return {phrase("email.view-suspensions", "View suspensions"),
+          club_path(season, team, "show=suspensions")};
+}
+
 } // namespace
 
 optional_section registrations_section(league_news& news, const MailItem& item) {
@@ -93,7 +110,8 @@ optional_section offer_section(league_news& news, const MailItem& item) {
   const auto* answering = offer->with().empty() ? from : news.team(item.league(), offer->with());
   if (!from || !answering)
     return std::nullopt;
-  const auto player = offered_player(offer->buys() ? *answering : *from, *offer, item);
+  const auto& seller = offer->buys() ? *answering : *from;
+  const auto player = offered_player(seller, *offer, item);
   if (player.empty())
     return std::nullopt;
   email_section out{
@@ -101,6 +119,14 @@ optional_section offer_section(league_news& news, const MailItem& item) {
     {offer_text(*offer, *from, player)}};
   if (offer->fee().minor_units() != 0)
     out.lines = {phrase("email.offer-fee", "Fee: {fee}", {{"fee", amount_text(offer->fee())}})};
+  if (!seller.season().empty())
+    if (const auto left = nodes::matches_to_miss(
+          news.desk({seller.league(), seller.season()}, seller.team()), *offer);
+        left > 0)
+      out.closing = phrase("email.offer-suspended",
+                           "The player is suspended for {count, plural, one {# more match} other "
+                           "{# more matches}}. A transfer does not end a suspension.",
+                           {{"count", left}});
   out.link = {phrase("email.answer-offer", "Accept or decline"),
               answering->season().empty() ? "/#/due"
                                           : club_path({answering->league(), answering->season()},
@@ -112,19 +138,36 @@ optional_section suspension_section(league_news& news, const MailItem& item) {
   const league_news::season_key season{item.league(), item.season()};
   const auto* list = news.fixtures(season);
   email_section out;
-  // Players who are in no squad have no key, so one item can stand for several.
   for (const auto& x : news.desk(season).suspensions())
-    if (x.league().empty() && x.team() == item.to_team() && x.player() == item.player()
-        && x.number() == item.number() && x.date() == item.date())
+    if (is_suspension_of(item, x))
       out.lines.push_back(suspension_line(x));
   if (!list || out.lines.empty())
     return std::nullopt;
   out.title = phrase("email.suspension-title", "Player suspended: {team}",
                      {{"team", team_name_in(list->teams(), item.to_team())}});
-  out.closing = phrase("email.suspension",
-                       "A suspended player must not play until the suspension has been served.");
-  out.link = {phrase("email.view-suspensions", "View suspensions"),
-              club_path(season, item.to_team(), "show=suspensions")};
+  out.closing = suspension_warning();
+  out.link = suspensions_link(season, item.to_team());
+  return out;
+}
+
+optional_section suspended_signing_section(league_news& news, const MailItem& item) {
+  const auto* team = news.team(item.league(), item.to_team());
+  email_section out;
+  for (auto x : news.desk({item.league(), item.season()}).suspensions())
+    if (is_suspension_of(item, x)) {
+      // The reason was given to the player's former club.
+      x.clear_reason();
+      x.clear_phrase();
+      out.lines.push_back(suspension_line(x));
+    }
+  if (!team || team->season().empty() || out.lines.empty())
+    return std::nullopt;
+  out.title = phrase("email.signing-suspended-title", "New player suspended: {team}",
+                     {{"team", team->name()}});
+  out.paragraphs = {phrase("email.signing-suspended",
+                           "You have signed a player who has a suspension still to serve:")};
+  out.closing = suspension_warning();
+  out.link = suspensions_link({team->league(), team->season()}, item.to_team());
   return out;
 }
 

@@ -4,6 +4,8 @@
 #include "server/mail/item_sections.hpp"
 #include "server/mail/match_text.hpp"
 
+#include <algorithm>
+
 namespace touchline::mail {
 
 namespace {
@@ -25,6 +27,13 @@ std::vector<phrase> report_lines(const current_match& match, const ReportedMatch
   if (reports.has_referee())
     lines.push_back(reported_line(phrase("email.the-referee", "the referee"), reports.referee()));
   return lines;
+}
+
+/// The score that the item's recipient reported as its referee. Empty if there is none.
+const RefereeScore& own_score(league_news& news, const MailItem& item) {
+  const auto& all = news.refereed({item.league(), item.season()}, item.to_account()).scores();
+  const auto at = std::ranges::find(all, item.number(), &RefereeScore::number);
+  return at == all.end() ? RefereeScore::default_instance() : *at;
 }
 
 /// Whether a team plays in the match and has not reported its score.
@@ -94,12 +103,43 @@ optional_section disputed_section(league_news& news, const MailItem& item) {
                     report_lines(*match, *reports),
                     {},
                     {decide, match_path(item)}};
-  if (!item.to_administrators()) {
+  if (item.has_to_account()) {
+    const auto& own = own_score(news, item);
+    if (own.outcome() != RefereeScore::DISPUTED)
+      return std::nullopt;
+    out.closing
+      = phrase("email.disputed-referee",
+               "You reported {reported}. The saved result is {saved}. The league will decide.",
+               {{"reported", final_score_text(own.score())},
+                {"saved", final_score_text(match->fixture.score())}});
+    out.link = view_match(match_path(item));
+  } else if (!item.to_administrators()) {
     out.closing = phrase("email.disputed-club", "The league will decide. If you have made a "
                                                 "mistake, report the score again.");
     out.link.label = phrase("email.check-score", "Check score");
   }
   return out;
+}
+
+optional_section decided_section(league_news& news, const MailItem& item) {
+  const auto match = find_match(news, item);
+  const auto& own = own_score(news, item);
+  const auto is_upheld = own.outcome() == RefereeScore::UPHELD;
+  if (!match || !match->fixture.has_score()
+      || (!is_upheld && own.outcome() != RefereeScore::OVERRULED))
+    return std::nullopt;
+  const phrase_parameter saved{"saved", final_score_text(match->fixture.score())};
+  return email_section{
+    phrase("email.decided-title", "Result decided: {match}", {{"match", match->name}}),
+    {is_upheld
+       ? phrase("email.decided-upheld",
+                "The league has accepted your score. The result is {saved}.", {saved})
+       : phrase("email.decided-overruled",
+                "You reported {reported}. The league has decided that the result is {saved}.",
+                {{"reported", final_score_text(own.score())}, saved})},
+    {},
+    {},
+    view_match(match_path(item))};
 }
 
 optional_section missing_result_section(league_news& news, const MailItem& item) {

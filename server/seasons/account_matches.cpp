@@ -1,8 +1,11 @@
 #include "server/seasons/account_matches.hpp"
 
+#include "actors/league/calendar.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "messages/league/matches/match_sheets.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/site/site.hpp"
@@ -12,8 +15,10 @@
 #include "server/seasons/league_season.hpp"
 #include "server/seasons/optional_reads.hpp"
 #include "server/seasons/schedule_phrases.hpp"
+#include "server/seasons/suspended_offers.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 #include <vector>
@@ -32,7 +37,7 @@ Message season_question(const FixtureList& list) {
 
 template <class Item, class Filter>
 void keep_only(google::protobuf::RepeatedPtrField<Item>& items, const Filter& is_kept) {
-  items.erase(std::stable_partition(items.begin(), items.end(), is_kept), items.end());
+  items.erase(std::remove_if(items.begin(), items.end(), std::not_fn(is_kept)), items.end());
 }
 
 /// The matches of the account's teams and its appointments, with the other legs of their ties.
@@ -54,21 +59,38 @@ std::set<uint32_t> own_match_numbers(const AccountMatches::Competition& x) {
   return numbers;
 }
 
+bool is_refereed(const AccountMatches::Competition& x, uint32_t number) {
+  return std::ranges::count(x.refereed().appointments(), number, &Appointment::number) > 0;
+}
+
+/// The teams of the referee's matches that are still to be played, or were played since a date.
+std::set<std::string> refereed_teams(const AccountMatches::Competition& x,
+                                     const std::string& since) {
+  std::set<std::string> teams;
+  for (const auto& match : x.list().fixtures())
+    if (is_refereed(x, match.number()) && !is_struck(x.list().rules(), match)
+        && (match.has_score() ? match.date() >= since : is_open(match) && !x.list().complete()))
+      teams.insert({match.home(), match.away()});
+  return teams;
+}
+
 class account_match_reader {
 public:
   account_match_reader(league_access& access, const Grant& who, const AccountMatchesRequest& asked,
-                       const publication_lookup& published)
+                       const publication_lookup& published, int64_t now_ms)
     : access_{access},
       reads_{access},
       who_{who},
       asked_{asked},
-      published_{published} {}
+      published_{published},
+      squads_since_{actors::day_of(now_ms - int64_t{referee_squad_days} * 24 * 60 * 60'000)} {}
 
   tl::expected<AccountMatches, refusal> read(const League& league) {
     if (!asked_.season().empty())
       add_asked_season(league);
     else if (!add_current_seasons(league))
       return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
+    add_suspended_offers();
     if (const auto& failure = reads_.failure())
       return tl::unexpected{*failure};
     return std::move(out_);
@@ -153,8 +175,79 @@ private:
     keep_only(*x.mutable_list()->mutable_requests(), is_own);
     keep_only(*goals.mutable_matches(), is_own);
     *x.mutable_list() = as_shown(list_question, x.list());
-    *x.mutable_goals() = as_shown(goals_question, std::move(goals));
+    *x.mutable_goals() = as_shown(goals_question, goals);
+    for (auto& shown : *x.mutable_goals()->mutable_matches())
+      if (is_refereed(x, shown.number()))
+        shown = *std::ranges::find(goals.matches(), shown.number(), &Goals::Match::number);
+    add_squads(x);
     *out_.add_competitions() = std::move(x);
+  }
+
+  TeamDetails read_team(const std::string& league, const std::string& team) {
+    TeamGet question;
+    question.set_league(league);
+    question.set_team(team);
+    return reads_.read<TeamDetails>(question);
+  }
+
+  void add_squads(AccountMatches::Competition& x) {
+    for (const auto& team : refereed_teams(x, squads_since_)) {
+      auto& squad = *x.add_squads();
+      squad.set_team(team);
+      const auto details = read_team(x.list().league(), team);
+      for (const auto& player : details.squad()) {
+        auto& shown = *squad.add_players();
+        shown.set_player(player.player());
+        shown.set_name(player.name());
+        shown.set_shirt_number(player.shirt_number());
+      }
+    }
+  }
+
+  /// What a team's present division has on record about it.
+  Desk read_team_desk(const std::string& pyramid, const std::string& team) {
+    const auto details = read_team(pyramid, team);
+    if (details.season().empty())
+      return {};
+    DeskGet question;
+    question.set_league(details.league());
+    question.set_season(details.season());
+    question.set_team(team);
+    return reads_.read<Desk>(question);
+  }
+
+  void add_suspended_offers() {
+    // The teams of a joined league still trade under its own key.
+    std::set<std::string> pyramids;
+    if (sees_all(who_, asked_.pyramid()))
+      pyramids.insert(asked_.pyramid());
+    for (const auto& x : out_.competitions())
+      if (!x.teams().empty())
+        pyramids.emplace(pyramid_of(x.list().league()));
+    for (const auto& pyramid : pyramids)
+      add_suspended_offers(pyramid);
+  }
+
+  void add_suspended_offers(const std::string& pyramid) {
+    TransferList question;
+    question.set_league(pyramid);
+    const auto transfers = reads_.read<Transfers>(question);
+    std::map<std::string, Desk> desks;
+    for (const auto& offer : transfers.proposals()) {
+      const auto& seller = selling_team(offer);
+      if (seller.empty()
+          || !(sees_all(who_, pyramid) || acts_for(who_, pyramid, offer.team())
+               || acts_for(who_, pyramid, offer.with())))
+        continue;
+      const auto [desk, is_new] = desks.try_emplace(seller);
+      if (is_new)
+        desk->second = read_team_desk(pyramid, seller);
+      if (const auto left = matches_to_miss(desk->second, offer); left > 0) {
+        auto& suspended = *out_.add_suspended_offers();
+        suspended.set_proposal(offer.proposal());
+        suspended.set_left(left);
+      }
+    }
   }
 
   /// An answer as the account would get it from the message's own route.
@@ -177,6 +270,7 @@ private:
   const Grant& who_;
   const AccountMatchesRequest& asked_;
   const publication_lookup& published_;
+  std::string squads_since_;
   AccountMatches out_;
 };
 
@@ -184,7 +278,8 @@ private:
 
 tl::expected<AccountMatches, refusal> read_account_matches(league_access& access, const Grant& who,
                                                            const AccountMatchesRequest& asked,
-                                                           const publication_lookup& published) {
+                                                           const publication_lookup& published,
+                                                           int64_t now_ms) {
   if (!asked.season().empty())
     if (auto wrong = check_key(field_names::season_key, asked.season()))
       return tl::unexpected{refusal{INVALID_ARGUMENT, *wrong}};
@@ -198,7 +293,7 @@ tl::expected<AccountMatches, refusal> read_account_matches(league_access& access
   const auto league = read_league(access, asked.pyramid());
   if (!league)
     return tl::unexpected{league.error()};
-  return account_match_reader{access, who, asked, published}.read(*league);
+  return account_match_reader{access, who, asked, published, now_ms}.read(*league);
 }
 
 } // namespace touchline::nodes

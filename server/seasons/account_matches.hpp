@@ -7,6 +7,7 @@
 
 #include <tl/expected.hpp>
 
+#include <cstdint>
 #include <functional>
 #include <string>
 
@@ -15,9 +16,14 @@ namespace touchline::nodes {
 /// Gives what a league publishes about the entity at an address. May block.
 using publication_lookup = std::function<publication(const std::string& address)>;
 
-/// Each part is checked and filtered as if `who` had sent its read message. Blocks.
+/// A referee sees the teams' whole squads until this many days after the match.
+inline constexpr int referee_squad_days = 28;
+
+/// Each part is checked and filtered as if `who` had sent its read message, except that a referee
+/// sees all players of their own matches. Blocks.
 tl::expected<AccountMatches, refusal> read_account_matches(league_access& access, const Grant& who,
                                                            const AccountMatchesRequest& asked,
-                                                           const publication_lookup& published);
+                                                           const publication_lookup& published,
+                                                           int64_t now_ms);
 
 } // namespace touchline::nodes

@@ -29,10 +29,12 @@ MailKind kind_of_item(const MailItem& item) {
     case MailItem::SCORE_REMINDER:
       return UNCONFIRMED_REPORTS;
     case MailItem::SCORE_DISPUTED:
+    case MailItem::SCORE_DECIDED:
       return DISPUTED_REPORTS;
     case MailItem::TRANSFER_OFFER:
       return OFFERS;
     case MailItem::SUSPENSION:
+    case MailItem::SUSPENDED_SIGNING:
       return SUSPENSIONS;
     case MailItem::RESULT_REMINDER:
       return MISSING_RESULTS;

@@ -2,6 +2,7 @@
 
 #include "actors/league/mail_alerts.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/suspensions.hpp"
 #include "messages/league/matches/match_rules.hpp"
 
@@ -74,23 +75,44 @@ void alert_about_reports(const Fixture& match, const ReportedMatch& before,
       alerts.to_team(*team, MailItem::SCORE_DISPUTED, match.number());
 }
 
-void alert_about_matches(const MatchDeskState& before, const MatchDeskState& after, int64_t time_ms,
-                         mail_alerts& alerts) {
+/// Tells a referee that their score is disputed, and later what the league has decided.
+void alert_about_referee_score(const DeskMatch& before, const DeskMatch& after, const header& head,
+                               mail_alerts& alerts) {
+  const auto referee = active_referee(after);
+  const auto present = referee_score(after, referee);
+  if (!present)
+    return;
+  const auto earlier = referee_score(before, referee).value_or(RefereeScore{});
+  if (earlier.outcome() == present->outcome() && is_same_score(earlier.score(), present->score())
+      && has_same_score(before.fixture(), after.fixture()))
+    return;
+  const auto is_decided
+    = present->outcome() == RefereeScore::UPHELD || present->outcome() == RefereeScore::OVERRULED;
+  if (present->outcome() == RefereeScore::DISPUTED)
+    alerts.to_account(referee, MailItem::SCORE_DISPUTED, present->number());
+  else if (is_decided && head.allows(4))
+    alerts.to_account(referee, MailItem::SCORE_DECIDED, present->number());
+}
+
+void alert_about_matches(const MatchDeskState& before, const MatchDeskState& after,
+                         const header& head, mail_alerts& alerts) {
   for (int i = 0; i < after.matches_size(); ++i) {
     const auto& was = i < before.matches_size() ? before.matches(i) : DeskMatch::default_instance();
     const auto& match = after.matches(i);
     alert_about_referee(was, match, alerts);
+    alert_about_referee_score(was, match, head, alerts);
     if (is_in_question(match))
-      alert_about_reports(match.fixture(), as_told(before, was), as_told(after, match), time_ms,
-                          alerts);
+      alert_about_reports(match.fixture(), as_told(before, was), as_told(after, match),
+                          head.time_ms, alerts);
     if (match.sheet().unread() && match.sheet().text() != was.sheet().text())
       alerts.to_administrators(MailItem::REFEREE_NOTE, match.fixture().number());
   }
 }
 
-/// A suspension from another competition is announced by that competition's desk.
+/// Tells a team about each suspension that it has to serve and did not before. A suspension from
+/// another competition is announced by that competition's desk.
 void alert_about_suspensions(const MatchDeskState& before, const MatchDeskState& after,
-                             mail_alerts& alerts) {
+                             MailItem::Topic topic, mail_alerts& alerts) {
   const discipline earlier{before};
   const discipline present{after};
   for (const auto& ban : present.bans()) {
@@ -100,9 +122,10 @@ void alert_about_suspensions(const MatchDeskState& before, const MatchDeskState&
       return y.league().empty() && x.team() == y.team() && player_id(x) == player_id(y)
              && x.number() == y.number() && x.date() == y.date() && x.matches() == y.matches();
     };
-    if (!x.league().empty() || x.left() == 0 || std::ranges::any_of(earlier.bans(), is_same))
+    if (!x.league().empty() || x.left() == 0 || std::ranges::any_of(earlier.bans(), is_same)
+        || (topic == MailItem::SUSPENDED_SIGNING && ban.moves.empty()))
       continue;
-    auto& item = alerts.to_team(x.team(), MailItem::SUSPENSION, x.number());
+    auto& item = alerts.to_team(x.team(), topic, x.number());
     item.set_player(x.player());
     item.set_date(x.date());
   }
@@ -132,7 +155,8 @@ void alert_about_declined_requests(const MatchDeskState& before, const MatchDesk
 
 bool may_need_alert(const MatchDeskEvent& x) {
   return x.has_told() || x.has_reported() || x.has_consented() || x.has_ruled() || x.has_sheet()
-         || x.has_appointed() || x.has_suspended() || x.has_registered() || x.has_shared();
+         || x.has_appointed() || x.has_suspended() || x.has_registered() || x.has_shared()
+         || x.has_dropped() || x.has_people_linked();
 }
 
 void send_desk_alerts(const MatchDeskState& before, const MatchDeskState& after, const header& head,
@@ -140,7 +164,7 @@ void send_desk_alerts(const MatchDeskState& before, const MatchDeskState& after,
   if (!after.known() || std::ranges::none_of(made.events, may_need_alert))
     return;
   mail_alerts alerts{after.league(), after.season()};
-  alert_about_matches(before, after, head.time_ms, alerts);
+  alert_about_matches(before, after, head, alerts);
   alert_about_declined_requests(before, after, alerts);
   std::set<std::string> registering;
   for (const auto& x : made.events) {
@@ -151,7 +175,12 @@ void send_desk_alerts(const MatchDeskState& before, const MatchDeskState& after,
       alerts.to_administrators(MailItem::REGISTRATIONS_PENDING).set_team(x.registered().team());
   }
   if (std::ranges::any_of(made.events, [](auto& x) { return x.has_sheet() || x.has_suspended(); }))
-    alert_about_suspensions(before, after, alerts);
+    alert_about_suspensions(before, after, MailItem::SUSPENSION, alerts);
+  // A suspension moves to another division only when that division has shared its matches.
+  else if (head.allows(4) && !after.people().moves().empty()
+           && std::ranges::any_of(made.events,
+                                  [](auto& x) { return x.has_people_linked() || x.has_shared(); }))
+    alert_about_suspensions(before, after, MailItem::SUSPENDED_SIGNING, alerts);
   alerts.send(head, made);
 }
 

@@ -1,5 +1,7 @@
 #include "actors/league/match_desk/later_scorers.hpp"
 
+#include "actors/league/match_desk/referee_reports.hpp"
+#include "messages/league/matches/match_rules.hpp"
 #include "messages/league/matches/scorers.hpp"
 
 #include <algorithm>
@@ -9,26 +11,22 @@ namespace touchline::actors {
 
 namespace {
 
-/// Replaces the scorers of each team for which `is_replaced` is true. The fixture manager checks
-/// the score, because only it knows what becomes of a result that is still on its way.
-template <class Report, class Filter>
-void send_scorers(const DeskMatch& match, const Report& report, const header& head,
-                  const Filter& is_replaced, decision<MatchDeskEvent>& result) {
-  const auto& fixture = match.fixture();
-  if (!head.allows(3) || !(fixture.has_score() || match.settling()))
+/// Replaces the scorers of `teams`. The fixture manager checks the score, because only it knows
+/// what becomes of a result that is still on its way.
+template <class Report>
+void send_scorers(const DeskMatch& match, const Report& report,
+                  const google::protobuf::RepeatedPtrField<std::string>& teams, const header& head,
+                  decision<MatchDeskEvent>& result) {
+  if (!head.allows(3) || !(match.fixture().has_score() || match.settling()) || teams.empty())
     return;
   ScorersSettle message;
-  for (const auto& team : {fixture.home(), fixture.away()})
-    if (is_replaced(team))
-      message.add_teams(team);
-  if (message.teams().empty())
-    return;
   message.set_league(report.league());
   message.set_season(report.season());
   message.set_number(report.number());
   *message.mutable_score() = report.score();
+  *message.mutable_teams() = teams;
   for (const auto& goal : report.goals())
-    if (is_replaced(goal.team()))
+    if (std::ranges::count(teams, goal.team()) > 0)
       *message.add_goals() = goal;
   result.send(std::move(message));
 }
@@ -40,21 +38,60 @@ bool names_scorer_for(const Report& report, const std::string& team) {
 
 } // namespace
 
-void send_later_scorers(const DeskMatch& match, const ResultReport& report, const header& head,
-                        decision<MatchDeskEvent>& result) {
-  const auto is_replaced = [&report](const std::string& team) {
-    return team == report.team() && (report.without_goals() || names_scorer_for(report, team));
-  };
-  send_scorers(match, report, head, is_replaced, result);
+google::protobuf::RepeatedPtrField<std::string> teams_with_scorers(const ResultReport& report) {
+  google::protobuf::RepeatedPtrField<std::string> teams;
+  if (report.without_goals() || names_scorer_for(report, report.team()))
+    *teams.Add() = report.team();
+  return teams;
+}
+
+google::protobuf::RepeatedPtrField<std::string> teams_with_scorers(const Fixture& match,
+                                                                   const MatchReport& report) {
+  google::protobuf::RepeatedPtrField<std::string> teams;
+  for (const auto& team : {match.home(), match.away()})
+    if (names_scorer_for(report, team)
+        || std::ranges::count(report.teams_without_goals(), team) > 0)
+      *teams.Add() = team;
+  return teams;
+}
+
+void send_later_scorers(const DeskMatch& before, const DeskMatch& after, const ResultReport& report,
+                        const header& head, decision<MatchDeskEvent>& result) {
+  const auto away = report.team() == after.fixture().away();
+  if (scorer_difference(after, away))
+    return;
+  auto counted = report;
+  if (auto goals = prevailing_scorers(after, away, report.score()))
+    *counted.mutable_goals() = std::move(*goals);
+  send_scorers(before, counted, teams_with_scorers(report), head, result);
 }
 
 void send_later_scorers(const DeskMatch& match, const MatchReport& report, const header& head,
                         decision<MatchDeskEvent>& result) {
-  const auto is_replaced = [&report](const std::string& team) {
-    return names_scorer_for(report, team)
-           || std::ranges::count(report.teams_without_goals(), team) > 0;
-  };
-  send_scorers(match, report, head, is_replaced, result);
+  send_scorers(match, report, teams_with_scorers(match.fixture(), report), head, result);
+}
+
+void send_upheld_scorers(const DeskMatch& before, const MatchDeskState& desk,
+                         decision<MatchDeskEvent>& result) {
+  if (!before.has_referee() || !before.fixture().has_score())
+    return;
+  const auto& match = desk.matches(static_cast<int>(before.fixture().number()) - 1);
+  const auto& fixture = match.fixture();
+  if (!fixture.has_score() || is_same_score(fixture.score(), before.fixture().score()))
+    return;
+  ScorersSettle message;
+  for (const auto away : {false, true})
+    if (const auto goals = prevailing_scorers(match, away, fixture.score())) {
+      message.add_teams(away ? fixture.away() : fixture.home());
+      message.mutable_goals()->MergeFrom(*goals);
+    }
+  if (message.teams().empty())
+    return;
+  message.set_league(desk.league());
+  message.set_season(desk.season());
+  message.set_number(fixture.number());
+  *message.mutable_score() = fixture.score();
+  result.send(std::move(message));
 }
 
 } // namespace touchline::actors

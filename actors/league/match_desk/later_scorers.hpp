@@ -7,13 +7,26 @@
 
 namespace touchline::actors {
 
-/// Passes on the scorers that a club names for its own team. `match` is as it was before the
-/// report.
-void send_later_scorers(const DeskMatch& match, const ResultReport& report, const header& head,
-                        decision<MatchDeskEvent>& result);
+/// The club's own team, if its report names or removes its scorers.
+google::protobuf::RepeatedPtrField<std::string> teams_with_scorers(const ResultReport& report);
 
-/// The same for a referee, who names the scorers of both teams.
+/// The teams whose scorers a match report names or removes.
+google::protobuf::RepeatedPtrField<std::string> teams_with_scorers(const Fixture& match,
+                                                                   const MatchReport& report);
+
+/// Passes on the scorers that a club names for its own team, unless the referee's overrule them.
+/// `before` and `after` are the match without and with the report.
+void send_later_scorers(const DeskMatch& before, const DeskMatch& after, const ResultReport& report,
+                        const header& head, decision<MatchDeskEvent>& result);
+
+/// The same for a referee or the league, who name the scorers of both teams. `match` is as it was
+/// before the report.
 void send_later_scorers(const DeskMatch& match, const MatchReport& report, const header& head,
                         decision<MatchDeskEvent>& result);
+
+/// Passes on the referee's scorers if the league has just accepted the referee's disputed score.
+/// `desk` has the match as it is now.
+void send_upheld_scorers(const DeskMatch& before, const MatchDeskState& desk,
+                         decision<MatchDeskEvent>& result);
 
 } // namespace touchline::actors

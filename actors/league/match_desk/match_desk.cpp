@@ -10,7 +10,9 @@
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/eligibility.hpp"
 #include "actors/league/match_desk/fair_play.hpp"
+#include "actors/league/match_desk/later_scorers.hpp"
 #include "actors/league/match_desk/next_season.hpp"
+#include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/registrations.hpp"
 #include "actors/league/match_values.hpp"
 #include "actors/league/people/person_index.hpp"
@@ -237,12 +239,23 @@ void add_sheets(const state& now, const std::string& team, Desk& reply) {
             : line_up.team() == team && !line_up.players().empty();
       if (is_wanted)
         *reply.add_line_ups() = std::move(line_up);
+      if (auto x = scorer_difference(match, away); x && (team.empty() || x->team() == team))
+        *reply.add_scorer_differences() = std::move(*x);
     }
   }
   for (auto& x : team.empty() ? undecided_registrations(now) : shown_registrations(now, team))
     *reply.add_registrations() = std::move(x);
   if (!team.empty())
     *reply.mutable_ages() = team_ages{now, team}.players();
+}
+
+void drop_reports(DeskMatch& match) {
+  match.clear_home();
+  match.clear_away();
+  match.clear_referee();
+  match.clear_problem();
+  match.clear_phrase();
+  update_remembered_scorers(match);
 }
 
 void take_appointment(const Appointment& x, DeskMatch& match) {
@@ -402,6 +415,8 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
     const auto had_result = place < now.matches_size() && now.matches(place).fixture().has_score();
     if (had_result != fixture.has_score())
       publish_line_ups(next, next.matches(place), result);
+    if (had_result)
+      send_upheld_scorers(now.matches(place), next, result);
     const auto before = result.events.size();
     settle_if_agreed(next.matches(place), next, result);
     if (result.events.size() > before)
@@ -461,11 +476,7 @@ void match_desk::apply(state& now, const event& fact) {
       break;
     }
     case event::kDropped:
-      match(fact.dropped()).clear_home();
-      match(fact.dropped()).clear_away();
-      match(fact.dropped()).clear_referee();
-      match(fact.dropped()).clear_problem();
-      match(fact.dropped()).clear_phrase();
+      drop_reports(match(fact.dropped()));
       break;
     case event::kConsented:
       take_consent(fact.consented(), now);

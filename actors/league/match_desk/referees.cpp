@@ -4,6 +4,7 @@
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/eligibility.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
+#include "actors/league/match_desk/referee_reports.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -88,9 +89,14 @@ decided<event> match_desk::decide(const state& now, const RefereeGet& message, c
     *reply.add_appointments() = asked;
     if (match.has_sheet())
       *reply.add_sheets() = match.sheet();
-    for (auto away : {false, true})
+    if (auto score = referee_score(match, message.account()))
+      *reply.add_scores() = std::move(*score);
+    for (auto away : {false, true}) {
       if (auto line_up = judge.line_up(match, away); !line_up.players().empty())
         *reply.add_line_ups() = std::move(line_up);
+      if (auto difference = scorer_difference(match, away))
+        *reply.add_scorer_differences() = std::move(*difference);
+    }
   }
   return decision<event>{}.answer_with(reply);
 }

@@ -11,6 +11,7 @@
 #include "actors/league/match_desk/later_scorers.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
 #include "actors/league/match_desk/named_players.hpp"
+#include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_rules.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -135,11 +136,15 @@ int64_t earliest_enough_ms(const MatchDeskState& desk, const DeskMatch& match) {
   return due_ms == 0 ? 0 : due_ms - only_report(match).doubt_ms();
 }
 
-/// Each club knows best who scored for it, then the referee. Of another score nobody's scorers are
-/// taken.
+/// The referee's scorers come first, then the team's own club's, the league's and the opponents'.
+/// Scorers that were reported with another score are ignored.
 google::protobuf::RepeatedPtrField<Goal> scorers_of(const DeskMatch& match, const Score& score) {
   google::protobuf::RepeatedPtrField<Goal> result;
   for (auto away : {false, true}) {
+    if (const auto goals = prevailing_scorers(match, away, score)) {
+      result.MergeFrom(*goals);
+      continue;
+    }
     const auto& team = away ? match.fixture().away() : match.fixture().home();
     for (const auto* x : {away ? &match.away() : &match.home(), &match.referee(),
                           away ? &match.home() : &match.away()}) {
@@ -302,10 +307,12 @@ void settle_if_agreed(const DeskMatch& match, const state& now, decision<event>&
 void apply_report(const event::Reported& fact, DeskMatch& match) {
   match.clear_problem();
   match.clear_phrase();
+  remember_scorers(fact, match);
   auto& side = *(fact.referee() ? match.mutable_referee()
                  : fact.away()  ? match.mutable_away()
                                 : match.mutable_home());
   side = fact.report();
+  update_remembered_scorers(match);
   if (!match.fixture().has_score()
       || !is_same_score(match.fixture().score(), side.report().score()))
     return;
@@ -343,6 +350,7 @@ void apply_fixture(const Fixture& now, DeskMatch& match) {
     match.clear_away();
   if (match.has_referee() && !holds(match.referee()))
     match.clear_referee();
+  update_remembered_scorers(match);
   if (now.date() != before.date() || now.time() != before.time())
     match.clear_declined_by();
   // Who can come on one day may not be free on another.
@@ -410,6 +418,8 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
   made.set_away(fixture.away() == message.team());
   *made.mutable_report() = kept_report(match, message.score(), message.goals(), head);
   date_report(match, made.away(), head, *made.mutable_report());
+  if (head.allows(4))
+    *made.mutable_teams() = teams_with_scorers(message);
   decision<event> result;
   if (auto wrong = take_club_cards(now, match, message, result))
     return tl::unexpected{*wrong};
@@ -417,9 +427,12 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
     return std::move(*asked);
   auto next = now;
   add_report(std::move(made), next, result);
-  send_later_scorers(match, message, head, result);
-  return std::move(
-    result.answer_with(as_told(next, next.matches(static_cast<int>(message.number()) - 1))));
+  const auto& reported = next.matches(static_cast<int>(message.number()) - 1);
+  send_later_scorers(match, reported, message, head, result);
+  auto reply = as_told(next, reported);
+  if (auto difference = scorer_difference(reported, fixture.away() == message.team()))
+    *reply.mutable_scorer_difference() = std::move(*difference);
+  return std::move(result.answer_with(reply));
 }
 
 decided<event> match_desk::decide(const state& now, const ReportDrop& message, const header& head) {

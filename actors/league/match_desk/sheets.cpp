@@ -11,6 +11,7 @@
 #include "actors/league/match_desk/later_scorers.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
 #include "actors/league/match_desk/named_players.hpp"
+#include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/revisions.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "messages/league/field_names.hpp"
@@ -291,6 +292,10 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
     said.set_number(message.number());
     said.set_referee(true);
     *said.mutable_report() = kept_report(match, message.score(), message.goals(), head);
+    if (head.allows(4) && !message.account().empty()) {
+      said.set_account(message.account());
+      *said.mutable_teams() = teams_with_scorers(fixture, message);
+    }
     add_report(std::move(said), next, result);
     send_later_scorers(match, message, head, result);
   }
@@ -299,6 +304,8 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
   sheet.set_number(message.number());
   *sheet.mutable_cards() = message.cards();
   sheet.set_text(message.text());
+  if (head.allows(4))
+    *sheet.mutable_overruled_cards() = overruled_cards(match.sheet(), message.cards());
   if (head.allows(3))
     sheet.set_unread(sheet.text() == match.sheet().text()
                        ? match.sheet().unread()

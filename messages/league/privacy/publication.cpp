@@ -1,5 +1,7 @@
 #include "messages/league/privacy/publication.hpp"
 
+#include "messages/league/matches/match_sheets.hpp"
+
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
 
@@ -14,6 +16,11 @@ bool has_public_answer(const message_info& info) {
   return std::ranges::any_of(info.allowed, [](const message_permission& x) {
     return x.role != OPERATOR && x.about == ANYONE;
   });
+}
+
+/// Only the league and a match's referee get these answers, and a referee must see every player.
+bool is_answer_to_referee(const message_info& info) {
+  return info.number == number_of<RefereeGet> || info.number == number_of<MatchReport>;
 }
 
 } // namespace
@@ -53,7 +60,7 @@ void filter_answer(const Grant& who, const message_info& info, const message_sub
   const bool checks_fields = may_be_confidential(*type);
   const bool checks_people
     = (rules.people.shown() != FULL_NAMES || !rules.people.hidden().empty() || rules.youth.league)
-      && may_name_people(*type);
+      && may_name_people(*type) && !is_answer_to_referee(info);
   const bool checks_text = has_public_answer(info) && may_conceal_text(*type, rules.texts());
   if (!checks_fields && !checks_people && !checks_text)
     return;

@@ -59,11 +59,6 @@ bool is_own_goal(const Message& message) {
          && message.GetReflection()->GetBool(message, field);
 }
 
-/// A corrected match report replaces all of its cards, so its referee must see them all.
-bool is_own_report(const FieldDescriptor& field) {
-  return field.full_name() == "touchline.RefereeMatches.sheets";
-}
-
 /// One look at a message for one account.
 class people_view {
 public:
@@ -96,7 +91,7 @@ public:
     std::vector<const FieldDescriptor*> fields;
     access.ListFields(message, &fields);
     for (const auto* field : fields) {
-      if (field->cpp_type() != FieldDescriptor::CPPTYPE_MESSAGE || is_own_report(*field))
+      if (field->cpp_type() != FieldDescriptor::CPPTYPE_MESSAGE)
         continue;
       if (field->is_repeated()) {
         changed |= conceal_each(message, *field, team);

@@ -19,7 +19,8 @@ http_response serve_account_matches(league_services& services, const exchange& x
                               "An account can only list its own matches, in its own league.")));
   const auto matches = nodes::read_account_matches(
     services.base.access, who, asked,
-    [&services](const std::string& address) { return services.published.wait_for(address); });
+    [&services](const std::string& address) { return services.published.wait_for(address); },
+    services.base.time.now_ms());
   if (!matches)
     return response_of(problem_of(matches.error()));
   return read_response({answer_json(*matches), "application/json"}, x.request, false);
