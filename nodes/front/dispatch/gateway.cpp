@@ -67,6 +67,7 @@ void gateway::close_readers() {
   store_worker.close();
   flow_worker.close();
   operator_worker.close();
+  metrics_worker.close();
 }
 
 void gateway::close() {

@@ -79,6 +79,8 @@ struct gateway {
   worker operator_worker;
   /// For jobs that derive passwords or wait for accounts.
   worker account_worker;
+  /// For requests of /metrics that wait for the caller's rights.
+  worker metrics_worker;
 };
 
 } // namespace touchline::front

@@ -53,6 +53,11 @@ void gateway_hooks::filter_answer(const shared_exchange& x, const answer& reply,
   filter(*x->holder, seen.body);
   then(seen);
 }
+
+void gateway_hooks::find_named_tenants(const Grant&, tenant_set tenants,
+                                       std::function<void(tenant_set)> done) {
+  done(std::move(tenants));
+}
 // NOLINTEND(performance-unnecessary-value-param)
 
 bool gateway_hooks::may_follow(const Grant& who, const std::string& address) {

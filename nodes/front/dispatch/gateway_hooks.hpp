@@ -12,11 +12,15 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace touchline::front {
 
 class message_handler;
+
+/// The keys of tenants.
+using tenant_set = std::set<std::string, std::less<>>;
 
 /// Thread safe. Nothing may block unless its comment says so.
 class gateway_hooks {
@@ -77,6 +81,11 @@ public:
   virtual entity_view view_of(const std::string& address);
 
   // -- operation ----------------------------------------------------------------------------------
+
+  /// Calls `done` with those of `tenants` that /metrics may name to a caller; `Grant{}` is a
+  /// visitor. The default is all of them.
+  virtual void find_named_tenants(const Grant& who, tenant_set tenants,
+                                  std::function<void(tenant_set)> done);
 
   /// Updates the application's metrics before they are collected.
   virtual void show_metrics(caf::actor_system& system) const;

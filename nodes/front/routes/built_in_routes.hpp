@@ -11,7 +11,7 @@ namespace touchline::front {
 class webhook_sender;
 
 /// /livez, /readyz and /metrics.
-void add_health_routes(route_list& routes, gateway& services, const gateway_hooks& hooks,
+void add_health_routes(route_list& routes, gateway& services, gateway_hooks& hooks,
                        const event_hub& events, const webhook_sender& webhooks);
 
 /// /v1/cluster/...

@@ -1,5 +1,6 @@
 // Routes for load balancers and Prometheus.
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/operations/tenant_series.hpp"
 #include "nodes/front/routes/built_in_routes.hpp"
 #include "nodes/front/webhooks/webhook_sender.hpp"
 
@@ -34,7 +35,7 @@ std::optional<std::string> why_unready(const gateway& services) {
 
 } // namespace
 
-void add_health_routes(route_list& routes, gateway& services, const gateway_hooks& hooks,
+void add_health_routes(route_list& routes, gateway& services, gateway_hooks& hooks,
                        const event_hub& events, const webhook_sender& webhooks) {
   auto add = [&routes](const std::string& name, route_handler handler) {
     routes.add({"GET", '/' + name, name, permission::anyone, std::move(handler), outside_api})
@@ -59,7 +60,9 @@ void add_health_routes(route_list& routes, gateway& services, const gateway_hook
                                         webhooks.show_metrics(system);
                                         hooks.show_metrics(system);
                                       });
-    x->respond(uncached_text(std::move(text), "text/plain; version=0.0.4; charset=utf-8"));
+    filter_tenant_series(services, hooks, x, std::move(text), [x](std::string shown) {
+      x->respond(uncached_text(std::move(shown), "text/plain; version=0.0.4; charset=utf-8"));
+    });
   });
 }
 

@@ -81,6 +81,7 @@ public:
 
   // These tell of a league as it was last refreshed.
 
+  bool contains(const std::string& pyramid) const { return tenants_.contains(pyramid); }
   Audience audience_of(const std::string& pyramid) const { return find(pyramid).audience; }
   /// The league that it has joined, if both say so; else empty.
   std::string joined_to(const std::string& pyramid) const;
