@@ -41,6 +41,16 @@ bool sets_audience(const message_info& info) {
   return info.number == number_of<LeagueUpdate> || info.number == number_of<LeagueConfigure>;
 }
 
+bool may_hide(const message_info& info, const google::protobuf::Message& body) {
+  if (info.number == number_of<LeagueUpdate>)
+    return static_cast<const LeagueUpdate&>(body).has_disclosure();
+  if (info.number == number_of<LeagueConfigure>)
+    return static_cast<const LeagueConfigure&>(body).rules().has_disclosure();
+  return info.number
+           == number_of<
+             PersonHide> || info.number == number_of<TextStrike> || info.number == number_of<SiteUpdate>;
+}
+
 publications::publications(nodes::league_access& league, shown_leagues& shown,
                            const actors::clock& time, const replica_client* replicas)
   : shown_{shown},
@@ -53,7 +63,8 @@ publications::publications(nodes::league_access& league, shown_leagues& shown,
              [this](const std::string& pyramid) { return facts_.careers_of(pyramid); }},
     invitations_{thread_, time, 0,
                  [this](const std::string& account) { return facts_.invited_ms(account); }},
-    earlier_choices_{thread_, time, shown_memory_ms, [this](const std::string& pyramid) {
+    // A value is used for twice this time, which must not exceed the lease.
+    earlier_choices_{thread_, time, rules_lease_ms / 2, [this](const std::string& pyramid) {
                        return facts_.chose_names_earlier(pyramid);
                      }} {}
 

@@ -22,6 +22,9 @@ std::string published_address(const message_info& info, const google::protobuf::
 /// Whether a command can change who may read a league.
 bool sets_audience(const message_info& info);
 
+/// Whether a command can hide something that was public.
+bool may_hide(const message_info& info, const google::protobuf::Message& body);
+
 /// The longest that anything read for a league's rules is cached.
 inline constexpr std::chrono::milliseconds rules_lifetime{2 * shown_memory_ms};
 

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <future>
 #include <memory>
-#include <optional>
+#include <utility>
 
 namespace touchline::front {
 
@@ -35,45 +35,73 @@ const publication& shown_to_own() {
   return out;
 }
 
+shown_leagues::shown_leagues(read_client& client, consistency level, const actors::clock& time)
+  : shown_leagues{[&client, level](const message_info& info, read_client::shared_message body,
+                                   read_client::callback done) {
+                    client.ask(info, std::move(body), {level}, std::move(done));
+                  },
+                  time} {}
+
 void shown_leagues::ask(const std::string& pyramid, disclosure_callback done) {
-  std::optional<publication> fresh;
-  {
-    std::lock_guard guard{mutex_};
-    if (auto* x = known_.find(pyramid); x && time_.steady_ms() < x->until_ms)
-      fresh = x->shown;
+  std::unique_lock guard{mutex_};
+  const auto now = time_.steady_ms();
+  if (const auto* x = leases_.find(pyramid); x != nullptr && now < (*x)->until_ms) {
+    const auto rules = (*x)->rules;
+    if (!rules)
+      return (*x)->waiting.push_back(std::move(done));
+    guard.unlock();
+    return done(*rules);
   }
-  if (fresh)
-    return done(std::move(*fresh));
-  fetch(pyramid, std::move(done));
+  const auto read = leases_.put(pyramid, std::make_shared<lease>());
+  read->until_ms = now + rules_lease_ms;
+  read->waiting.push_back(std::move(done));
+  guard.unlock();
+  fetch(pyramid,
+        [this, read](const tl::expected<publication, problem>& result) { finish(*read, result); });
+}
+
+void shown_leagues::finish(lease& read, const tl::expected<publication, problem>& result) {
+  std::unique_lock guard{mutex_};
+  // Neither a failure nor the audience that a stale replica remembers is cached.
+  if (result && result->covers_until_ms == any_time_ms)
+    read.rules = std::make_shared<const publication>(*result);
+  else
+    read.until_ms = INT64_MIN;
+  const auto waiting = std::exchange(read.waiting, {});
+  guard.unlock();
+  for (const auto& done : waiting)
+    done(result);
 }
 
 void shown_leagues::forget(const std::string& pyramid) {
   const std::lock_guard guard{mutex_};
-  if (auto* x = known_.find(pyramid))
-    x->until_ms = x->next_ms = time_.steady_ms() - shown_memory_ms;
+  if (auto* x = leases_.find(pyramid))
+    (*x)->until_ms = INT64_MIN;
+  if (auto* until_ms = silent_until_ms_.find(pyramid))
+    *until_ms = INT64_MIN;
 }
 
 void shown_leagues::fetch(const std::string& pyramid, disclosure_callback done) {
   auto get = std::make_shared<LeagueGet>();
   get->set_league(pyramid);
-  client_.ask(*catalogue_data::find(number_of<LeagueGet>), std::move(get), {level_},
-              [this, pyramid, done = std::move(done)](const read_result& result) {
-                const auto& x = result.reply;
-                LeagueRules rules;
-                if (!is_of_old_node(x) && (!x.ok() || !rules.ParseFromString(x.body))) {
-                  auto why = problem_of(
-                    {x.ok() ? DAMAGED : x.code,
-                     x.ok() ? "The server could not decode the league's rules." : x.text});
-                  why.retry_after_ms = result.retry_after_ms;
-                  return done(tl::unexpected{std::move(why)});
-                }
-                if (result.stale_ms == 0)
-                  return fetch_people(pyramid, rules.disclosure(), done);
-                publication last{rules.disclosure(), {}};
-                withhold_people(last);
-                last.covers_until_ms = time_.now_ms() - result.stale_ms + shown_memory_ms;
-                done(std::move(last));
-              });
+  read_(*catalogue_data::find(number_of<LeagueGet>), std::move(get),
+        [this, pyramid, done = std::move(done)](const read_result& result) {
+          const auto& x = result.reply;
+          LeagueRules rules;
+          if (!is_of_old_node(x) && (!x.ok() || !rules.ParseFromString(x.body))) {
+            auto why
+              = problem_of({x.ok() ? DAMAGED : x.code,
+                            x.ok() ? "The server could not decode the league's rules." : x.text});
+            why.retry_after_ms = result.retry_after_ms;
+            return done(tl::unexpected{std::move(why)});
+          }
+          if (result.stale_ms == 0)
+            return fetch_people(pyramid, rules.disclosure(), done);
+          publication last{rules.disclosure(), {}};
+          withhold_people(last);
+          last.covers_until_ms = time_.now_ms() - result.stale_ms + shown_memory_ms;
+          done(std::move(last));
+        });
 }
 
 /// What is no secret is shown although nobody can say whom the league hides; people are not.
@@ -81,81 +109,58 @@ void shown_leagues::fetch_people(const std::string& pyramid, const Disclosure& d
                                  disclosure_callback done) {
   auto get = std::make_shared<PeopleRulesGet>();
   get->set_league(pyramid);
-  client_.ask(*catalogue_data::find(number_of<PeopleRulesGet>), std::move(get), {level_},
-              [this, pyramid, disclosure, done = std::move(done)](const read_result& result) {
-                const auto& x = result.reply;
-                publication shown{disclosure, {}};
-                if (result.stale_ms > 0
-                    || (!is_of_old_node(x) && (!x.ok() || !shown.people.ParseFromString(x.body))))
-                  withhold_people(shown);
-                if (shown.people.shown() != NO_NAMES && !shown.people.youth_names())
-                  return fetch_youth(pyramid, std::move(shown), done);
-                remember(pyramid, shown);
-                done(std::move(shown));
-              });
+  read_(*catalogue_data::find(number_of<PeopleRulesGet>), std::move(get),
+        [this, pyramid, disclosure, done = std::move(done)](const read_result& result) {
+          const auto& x = result.reply;
+          publication shown{disclosure, {}};
+          if (result.stale_ms > 0
+              || (!is_of_old_node(x) && (!x.ok() || !shown.people.ParseFromString(x.body))))
+            withhold_people(shown);
+          if (shown.people.shown() != NO_NAMES && !shown.people.youth_names())
+            return fetch_youth(pyramid, std::move(shown), done);
+          done(std::move(shown));
+        });
 }
 
 void shown_leagues::fetch_youth(const std::string& pyramid, publication shown,
                                 disclosure_callback done) {
   auto get = std::make_shared<YouthGet>();
   get->set_league(pyramid);
-  client_.ask(
-    *catalogue_data::find(number_of<YouthGet>), std::move(get), {level_},
-    [this, pyramid, shown = std::move(shown), done = std::move(done)](const read_result& result) {
-      const auto& x = result.reply;
-      auto all = shown;
-      auto youth = std::make_shared<YouthCompetitions>();
-      if (result.stale_ms > 0
-          || (!is_of_old_node(x) && (!x.ok() || !youth->ParseFromString(x.body)))) {
-        all.people.set_shown(NO_NAMES);
-        all.is_assumed = true;
-      } else if (!youth->competitions().empty()) {
-        all.youth.league = std::move(youth);
-      }
-      remember(pyramid, all);
-      done(std::move(all));
-    });
-}
-
-void shown_leagues::remember(const std::string& pyramid, const publication& shown) {
-  const std::lock_guard guard{mutex_};
-  const auto until_ms = time_.steady_ms() + shown_memory_ms;
-  known_.put(pyramid, {shown, until_ms, until_ms});
+  read_(*catalogue_data::find(number_of<YouthGet>), std::move(get),
+        [shown = std::move(shown), done = std::move(done)](const read_result& result) {
+          const auto& x = result.reply;
+          auto all = shown;
+          auto youth = std::make_shared<YouthCompetitions>();
+          if (result.stale_ms > 0
+              || (!is_of_old_node(x) && (!x.ok() || !youth->ParseFromString(x.body)))) {
+            all.people.set_shown(NO_NAMES);
+            all.is_assumed = true;
+          } else if (!youth->competitions().empty()) {
+            all.youth.league = std::move(youth);
+          }
+          done(std::move(all));
+        });
 }
 
 publication shown_leagues::known(const std::string& pyramid) {
   if (pyramid.empty())
     return {};
-  std::optional<publication> last;
-  {
-    std::lock_guard guard{mutex_};
-    auto now = time_.steady_ms();
-    if (auto* x = known_.find(pyramid)) {
-      if (now < x->next_ms)
-        return x->shown;
-      // What nobody has asked about for a while may have changed long ago.
-      if (now < x->next_ms + shown_memory_ms) {
-        last = x->shown;
-        x->next_ms = now + shown_memory_ms;
-      }
-    }
-  }
-  if (last) {
-    fetch(pyramid, [](const tl::expected<publication, problem>&) {});
-    return *last;
-  }
-  auto told = std::make_shared<std::promise<publication>>();
-  auto first = told->get_future();
-  fetch(pyramid, [told](const tl::expected<publication, problem>& x) {
+  const auto told = std::make_shared<std::promise<publication>>();
+  auto rules = told->get_future();
+  ask(pyramid, [told](const tl::expected<publication, problem>& x) {
     told->set_value(x.value_or(shown_to_own()));
   });
-  if (first.wait_for(std::chrono::milliseconds{shown_patience_ms}) == std::future_status::ready)
-    last = first.get();
-  std::lock_guard guard{mutex_};
-  // Nobody waits again for what has no answer.
-  if (auto* x = known_.find(pyramid); !x || x->next_ms <= time_.steady_ms())
-    known_.put(pyramid, {shown_to_own(), 0, time_.steady_ms() + shown_memory_ms});
-  return last.value_or(shown_to_own());
+  std::unique_lock guard{mutex_};
+  const auto* until_ms = silent_until_ms_.find(pyramid);
+  const bool is_silent = until_ms != nullptr && time_.steady_ms() < *until_ms;
+  guard.unlock();
+  if (rules.wait_for(std::chrono::milliseconds{is_silent ? 0 : shown_patience_ms})
+      == std::future_status::ready)
+    return rules.get();
+  guard.lock();
+  if (!is_silent)
+    silent_until_ms_.put(pyramid, time_.steady_ms() + shown_memory_ms);
+  return shown_to_own();
 }
 
 } // namespace touchline::front

@@ -1,4 +1,4 @@
-// What each pyramid shows to whom, as its rules say: asked for once, and again after a while.
+// A cache of what each league shows to whom.
 #pragma once
 
 #include "actors/runtime/recent_table.hpp"
@@ -11,16 +11,24 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <string>
+#include <vector>
 
 namespace touchline::front {
 
-/// Pyramids whose rules are remembered, and for how many milliseconds.
+/// Leagues whose rules are cached.
 inline constexpr std::size_t max_shown_leagues = 1'024;
+
+/// A league's rules are used for this many milliseconds after their read began. A command that
+/// hides something is answered this much later in a cluster, when no gateway uses the old rules.
+inline constexpr int64_t rules_lease_ms = 500;
+
+/// How long other facts about a league are cached, such as the leagues that it is joined with.
 inline constexpr int64_t shown_memory_ms = 2'000;
 
-/// How long whoever has to know waits for the first answer, in milliseconds.
+/// How long `shown_leagues::known` waits for the rules, in milliseconds.
 inline constexpr int64_t shown_patience_ms = 2'000;
 
 /// What a pyramid shows as long as nobody knows what: nothing to others.
@@ -32,44 +40,48 @@ void withhold_people(publication& rules);
 /// Told what a pyramid shows, or why nobody knows.
 using disclosure_callback = std::function<void(tl::expected<publication, problem>)>;
 
-/// Thread safe.
+/// Callers share one read of a league's rules for the length of its lease. Thread safe.
 class shown_leagues {
 public:
+  /// Sends a read, and calls back once, on any thread.
+  using reader
+    = std::function<void(const message_info&, read_client::shared_message, read_client::callback)>;
+
+  shown_leagues(reader read, const actors::clock& time) : read_{std::move(read)}, time_{time} {}
+
   /// At the level `replica` the rules can be stale. See `publication::covers_until_ms`.
-  shown_leagues(read_client& client, consistency level, const actors::clock& time)
-    : client_{client},
-      level_{level},
-      time_{time} {}
+  shown_leagues(read_client& client, consistency level, const actors::clock& time);
 
   /// `done` is called at once or later, on any thread.
   void ask(const std::string& pyramid, disclosure_callback done);
 
-  /// What was known last; asks again when that is long ago. Waits for the first answer, and for
-  /// the first after a pause: not for the threads that bring it.
+  /// The same, or the strictest rules if they cannot be read in time. Blocks.
   publication known(const std::string& pyramid);
 
-  /// The next caller gets the rules as they are now.
+  /// The next caller gets the rules as they are now, even if an earlier read is still under way.
   void forget(const std::string& pyramid);
 
 private:
-  struct remembered {
-    publication shown;
+  /// One read of a league's rules. Guarded by `mutex_`.
+  struct lease {
     int64_t until_ms = 0;
-    /// When `known` may ask again.
-    int64_t next_ms = 0;
+    /// Null until the read has finished.
+    std::shared_ptr<const publication> rules;
+    std::vector<disclosure_callback> waiting;
   };
 
   void fetch(const std::string& pyramid, disclosure_callback done);
   void fetch_people(const std::string& pyramid, const Disclosure& disclosure,
                     disclosure_callback done);
   void fetch_youth(const std::string& pyramid, publication shown, disclosure_callback done);
-  void remember(const std::string& pyramid, const publication& shown);
+  void finish(lease& read, const tl::expected<publication, problem>& result);
 
-  read_client& client_;
-  const consistency level_;
+  const reader read_;
   const actors::clock& time_;
   std::mutex mutex_;
-  actors::recent_table<remembered> known_{max_shown_leagues};
+  actors::recent_table<std::shared_ptr<lease>> leases_{max_shown_leagues};
+  /// For leagues that did not answer `known`: the time until which it does not wait for them again.
+  actors::recent_table<int64_t> silent_until_ms_{max_shown_leagues};
 };
 
 } // namespace touchline::front

@@ -71,10 +71,12 @@ public:
     done(last);
   }
 
-  /// Drops the cached values for which `is_outdated` is true.
+  /// Drops the cached values for which `is_outdated` is true. A read that is under way is not
+  /// cached either.
   template <class Predicate>
   void forget(Predicate is_outdated) {
     const std::lock_guard guard{mutex_};
+    ++generation_;
     cached_.erase_if([&is_outdated](const entry& x) { return is_outdated(x.value); });
   }
 
@@ -99,6 +101,7 @@ private:
     std::unique_lock guard{mutex_};
     const auto callers = std::move(waiting_.extract(key).mapped());
     waiting_count_ -= callers.size();
+    const auto generation = generation_;
     guard.unlock();
     const auto began = time_.steady_ms();
     thread_.reading_since_ms = began;
@@ -109,7 +112,7 @@ private:
       ++thread_.failures;
     if (const auto* known = cached_.find(key); known && !value)
       value = known->value;
-    if (value && cache_ms_ > 0)
+    if (value && cache_ms_ > 0 && generation == generation_)
       cached_.put(key, {*value, began});
     guard.unlock();
     for (const auto& done : callers)
@@ -125,6 +128,8 @@ private:
   /// Keys whose read is queued and has not begun, with their callers.
   std::map<std::string, std::vector<callback>> waiting_;
   std::size_t waiting_count_ = 0;
+  /// Counts the calls of `forget`.
+  uint64_t generation_ = 0;
 };
 
 } // namespace touchline::front
