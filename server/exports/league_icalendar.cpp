@@ -65,14 +65,10 @@ std::string begin_of(const Fixture& x, const FixtureList& list) {
   return calendar_line("DTSTART:" + date + 'T' + time + "00") + duration;
 }
 
-/// Where a match is: at the ground that it was given, or at that of its home team.
 std::string place_of(const Fixture& x, const calendar_part& part) {
-  const auto home = part.grounds.find(x.home());
-  // A tournament is not played at its teams' grounds.
-  const bool has_home = home != part.grounds.end() && !part.list.cup().format().has_tournament();
-  const auto home_ground = has_home ? home->second : std::string{};
-  auto place = venue_text(x, home_ground);
-  const auto address = part.addresses.find(x.ground().empty() ? home_ground : x.ground());
+  const auto ground = ground_of(x, part);
+  auto place = venue_text(x, ground);
+  const auto address = part.addresses.find(ground);
   if (address != part.addresses.end())
     place.append(", ").append(address->second);
   return place;
@@ -124,7 +120,29 @@ std::string events_of(const calendar_part& part, const std::string& team) {
   return out;
 }
 
+std::string calendar_head(const std::string& title, const std::string& zone) {
+  // Programs that subscribe look again after an hour (RFC 7986, 5.7; Outlook has a name of its
+  // own).
+  return calendar_line("BEGIN:VCALENDAR") + calendar_line("VERSION:2.0")
+         + calendar_line("PRODID:-//Touchline//EN") + calendar_line("CALSCALE:GREGORIAN")
+         + calendar_line("REFRESH-INTERVAL;VALUE=DURATION:PT1H")
+         + calendar_line("X-PUBLISHED-TTL:PT1H") + calendar_line("NAME:" + calendar_text(title))
+         + calendar_line("X-WR-CALNAME:" + calendar_text(title))
+         + (zone.empty() ? "" : calendar_line("X-WR-TIMEZONE:" + calendar_text(zone)));
+}
+
 } // namespace
+
+std::string ground_of(const Fixture& match, const calendar_part& part) {
+  const auto home = part.grounds.find(match.home());
+  // A tournament is not played at its teams' grounds.
+  const bool has_home = home != part.grounds.end() && !part.list.cup().format().has_tournament();
+  return match.ground().empty() && has_home ? home->second : match.ground();
+}
+
+std::string empty_calendar(const std::string& title) {
+  return calendar_head(title, {}) + calendar_line("END:VCALENDAR");
+}
 
 std::optional<std::string> season_calendar(const FixtureList& list, const std::string& team,
                                            int64_t stamp_ms,
@@ -145,15 +163,7 @@ std::optional<std::string> season_calendar(const std::vector<calendar_part>& par
   if (team.empty())
     title = list.league_name().empty() ? list.league() : list.league_name();
   title += ' ' + list.season();
-  const auto& zone = list.rules().time_zone();
-  // Programs that subscribe look again after an hour (RFC 7986, 5.7; Outlook has a name of its
-  // own).
-  auto out = calendar_line("BEGIN:VCALENDAR") + calendar_line("VERSION:2.0")
-             + calendar_line("PRODID:-//Touchline//EN") + calendar_line("CALSCALE:GREGORIAN")
-             + calendar_line("REFRESH-INTERVAL;VALUE=DURATION:PT1H")
-             + calendar_line("X-PUBLISHED-TTL:PT1H") + calendar_line("NAME:" + calendar_text(title))
-             + calendar_line("X-WR-CALNAME:" + calendar_text(title))
-             + (zone.empty() ? "" : calendar_line("X-WR-TIMEZONE:" + calendar_text(zone)));
+  auto out = calendar_head(title, list.rules().time_zone());
   if (team.empty() && list.has_cup())
     out += calendar_line(league::calendar_cup_property + (':' + calendar_text(rules_cell(list))));
   return out + events + calendar_line("END:VCALENDAR");

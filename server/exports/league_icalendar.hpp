@@ -35,6 +35,12 @@ struct calendar_part {
 std::optional<std::string> season_calendar(const std::vector<calendar_part>& parts,
                                            const std::string& team);
 
+/// The ground that a match was given, or else that of its home team. Empty if neither is known.
+std::string ground_of(const Fixture& match, const calendar_part& part);
+
+/// A calendar without events.
+std::string empty_calendar(const std::string& title);
+
 /// A text of a calendar with what means something there escaped (RFC 5545, 3.3.11).
 std::string calendar_text(std::string_view text);
 

@@ -10,12 +10,14 @@
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/exports/accept_header.hpp"
 #include "server/exports/renderings.hpp"
-#include "server/routes/access/reading_links.hpp"
+#include "server/routes/access/link_keys.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/optional_reads.hpp"
 
 #include <algorithm>
+#include <chrono>
+#include <thread>
 
 namespace touchline::front {
 
@@ -107,6 +109,7 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_import_routes(routes, services_);
   add_league_data_routes(routes, services_);
   add_league_account_routes(routes, services_);
+  add_team_link_routes(routes, services_);
   add_account_match_routes(routes, services_);
   add_person_routes(routes, services_);
   add_duplicate_routes(routes, services_);
@@ -146,6 +149,10 @@ std::string league_hooks::take_url_credential(http_request& request) const {
 }
 
 tl::expected<grant_source, problem> league_hooks::accept_url_credential(const exchange& x) {
+  if (has_scope(services_.base.key, x.url_credential, link_scope::team))
+    return tl::unexpected{
+      wrong(UNAUTHENTICATED,
+            "This link's key gives access only to one team's fixtures, at /v1/team-link.", "key")};
   if (!link_applies(services_.base.key, x))
     return tl::unexpected{
       wrong(UNAUTHENTICATED,
@@ -154,10 +161,15 @@ tl::expected<grant_source, problem> league_hooks::accept_url_credential(const ex
             "key")};
   return grant_source{[this, link = x.url_credential](grant_callback done) {
     check_link(services_.base.client, services_.published, services_.base.key, link,
-               [this, done = std::move(done)](tl::expected<Grant, problem> grant) mutable {
-                 if (!grant)
-                   return done(std::move(grant));
-                 complete_grant(std::move(*grant), std::move(done));
+               link_scope::calendars,
+               [this, done = std::move(done)](const tl::expected<checked_link, problem>& found) {
+                 if (!found)
+                   return done(tl::unexpected{found.error()});
+                 Grant grant;
+                 grant.set_account(found->link.account());
+                 grant.set_role(VIEWER);
+                 grant.set_token(link_token);
+                 complete_grant(std::move(grant), done);
                });
   }};
 }
@@ -194,6 +206,22 @@ void league_hooks::note_command(const exchange& x) {
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void league_hooks::filter_answer(const shared_exchange& x, const answer& reply,
                                  std::function<void(const answer&)> then) {
+  if (!services_.base.replicas || !may_hide(*x->where.found->info, *x->message))
+    return complete_answer(x, reply, std::move(then));
+  complete_answer(x, reply, [this, then = std::move(then)](const answer& seen) {
+    const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds{rules_lease_ms};
+    const auto wait = [end, seen, then] {
+      std::this_thread::sleep_until(end);
+      then(seen);
+    };
+    // The command has taken effect, so it is answered even when it cannot wait.
+    if (!lease_waiter_.post(wait))
+      then(seen);
+  });
+}
+
+void league_hooks::complete_answer(const shared_exchange& x, const answer& reply,
+                                   std::function<void(const answer&)> then) {
   const auto& info = *x->where.found->info;
   if (info.number == number_of<PersonHide>) {
     const auto forward = [this, x, reply, then] {
@@ -268,6 +296,27 @@ entity_view league_hooks::view_of(const std::string& address) {
           rules->is_assumed};
 }
 
+void league_hooks::find_named_tenants(const Grant& who, tenant_set tenants,
+                                      std::function<void(tenant_set)> done) {
+  if (is_insider(who, {}))
+    return done(std::move(tenants));
+  services_.base.models.ask(
+    [&index = services_.index, rights = league_rights{who, services_.base.config.public_reads},
+     tenants = std::move(tenants), done] {
+      tenant_set named;
+      for (const auto& key : tenants) {
+        if (!index.refresh(key))
+          return false;
+        // A deleted league has lost its rules, and may have been private.
+        if (index.contains(key) && rights.may_read(key, index.audience_of(key)))
+          named.insert(key);
+      }
+      done(std::move(named));
+      return true;
+    },
+    [done](const problem&) { done({}); });
+}
+
 void league_hooks::show_metrics(caf::actor_system& system) const {
   nodes::show_total(system, "front-store-lookups-failed",
                     "Privacy lookups in the store that failed or were not queued.",
@@ -293,6 +342,7 @@ void league_hooks::close() {
     services_.from_replicas->close();
   services_.homes.close();
   services_.published.close();
+  lease_waiter_.close();
 }
 
 } // namespace touchline::front

@@ -26,14 +26,20 @@ public:
                      std::function<void(const answer&)> then) override;
   bool may_follow(const Grant& who, const std::string& address) override;
   entity_view view_of(const std::string& address) override;
+  void find_named_tenants(const Grant& who, tenant_set tenants,
+                          std::function<void(tenant_set)> done) override;
   void show_metrics(caf::actor_system& system) const override;
   void close() override;
 
 private:
+  void complete_answer(const shared_exchange& x, const answer& reply,
+                       std::function<void(const answer&)> then);
   void conceal_answer(const shared_exchange& x, const answer& reply,
                       std::function<void(const answer&)> then);
 
   league_services services_;
+  /// Holds back the answers to commands that hide something. See `rules_lease_ms`.
+  worker lease_waiter_{max_waiting_short_jobs};
 };
 
 } // namespace touchline::front

@@ -44,6 +44,9 @@ void add_import_routes(route_list& routes, league_services& services);
 /// The accounts of a pyramid or club, and links.
 void add_league_account_routes(route_list& routes, league_services& services);
 
+/// One team's fixtures for whoever has its link.
+void add_team_link_routes(route_list& routes, league_services& services);
+
 /// The matches of an account's teams, and those that it referees.
 void add_account_match_routes(route_list& routes, league_services& services);
 

@@ -7,11 +7,11 @@
 #include "messages/league/administration/mail.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
+#include "messages/league/privacy/link_accounts.hpp"
 
 namespace touchline::actors {
 
-/// A read-only link is an account with this in its name, such as "en/jane-link-1".
-inline constexpr std::string_view link_account_part = "-link-";
+using touchline::link_account_part;
 
 /// Takes the place of `identity`, with the same kind, state and events.
 struct league_accounts : identity {

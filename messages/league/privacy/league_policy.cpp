@@ -3,6 +3,7 @@
 #include "messages/league/administration/league_deletion.hpp"
 #include "messages/league/clubs/sponsors.hpp"
 #include "messages/league/clubs/transfers.hpp"
+#include "messages/league/privacy/link_accounts.hpp"
 #include "messages/league/privacy/publication.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
@@ -73,8 +74,11 @@ bool is_about_own_teams(const Grant& who, const Message& body) {
 std::optional<phrase> check_teams(const std::string& account, Role role,
                                   const access_policy::key_list& teams) {
   const auto needed = role == TEAM_OWNER;
-  const auto allowed
-    = needed || (role == LEAGUE_ADMINISTRATOR && !tenant_of_account(account).empty());
+  // A link for parents names the team that it shows.
+  const auto is_team_link
+    = role == VIEWER && teams.size() == 1 && account.find(link_account_part) != std::string::npos;
+  const auto allowed = needed || is_team_link
+                       || (role == LEAGUE_ADMINISTRATOR && !tenant_of_account(account).empty());
   if (!allowed && !teams.empty())
     return phrase(
       "access.teams-for-other-role",

@@ -1,22 +1,23 @@
 #include "server/routes/access/reading_links.hpp"
 
-#include "actors/league/league_accounts/league_accounts.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/privacy/disclosure.hpp"
+#include "messages/league/privacy/link_accounts.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/credentials.hpp"
-#include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
-#include "nodes/security/base64.hpp"
 #include "nodes/security/password.hpp"
+#include "server/routes/access/link_keys.hpp"
+#include "server/routes/site/moved_teams.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <future>
 #include <optional>
 #include <utility>
@@ -28,43 +29,18 @@ namespace {
 
 using nlohmann::json;
 
-constexpr size_t link_signature_bytes = 16;
 constexpr size_t drawn_bytes = 16;
+
+/// Earlier revisions refuse to change the account of a link that has a team.
+constexpr uint32_t team_link_revision = 4;
 
 constexpr field_name link_name{"route.link-name", "The link's name"};
 
 constexpr std::array link_fields{
   credential_field{"name", "string", true, "A label that says what the link is for"},
   credential_field{"league", "string", false, "The key of the league to read"},
-  credential_field{"reads", "string", false, "calendars (the default) or league"}};
-
-/// The scope is part of what is signed. Keys of earlier releases have that of calendars.
-std::string_view purpose_of(link_scope scope) {
-  return scope == link_scope::calendars ? "touchline link 1" : "touchline league link 1";
-}
-
-/// The text of the key for an account that reads: what is signed is the number of its invitation,
-/// so that a new one makes the key void, and who made it, without whose rights it has none.
-std::string link_key(const nodes::identity_key& key, link_scope scope, const std::string& maker,
-                     const AccountDetails& link) {
-  const auto content = maker + ':' + link.account() + ':' + std::to_string(link.invitation());
-  return nodes::to_base64(content) + '.'
-         + nodes::to_base64(key.sign(purpose_of(scope), content).substr(0, link_signature_bytes));
-}
-
-/// The content of a key that is signed for the scope, or for a wider one.
-std::optional<std::string> signed_content(const nodes::identity_key& key, std::string_view text,
-                                          link_scope needed) {
-  const auto point = text.find('.');
-  auto content = nodes::from_base64(text.substr(0, point));
-  const auto signature
-    = point == std::string_view::npos ? std::nullopt : nodes::from_base64(text.substr(point + 1));
-  if (content && signature)
-    for (const auto scope : {needed, link_scope::league})
-      if (key.verify(purpose_of(scope), *content, *signature, link_signature_bytes))
-        return content;
-  return std::nullopt;
-}
+  credential_field{"reads", "string", false, "calendars (the default), league or team"},
+  credential_field{"team", "string", false, "The key of the team to read"}};
 
 /// Blocks.
 bool is_handed_on(publications& records, const Grant& holder, const std::string& link) {
@@ -76,38 +52,48 @@ bool is_handed_on(publications& records, const Grant& holder, const std::string&
   return found.get();
 }
 
-/// The accounts that a holder's links of a pyramid may have: "en/jane-link-1".
-std::string link_account(const std::string& pyramid, const Grant& holder, size_t number) {
+/// The accounts of a holder's links have this and a number: "en/jane-link-1".
+std::string link_prefix(const std::string& pyramid, const Grant& holder) {
   const auto& own = holder.account();
-  return pyramid + '/' + own.substr(own.find('/') + 1) + std::string{actors::link_account_part}
-         + std::to_string(number);
+  return pyramid + '/' + own.substr(own.find('/') + 1) + std::string{link_account_part};
 }
 
-/// What is there of them, in their order; who asks waits.
-std::vector<std::optional<AccountDetails>> read_links(const std::string& pyramid,
-                                                      const Grant& holder, actors::client& client,
-                                                      publications& records) {
-  std::vector<std::optional<AccountDetails>> out(max_links);
-  for (size_t i = 0; i < max_links; ++i) {
-    AccountGet get;
-    get.set_account(link_account(pyramid, holder, i + 1));
-    client.post("links/" + get.account(), get, [&out, i](const answer& x) {
-      if (AccountDetails details; x.ok() && details.ParseFromString(x.body))
-        out[i] = std::move(details);
-    });
+/// The accounts with a prefix, in order. They are numbered without gaps, so reading stops after the
+/// first batch that ends with a missing one. Blocks.
+tl::expected<std::vector<std::optional<AccountDetails>>, problem> read_links(
+  const std::string& prefix, const Grant& holder, const link_services& services) {
+  std::vector<std::optional<AccountDetails>> out;
+  std::optional<problem> failure;
+  while (out.size() < max_links + max_team_links && (out.empty() || out.back())) {
+    out.resize(out.size() + max_links);
+    for (size_t i = out.size() - max_links; i < out.size(); ++i) {
+      AccountGet get;
+      get.set_account(prefix + std::to_string(i + 1));
+      services.client.post("links/" + get.account(), get, [&out, &failure, i](const answer& x) {
+        if (AccountDetails details; x.ok() && details.ParseFromString(x.body))
+          out[i] = std::move(details);
+        else if (x.code != NOT_FOUND && x.code != INVALID_ARGUMENT)
+          failure = problem_of({x.ok() ? DAMAGED : x.code, x.text});
+      });
+    }
+    services.client.finish();
   }
-  client.finish();
+  if (failure)
+    return tl::unexpected{*failure};
   // The links of a previous holder count as revoked, which frees their places.
   for (auto& link : out)
-    if (link && !link->suspended() && is_handed_on(records, holder, link->account()))
+    if (link && !link->suspended() && is_handed_on(services.records, holder, link->account()))
       link->set_suspended(true);
   return out;
 }
 
 json link_json(const AccountDetails& x) {
-  return {{"link", x.account()},
-          {"name", x.name()},
-          {"league", std::string{tenant_of_account(x.account())}}};
+  json out{{"link", x.account()},
+           {"name", x.name()},
+           {"league", std::string{tenant_of_account(x.account())}}};
+  if (!x.teams().empty())
+    out["team"] = x.teams(0);
+  return out;
 }
 
 http_response done_with(const json& body, unsigned status = 200) {
@@ -147,64 +133,110 @@ tl::expected<AccountDetails, problem> send(actors::client& client, const auto& m
 }
 
 /// An account that was revoked before is taken again: a new invitation makes its old keys void.
-tl::expected<AccountDetails, problem> make_link(const std::string& account, const std::string& name,
-                                                bool is_new, const Grant& holder,
+tl::expected<AccountDetails, problem> make_link(const AccountCreate& wanted, bool is_new,
                                                 actors::client& client) {
-  if (is_new) {
-    AccountCreate create;
-    create.set_account(account);
-    create.set_name(name);
-    create.set_role(VIEWER);
-    create.set_contact("A link of " + holder.account());
-    return send(client, create);
-  }
+  if (is_new)
+    return send(client, wanted);
   AccountInvite invite;
-  invite.set_account(account);
+  invite.set_account(wanted.account());
   if (auto invited = send(client, invite); !invited)
     return invited;
   AccountUpdate update;
-  update.set_account(account);
-  update.set_name(name);
+  update.set_account(wanted.account());
+  update.set_name(wanted.name());
+  // Giving the role replaces the team of the earlier link, even with none.
+  update.set_role(VIEWER);
+  *update.mutable_teams() = wanted.teams();
   update.set_suspended(false);
   return send(client, update);
 }
 
+tl::expected<link_scope, problem> scope_of_link(const json& body) {
+  const bool has_team = !body.value("team", std::string{}).empty();
+  const auto reads = body.value("reads", std::string{has_team ? "team" : "calendars"});
+  if (reads != "calendars" && reads != "league" && reads != "team")
+    return tl::unexpected{
+      wrong(INVALID_ARGUMENT, R"(reads must be "calendars", "league" or "team".)", "reads")};
+  if (has_team != (reads == "team"))
+    return tl::unexpected{wrong(
+      INVALID_ARGUMENT, R"(Give a team's key in team if reads is "team", and only then.)", "team")};
+  if (has_team)
+    return link_scope::team;
+  return reads == "calendars" ? link_scope::calendars : link_scope::league;
+}
+
+std::optional<problem> check_shared_team(const Grant& holder, const team_place& place,
+                                         const link_services& services) {
+  if (auto why = check_key(field_names::team_key, place.team))
+    return wrong(INVALID_ARGUMENT, *why, "team");
+  if (!may_share_team(holder, place))
+    return wrong(FORBIDDEN, phrase("route.link-other-team",
+                                   "Only a team's officials and the league's administrators can "
+                                   "create a link to its fixtures."));
+  if (services.revision < team_link_revision)
+    return problem_of(needs_finished_upgrade("the field team of link.create"));
+  const auto team = services.client.ask("links/team", team_request(place.pyramid, place.team));
+  return team.ok() ? std::nullopt : std::optional{problem_of({team.code, team.text})};
+}
+
+/// Gives the new link the first free number.
+tl::expected<AccountDetails, problem> place_link(AccountCreate wanted, const std::string& prefix,
+                                                 const Grant& holder,
+                                                 const link_services& services) {
+  const auto known = read_links(prefix, holder, services);
+  if (!known)
+    return tl::unexpected{known.error()};
+  const auto is_free = [](const auto& x) { return !x || x->suspended(); };
+  const auto used = std::ranges::count_if(*known, [&](const auto& x) {
+    return !is_free(x) && x->teams().empty() == wanted.teams().empty();
+  });
+  const auto limit = wanted.teams().empty() ? max_links : max_team_links;
+  const auto free = std::ranges::find_if(*known, is_free);
+  if (free == known->end() || std::cmp_greater_equal(used, limit))
+    return tl::unexpected{
+      wrong(CONFLICT, phrase("route.too-many-links",
+                             "An account can have at most {limit} links. Revoke one of them first.",
+                             {{"limit", limit}}))};
+  wanted.set_account(prefix + std::to_string(free - known->begin() + 1));
+  return make_link(wanted, !*free, services.client);
+}
+
 http_response add_link(const http_request& request, const Grant& holder,
-                       const nodes::identity_key& key, actors::client& client,
-                       publications& records) {
+                       const link_services& services) {
   auto body = read_credentials(link_fields, request);
   if (!body)
     return response_of(body.error());
-  auto name = body->at("name").get<std::string>();
-  if (auto why = check_name(link_name, name))
+  AccountCreate wanted;
+  wanted.set_name(body->at("name").get<std::string>());
+  wanted.set_role(VIEWER);
+  wanted.set_contact("A link of " + holder.account());
+  if (auto why = check_name(link_name, wanted.name()))
     return response_of(wrong(INVALID_ARGUMENT, *why, "name"));
-  const auto reads = body->value("reads", std::string{"calendars"});
-  if (reads != "calendars" && reads != "league")
-    return response_of(
-      wrong(INVALID_ARGUMENT, R"(reads must be "calendars" or "league".)", "reads"));
-  const auto scope = reads == "calendars" ? link_scope::calendars : link_scope::league;
-  auto pyramid = pyramid_for(body->value("league", std::string{}), holder);
+  const auto scope = scope_of_link(*body);
+  if (!scope)
+    return response_of(scope.error());
+  const auto league = body->value("league", std::string{});
+  auto pyramid = pyramid_for(league, holder);
   if (!pyramid)
     return response_of(pyramid.error());
-  const auto known = read_links(*pyramid, holder, client, records);
-  const auto free = std::ranges::find_if(known, [](const auto& x) { return !x || x->suspended(); });
-  if (free == known.end())
-    return response_of(
-      wrong(CONFLICT, phrase("route.too-many-links",
-                             "An account can have at most {limit} links. Revoke one of them first.",
-                             {{"limit", max_links}})));
-  const auto place = static_cast<size_t>(free - known.begin()) + 1;
-  auto made = make_link(link_account(*pyramid, holder, place), name, !*free, holder, client);
+  if (*scope == link_scope::team) {
+    const team_place place{league.empty() ? *pyramid : std::string{pyramid_of(league)},
+                           body->at("team").get<std::string>()};
+    if (auto why = check_shared_team(holder, place, services))
+      return response_of(*why);
+    wanted.add_teams(team_id(*pyramid, place.pyramid, place.team));
+  }
+  auto made = place_link(std::move(wanted), link_prefix(*pyramid, holder), holder, services);
   if (!made)
     return response_of(made.error());
   auto out = link_json(*made);
-  out["key"] = link_key(key, scope, holder.account(), *made);
+  out["key"] = link_key(services.key, *scope, holder.account(), *made);
   constexpr unsigned created_status = 201;
   return done_with(out, created_status);
 }
 
-http_response list_links(const http_request& request, const Grant& holder, actors::client& client,
-                         publications& records) {
+http_response list_links(const http_request& request, const Grant& holder,
+                         const link_services& services) {
   auto parameters = query_parameters(request.query);
   std::string league;
   for (auto& [name, value] :
@@ -218,20 +250,29 @@ http_response list_links(const http_request& request, const Grant& holder, actor
   auto pyramid = pyramid_for(league, holder);
   if (!pyramid)
     return response_of(pyramid.error());
+  const auto known = read_links(link_prefix(*pyramid, holder), holder, services);
+  if (!known)
+    return response_of(known.error());
   auto links = json::array();
-  for (auto& x : read_links(*pyramid, holder, client, records))
-    if (x && !x->suspended())
-      links.push_back(link_json(*x));
+  for (const auto& x : *known) {
+    if (!x || x->suspended())
+      continue;
+    links.push_back(link_json(*x));
+    // Officials send the same link to each new parent.
+    if (!x->teams().empty())
+      links.back()["key"] = link_key(services.key, link_scope::team, holder.account(), *x);
+  }
   return done_with({{"links", std::move(links)}});
 }
 
 /// Of one's own, or as an administrator of the pyramid.
 http_response revoke_link(const std::string& link, const Grant& holder, actors::client& client) {
   const auto pyramid = std::string{tenant_of_account(link)};
-  bool is_own = false;
-  for (size_t i = 1; i <= max_links; ++i)
-    is_own |= link == link_account(pyramid, holder, i);
-  const bool is_link = link.find(actors::link_account_part) != std::string::npos;
+  const auto prefix = link_prefix(pyramid, holder);
+  const auto own = tenant_of_account(holder.account());
+  const bool is_own = (own.empty() || own == pyramid) && link.starts_with(prefix)
+                      && link.find_first_not_of("0123456789", prefix.size()) == std::string::npos;
+  const bool is_link = link.find(link_account_part) != std::string::npos;
   if (!is_link || (!is_own && !sees_all(holder, pyramid)))
     return response_of(
       wrong(NOT_FOUND, phrase("route.link-not-found", "The account {account} has no link {link}.",
@@ -243,80 +284,14 @@ http_response revoke_link(const std::string& link, const Grant& holder, actors::
   return revoked ? done_with(link_json(*revoked)) : response_of(revoked.error());
 }
 
-problem revoked_link() {
-  return wrong(UNAUTHENTICATED,
-               phrase("route.link-revoked", "This link has been revoked. Ask for a new one."),
-               "key");
-}
-
-/// Goes on with an account that has its rights, or tells `done` why not.
-void with_account(guarded_client& client, const std::string& account, const grant_callback& done,
-                  std::function<void(const AccountDetails&)> then) {
-  auto get = std::make_shared<AccountGet>();
-  get->set_account(account);
-  client.ask(
-    "link-check", *catalogue_data::find(number_of<AccountGet>), get,
-    [done, then = std::move(then)](const answer& x, int64_t retry_after_ms) {
-      AccountDetails details;
-      if (x.ok() && details.ParseFromString(x.body) && !details.suspended())
-        return then(details);
-      auto why = x.ok() || x.code == NOT_FOUND ? revoked_link() : problem_of({x.code, x.text});
-      why.retry_after_ms = retry_after_ms;
-      done(tl::unexpected{std::move(why)});
-    });
-}
-
 } // namespace
 
-bool has_scope(const nodes::identity_key& key, std::string_view text, link_scope needed) {
-  return signed_content(key, text, needed).has_value();
-}
-
-void check_link(guarded_client& client, publications& records, const nodes::identity_key& key,
-                std::string_view text, grant_callback done) {
-  auto refuse = [&done] {
-    done(
-      tl::unexpected{wrong(UNAUTHENTICATED,
-                           phrase("route.link-invalid",
-                                  "This link is incomplete or no longer valid. Ask for a new one."),
-                           "key")});
-  };
-  const auto content = signed_content(key, text, link_scope::calendars);
-  if (!content)
-    return refuse();
-  const auto first = content->find(':');
-  const auto last = content->rfind(':');
-  auto account = content->substr(first + 1, last - first - 1);
-  uint64_t number = 0;
-  std::from_chars(content->data() + last + 1, content->data() + content->size(), number);
-  const auto maker = content->substr(0, first);
-  auto grant_link = [&records, maker, done, number](const AccountDetails& link) {
-    if (link.invitation() != number || link.role() != VIEWER)
-      return done(tl::unexpected{revoked_link()});
-    Grant grant;
-    grant.set_account(link.account());
-    grant.set_role(VIEWER);
-    grant.set_token(link_token);
-    records.find_handed_on(maker, link.account(), [done, grant](std::optional<bool> handed_on) {
-      if (!handed_on)
-        return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
-      if (*handed_on)
-        return done(tl::unexpected{revoked_link()});
-      done(grant);
-    });
-  };
-  with_account(client, maker, done, [&client, account, done, grant_link](const AccountDetails&) {
-    with_account(client, account, done, grant_link);
-  });
-}
-
 http_response answer_links(const http_request& request, const std::string& link,
-                           const Grant& holder, const nodes::identity_key& key,
-                           actors::client& client, publications& records) {
+                           const Grant& holder, const link_services& services) {
   if (request.method == "POST")
-    return add_link(request, holder, key, client, records);
-  return request.method == "DELETE" ? revoke_link(link, holder, client)
-                                    : list_links(request, holder, client, records);
+    return add_link(request, holder, services);
+  return request.method == "DELETE" ? revoke_link(link, holder, services.client)
+                                    : list_links(request, holder, services);
 }
 
 } // namespace touchline::front

@@ -20,26 +20,33 @@ namespace {
 json link_fields() {
   return {{"link", text("The link's ID, which is needed to revoke it.")},
           {"name", text("A label that says what the link is for.")},
-          {"league", text("The key of the league that the link can read, such as en.")}};
+          {"league", text("The key of the league that the link can read, such as en.")},
+          {"team", text("The ID of the only team that the link can read. Absent if it can read the "
+                        "whole league.")}};
 }
 
 json made_link_schema() {
   auto fields = link_fields();
-  fields["key"] = text("The secret to pass as the URL parameter `key`. It is returned only once.");
-  return object_of(std::move(fields));
+  fields["key"] = text("The secret to pass as the URL parameter `key`. It is returned only once, "
+                       "unless the link is for a team.");
+  return object_of(std::move(fields), {"team"});
 }
 
 json new_link_schema() {
   return object_of(
     {{"name", text("A label that says what the link is for.")},
      {"league", text("The key of the league to read. By default, the account's own league.")},
-     {"reads", text("What the link gives access to: calendars (the default), or league for "
-                    "everything that visitors to a public league can see.")}},
-    {"league", "reads"});
+     {"reads", text("What the link gives access to: calendars (the default), league for "
+                    "everything that visitors to a public league can see, or team for one team's "
+                    "fixtures at /v1/team-link.")},
+     {"team", text("The key of the team, if `reads` is team, which is then the default.")}},
+    {"league", "reads", "team"});
 }
 
 json link_schema() {
-  return object_of(link_fields());
+  auto fields = link_fields();
+  fields["key"] = text("The secret of a link for a team. Absent for other links.");
+  return object_of(std::move(fields), {"team", "key"});
 }
 
 json links_schema() {
@@ -59,9 +66,10 @@ bool show_to_colleague(const Grant& holder, AccountDetails& x) {
     x.clear_mail();
     x.clear_without_mail();
   }
-  return std::ranges::any_of(x.teams(), [&](const std::string& team) {
-    return acts_for(holder, tenant_of_account(x.account()), team);
-  });
+  // A link for parents has a team too.
+  return x.role() != VIEWER && std::ranges::any_of(x.teams(), [&](const std::string& team) {
+           return acts_for(holder, tenant_of_account(x.account()), team);
+         });
 }
 
 void serve_account_list(gateway& services, const shared_exchange& x) {
@@ -119,8 +127,11 @@ void add_league_account_routes(route_list& routes, league_services& services) {
                        .messages = {Rights::descriptor()}}});
 
   const auto links = on_worker(services.league_reader, [&base, &services](const exchange& x) {
-    return answer_links(x.request, x.path.field("link"), *x.holder, base.key,
-                        *base.client_for(x.sender()), services.published);
+    // Only a node's own router knows the revision.
+    const auto& router = base.around.routes ? *base.around.routes : base.access.routes();
+    return answer_links(
+      x.request, x.path.field("link"), *x.holder,
+      {base.key, *base.client_for(x.sender()), services.published, router.revision()});
   });
   routes.add({"GET", "/v1/links", "link.list", permission::signed_in, links,
               route_description{
@@ -131,7 +142,7 @@ void add_league_account_routes(route_list& routes, league_services& services) {
   routes.add(
     {"POST", "/v1/links", "link.create", permission::signed_in, links,
      route_description{
-       .summary = "Create a read-only link that lets a calendar or spreadsheet read a league",
+       .summary = "Create a read-only link for a calendar, a spreadsheet or a team's parents",
        .request = {"NewLink", json_schema::new_link_schema()},
        .status = "201",
        .response = {"MadeLink", json_schema::made_link_schema()}}});

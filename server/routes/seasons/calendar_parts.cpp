@@ -77,16 +77,6 @@ void add_calendar_grounds(league_services& services, const League& league, calen
   std::erase_if(part.addresses, [](const auto& x) { return x.second.empty(); });
 }
 
-/// When the latest record of an entity was made.
-std::optional<int64_t> last_change_ms(const storage::store& from, const std::string& address) {
-  const auto bytes = from.last_position(address).and_then(
-    [&](uint64_t position) { return from.read_record(address, position); });
-  Record record;
-  if (!bytes || !*bytes || !record.ParseFromString(**bytes))
-    return std::nullopt;
-  return record.handled_ms();
-}
-
 /// A team that has moved to another division is still listed in its old one.
 bool is_entered(const FixtureList& list, const std::string& team) {
   return std::ranges::count(list.teams(), team, &TeamRef::team) > 0
@@ -127,6 +117,15 @@ tl::expected<std::vector<calendar_part>, problem> other_competitions(nodes::leag
 }
 
 } // namespace
+
+std::optional<int64_t> last_change_ms(const storage::store& from, const std::string& address) {
+  const auto bytes = from.last_position(address).and_then(
+    [&](uint64_t position) { return from.read_record(address, position); });
+  Record record;
+  if (!bytes || !*bytes || !record.ParseFromString(**bytes))
+    return std::nullopt;
+  return record.handled_ms();
+}
 
 tl::expected<std::vector<calendar_part>, problem> read_calendar_parts(league_services& services,
                                                                       const Grant& reader,

@@ -7,10 +7,14 @@
 #include <tl/expected.hpp>
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace touchline::front {
+
+/// When the latest record of an entity was made.
+std::optional<int64_t> last_change_ms(const storage::store& from, const std::string& address);
 
 /// `list` with its home grounds, followed by the other competitions that `team` plays in that
 /// season, with only what `reader` may see of them. An empty `team` has no others. Blocks.

@@ -1,0 +1,35 @@
+// What a link for parents shows. It is read with the server's own rights, whatever the league shows
+// to visitors, so only the fields that are named here may reach the answer.
+#pragma once
+
+#include "messages/league/site/team_link.pb.h"
+#include "server/exports/league_icalendar.hpp"
+#include "server/routes/league_services.hpp"
+
+#include <tl/expected.hpp>
+
+#include <string>
+#include <vector>
+
+namespace touchline::front {
+
+/// A team's matches in its current season.
+struct shared_fixtures {
+  /// The team's key in `parts`.
+  std::string team;
+  std::string name;
+  std::string league_name;
+  /// Its division and cups, with only its own matches, and without people, results or notes.
+  std::vector<calendar_part> parts;
+};
+
+/// Follows the team if it has moved into another league. UNAUTHENTICATED if `maker` may no longer
+/// share it, and NOT_FOUND if it has left. Blocks.
+tl::expected<shared_fixtures, problem> read_shared_fixtures(league_services& services,
+                                                            const Grant& maker,
+                                                            const team_place& place);
+
+/// The same matches as one list.
+TeamFixtures list_shared_fixtures(const shared_fixtures& from);
+
+} // namespace touchline::front

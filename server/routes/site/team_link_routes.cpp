@@ -1,0 +1,92 @@
+// The only two routes that accept the key of a link for parents.
+#include "messages/runtime/account_name.hpp"
+#include "nodes/front/api/operation_response.hpp"
+#include "server/routes/access/link_keys.hpp"
+#include "server/routes/route_groups.hpp"
+#include "server/routes/site/team_fixtures.hpp"
+
+namespace touchline::front {
+
+namespace {
+
+using shared_fixtures_format = packed_text (*)(const shared_fixtures&);
+
+packed_text shared_fixtures_json(const shared_fixtures& x) {
+  return {answer_json(list_shared_fixtures(x)), "application/json"};
+}
+
+packed_text shared_fixtures_calendar(const shared_fixtures& x) {
+  // Calendar programs give up on an address that fails, so one without matches is empty instead.
+  return {season_calendar(x.parts, x.team).value_or(empty_calendar(x.name)),
+          "text/calendar; charset=utf-8"};
+}
+
+/// The account has the team's key, or "OLD/KEY" for a team of a joined league.
+team_place team_of_link(const AccountDetails& link) {
+  const auto& id = link.teams(0);
+  const auto slash = id.find('/');
+  if (slash == std::string::npos)
+    return {std::string{tenant_of_account(link.account())}, id};
+  return {id.substr(0, slash), id.substr(slash + 1)};
+}
+
+Grant grant_of_maker(const AccountDetails& maker) {
+  Grant out;
+  out.set_account(maker.account());
+  out.set_role(maker.role());
+  *out.mutable_teams() = maker.teams();
+  return out;
+}
+
+http_response team_link_response(league_services& services, shared_fixtures_format format,
+                                 const Grant& maker, const team_place& place, const exchange& x) {
+  const auto found = read_shared_fixtures(services, maker, place);
+  if (!found)
+    return response_of(found.error());
+  auto out = read_response(format(*found), x.request, false);
+  out.set("X-Robots-Tag", "noindex, nofollow");
+  return out;
+}
+
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
+void serve_team_link(league_services& services, shared_fixtures_format format,
+                     const shared_exchange& x) {
+  const auto with_link = [&services, format, x](const tl::expected<checked_link, problem>& found) {
+    if (!found || found->link.teams().empty())
+      return x->refuse(found ? revoked_link() : found.error());
+    services.joined.extend(
+      grant_of_maker(found->maker), [&services, format, x, place = team_of_link(found->link)](
+                                      const tl::expected<Grant, problem>& maker) {
+        // The refusal would name the maker.
+        if (!maker)
+          return x->refuse(revoked_link());
+        run_on(services.base.store_worker, x,
+               std::bind_front(team_link_response, std::ref(services), format, *maker, place));
+      });
+  };
+  check_link(services.base.client, services.published, services.base.key, x->url_credential,
+             link_scope::team, with_link);
+}
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
+
+} // namespace
+
+void add_team_link_routes(route_list& routes, league_services& services) {
+  const route_parameter key{"key", "query", "The key of a link that was created for a team"};
+  routes.add(
+    {"GET", "/v1/team-link", "team-link.get", permission::anyone,
+     std::bind_front(serve_team_link, std::ref(services), shared_fixtures_json),
+     route_description{
+       .summary = "List the fixtures and grounds of a link's team, without people or results",
+       .parameters = {key, if_none_match},
+       .response = {"TeamFixtures"},
+       .messages = {TeamFixtures::descriptor()}}});
+  routes.add(
+    {"GET", "/v1/team-link/fixtures.ics", "team-link.ics", permission::anyone,
+     std::bind_front(serve_team_link, std::ref(services), shared_fixtures_calendar),
+     route_description{.summary = "Subscribe to the fixtures of a link's team as a calendar",
+                       .parameters = {key, if_none_match},
+                       .content_type = "text/calendar"}});
+}
+
+} // namespace touchline::front
