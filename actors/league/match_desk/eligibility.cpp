@@ -46,6 +46,20 @@ std::map<std::string, CupTiedPlayer> first_cup_appearances(const MatchDeskState&
   return first;
 }
 
+/// A stored line-up can hold another club's player, if the league entered it or an earlier release
+/// accepted it. A name without a key proves nothing, so the league's own words do not follow it.
+bool may_know_reason(const MatchDeskState& desk, const Suspension& x, const std::string& team,
+                     const std::string& date) {
+  if (x.team() == team)
+    return true;
+  if (x.player().empty())
+    return !x.phrase().empty();
+  const person_index people{desk.people()};
+  return std::ranges::any_of(people.ids_of(x.player()), [&](const std::string& key) {
+    return people.plays_for(key, team) || people.was_with(key, team, date);
+  });
+}
+
 } // namespace
 
 eligibility::eligibility(const MatchDeskState& desk, reader who)
@@ -58,6 +72,7 @@ phrase eligibility::ban_on(const Fixture& match, const std::string& team,
                            const LinedPlayer& player) const {
   if (const auto* x = suspensions_.against(match, team, player))
     return x->reason().empty() || reader_ == reader::referee
+               || !may_know_reason(desk_, *x, team, match.date())
              ? phrase("sheet.suspended", "suspended")
              : phrase::restored(x->reason(), x->phrase());
   const auto tied = cup_tied_.find(player.player());
