@@ -5,6 +5,7 @@
 #include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/registrations.hpp"
+#include "messages/league/privacy/removed_person.hpp"
 #include "messages/runtime/account_name.hpp"
 
 #include <algorithm>
@@ -88,6 +89,11 @@ LineUp eligibility::line_up(const DeskMatch& match, bool away) const {
   result.set_number(fixture.number());
   result.set_team(away ? fixture.away() : fixture.home());
   *result.mutable_players() = away ? match.away_players() : match.home_players();
+  // An erased player stays in the record of a match that was played, but will play no other.
+  if (auto& players = *result.mutable_players(); !fixture.has_score() && !match.took_place())
+    players.erase(std::remove_if(players.begin(), players.end(),
+                                 [](const auto& x) { return is_removed_name(x.name()); }),
+                  players.end());
   if (result.players().empty())
     return result;
   const auto needs_registration = rules_of(desk_).registration();

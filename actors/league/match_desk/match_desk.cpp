@@ -19,6 +19,7 @@
 #include "actors/league/revisions.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
+#include "messages/runtime/person_matcher.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <google/protobuf/util/message_differencer.h>
@@ -228,6 +229,9 @@ void add_sheets(const state& now, const std::string& team, Desk& reply) {
       *reply.add_sheets() = match.sheet();
       if (!team.empty()) {
         reply.mutable_sheets()->rbegin()->clear_text();
+        reply.mutable_sheets()->rbegin()->clear_unread();
+      } else if (match.sheet().text() == struck_text) {
+        // An erasure has left nothing to read.
         reply.mutable_sheets()->rbegin()->clear_unread();
       }
     }

@@ -74,7 +74,7 @@ void carry_over_division(const MatchDeskState& desk, const DeskNews& news,
     const auto& moves = news.succession().teams();
     const auto move = std::ranges::find(moves, x.team(), &Succession::Team::team);
     const auto& league = move == moves.end() ? news.league() : move->to_league();
-    if (x.left() == 0 || league.empty() || record.has_left(ban))
+    if (!is_outstanding(x) || league.empty() || record.has_left(ban))
       continue;
     auto& message = carried.add(
       x, league, x.this_competition_only() || (ban.is_for_yellow_cards && counts_yellows_apart));
@@ -99,7 +99,7 @@ void carry_over_cup(const MatchDeskState& desk, const std::string& next_season,
   const discipline record{desk};
   for (const auto& ban : record.bans())
     if (const auto& x = ban.suspension;
-        x.left() > 0 && x.league().empty() && !record.applies_in_a_division(ban))
+        is_outstanding(x) && x.league().empty() && !record.applies_in_a_division(ban))
       carried.add(x, desk.link().league(), true);
   carried.send(result);
 }

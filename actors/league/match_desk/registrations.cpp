@@ -1,6 +1,7 @@
 #include "actors/league/match_desk/registrations.hpp"
 
 #include "actors/league/match_desk/age_checks.hpp"
+#include "messages/league/privacy/removed_person.hpp"
 
 #include <algorithm>
 #include <map>
@@ -93,6 +94,7 @@ std::vector<Registration> registrations_for(const MatchDeskState& desk, const st
 std::vector<Registration> shown_registrations(const MatchDeskState& desk, const std::string& team) {
   const team_ages ages{desk, team};
   auto all = registrations_for(desk, team);
+  std::erase_if(all, [](const Registration& x) { return is_removed_name(x.name()); });
   for (auto& x : all) {
     x = ages.shown(std::move(x));
     x.clear_rejected_before();
@@ -105,6 +107,8 @@ std::vector<Registration> undecided_registrations(const MatchDeskState& desk) {
   std::map<std::string, team_ages> ages;
   std::vector<Registration> all;
   for (const auto& stored : desk.registrations()) {
+    if (is_removed_name(stored.name()))
+      continue;
     auto x = ages.try_emplace(stored.team(), desk, stored.team())
                .first->second.shown(earlier.with_dispensation(stored));
     // An approval stores the rejection that it overruled.

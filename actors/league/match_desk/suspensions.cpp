@@ -342,11 +342,15 @@ const Suspension* discipline::against(const Fixture& match, const std::string& t
   return nullptr;
 }
 
+bool is_outstanding(const Suspension& x) {
+  return x.left() > 0 && !is_removed_name(x.name());
+}
+
 std::vector<Suspension> discipline::running(const std::string& team) const {
   std::vector<Suspension> all;
   for (const auto& ban : bans_) {
     const auto& x = ban.suspension;
-    if (x.left() == 0)
+    if (!is_outstanding(x))
       continue;
     if (team.empty() ? ban.origin == own_ || own_teams_.contains(x.team()) : x.team() == team)
       all.push_back(x);

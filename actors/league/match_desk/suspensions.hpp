@@ -22,6 +22,9 @@ const std::string& player_id(const Player& x) {
   return x.player().empty() ? x.name() : x.player();
 }
 
+/// Whether matches are left to serve. An erased player has none.
+bool is_outstanding(const Suspension& x);
+
 /// The suspensions that apply in a desk's competition, including those incurred in linked ones.
 /// Linked desks reach the same answer for a team, because they apply the same rules to the same
 /// matches. A suspension is served by the matches of one team, which a transfer changes, and keeps

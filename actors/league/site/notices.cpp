@@ -1,6 +1,8 @@
 // Notices from the secretary, the privacy notice and the legal notice.
 #include "actors/league/site/site.hpp"
 #include "messages/league/administration/mail.hpp"
+#include "messages/league/privacy/visibility.hpp"
+#include "messages/runtime/person_matcher.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -85,10 +87,23 @@ decision<SiteEvent> save_notice(const StoredNotice& notice) {
   return result;
 }
 
+/// Whether only the marks of removed text are left of a notice, or nothing at all.
+bool is_emptied(const StoredNotice& notice, const PeopleRules& rules) {
+  auto rest = without_struck(notice.title(), rules) + without_struck(notice.text(), rules);
+  for (auto at = rest.find(struck_text); at != std::string::npos; at = rest.find(struck_text, at))
+    rest.erase(at, struck_text.size());
+  return tidy_paragraphs(std::move(rest)).empty();
+}
+
 Notices page_of_notices(const SiteState& now, uint32_t before, bool is_for_clubs) {
   Notices out;
+  // Administrators read the clubs' list, and must still find a notice whose text they have struck.
+  PeopleRules rules;
+  if (!is_for_clubs)
+    *rules.mutable_struck() = now.struck();
   for (auto x = now.notices().rbegin(); x != now.notices().rend(); ++x) {
-    if ((before != 0 && x->notice() >= before) || !(is_for_clubs || x->on_home_page()))
+    if ((before != 0 && x->notice() >= before) || !(is_for_clubs || x->on_home_page())
+        || is_emptied(*x, rules))
       continue;
     if (out.notices_size() == notices_per_page) {
       out.set_next(out.notices().rbegin()->notice());
