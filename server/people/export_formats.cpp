@@ -1,10 +1,10 @@
 // A person's export as HTML and as text.
-#include "server/mail/email_language.hpp"
 #include "server/pages/html.hpp"
-#include "server/people/export_labels.hpp"
+#include "server/people/export_words.hpp"
 #include "server/people/person_export.hpp"
 
-#include <algorithm>
+#include <span>
+#include <utility>
 
 namespace touchline::people {
 
@@ -15,50 +15,70 @@ using pages::element;
 using pages::html;
 
 constexpr std::string_view export_style
-  = "body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:auto;padding:1rem}"
-    "div{overflow-x:auto}table{border-collapse:collapse}li{overflow-wrap:anywhere}"
-    "th,td{text-align:left;vertical-align:top;padding:.3rem 1rem .3rem 0;"
-    "border-bottom:1px solid #ccc}";
+  = "body{font:16px/1.5 system-ui,sans-serif;max-width:44rem;margin:auto;padding:1rem;"
+    "overflow-wrap:anywhere}h1{font-size:1.6rem;line-height:1.2}h2{font-size:1.25rem}"
+    "h3{font-size:1.05rem}h2,h3{margin:1.75rem 0 .25rem}ul{list-style:none;margin:0;padding:0}"
+    "li{padding:.5rem 0;border-bottom:1px solid #ccc;break-inside:avoid}b{display:block}"
+    "span{color:#555}bdi{white-space:pre-line}";
 
-/// A list of the export, with only the columns that have a value.
-struct export_table {
-  std::string title;
-  std::vector<std::string> columns;
-  std::vector<std::vector<std::string>> rows;
-};
-
-class export_words {
+/// Reads the person and the summary of an export. A page spells dates out and has no ID.
+class summary_writer {
 public:
-  export_words(const json& exported, std::string_view tag)
+  summary_writer(const json& exported, const export_words& words, bool is_page)
     : exported_{exported},
-      language_{mail::language_tagged(tag)} {}
+      words_{words},
+      is_page_{is_page} {}
 
-  const mail::email_language& language() const { return language_; }
-
-  /// Each has a label and a value.
-  std::vector<std::pair<std::string, std::string>> facts() const {
+  std::vector<export_detail> facts() const {
     auto all = exported_["person"];
-    all["details"] = exported_["details"];
-    std::vector<std::pair<std::string, std::string>> out;
-    for (const auto& label : fact_labels)
-      if (auto text = value_text(label.key, all[label.key]); !text.empty())
-        out.emplace_back(words_of(label), std::move(text));
-    return out;
+    all["details"] = json::array();
+    for (const auto& detail : exported_["details"])
+      if (!is_page_ || detail != all["date_of_birth"])
+        all["details"].push_back(detail);
+    if (is_page_)
+      all.erase("id");
+    return details_of(fact_labels, all);
   }
 
-  std::vector<export_table> tables() const {
+  std::vector<export_section> sections() const {
     auto all = exported_["summary"];
     all["teams"] = exported_["person"]["teams"];
-    std::vector<export_table> out;
-    for (const auto& section : section_labels)
-      if (!all[section.key].empty())
-        out.push_back(table_of(section, all[section.key]));
+    std::vector<export_section> out;
+    for (const auto& section : section_labels) {
+      if (all[section.key].empty())
+        continue;
+      auto& entries = out.emplace_back(export_section{words_.say(section.words), {}}).entries;
+      for (const auto& row : all[section.key])
+        entries.push_back(entry_of(row));
+    }
     return out;
   }
 
 private:
-  std::string words_of(const export_label& label) const {
-    return language_.text_of(label.words.to_phrase());
+  export_entry entry_of(json row) const {
+    export_entry out;
+    if (const auto place = row.value("place_phrase", json{}); !place.is_null())
+      row["place"] = words_.say(phrase::restored(
+        row.value("place", ""), place.is_string() ? place.get<std::string>() : place.dump()));
+    if (is_page_) {
+      out.heading = words_.date(row.value("date", ""));
+      if (row.contains("home"))
+        out.heading.append(out.heading.empty() ? "" : ": ")
+          .append(words_.match(row.value("home", ""), row.value("away", "")));
+      for (const auto* key : {"date", "home", "away"})
+        row.erase(key);
+    }
+    out.details = details_of(column_labels, row);
+    return out;
+  }
+
+  std::vector<export_detail> details_of(std::span<const export_label> labels,
+                                        const json& values) const {
+    std::vector<export_detail> out;
+    for (const auto& label : labels)
+      if (auto text = value_text(label.key, values.value(label.key, json{})); !text.empty())
+        out.emplace_back(words_.say(label.words), std::move(text));
+    return out;
   }
 
   std::string value_text(std::string_view key, const json& value) const {
@@ -72,93 +92,85 @@ private:
       return value.is_null() || (key == "minute" && value == 0) ? "" : value.dump();
     auto text = value.get<std::string>();
     if (key == "status" || key == "topic" || key == "roles")
-      for (const auto& label : value_labels)
-        if (text == label.key)
-          return words_of(label);
-    return text;
-  }
-
-  export_table table_of(const export_label& section, const json& rows) const {
-    export_table out{words_of(section), {}, std::vector<std::vector<std::string>>(rows.size())};
-    for (const auto& column : column_labels) {
-      const auto cell
-        = [&](const json& row) { return value_text(column.key, row.value(column.key, json{})); };
-      if (std::all_of(rows.begin(), rows.end(), [&](auto& row) { return cell(row).empty(); }))
-        continue;
-      out.columns.push_back(words_of(column));
-      for (size_t i = 0; i < rows.size(); ++i)
-        out.rows[i].push_back(cell(rows[i]));
-    }
-    return out;
+      return words_.choice(text);
+    return is_page_ ? words_.date(text) : text;
   }
 
   const json& exported_;
-  const mail::email_language& language_;
+  const export_words& words_;
+  const bool is_page_;
 };
 
-html row_html(std::string_view cell, const std::vector<std::string>& texts) {
-  html cells;
-  for (const auto& text : texts)
-    cells += element(cell, {}, {text});
-  return element("tr", {}, {cells});
+html detail_html(const export_detail& detail) {
+  const auto& [label, value] = detail;
+  if (label.empty() || value.empty())
+    return element("bdi", {}, {label + value});
+  auto out = element("span", {}, {label, ": "});
+  return out += element("bdi", {}, {value});
 }
 
-html table_html(const html& rows) {
-  return element("div", {{"tabindex", "0"}}, {element("table", {}, {rows})});
-}
-
-html records_html(const json& records) {
+/// A list reads on a phone, where a table of many columns would have to be scrolled sideways.
+html section_html(std::string_view level, const export_section& section) {
   html items;
-  for (const auto& x : records) {
-    auto content = x.value("text", "");
-    const auto fields = x.value("fields", json::object());
-    for (const auto& field : fields.items())
-      content.append(content.empty() ? "" : "; ")
-        .append(field.key())
-        .append(": ")
-        .append(field.value().is_string() ? field.value().get<std::string>()
-                                          : field.value().dump());
-    items += element(
-      "li", {},
-      {x.value("first_date", ""), " ", element("b", {}, {x.value("type", "")}), " ", content});
+  for (const auto& entry : section.entries) {
+    auto item = entry.heading.empty() ? html{} : element("b", {}, {entry.heading});
+    const auto* separator = "";
+    for (const auto& detail : entry.details)
+      (item += std::exchange(separator, " · ")) += detail_html(detail);
+    items += element("li", {}, {item});
   }
-  return element("ul", {}, {items});
+  auto out = element(level, {}, {section.title});
+  return out += element("ul", {}, {items});
+}
+
+html records_html(const json& exported, const export_words& words) {
+  html out;
+  const auto sections = record_sections(exported, words);
+  if (!sections.empty()) {
+    out += element("h2", {}, {words.say(phrase("person.export-records", "History of entries"))});
+    out += element("p", {},
+                   {words.say(phrase("person.export-records-intro",
+                                     "The league also keeps entries that were later changed or "
+                                     "removed. Each date is when the entry was first saved."))});
+  }
+  for (const auto& section : sections)
+    out += section_html("h3", section);
+  if (exported["omitted"] != 0)
+    out += element("p", {},
+                   {words.say(phrase("person.export-omitted",
+                                     "Further occurrences that are not listed: {count}.",
+                                     {{"count", exported["omitted"].dump()}}))});
+  return out;
+}
+
+phrase export_intro(const json& exported, const export_words& words) {
+  const auto league = exported.value("league_name", "");
+  return phrase(
+    "person.export-intro",
+    "This copy shows what {league} had stored about {name} on {date}. Other people's "
+    "names and details have been replaced.",
+    {{"league", league.empty() ? phrase("person.export-league", "the league") : phrase{league}},
+     {"name", exported["person"].value("name", "")},
+     {"date", words.date(exported.value("exported", ""))}});
 }
 
 } // namespace
 
 std::string export_html(const json& exported, std::string_view language) {
-  const export_words words{exported, language};
-  const auto say = [&words](const phrase& x) { return words.language().text_of(x); };
-  const auto title = say(phrase("person.export-title", "Personal data: {name}",
-                                {{"name", exported["person"].value("name", "")}}));
+  const export_words words{language};
+  const summary_writer summary{exported, words, true};
+  const auto title = words.say(phrase("person.export-title", "Personal data: {name}",
+                                      {{"name", exported["person"].value("name", "")}}));
   auto body = element("h1", {}, {title});
-  body += element(
-    "p", {},
-    {say(phrase(
-      "person.export-intro",
-      "Everything that the league {league} stored about this person on {date}. Other "
-      "people's names and details have been replaced.",
-      {{"league", exported.value("league", "")}, {"date", exported.value("exported", "")}}))});
+  body += element("p", {}, {words.say(export_intro(exported, words))});
   html facts;
-  for (const auto& [label, value] : words.facts())
-    facts += element("tr", {}, {element("th", {}, {label}), element("td", {}, {value})});
-  body += table_html(facts);
-  for (const auto& table : words.tables()) {
-    auto rows = row_html("th", table.columns);
-    for (const auto& row : table.rows)
-      rows += row_html("td", row);
-    body += element("h2", {}, {table.title});
-    body += table_html(rows);
-  }
-  body += element("h2", {}, {say(phrase("person.export-records", "All stored records"))});
-  body += records_html(exported["records"]);
-  if (exported["omitted"] != 0)
-    body += element(
-      "p", {},
-      {say(phrase("person.export-omitted", "Further occurrences that are not listed: {count}.",
-                  {{"count", exported["omitted"].dump()}}))});
-  return ("<!doctype html>\n<html lang=\"" + words.language().tag)
+  for (const auto& fact : summary.facts())
+    facts += element("li", {}, {detail_html(fact)});
+  body += element("ul", {}, {facts});
+  for (const auto& section : summary.sections())
+    body += section_html("h2", section);
+  body += records_html(exported, words);
+  return ("<!doctype html>\n<html lang=\"" + words.tag())
     .append(R"("><meta charset="utf-8"><meta name="viewport" content="width=device-width">)")
     .append(element("title", {}, {title}).markup())
     .append("<style>")
@@ -169,20 +181,17 @@ std::string export_html(const json& exported, std::string_view language) {
 }
 
 std::string export_text(const json& exported) {
-  const export_words words{exported, {}};
+  const export_words words{"en"};
+  const summary_writer summary{exported, words, false};
   std::string out;
-  for (const auto& [label, value] : words.facts())
+  for (const auto& [label, value] : summary.facts())
     out.append(label).append(": ").append(value).append("\n");
-  for (const auto& table : words.tables()) {
-    out.append("\n").append(table.title).append("\n");
-    for (const auto& row : table.rows) {
+  for (const auto& section : summary.sections()) {
+    out.append("\n").append(section.title).append("\n");
+    for (const auto& entry : section.entries) {
       const auto* separator = "  ";
-      for (size_t i = 0; i < row.size(); ++i)
-        if (!row[i].empty())
-          out.append(std::exchange(separator, "; "))
-            .append(table.columns[i])
-            .append(": ")
-            .append(row[i]);
+      for (const auto& [label, value] : entry.details)
+        out.append(std::exchange(separator, "; ")).append(label).append(": ").append(value);
       out += '\n';
     }
   }

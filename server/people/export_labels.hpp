@@ -13,13 +13,43 @@ struct export_label {
   field_name words;
 };
 
+// Words that more than one list uses.
+inline constexpr field_name fact_name_words{"person.fact-name", "Name"};
+inline constexpr field_name fact_date_of_birth_words{"person.fact-date-of-birth", "Date of birth"};
+inline constexpr field_name column_date_words{"person.column-date", "Date"};
+inline constexpr field_name column_competition_words{"person.column-competition", "Competition"};
+inline constexpr field_name column_season_words{"person.column-season", "Season"};
+inline constexpr field_name column_team_words{"person.column-team", "Team"};
+inline constexpr field_name column_from_team_words{"person.column-from-team", "From"};
+inline constexpr field_name column_to_team_words{"person.column-to-team", "To"};
+inline constexpr field_name field_with_words{"person.field-with", "Other team"};
+inline constexpr field_name column_status_words{"person.column-status", "Status"};
+inline constexpr field_name field_age_words{"person.field-age", "Age check"};
+inline constexpr field_name value_accepted_words{"person.value-accepted", "Accepted"};
+inline constexpr field_name value_substitute_words{"person.value-substitute", "Substitute"};
+inline constexpr field_name column_minute_words{"person.column-minute", "Minute"};
+inline constexpr field_name value_penalty_words{"person.value-penalty", "Penalty"};
+inline constexpr field_name value_own_goal_words{"person.value-own-goal", "Own goal"};
+inline constexpr field_name section_goals_words{"person.section-goals", "Goals"};
+inline constexpr field_name column_matches_words{"person.column-matches", "Matches"};
+inline constexpr field_name column_matches_left_words{"person.column-matches-left", "Matches left"};
+inline constexpr field_name value_refused_words{"person.value-refused", "Declined"};
+inline constexpr field_name value_suspended_words{"person.value-suspended", "Suspended"};
+inline constexpr field_name value_active_words{"person.value-active", "Active"};
+inline constexpr field_name column_email_words{"person.column-email", "Email address"};
+inline constexpr field_name column_contact_words{"person.column-contact", "Contact details"};
+inline constexpr field_name value_unsubscribed_words{"person.value-unsubscribed", "Unsubscribed"};
+inline constexpr field_name fact_left_words{"person.fact-left", "Left the league"};
+inline constexpr field_name column_text_words{"person.column-text", "Text"};
+inline constexpr field_name column_reason_words{"person.column-reason", "Reason"};
+
 inline constexpr auto fact_labels = std::to_array<export_label>({
   {"id", field_name{"person.fact-id", "ID"}},
-  {"name", field_name{"person.fact-name", "Name"}},
+  {"name", fact_name_words},
   {"earlier_names", field_name{"person.fact-earlier-names", "Other spellings"}},
-  {"date_of_birth", field_name{"person.fact-date-of-birth", "Date of birth"}},
+  {"date_of_birth", fact_date_of_birth_words},
   {"roles", field_name{"person.fact-roles", "Roles"}},
-  {"left", field_name{"person.fact-left", "Left the league"}},
+  {"left", fact_left_words},
   {"details", field_name{"person.fact-details", "Details, including earlier ones"}},
 });
 
@@ -28,7 +58,7 @@ inline constexpr auto section_labels = std::to_array<export_label>({
   {"transfers", field_name{"person.section-transfers", "Transfers"}},
   {"registrations", field_name{"person.section-registrations", "Registrations"}},
   {"line_ups", field_name{"person.section-line-ups", "Line-ups"}},
-  {"goals", field_name{"person.section-goals", "Goals"}},
+  {"goals", section_goals_words},
   {"cards", field_name{"person.section-cards", "Cards"}},
   {"suspensions", field_name{"person.section-suspensions", "Suspensions"}},
   {"appointments", field_name{"person.section-appointments", "Referee appointments"}},
@@ -40,27 +70,29 @@ inline constexpr auto section_labels = std::to_array<export_label>({
 });
 
 inline constexpr auto column_labels = std::to_array<export_label>({
-  {"date", field_name{"person.column-date", "Date"}},
+  {"date", column_date_words},
   {"last_date", field_name{"person.column-last-date", "Until"}},
-  {"competition", field_name{"person.column-competition", "Competition"}},
-  {"season", field_name{"person.column-season", "Season"}},
+  {"competition", column_competition_words},
+  {"season", column_season_words},
   {"home", field_name{"person.column-home", "Home team"}},
   {"away", field_name{"person.column-away", "Away team"}},
-  {"team", field_name{"person.column-team", "Team"}},
-  {"from_team", field_name{"person.column-from-team", "From"}},
-  {"to_team", field_name{"person.column-to-team", "To"}},
+  {"team", column_team_words},
+  {"from_team", column_from_team_words},
+  {"to_team", column_to_team_words},
   {"joined", field_name{"person.column-joined", "Joined"}},
   {"left", field_name{"person.column-left", "Left"}},
   {"account", field_name{"person.column-account", "User name"}},
-  {"status", field_name{"person.column-status", "Status"}},
-  {"minute", field_name{"person.column-minute", "Minute"}},
-  {"matches", field_name{"person.column-matches", "Matches"}},
-  {"matches_left", field_name{"person.column-matches-left", "Matches left"}},
-  {"email", field_name{"person.column-email", "Email address"}},
-  {"contact", field_name{"person.column-contact", "Contact details"}},
+  {"status", column_status_words},
+  {"minute", column_minute_words},
+  {"matches", column_matches_words},
+  {"matches_left", column_matches_left_words},
+  {"email", column_email_words},
+  {"contact", column_contact_words},
   {"topic", field_name{"person.column-topic", "Topic"}},
-  {"reason", field_name{"person.column-reason", "Reason"}},
-  {"text", field_name{"person.column-text", "Text"}},
+  {"reason", column_reason_words},
+  {"text", column_text_words},
+  {"place", field_name{"person.column-place", "Where"}},
+  {"author", field_name{"person.column-author", "Written by"}},
 });
 
 inline constexpr auto value_labels = std::to_array<export_label>({
@@ -70,23 +102,23 @@ inline constexpr auto value_labels = std::to_array<export_label>({
   {"administrator", field_name{"person.value-administrator", "Administrator"}},
   {"sponsor", field_name{"person.value-sponsor", "Sponsor"}},
   {"viewer", field_name{"person.value-viewer", "Viewer"}},
-  {"STARTED", field_name{"person.value-started", "Started"}},
-  {"SUBSTITUTE", field_name{"person.value-substitute", "Substitute"}},
+  {"STARTED", field_name{"person.value-started", "Starting line-up"}},
+  {"SUBSTITUTE", value_substitute_words},
   {"YELLOW", field_name{"person.value-yellow", "Yellow card"}},
   {"SECOND_YELLOW", field_name{"person.value-second-yellow", "Second yellow card"}},
   {"RED", field_name{"person.value-red", "Red card"}},
   {"APPOINTED", field_name{"person.value-appointed", "Appointed"}},
-  {"ACCEPTED", field_name{"person.value-accepted", "Accepted"}},
-  {"REFUSED", field_name{"person.value-refused", "Declined"}},
+  {"ACCEPTED", value_accepted_words},
+  {"REFUSED", value_refused_words},
   {"PENDING", field_name{"person.value-pending", "Pending"}},
   {"REGISTERED", field_name{"person.value-registered", "Registered"}},
   {"REJECTED", field_name{"person.value-rejected", "Rejected"}},
-  {"OWN_GOAL", field_name{"person.value-own-goal", "Own goal"}},
-  {"PENALTY", field_name{"person.value-penalty", "Penalty"}},
+  {"OWN_GOAL", value_own_goal_words},
+  {"PENALTY", value_penalty_words},
   {"HIDDEN", field_name{"person.value-hidden", "Hidden from the public"}},
-  {"UNSUBSCRIBED", field_name{"person.value-unsubscribed", "Unsubscribed"}},
-  {"ACTIVE", field_name{"person.value-active", "Active"}},
-  {"SUSPENDED", field_name{"person.value-suspended", "Suspended"}},
+  {"UNSUBSCRIBED", value_unsubscribed_words},
+  {"ACTIVE", value_active_words},
+  {"SUSPENDED", value_suspended_words},
   {"FORMER", field_name{"person.value-former", "No longer theirs"}},
   {"COMPLETED", field_name{"person.value-completed", "Completed"}},
   {"CANCELLED", field_name{"person.value-cancelled", "Cancelled"}},
@@ -103,6 +135,23 @@ inline constexpr auto value_labels = std::to_array<export_label>({
   {"SUSPENSIONS", field_name{"person.value-suspensions", "Suspensions"}},
   {"ADMIN_TASKS", field_name{"person.value-admin-tasks", "Administrators' tasks"}},
   {"NOTICES", field_name{"person.value-notices", "Notices"}},
+  {"GK", field_name{"person.choice-gk", "Goalkeeper"}},
+  {"DF", field_name{"person.choice-df", "Defender"}},
+  {"MF", field_name{"person.choice-mf", "Midfielder"}},
+  {"FW", field_name{"person.choice-fw", "Forward"}},
+  {"WANTED", field_name{"person.choice-wanted", "Requested"}},
+  {"TOO_OLD", field_name{"person.choice-too-old", "Too old"}},
+  {"TOO_YOUNG", field_name{"person.choice-too-young", "Too young"}},
+  {"NO_DATE_OF_BIRTH", field_name{"person.choice-no-date-of-birth", "No date of birth"}},
+  {"LEAGUE_ADMINISTRATOR",
+   field_name{"person.choice-league-administrator", "League administrator"}},
+  {"TEAM_OWNER", field_name{"person.choice-team-owner", "Team official"}},
+  {"SPONSOR", field_name{"person.choice-sponsor", "Sponsor"}},
+  {"VIEWER", field_name{"person.choice-viewer", "Referee or viewer"}},
+  {"OPERATOR", field_name{"person.choice-operator", "Server administrator"}},
+  {"MEMBER", field_name{"person.choice-member", "Member"}},
+  {"en", field_name{"person.choice-en", "English"}},
+  {"de", field_name{"person.choice-de", "German"}},
 });
 
 } // namespace touchline::people

@@ -1,6 +1,7 @@
 #include "server/people/person_export.hpp"
 
 #include "messages/league/privacy/removed_person.hpp"
+#include "server/people/export_names.hpp"
 #include "server/people/person_erasure.hpp"
 #include "server/people/person_summary.hpp"
 #include "server/people/word_mask.hpp"
@@ -147,7 +148,7 @@ tl::expected<json, refusal> export_person(const storage::store& from,
            {"details", found->details},
            {"summary", std::move(*summary)}};
   add_findings(out, *found, others);
-  return out;
+  return add_export_names(from, directory, out).map([&out] { return std::move(out); });
 }
 
 } // namespace touchline::people

@@ -46,6 +46,7 @@ json listed_person() {
 json export_fields() {
   return {
     {"league", text("The league's key.")},
+    {"league_name", text("The league's name. Empty if it has none.")},
     {"exported", text("Today's date in UTC.")},
     {"person", described(object_of(person_fields()), "The person.")},
     {"details", texts("Dates of birth and contacts, including earlier ones.")},
@@ -85,7 +86,7 @@ named_schema exported() {
   auto fields = export_fields();
   fields["records"] = described(list_of(any_object()),
                                 "Every stored value about the person, with where and when it was "
-                                "written, oldest first.");
+                                "written, oldest first. `names` explains the keys in `fields`.");
   return {"PersonExport", object_of(std::move(fields))};
 }
 
