@@ -280,6 +280,7 @@ private:
     rules->is_removed = at->second->is_removed;
     rules->copied = at->second->copied;
     rules->youth.narrow_to(address);
+    rules->locate(address, at->second->division);
     *rules = for_events(std::move(*rules), address);
     return rules;
   }

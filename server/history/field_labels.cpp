@@ -60,6 +60,7 @@ phrase label_of_field(const std::string& name) {
     {"windows", phrase("history.label-windows", "Transfer windows")},
     {"audience", phrase("history.label-audience", "Who can see the league")},
     {"opened", phrase("history.label-opened", "Published details")},
+    {"competitions", phrase("history.label-competitions", "What visitors see of competitions")},
     {"colour", phrase("history.label-colour", "Colour")},
     {"second_colour", phrase("history.label-second-colour", "Second colour")},
     {"crest", phrase("history.label-crest", "Crest")},

@@ -15,6 +15,7 @@
 #include "messages/league/matches/grounds.pb.h"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/matches/match_sheets.pb.h"
+#include "messages/league/privacy/published_results.hpp"
 #include "messages/league/site/site.pb.h"
 #include "messages/runtime/catalogue.hpp"
 #include "server/history/cup_entries.hpp"
@@ -485,9 +486,28 @@ void add_fact_details(const history_fact& fact, HistoryEntry& out) {
   add_rollover_moves(history_as<RolloverPlan>(fact.after), out);
 }
 
-phrase league_rules_sentence(const history_fact& fact) {
-  const auto audience = history_as<LeagueRules>(fact.after).disclosure().audience();
-  if (audience == history_as<LeagueRules>(fact.before).disclosure().audience())
+phrase choice_sentence(const CompetitionDisclosure& choice, const League& league) {
+  const auto cup = std::ranges::find(league.cups(), choice.league(), &Division::league);
+  return phrase("history.competition-published",
+                "Visitors now see {published, select, FIXTURES_ONLY {only the fixtures} "
+                "NOT_PUBLISHED {nothing} other {the fixtures and results}} of {competition}",
+                {{"published", Published_Name(choice.published())},
+                 {"competition", cup == league.cups().end() ? division_name(league, choice.league())
+                                                            : cup->name()}});
+}
+
+phrase league_rules_sentence(const history_fact& fact, const League& league) {
+  const auto& before = history_as<LeagueRules>(fact.before).disclosure();
+  const auto& after = history_as<LeagueRules>(fact.after).disclosure();
+  const auto audience = after.audience();
+  const auto choices = choices_between(before, after);
+  if (audience == before.audience() && choices.size() == 1)
+    return choice_sentence(choices[0], league);
+  if (audience == before.audience() && !choices.empty())
+    return phrase("history.competitions-published",
+                  "What visitors see was changed for {count} competitions",
+                  {{"count", choices.size()}});
+  if (audience == before.audience())
     return phrase("history.league-rules-changed",
                   "Squad sizes, transfer windows or published details were changed");
   if (audience == EVERYBODY)
@@ -513,7 +533,7 @@ phrase change_sentence(const history_fact& fact, const League& league) {
     case HistoryEntry::TEAM:
       return lifecycle_sentence<TeamUpdate>(fact, "team");
     case HistoryEntry::SQUAD_RULES:
-      return league_rules_sentence(fact);
+      return league_rules_sentence(fact, league);
     case HistoryEntry::PLAYER:
       return player_sentence(fact);
     case HistoryEntry::FINE:

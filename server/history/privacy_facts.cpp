@@ -89,6 +89,10 @@ std::string league_address(const std::string& league) {
   return "league/" + league;
 }
 
+std::string team_list_address(const std::string& division) {
+  return "team-list/" + division;
+}
+
 /// Null when the stream cannot be read.
 template <class Value, class Add>
 std::shared_ptr<const Value> privacy_facts::summarise(summaries<Value>& cache,
@@ -201,13 +205,13 @@ std::optional<entity_standing> privacy_facts::standing_of_team(const std::string
   if (!removed)
     return std::nullopt;
   if (team.season().empty())
-    return entity_standing{*removed, std::make_shared<copied_reasons>()};
+    return entity_standing{*removed, std::make_shared<copied_reasons>(), team.league()};
   const auto season = season_at(season_prefix + league + '/' + team.season());
   if (!season)
     return std::nullopt;
   if (!season->teams.contains(team_of_address(address)))
-    return entity_standing{*removed};
-  return entity_standing{*removed, {season, &season->copied}};
+    return entity_standing{*removed, nullptr, team.league()};
+  return entity_standing{*removed, {season, &season->copied}, team.league()};
 }
 
 std::optional<entity_standing> privacy_facts::standing_of(const std::string& address) {
@@ -222,9 +226,11 @@ std::optional<entity_standing> privacy_facts::standing_of(const std::string& add
     return standing_of_team(address);
   if (slash != std::string::npos)
     return standing_of_season(key);
-  if (address == league_address(key)) {
+  if (const bool lists_teams = address == team_list_address(key);
+      lists_teams || address == league_address(key)) {
     const auto removed = is_removed(key);
-    return removed ? std::optional{entity_standing{*removed}} : std::nullopt;
+    return removed ? std::optional{entity_standing{*removed, nullptr, lists_teams ? key : ""}}
+                   : std::nullopt;
   }
   const auto status = status_of(key, true);
   return status ? std::optional{entity_standing{*status == season_status::removed}} : std::nullopt;

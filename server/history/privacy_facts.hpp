@@ -37,10 +37,15 @@ struct entity_standing {
   /// Of its season; for a team, of the season that it plays. Null for other entities, and for a
   /// team that has moved to another division but still lists its old matches.
   std::shared_ptr<const copied_reasons> copied = {};
+  /// The division of a team or of a list of teams. Empty for other entities.
+  std::string division = {};
 };
 
 /// Stands for a whole league in `privacy_facts::standing_of`.
 std::string league_address(const std::string& league);
+
+/// Stands for the teams of one division.
+std::string team_list_address(const std::string& division);
 
 /// Reads each stream once, and after that only its new records. All functions return nothing when
 /// the store cannot be read. Not thread safe.

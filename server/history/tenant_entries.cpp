@@ -11,6 +11,7 @@
 #include "actors/league/team_manager/team_manager.hpp"
 #include "actors/league/transfer_manager/transfer_manager.hpp"
 #include "actors/runtime/identity/identity.hpp"
+#include "messages/league/privacy/published_results.hpp"
 #include "messages/league/pyramid.hpp"
 #include "server/history/change_stream.hpp"
 #include "server/history/notice_entries.hpp"
@@ -91,6 +92,8 @@ private:
     LeagueConfigure command;
     command.set_league(owner());
     *command.mutable_rules() = comparable_rules(history_as<LeagueRules>(fact.before));
+    auto& shown = *command.mutable_rules()->mutable_disclosure();
+    *shown.mutable_competitions() = choices_between(teams_.rules().disclosure(), shown);
     command.set_revision(teams_.rules().revision());
     offer_undo(entry, command);
   }

@@ -65,7 +65,12 @@ public:
         home_grounds_[team] = &ground;
   }
 
-  page frame() const { return frame_of(season_.league, list_, list_.rules().cup(), words_); }
+  page frame() const {
+    auto out = frame_of(season_.league, list_, list_.rules().cup(), words_);
+    if (!season_.has_results)
+      out.menu = {{season_page(list_, "fixtures"), title()}};
+    return out;
+  }
 
   page rounds(const std::string& name) const;
   page fixtures(const std::string& round, const page_query& query) const;
@@ -73,6 +78,11 @@ public:
   std::optional<page> team(const std::string& key) const;
 
 private:
+  std::string title() const {
+    return words_.text_of(season_.has_results ? fixtures_title()
+                                              : phrase("page.fixtures-only", "Fixtures"));
+  }
+
   /// The name of a match's round as addresses have it, and as people read it.
   std::pair<std::string, std::string> round_of(const Fixture& x) const {
     if (x.stage() == 0 || std::cmp_greater(x.stage(), cup_.stages_size()))
@@ -122,8 +132,8 @@ private:
 /// The last results, followed by the next matches.
 std::vector<shown_match> around_today(std::vector<shown_match> all) {
   std::erase_if(all, [](const shown_match& x) { return is_void(x.fixture); });
-  const auto open = std::ranges::stable_partition(
-    all, [](const shown_match& x) { return x.fixture.has_score(); });
+  const auto open
+    = std::ranges::stable_partition(all, [](const shown_match& x) { return is_played(x.fixture); });
   const auto played = all.size() - open.size();
   const auto kept
     = std::min(played, max_in_description - std::min(open.size(), max_in_description / 2));
@@ -190,14 +200,14 @@ page season_writer::fixtures(const std::string& round, const page_query& query) 
   auto out = frame();
   const auto& all = list_.fixtures();
   out.path = season_page(list_, "fixtures");
-  out.content = heading(name_, words_.text_of(fixtures_title()));
+  out.content = heading(name_, title());
   if (all.empty()) {
     out.content += no_fixtures(words_);
     return out;
   }
   const auto asked = std::ranges::find(all, round, [this](auto& x) { return round_of(x).first; });
   const bool is_asked = !round.empty() && asked != all.end();
-  const auto latest = std::ranges::find_if(all.rbegin(), all.rend(), &Fixture::has_score);
+  const auto latest = std::ranges::find_if(all.rbegin(), all.rend(), is_played);
   const auto [key, name] = round_of(is_asked ? *asked : latest != all.rend() ? *latest : all[0]);
   const auto team = query.find("team");
   const auto month = query.find("month");
@@ -211,7 +221,7 @@ page season_writer::fixtures(const std::string& round, const page_query& query) 
   });
   if (is_asked)
     out.path = season_page(list_, "fixtures", key);
-  out.title = dotted({is_asked ? name : words_.text_of(fixtures_title()), out.title});
+  out.title = dotted({is_asked ? name : title(), out.title});
   out.description = matches_summary(is_asked ? matches : around_today(matches), words_);
   if (!is_filtered && !name.empty())
     out.content += classed("h2", "served-round", {name});
@@ -260,7 +270,7 @@ std::optional<page> season_writer::team(const std::string& key) const {
   list += link(path_of({"v1", "leagues", list_.league(), "seasons", list_.season(), "teams", key,
                         "fixtures.ics"}),
                words_.text_of(phrase("page.calendar", "Download the calendar")), "more");
-  out.content += card(words_.text_of(fixtures_title()), list);
+  out.content += card(title(), list);
   return out;
 }
 

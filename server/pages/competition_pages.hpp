@@ -21,6 +21,8 @@ struct season_material {
   page_league league;
   FixtureList list;
   Grounds grounds;
+  /// False if the competition publishes fixtures only.
+  bool has_results = true;
 };
 
 /// A division's table.

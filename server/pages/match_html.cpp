@@ -67,7 +67,8 @@ std::string start_of(const Fixture& match, const std::string& time_zone) {
 const char* event_status(const Fixture& match) {
   if (is_void(match) || (match.has_score() && !shows_goals(match)))
     return "EventCancelled";
-  return is_open(match) && !is_scheduled(match) ? "EventPostponed" : "EventScheduled";
+  return is_open(match) && !is_played(match) && !is_scheduled(match) ? "EventPostponed"
+                                                                     : "EventScheduled";
 }
 
 } // namespace

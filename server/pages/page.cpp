@@ -178,10 +178,11 @@ page not_found_page(const language& words, bool may_be_private) {
   return out;
 }
 
-page private_page(const language& words) {
-  return notice_page(words.text_of(phrase("page.private", "This league is private")),
-                     words.text_of(phrase("page.private-help", "Sign in to see this page.")),
-                     sign_in_button(words));
+page private_page(const language& words, bool is_competition) {
+  return notice_page(
+    words.text_of(is_competition ? phrase("page.private-competition", "This competition is private")
+                                 : phrase("page.private", "This league is private")),
+    words.text_of(phrase("page.private-help", "Sign in to see this page.")), sign_in_button(words));
 }
 
 std::string document_of(std::string_view shell, const page& what, const language& words,

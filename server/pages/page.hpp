@@ -66,8 +66,8 @@ std::string search_title(const language& words);
 /// For an address that does not exist. With `may_be_private`, it also offers to sign in.
 page not_found_page(const language& words, bool may_be_private);
 
-/// For a league that is known to be private.
-page private_page(const language& words);
+/// For a league, or only a competition, that is known to be private.
+page private_page(const language& words, bool is_competition);
 
 /// Puts a page into web/index.html. `origin` is "https://league.example", or empty if unknown.
 std::string document_of(std::string_view shell, const page& what, const language& words,

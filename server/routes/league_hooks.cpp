@@ -293,7 +293,7 @@ entity_view league_hooks::view_of(const std::string& address) {
                                                             google::protobuf::Message& event) {
             return filter_message(who, pyramid, *rules, event, team);
           },
-          rules->is_assumed};
+          rules->is_assumed, rules->is_withheld_from({}, pyramid)};
 }
 
 void league_hooks::find_named_tenants(const Grant& who, tenant_set tenants,

@@ -68,9 +68,9 @@ void league_services::when_shown(const shared_exchange& x, const std::string& ad
         return x->refuse(rules.error());
       x->wanted.changed_until_ms = rules->covers_until_ms;
       note_staleness(*x, sources_for(*x));
-      if (may_read(*x->holder, pyramid, rules->disclosure, base.config.public_reads))
-        return rules->is_removed ? x->refuse(removed_league()) : then();
-      x->refuse(private_league(*x->holder));
+      if (const auto why = check_reader(*x->holder, pyramid, *rules, base.config.public_reads))
+        return x->refuse(*why);
+      then();
     });
 }
 

@@ -3,6 +3,7 @@
 #include "actors/league/calendar.hpp"
 #include "messages/league/amount_text.hpp"
 #include "messages/league/field_names.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -109,6 +110,11 @@ std::optional<phrase> check_league_rules(const LeagueRules& x) {
       "league.invalid-disclosure",
       "In `disclosure`, `opened` may list WAGES, DATES_OF_BIRTH and FINANCES once each, and "
       "`audience` must be BY_FRONT, OWN_ACCOUNTS, ALL_ACCOUNTS or EVERYBODY.");
+  if (shown.competitions_size() > max_published_choices)
+    return phrase("league.too-many-choices",
+                  "A league can choose what visitors see for at most {limit} competitions. Set "
+                  "some that have ended to NOT_CHOSEN.",
+                  {{"limit", max_published_choices}});
   for (auto& window : x.windows()) {
     if (auto wrong = check_name(window_name, window.name()))
       return wrong;
@@ -118,6 +124,23 @@ std::optional<phrase> check_league_rules(const LeagueRules& x) {
                       "\"{text}\" is not a valid start or end date for the transfer window "
                       "\"{window}\". Use the format MM-DD, and not 29 February.",
                       {{"text", excerpt(day)}, {"window", window.name()}});
+  }
+  return std::nullopt;
+}
+
+std::optional<phrase> check_choices(const std::string& league, const Disclosure& sent) {
+  for (const auto& x : sent.competitions()) {
+    if (auto wrong = check_key(field_names::division_key, x.league()))
+      return wrong;
+    if (pyramid_of(x.league()) != pyramid_of(league))
+      return phrase("league.choice-for-other-league",
+                    "The competition {competition} does not belong to the league {league}. Send "
+                    "this choice to the competition's own address.",
+                    {{"competition", x.league()}, {"league", pyramid_of(league)}});
+    if (!Published_IsValid(x.published()))
+      return phrase(
+        "league.invalid-choice",
+        "`published` must be FIXTURES_AND_RESULTS, FIXTURES_ONLY, NOT_PUBLISHED or NOT_CHOSEN.");
   }
   return std::nullopt;
 }

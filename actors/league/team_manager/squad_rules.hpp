@@ -21,6 +21,8 @@ inline constexpr int64_t max_amount = 1'000'000'000'000'000;
 inline constexpr int max_windows = 12;
 /// Confidential fields that a league opens: one of each kind.
 inline constexpr int max_opened = 3;
+/// Competitions for which a league has chosen what visitors get.
+inline constexpr int max_published_choices = 1'024;
 
 using squad_players = google::protobuf::RepeatedPtrField<Player>;
 
@@ -47,6 +49,9 @@ std::string limit_text(int64_t minor_units, const std::string& currency);
 
 /// What is wrong with the rules of a league, if anything.
 std::optional<phrase> check_league_rules(const LeagueRules& x);
+
+/// What is wrong with the choices that are sent to the league of the competition `league`.
+std::optional<phrase> check_choices(const std::string& league, const Disclosure& sent);
 
 /// The most players that a squad may have under the rules.
 uint32_t squad_limit(const LeagueRules& rules);

@@ -1,8 +1,10 @@
 // Carrying a team from a joined league into the league that it joined (messages/league/administration/joining.proto).
 #include "actors/league/team_manager/squad.hpp"
+#include "actors/league/team_manager/squad_rules.hpp"
 #include "actors/league/team_manager/team.hpp"
 #include "actors/league/team_manager/team_index.hpp"
 #include "actors/league/team_manager/team_manager.hpp"
+#include "messages/league/privacy/published_results.hpp"
 #include "messages/league/pyramid.hpp"
 
 #include <algorithm>
@@ -43,8 +45,9 @@ Step carrying_step(const TeamCarry& carry, const TeamBelongings& belongings) {
   return result;
 }
 
-/// Shows only what both leagues show.
-Disclosure stricter_disclosure(const Disclosure& a, const Disclosure& b) {
+/// Shows only what both leagues show. The team's old division keeps its choice under its new key,
+/// unless the league `a` has made one.
+Disclosure stricter_disclosure(const Disclosure& a, const Disclosure& b, const TeamCarry& carry) {
   constexpr std::array smallest_first{OWN_ACCOUNTS, BY_FRONT, ALL_ACCOUNTS, EVERYBODY};
   Disclosure result;
   result.set_audience(std::ranges::min(a.audience(), b.audience(), {}, [&](Audience x) {
@@ -53,6 +56,14 @@ Disclosure stricter_disclosure(const Disclosure& a, const Disclosure& b) {
   for (const auto opened : a.opened())
     if (std::ranges::count(b.opened(), opened) > 0)
       result.add_opened(static_cast<Confidence>(opened));
+  Disclosure inherited;
+  const auto& heir = carry.successor().empty() ? carry.to_league() : carry.successor();
+  if (choice_for(a, heir) == NOT_CHOSEN && a.competitions_size() < max_published_choices) {
+    auto& choice = *inherited.add_competitions();
+    choice.set_league(heir);
+    choice.set_published(choice_for(b, carry.league()));
+  }
+  *result.mutable_competitions() = with_choices(a, inherited);
   return result;
 }
 
@@ -116,7 +127,8 @@ decided<TeamManagerEvent> team_manager::decide(const state& now, const TeamAdopt
                                                const header& head) {
   const auto& belongings = message.belongings();
   decided<event> result;
-  if (auto shown = stricter_disclosure(now.rules().disclosure(), belongings.disclosure());
+  if (auto shown
+      = stricter_disclosure(now.rules().disclosure(), belongings.disclosure(), message.carry());
       shown.SerializeAsString() != now.rules().disclosure().SerializeAsString()) {
     LeagueConfigure narrowed;
     narrowed.set_league(message.league());

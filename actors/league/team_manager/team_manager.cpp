@@ -12,6 +12,7 @@
 #include "league/names/team_names.hpp"
 #include "messages/league/field_mask.hpp"
 #include "messages/league/field_names.hpp"
+#include "messages/league/privacy/published_results.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/values.hpp"
 #include "messages/runtime/catalogue.hpp"
@@ -318,6 +319,11 @@ decided<event> ask_squad(Request request) {
 decided<event> set_rules(const state& now, const std::string& league, LeagueRules rules) {
   if (auto wrong = check_key(field_names::division_key, league))
     return refuse(INVALID_ARGUMENT, *wrong);
+  if (auto wrong = check_choices(league, rules.disclosure()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  if (rules.has_disclosure())
+    *rules.mutable_disclosure()->mutable_competitions()
+      = with_choices(now.rules().disclosure(), rules.disclosure());
   if (auto wrong = check_league_rules(rules))
     return refuse(INVALID_ARGUMENT, *wrong);
   decision<event> result;

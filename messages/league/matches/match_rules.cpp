@@ -12,6 +12,10 @@ bool is_open(const Fixture& match) {
   return !match.has_score() && !is_void(match);
 }
 
+bool is_played(const Fixture& match) {
+  return match.has_score() || match.state() == PLAYED;
+}
+
 bool is_scheduled(const Fixture& match) {
   return !match.has_score() && match.state() == SCHEDULED;
 }

@@ -18,6 +18,9 @@ bool is_void(const Fixture& match);
 /// Still needs a result: scheduled, postponed, or abandoned and to be replayed.
 bool is_open(const Fixture& match);
 
+/// Has a result, which is left out for visitors if the competition publishes fixtures only.
+bool is_played(const Fixture& match);
+
 /// Open, and has a date on which it will be played.
 bool is_scheduled(const Fixture& match);
 

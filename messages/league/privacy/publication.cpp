@@ -23,7 +23,35 @@ bool is_answer_to_referee(const message_info& info) {
   return info.number == number_of<RefereeGet> || info.number == number_of<MatchReport>;
 }
 
+/// A team's messages span the divisions that it has played in, so they count as the whole league's.
+bool conceal_results_by(const Grant& who, std::string_view pyramid, const publication& rules,
+                        google::protobuf::Message& message) {
+  return conceal_results(who, pyramid, rules.knows_choices ? &rules.disclosure : nullptr,
+                         rules.is_season ? std::string_view{rules.competition} : std::string_view{},
+                         message);
+}
+
 } // namespace
+
+void publication::locate(std::string_view address, const std::string& division) {
+  competition = competition_of_address(address);
+  is_season = !competition.empty();
+  has_only_results = holds_only_results(address);
+  if (!is_season)
+    competition = division;
+}
+
+Published publication::published_to(const Grant& who, std::string_view pyramid) const {
+  if (competition.empty())
+    return FIXTURES_AND_RESULTS;
+  return touchline::published_to(
+    who, pyramid, knows_choices ? choice_for(disclosure, competition) : FIXTURES_ONLY);
+}
+
+bool publication::is_withheld_from(const Grant& who, std::string_view pyramid) const {
+  const auto level = published_to(who, pyramid);
+  return level == NOT_PUBLISHED || (level == FIXTURES_ONLY && has_only_results);
+}
 
 publication for_events(publication rules, std::string_view address) {
   if (!team_of_address(address).empty())
@@ -34,12 +62,14 @@ publication for_events(publication rules, std::string_view address) {
 bool may_read_entity(const Grant& who, std::string_view pyramid, const publication& rules,
                      bool is_public) {
   return rules.is_removed ? is_insider(who, pyramid)
-                          : may_read(who, pyramid, rules.disclosure, is_public);
+                          : may_read(who, pyramid, rules.disclosure, is_public)
+                              && !rules.is_withheld_from(who, pyramid);
 }
 
 bool filter_message(const Grant& who, std::string_view pyramid, const publication& rules,
                     google::protobuf::Message& message, const std::string& team) {
   bool changed = conceal(who, pyramid, rules.disclosure, message, team);
+  changed |= conceal_results_by(who, pyramid, rules, message);
   changed |= conceal_people(who, pyramid, rules.people, message, team, rules.youth);
   changed |= conceal_text(who, pyramid, rules.texts(), message, team);
   return changed;
@@ -49,7 +79,8 @@ bool may_filter_answer(const message_info& info) {
   const auto* type = info.reply_descriptor;
   return type
          && (may_be_confidential(*type) || may_name_people(*type)
-             || (has_public_answer(info) && may_conceal_text(*type, {})));
+             || (has_public_answer(info)
+                 && (may_conceal_text(*type, {}) || may_hold_results(*type))));
 }
 
 void filter_answer(const Grant& who, const message_info& info, const message_subject& about,
@@ -62,7 +93,9 @@ void filter_answer(const Grant& who, const message_info& info, const message_sub
     = (rules.people.shown() != FULL_NAMES || !rules.people.hidden().empty() || rules.youth.league)
       && may_name_people(*type) && !is_answer_to_referee(info);
   const bool checks_text = has_public_answer(info) && may_conceal_text(*type, rules.texts());
-  if (!checks_fields && !checks_people && !checks_text)
+  const bool checks_results
+    = (!rules.knows_choices || !rules.disclosure.competitions().empty()) && may_hold_results(*type);
+  if (!checks_fields && !checks_people && !checks_text && !checks_results)
     return;
   const std::unique_ptr<google::protobuf::Message> body{
     google::protobuf::MessageFactory::generated_factory()->GetPrototype(type)->New()};
@@ -70,6 +103,7 @@ void filter_answer(const Grant& who, const message_info& info, const message_sub
   if (!body->ParseFromString(reply))
     return reply.clear();
   bool changed = checks_fields && conceal(who, about.pyramid, rules.disclosure, *body, about.team);
+  changed |= checks_results && conceal_results_by(who, about.pyramid, rules, *body);
   changed |= checks_people
              && conceal_people(who, about.pyramid, rules.people, *body, about.team, rules.youth);
   changed |= checks_text && conceal_text(who, about.pyramid, rules.texts(), *body, about.team);

@@ -1,8 +1,10 @@
 // The one filter for every answer and event that leaves the system: confidential fields
-// (disclosure.hpp), names of people (shown_people.hpp) and free text (visibility.hpp).
+// (disclosure.hpp), results (published_results.hpp), names of people (shown_people.hpp) and free
+// text (visibility.hpp).
 #pragma once
 
 #include "messages/league/privacy/disclosure.hpp"
+#include "messages/league/privacy/published_results.hpp"
 #include "messages/league/privacy/shown_people.hpp"
 #include "messages/league/privacy/visibility.hpp"
 
@@ -30,6 +32,24 @@ struct publication {
   /// If `disclosure` is stale: it covers only what was recorded until this time, in milliseconds
   /// since 1970.
   int64_t covers_until_ms = INT64_MAX;
+  /// False if the league's choices for its competitions could not be read. No results are published
+  /// then.
+  bool knows_choices = true;
+  /// The competition that the entity is a season or a team of. Empty for any other entity.
+  std::string competition = {};
+  /// The entity is one of that competition's seasons.
+  bool is_season = false;
+  /// See `holds_only_results`.
+  bool has_only_results = false;
+
+  /// Sets the last three for the entity at `address`. `division` is that of a team.
+  void locate(std::string_view address, const std::string& division = {});
+
+  /// What an account gets of the entity's competition. Everything, if it has none.
+  Published published_to(const Grant& who, std::string_view pyramid) const;
+
+  /// Whether the choice for the entity's competition leaves an account nothing of the entity.
+  bool is_withheld_from(const Grant& who, std::string_view pyramid) const;
 
   text_rules texts() const { return {knows_struck ? &people : nullptr, copied.get()}; }
 };

@@ -16,6 +16,8 @@ struct entity_view {
   std::function<bool(const Grant& who, google::protobuf::Message& event)> filter;
   /// The rules could not be read, so these are the strictest possible.
   bool is_assumed = false;
+  /// The events have no public form, so a webhook without private data does not get them.
+  bool is_unpublished = false;
 };
 
 } // namespace touchline::front

@@ -86,7 +86,7 @@ private:
     const auto& view = view_of(entry.address);
     if (view.is_assumed && !policy().sees_all(reader_, policy().tenant_of(entry.address)))
       return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
-    if (!view.may_follow(owner_))
+    if (!view.may_follow(owner_) || (view.is_unpublished && &reader_ != &owner_))
       return std::nullopt;
     const auto stored = record_of(records, entry);
     if (!stored)

@@ -21,4 +21,24 @@ problem private_league(const Grant& who) {
                                  "Ask the league's administrators for access."));
 }
 
+std::optional<problem> check_reader(const Grant& who, std::string_view pyramid,
+                                    const publication& rules, bool is_public) {
+  if (may_read_entity(who, pyramid, rules, is_public))
+    return std::nullopt;
+  if (!may_read(who, pyramid, rules.disclosure, is_public))
+    return private_league(who);
+  if (rules.is_removed)
+    return removed_league();
+  const auto code = who.account().empty() ? UNAUTHENTICATED : FORBIDDEN;
+  if (rules.published_to(who, pyramid) == NOT_PUBLISHED)
+    return wrong(
+      code,
+      phrase(
+        "route.competition-not-published",
+        "This competition is not published. Sign in with an account of its league to see it."));
+  return wrong(code, phrase("route.results-not-published",
+                            "This competition publishes fixtures only. Sign in with an account of "
+                            "its league to see results and tables."));
+}
+
 } // namespace touchline::front

@@ -1,8 +1,12 @@
 // The errors with which the league's routes refuse access.
 #pragma once
 
+#include "messages/league/privacy/publication.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "nodes/front/http/problem.hpp"
+
+#include <optional>
+#include <string_view>
 
 namespace touchline::front {
 
@@ -14,5 +18,9 @@ problem administrators_only();
 
 /// Asks a visitor to sign in, and tells an account of another league that it has no access.
 problem private_league(const Grant& who);
+
+/// Why an account may not read about an entity, or nothing if it may. `is_public`: see `may_read`.
+std::optional<problem> check_reader(const Grant& who, std::string_view pyramid,
+                                    const publication& rules, bool is_public);
 
 } // namespace touchline::front

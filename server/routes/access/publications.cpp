@@ -1,5 +1,6 @@
 #include "server/routes/access/publications.hpp"
 
+#include "messages/league/administration/imports.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/competitions/seasons.hpp"
@@ -32,9 +33,12 @@ std::string published_address(const message_info& info, const google::protobuf::
     return {};
   // An entity of a whole pyramid is asked about one of its leagues, which may be removed alone.
   const auto* league = body.GetDescriptor()->FindFieldByName("league");
-  if (league && info.receivers.front().key_template == "{league:pyramid}")
-    return nodes::league_address(body.GetReflection()->GetString(body, league));
-  return addresses.front();
+  if (!league || info.receivers.front().key_template != "{league:pyramid}")
+    return addresses.front();
+  const auto key = body.GetReflection()->GetString(body, league);
+  const bool lists_teams
+    = info.number == number_of<TeamList> || info.number == number_of<AliasList>;
+  return lists_teams ? nodes::team_list_address(key) : nodes::league_address(key);
 }
 
 bool sets_audience(const message_info& info) {
@@ -74,10 +78,11 @@ void publications::find_access(
                                             const tl::expected<publication, problem>& shown) {
     if (!shown)
       return done(shown);
-    standings_.ask(address, [this, rules = *shown, done](const standing& found) mutable {
+    standings_.ask(address, [this, address, rules = *shown, done](const standing& found) mutable {
       if (!found)
         return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
       rules.is_removed = found->is_removed;
+      rules.locate(address, found->division);
       done(without_stale_parts(std::move(rules)));
     });
   });
@@ -98,6 +103,7 @@ void publications::find_filter(const std::string& address, const google::protobu
   shown_.ask(pyramid, [this, address, has_matches = may_hold_matches(type),
                        with_people](const tl::expected<publication, problem>& shown) {
     auto rules = shown.value_or(shown_to_own());
+    rules.locate(address);
     if (!has_matches)
       return with_people(std::move(rules));
     standings_.ask(address, [rules, with_people](const standing& found) mutable {
@@ -155,6 +161,7 @@ publication publications::wait_for(const std::string& address) {
     address, [this, address, result, rules = shown_.known(pyramid)](const standing& found) mutable {
       rules.is_removed = !found || found->is_removed;
       rules.is_assumed = rules.is_assumed || !found;
+      rules.locate(address, found ? found->division : std::string{});
       if (found)
         rules.copied = found->copied;
       add_people(address, std::move(rules),

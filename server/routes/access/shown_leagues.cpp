@@ -29,6 +29,7 @@ const publication& shown_to_own() {
   static const publication out = [] {
     publication x;
     x.disclosure.set_audience(OWN_ACCOUNTS);
+    x.knows_choices = false;
     withhold_people(x);
     return x;
   }();

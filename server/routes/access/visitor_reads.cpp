@@ -1,6 +1,17 @@
 #include "server/routes/access/visitor_reads.hpp"
 
+#include "messages/league/pyramid.hpp"
+
 namespace touchline::front {
+
+bool visitor_reads::shows_results(const std::string& competition) const {
+  const std::string pyramid{pyramid_of(competition)};
+  const auto rules
+    = start<publication>([&](const auto& done) { sources_.shown.ask(pyramid, done); }).get();
+  return rules
+         && published_to({}, pyramid, choice_for(rules->disclosure, competition))
+              == FIXTURES_AND_RESULTS;
+}
 
 void visitor_reads::ask_checked(const message_info& info, const shared_message& get,
                                 const shared_message& reply,
@@ -24,10 +35,8 @@ void visitor_reads::ask_checked(const message_info& info, const shared_message& 
                                   ask](const tl::expected<publication, problem>& rules) {
     if (!rules)
       return done(tl::unexpected{rules.error()});
-    if (!may_read({}, pyramid, rules->disclosure, services.base.config.public_reads))
-      return done(tl::unexpected{private_league({})});
-    if (rules->is_removed)
-      return done(tl::unexpected{removed_league()});
+    if (const auto why = check_reader({}, pyramid, *rules, services.base.config.public_reads))
+      return done(tl::unexpected{*why});
     published.find_filter(address, *reply->GetDescriptor(), ask);
   }); // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 }

@@ -67,6 +67,9 @@ public:
     return out;
   }
 
+  /// False also if that cannot be found out in time. Blocks.
+  bool shows_results(const std::string& competition) const;
+
   league_services& services() const noexcept { return services_; }
   const league_sources& sources() const noexcept { return sources_; }
 

@@ -123,8 +123,12 @@ http_response serve_minutes_view(league_services& services, const exchange& x) {
   const auto rules = services.shown.known(std::string{pyramid_of(league)});
   if (!may_read(*x.holder, pyramid_of(league), rules.disclosure, x.config.public_reads))
     return response_of(wrong(FORBIDDEN, private_league(*x.holder).detail));
-  if (!services.is_shown(*x.holder, address))
-    return response_of(removed_league());
+  // The minutes tell of results, so they are published where the table is.
+  if (const auto results = "stats-manager/" + league + '/' + season;
+      !is_insider(*x.holder, pyramid_of(league)))
+    if (const auto why = check_reader(*x.holder, pyramid_of(league),
+                                      services.published.wait_for(results), x.config.public_reads))
+      return response_of(*why);
   wait_for_records(services.base.access, address);
   return list_minutes(x.request, league, season, *x.holder, rules, services.histories.minutes);
 }

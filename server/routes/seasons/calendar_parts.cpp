@@ -141,8 +141,12 @@ tl::expected<std::vector<calendar_part>, problem> read_calendar_parts(league_ser
     for (auto& x : *others) {
       const auto address
         = std::string{"fixture-manager/"}.append(x.list.league()).append("/").append(list.season());
-      if (!sees_all(reader, pyramid))
-        filter_message(reader, pyramid, services.published.wait_for(address), x.list);
+      if (!sees_all(reader, pyramid)) {
+        const auto rules = services.published.wait_for(address);
+        if (rules.is_withheld_from(reader, pyramid))
+          continue;
+        filter_message(reader, pyramid, rules, x.list);
+      }
       out.push_back(std::move(x));
     }
   }

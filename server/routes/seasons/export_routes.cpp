@@ -68,6 +68,14 @@ route_handler rendered(league_services& services, message_handler& messages,
   };
 }
 
+/// Refuses a caller who does not get the season's results.
+route_handler of_results(league_services& services, route_handler handler) {
+  return [&services, handler = std::move(handler)](const shared_exchange& x) {
+    const auto address = "stats-manager/" + x->path.field("league") + '/' + x->path.field("season");
+    services.when_shown(x, address, [handler, x] { handler(x); });
+  };
+}
+
 /// Reads for a request, which is refused if that fails.
 template <class Reply, class Message>
 void read_for_calendar(league_services& services, const shared_exchange& x, Message question,
@@ -148,8 +156,9 @@ void add_spreadsheet_routes(route_list& routes, league_services& services,
           rendered<FixtureListGet>(
             services, messages, [=](exchange& x) { return as_fixtures_csv(locale_of(x), false); }));
   add_csv("results.csv", "Download the results as CSV",
-          rendered<FixtureListGet>(
-            services, messages, [=](exchange& x) { return as_fixtures_csv(locale_of(x), true); }));
+          of_results(services, rendered<FixtureListGet>(services, messages, [=](exchange& x) {
+                       return as_fixtures_csv(locale_of(x), true);
+                     })));
 
   auto add_workbook = [&routes](const char* name, const char* summary, route_handler handler) {
     routes.add({"GET", season_path(name), name, permission::reader, std::move(handler),
@@ -196,12 +205,12 @@ void add_calendar_routes(route_list& routes, league_services& services, message_
 } // namespace
 
 void add_export_routes(route_list& routes, league_services& services, message_handler& messages) {
-  routes.add(
-    {"GET", season_path("positions"), "positions.get", permission::reader,
-     rendered<FixtureListGet>(services, messages, [](exchange&) { return as_positions(); }),
-     route_description{.summary = "Get each team's position and points after each round",
-                       .parameters = {league_in_path, season_in_path, if_none_match},
-                       .response = {"Positions", json_schema::positions_schema()}}});
+  routes.add({"GET", season_path("positions"), "positions.get", permission::reader,
+              of_results(services, rendered<FixtureListGet>(
+                                     services, messages, [](exchange&) { return as_positions(); })),
+              route_description{.summary = "Get each team's position and points after each round",
+                                .parameters = {league_in_path, season_in_path, if_none_match},
+                                .response = {"Positions", json_schema::positions_schema()}}});
   add_spreadsheet_routes(routes, services, messages);
   add_calendar_routes(routes, services, messages);
 }

@@ -22,7 +22,10 @@ json leagues_schema() {
                  {"age_group", text("The age group, or empty for open age.")},
                  {"former_keys", std::move(former_keys)},
                  {"pyramid", text("The key of the league that the division now belongs to.")},
-                 {"pyramid_name", text("That league's name.")}});
+                 {"pyramid_name", text("That league's name.")},
+                 {"published", text("What visitors get: FIXTURES_AND_RESULTS, FIXTURES_ONLY or "
+                                    "NOT_PUBLISHED. Absent if the league has not chosen.")}},
+                {"published"});
   return object_of(
     {{"leagues", list_of(std::move(entry))},
      {"next",

@@ -17,13 +17,16 @@ std::vector<std::string> listed_pages(const directory_league& league) {
   std::vector<std::string> out;
   if (league.joined_to.empty())
     out.push_back(pages::path_of({"league", league.pyramid}));
-  for (const auto& x : league.competitions)
-    for (const auto* page : {"table", "fixtures"})
-      out.push_back(pages::path_of({"league", x.league, x.season, page}));
-  for (const auto& team : league.teams) {
-    const auto& x = league.competitions[team.competition];
-    out.push_back(pages::path_of({"league", x.league, x.season, "team", team.team}));
+  for (const auto& x : league.competitions) {
+    const auto level = published_to({}, league.pyramid, x.choice);
+    if (level == FIXTURES_AND_RESULTS)
+      out.push_back(pages::path_of({"league", x.league, x.season, "table"}));
+    if (level != NOT_PUBLISHED)
+      out.push_back(pages::path_of({"league", x.league, x.season, "fixtures"}));
   }
+  for (const auto& team : league.teams)
+    if (const auto& x = league.competitions[team.competition]; x.choice != NOT_PUBLISHED)
+      out.push_back(pages::path_of({"league", x.league, x.season, "team", team.team}));
   return out;
 }
 

@@ -109,7 +109,8 @@ bool league_directory::complete(const std::string& key) {
   const auto add_competitions = [&](const league_listing& from) {
     for (const auto& x : from.divisions)
       if (pyramid_of(x.key) == key)
-        league.competitions.push_back({x.key, x.newest_season, x.name, searchable_words(x.name)});
+        league.competitions.push_back(
+          {x.key, x.newest_season, x.name, searchable_words(x.name), x.choice});
   };
   add_competitions(*joined);
   league.self.name = league.competitions.empty() ? own->name : league.competitions.front().name;

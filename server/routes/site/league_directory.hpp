@@ -38,6 +38,7 @@ struct directory_competition {
   std::string season;
   std::string name;
   std::string words;
+  Published choice = NOT_CHOSEN;
 };
 
 /// What is stored under the key of a league that has a season.

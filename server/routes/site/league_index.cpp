@@ -5,6 +5,7 @@
 #include "actors/league/team_manager/team_manager.pb.h"
 #include "messages/league/privacy/account_rights.hpp"
 #include "messages/league/privacy/disclosure.hpp"
+#include "messages/league/privacy/published_results.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/record.pb.h"
 #include "server/history/known_seasons.hpp"
@@ -41,7 +42,8 @@ std::set<std::string> described_keys_of(const League& league) {
 using seasons_by_key = std::map<std::string, const std::vector<std::string>*>;
 
 /// Lists the competitions of a completely described league that have seasons.
-league_listing listing_from(const League& league, seasons_by_key seasons) {
+league_listing listing_from(const League& league, seasons_by_key seasons,
+                            const std::function<Published(const std::string&)>& choice_of) {
   league_listing out{league.settings().name(), {}};
   const auto add = [&](const std::string& key, const Division& as) {
     const auto found = seasons.extract(key);
@@ -50,12 +52,16 @@ league_listing listing_from(const League& league, seasons_by_key seasons) {
     std::vector<std::string> former;
     if (key == as.league())
       former.assign(as.former_keys().begin(), as.former_keys().end());
-    const nlohmann::json entry{
+    nlohmann::json entry{
       {"league", key},         {"seasons", *found.mapped()},  {"name", as.name()},
       {"cup", as.cup()},       {"tier", as.tier()},           {"age_group", as.age_group()},
       {"former_keys", former}, {"pyramid", league.pyramid()}, {"pyramid_name", out.name}};
+    const auto choice = choice_of(key);
+    if (choice != NOT_CHOSEN)
+      entry["published"] = Published_Name(choice);
     out.divisions.push_back({key, as.name(), found.mapped()->back(), as.cup(),
-                             entry.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)});
+                             entry.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace),
+                             choice});
     out.divisions.back().json.shrink_to_fit();
   };
   for (const auto& division : league.divisions()) {
@@ -77,6 +83,7 @@ league_rights::league_rights(const Grant& who, bool has_public_reads) {
     shown.set_audience(static_cast<Audience>(i));
     audiences.at(i) = touchline::may_read(who, key_of_no_league, shown, has_public_reads);
   }
+  is_in_every_league = is_insider(who, key_of_no_league);
   for (const auto rights = rights_of(who); const auto& x : rights.leagues())
     own.insert(x.pyramid());
 }
@@ -137,6 +144,7 @@ bool league_index::update_audience(const std::string& address, tenant& out) {
     return false;
   const auto audience = state.rules().disclosure().audience();
   out.audience = Audience_IsValid(audience) ? audience : OWN_ACCOUNTS;
+  out.disclosure = state.rules().disclosure();
   out.has_rules = *is_stored;
   return true;
 }
@@ -284,7 +292,11 @@ std::shared_ptr<const league_listing> league_index::make_listing(const std::stri
   auto league = own.described;
   league.set_pyramid(pyramid);
   actors::add_undescribed(league, std::move(undescribed));
-  return std::make_shared<const league_listing>(listing_from(league, std::move(seasons)));
+  const auto choice_of = [this](const std::string& key) {
+    return choice_for(find(std::string{pyramid_of(key)}).disclosure, key);
+  };
+  return std::make_shared<const league_listing>(
+    listing_from(league, std::move(seasons), choice_of));
 }
 
 } // namespace touchline::front

@@ -34,7 +34,14 @@ struct league_rights {
     return audiences.of(audience) || own.contains(pyramid);
   }
 
+  /// Whether a competition of a league that the caller may read is listed, with its teams.
+  bool may_list(const std::string& pyramid, Published choice) const {
+    return choice != NOT_PUBLISHED || is_in_every_league || own.contains(pyramid);
+  }
+
   by_audience<bool> audiences{};
+  /// The caller's account belongs to no league, and therefore to all.
+  bool is_in_every_league = false;
   /// The leagues that the caller belongs to.
   std::set<std::string> own;
 };
@@ -48,6 +55,7 @@ struct listed_division {
   bool is_cup = false;
   /// Its entry in /v1/leagues.
   std::string json;
+  Published choice = NOT_CHOSEN;
 };
 
 /// The competitions that belong to a league now, including those of leagues that have joined it.
@@ -83,6 +91,10 @@ public:
 
   bool contains(const std::string& pyramid) const { return tenants_.contains(pyramid); }
   Audience audience_of(const std::string& pyramid) const { return find(pyramid).audience; }
+  /// Whether the league has chosen what visitors get of any competition.
+  bool has_choices(const std::string& pyramid) const {
+    return !find(pyramid).disclosure.competitions().empty();
+  }
   /// The league that it has joined, if both say so; else empty.
   std::string joined_to(const std::string& pyramid) const;
   /// The leagues whose divisions it lists.
@@ -112,6 +124,7 @@ private:
     std::vector<std::string> members;
     bool has_rules = false;
     Audience audience = BY_FRONT;
+    Disclosure disclosure;
     std::map<std::string, competition> competitions;
     /// Null when it is out of date.
     std::shared_ptr<const league_listing> listing;

@@ -73,8 +73,9 @@ std::shared_ptr<const packed_text> league_list::page(const league_list_query& qu
   auto id = fmt::format("{}/{}/{}/", query.after_pyramid, query.after_division, query.limit);
   for (const bool is_readable : rights.audiences)
     id += is_readable ? '1' : '0';
+  id += rights.is_in_every_league ? '1' : '0';
   for (const auto& key : rights.own)
-    if (!rights.audiences.of(index_.audience_of(key)))
+    if (!rights.audiences.of(index_.audience_of(key)) || index_.has_choices(key))
       id.append("/").append(key);
   if (const auto* known = pages_.find(id))
     return known->text;
@@ -145,6 +146,9 @@ std::optional<std::vector<listed_division>> league_list::entries_of(const std::s
   for (const auto& x : own->divisions)
     if (is_readable(std::string{pyramid_of(x.key)}))
       out.push_back(x);
+  std::erase_if(out, [&rights](const listed_division& x) {
+    return !rights.may_list(std::string{pyramid_of(x.key)}, x.choice);
+  });
   return out;
 }
 

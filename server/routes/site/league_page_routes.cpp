@@ -38,7 +38,7 @@ http_response picture_response(const std::string& bytes, const http_request& req
 /// A private league looks like an unknown one wherever the API does not tell them apart either.
 pages::page page_for_problem(const problem& why, const exchange& x, const pages::language& words) {
   if (why.code == UNAUTHENTICATED && x.config.public_reads)
-    return pages::private_page(words);
+    return pages::private_page(words, why.detail.code() != private_league({}).detail.code());
   return pages::not_found_page(words, !x.config.public_reads);
 }
 

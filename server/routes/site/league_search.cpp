@@ -111,7 +111,10 @@ private:
   }
 
   void consider(const directory_entry& x) {
-    if (x.order > after_ && matches(x))
+    const bool is_listed
+      = x.team.empty()
+        || rights_.may_list(x.league->pyramid, x.league->competitions[x.competition].choice);
+    if (x.order > after_ && is_listed && matches(x))
       hits_.insert(&x);
   }
 

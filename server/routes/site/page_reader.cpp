@@ -172,6 +172,11 @@ found_page page_reader::competition(pages::page_address where) const {
       return tl::unexpected{season.error()};
     where.season = *season;
   }
+  const bool has_results = reads_.shows_results(where.key);
+  if (!has_results && where.page != "match" && where.page != "team" && where.page != "fixtures") {
+    where.page = "fixtures";
+    where.rest.clear();
+  }
   tl::expected<LeagueTable, problem> table;
   if (where.page == "table") {
     table = reads_.ask<LeagueTable>(about_season<LeagueTableGet>(where)).get();
@@ -182,7 +187,8 @@ found_page page_reader::competition(pages::page_address where) const {
   auto list = reads_.ask<FixtureList>(about_season<FixtureListGet>(where)).get();
   if (!list)
     return tl::unexpected{list.error()};
-  pages::season_material season{read_page_league(reads_, where.key), std::move(*list), {}};
+  pages::season_material season{
+    read_page_league(reads_, where.key), std::move(*list), {}, has_results};
   if (where.page == "table" && !season.list.rules().cup())
     return table.map(
       [&](const LeagueTable& x) { return pages::table_page(season.league, x, words_); });
