@@ -3,8 +3,10 @@ import { buttonRow, problem } from '../components/controls.js';
 import { button, h2, li, p, section, strong, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { instead, linkButton, notice } from '../components/pieces.js';
+import { pyramidFor } from '../shared/league_data.js';
 import { pyramidOf, toLeague } from '../shared/route.js';
 import { money } from '../shared/words.js';
+import { readMatches } from '../signed_in/account_matches.js';
 import { isOfficial, leagueOf, may, me, readTeam, squadOf, teamPath } from '../signed_in/catalogue.js';
 import { latest, refusal, send } from '../signed_in/outbox.js';
 import { texts } from '../signed_in/texts/office.js';
@@ -53,10 +55,12 @@ function offerRow(where, x) {
     );
   // The other team may play in any division.
   const name = team => team && (readTeam(where, team).data?.name ?? '…');
+  const suspension = readMatches(pyramidFor(where)).data?.suspended_offers?.find(y => y.proposal === x.proposal);
   return li(
     { class: 'task', key: x.proposal },
     strong({}, player),
     p({}, words.offer(name(from), name(to), x.fee?.currency && money(x.fee), name(x.with))),
+    suspension && p({}, words.suspended(suspension.left)),
     problem(refusal(about)?.sentence),
     buttonRow(
       decides && choice(words.accept, 'good', { method: 'POST', path: path + '/acceptance', body: {} }),

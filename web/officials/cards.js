@@ -44,11 +44,16 @@ export function draftedCards(teams, { cards, side, player, name, kind }) {
 }
 
 /**
+ * "Ada (Red), Bea (Yellow)".
+ * @param {DraftedCard[]} cards
+ */
+export const cardsText = cards => cards.map(x => `${x.name} (${texts.cards.kinds[x.kind]})`).join(', ');
+
+/**
  * "Cards: Ada (Red)"; nothing if there are none.
  * @param {DraftedCard[]} cards
  */
-export const cardsLine = cards =>
-  cards.length > 0 && p({}, texts.cards.list(cards.map(x => `${x.name} (${texts.cards.kinds[x.kind]})`).join(', ')));
+export const cardsLine = cards => cards.length > 0 && p({}, texts.cards.list(cardsText(cards)));
 
 /**
  * @param {BookedTeam[]} teams One for a club, both for a referee.

@@ -4,6 +4,7 @@ import { a, div, el, h2, p } from '../components/elements.js';
 import { empty, heading, instead, linkButton, tabs } from '../components/pieces.js';
 import { pyramidFor } from '../shared/league_data.js';
 import { CalendarLink } from '../team_page/calendar/calendar_link.js';
+import { readMatches } from '../signed_in/account_matches.js';
 import { may } from '../signed_in/catalogue.js';
 import { LastChange } from '../signed_in/last_change.js';
 import { texts as office } from '../signed_in/texts/office.js';
@@ -16,7 +17,7 @@ import { awaitsResult, isComing, requestsOf, resultStep, takesLineUp } from './d
 import { LineUpCard } from './line_up.js';
 import { Linked, linkedMatch } from './linked.js';
 import { linkedCards } from './linked_cards.js';
-import { readMatches, readSeasonMatches, teamsIn } from './own_matches.js';
+import { readSeasonMatches, teamsIn } from './own_matches.js';
 import { RegistrationsCard } from './registrations.js';
 import { RequestsCard } from './requests.js';
 import { ResultCard } from './result_card.js';

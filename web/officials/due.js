@@ -22,10 +22,13 @@ import { aboutClubReport } from './own_matches.js';
 /** A line-up is due, and a result counts as recent, within this many days of its match. */
 const nearDays = 7;
 
+/** The league's decision on a referee's score stays on their list for this many days after the match. */
+const decisionDays = 28;
+
 /** The most urgent first. */
 const kinds = [
   ...['dispute', 'confirmation', 'matchReport', 'result', 'request', 'appointment'],
-  ...['suspension', 'lineUp', 'offer', 'registration']
+  ...['refereeDispute', 'suspension', 'lineUp', 'offer', 'registration']
 ];
 
 /** These are too late after kick-off, so they come first if their match is today or tomorrow. */
@@ -162,12 +165,34 @@ function tasksOfTeam(own) {
 }
 
 /**
+ * The score that a referee reported and what became of it, including a report that is still on its
+ * way from this device.
+ * @param {RefereedMatch} item
+ * @returns {{score?: Api.Score, outcome?: Api.RefereeScore['outcome']}}
+ */
+export function refereeScoreOf({ match, reported, sent }) {
+  if (!sent?.score) return reported ?? {};
+  if (!match.score) return { score: sent.score, outcome: 'PENDING' };
+  return { score: sent.score, outcome: isSameScore(sent.score, match.score) ? 'SAVED' : 'DISPUTED' };
+}
+
+/** @param {RefereedMatch} item */
+export const awaitsLeague = item => ['DISPUTED', 'NOT_SAVED'].includes(refereeScoreOf(item).outcome ?? '');
+
+/**
+ * Whether the league has decided on the referee's score for a recent match.
+ * @param {RefereedMatch} item
+ */
+export const isLatelyDecided = item =>
+  ['UPHELD', 'OVERRULED'].includes(refereeScoreOf(item).outcome ?? '') && item.match.date >= later(today(), -decisionDays);
+
+/**
  * Whether a referee still owes the score, or the cards of a match that was played.
  * @param {RefereedMatch} item
  */
 export function needsMatchReport(item) {
   const { match, hasCards, sheet, sent } = item;
-  if (sent) return false;
+  if (sent || awaitsLeague(item)) return false;
   if (!match.score) return awaitsResult(item);
   return hasCards && isByGoals(match.score) && (!sheet || Boolean(sheet.from_clubs));
 }
@@ -190,11 +215,13 @@ export const tasksOf = (teams, appointments) =>
   [
     ...teams.flatMap(tasksOfTeam),
     ...appointments.filter(needsMatchReport).map(x => task('matchReport', x)),
+    ...appointments.filter(awaitsLeague).map(x => task('refereeDispute', x)),
     ...appointments.filter(needsAnswer).map(x => task('appointment', x))
   ].sort((x, y) => urgency(x) - urgency(y) || (x.date || '9').localeCompare(y.date || '9'));
 
 /**
- * A suspension is listed but not counted, because nothing that the club does can clear it.
+ * A suspension, or a referee's score that waits for the league, is listed but not counted, because
+ * there is nothing to do but wait.
  * @param {Task[]} tasks
  */
-export const countOf = tasks => tasks.filter(x => x.kind !== 'suspension').length;
+export const countOf = tasks => tasks.filter(x => !['suspension', 'refereeDispute'].includes(x.kind)).length;

@@ -3,15 +3,17 @@ import { action, buttonRow, linkRow, rowList } from '../components/controls.js';
 import { Component, div, el, h2 } from '../components/elements.js';
 import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
 import { entriesOf } from '../shared/league_data.js';
+import { readMatches } from '../signed_in/account_matches.js';
 import { isOfficial, me } from '../signed_in/catalogue.js';
 import { LastChange } from '../signed_in/last_change.js';
+import { today } from '../signed_in/weeks.js';
 import { OffersCard } from '../money/transfers.js';
 import { to, toLeague } from '../shared/route.js';
 import { firstCompetition, readUsualLeagues, usualLeague } from '../shared/start.js';
 import { ComingMatches, comingOf } from './coming_matches.js';
-import { isComing, isNear, needsAnswer, needsMatchReport, needsReply, requestsOf, resultStep, tasksOf } from './due.js';
+import { awaitsLeague, isComing, isLatelyDecided, isNear, needsAnswer, needsMatchReport, needsReply, requestsOf, resultStep, tasksOf } from './due.js';
 import { LineUpCard } from './line_up.js';
-import { appointmentsIn, byKickOff, readMatches, teamsIn } from './own_matches.js';
+import { appointmentsIn, byKickOff, teamsIn } from './own_matches.js';
 import { prepareForms } from './prepare_forms.js';
 import { RefereeCard } from './referee_card.js';
 import { RejectionsCard } from './registrations.js';
@@ -34,6 +36,7 @@ function taskCard({ kind, key, item }) {
   switch (kind) {
     case 'matchReport':
     case 'appointment':
+    case 'refereeDispute':
       return el(RefereeCard, { item, task: kind, key });
     case 'request':
       return el(RequestsCard, { requests: [item], key });
@@ -77,7 +80,7 @@ function recentCards(teams, appointments) {
   /** @param {{match: Api.Fixture}} x */
   const isRecent = x => x.match.score && isNear(x.match);
   const results = matches.filter(x => resultStep(x) === 'waiting' || (!resultStep(x) && isRecent(x)));
-  const reports = appointments.filter(x => !needsMatchReport(x) && (x.sent || isRecent(x)));
+  const reports = appointments.filter(x => !needsMatchReport(x) && !awaitsLeague(x) && (x.sent || isRecent(x) || isLatelyDecided(x)));
   const requests = matches.flatMap(requestsOf).filter(x => !needsReply(x));
   return (
     results.length + reports.length + requests.length > 0 &&
@@ -123,6 +126,8 @@ export function DuePage() {
     ...teams.flatMap(x => comingOf(x, comingMatchesPerTeam)),
     ...appointments.filter(x => isComing(x) && !needsAnswer(x)).slice(0, comingAppointmentsShown)
   ].sort(byKickOff);
+  // An empty list would say that there are no more matches, below a task about one.
+  const hasComingTask = tasks.some(x => x.date >= today() && !x.item.match.score);
   const managed = isOfficial(me(), pyramid) && firstCompetition(entriesOf(pyramid), pyramid);
   return page(
     managed &&
@@ -132,7 +137,7 @@ export function DuePage() {
       ),
     tasks.length === 0 && nothing(hasRoles ? words.allDone : words.noRoles),
     el(Tasks, { tasks }),
-    hasRoles && el(ComingMatches, { items: coming }),
+    hasRoles && (coming.length > 0 || !hasComingTask) && el(ComingMatches, { items: coming }),
     recentCards(teams, appointments),
     ownPages(teams, appointments),
     el(LastChange, {})

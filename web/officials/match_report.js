@@ -8,6 +8,7 @@ import { latest, refusal, send } from '../signed_in/outbox.js';
 import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
 import { leaguePath } from '../shared/route.js';
 import { cardFields, cardsDraft, draftedCards } from './cards.js';
+import { awaitsLeague } from './due.js';
 import { aboutMatchReport } from './own_matches.js';
 import { playersFrom } from './players.js';
 import { draftedGoals, goalsToName, scorerFields, scorersDraft } from './scorers.js';
@@ -21,17 +22,50 @@ import { texts } from './texts/club.js';
 const longestNote = 4000;
 
 /**
- * The report so far, including one that is still on its way from this device.
+ * The report so far, including one that is still on its way from this device. Until the league has
+ * decided on a referee's score, its scorers are not the recorded ones.
  * @param {RefereedMatch} item
  */
 export const reportSoFar = item =>
-  latest(aboutMatchReport(item))?.shown ?? { goals: item.goals ?? [], cards: [], text: '', ...item.sheet };
+  latest(aboutMatchReport(item))?.shown ?? {
+    goals: (awaitsLeague(item) ? item.reported?.goals : item.goals) ?? [],
+    cards: [],
+    text: '',
+    ...item.sheet
+  };
+
+/**
+ * @param {{where: any, match: Api.Fixture, names: Map<string, string>}} item
+ * @param {object} body
+ * @param {{score?: Score, goals: Partial<Api.Goal>[], cards: any[], text: string}} shown
+ */
+const sendMatchReport = (item, body, shown) =>
+  send({
+    method: 'POST',
+    path: `${leaguePath(item.where)}match-reports`,
+    body: { number: item.match.number, ...body, cards: shown.cards, text: shown.text },
+    about: aboutMatchReport(item),
+    label: `${pairOf(item.names, item.match)}: ${texts.referee.report}`,
+    shown
+  });
+
+/**
+ * Ends a dispute by reporting the saved result. The cards and the note stay.
+ * @param {RefereedMatch} item
+ * @param {string} account
+ */
+export function acceptSavedResult(item, account) {
+  const { score } = item.match;
+  const { cards, text } = reportSoFar(item);
+  sendMatchReport(item, { account, score }, { score, goals: item.goals, cards, text });
+}
 
 /**
  * Properties: `where`, `match`, `names`, `sheet`, `hasCards` and `close()`. A referee's form also has
- * their `account`, the `lineUps`, the recorded `goals`, and the `score` that they are reporting.
+ * their `account`, the `lineUps`, the `squads`, the recorded `goals`, and the `score` that they are reporting.
  * @extends {Component<{where: any, match: Api.Fixture, names: Map<string, string>, account?: any, score?: Score,
- *   lineUps?: Api.LineUp[], close: Function, hasCards: boolean, sheet?: Api.MatchSheet, item?: LeagueMatch}>}
+ *   lineUps?: Api.LineUp[], squads?: Api.AccountMatches_Squad[], close: Function, hasCards: boolean,
+ *   sheet?: Api.MatchSheet, item?: LeagueMatch}>}
  */
 export class ReportForm extends Component {
   constructor(properties) {
@@ -39,24 +73,28 @@ export class ReportForm extends Component {
     const { match, score } = properties;
     // What the server refused can be corrected and sent again.
     const { goals, cards, text } = refusal(aboutMatchReport(properties))?.shown ?? reportSoFar(properties);
+    /** @type {string[]} */
+    this.teamsWithScorers = goals.map(x => x.team);
     this.state = {
       scorers: [match.home, match.away].map(team => scorersDraft(goals, team)),
       changedTeams: /** @type {string[]} */ ([]),
       cards: cardsDraft(cards),
       text,
-      isChanged: Boolean(score && !latest(aboutMatchReport(properties)))
+      isChanged: Boolean(score && !match.score && !latest(aboutMatchReport(properties)))
     };
   }
 
   teams() {
-    const { where, match, names, account, score = match.score, lineUps = [] } = this.props;
+    const { where, match, names, account, score = match.score, lineUps = [], squads = [] } = this.props;
     return [match.home, match.away].map(team => {
       const lineUp = lineUps.find(x => x.number === match.number && x.team === team)?.players ?? [];
+      // Only the referee's own copy of a squad has the players who are hidden from others.
+      const squad = squads.find(x => x.team === team)?.players;
       return {
         team,
         name: names.get(team) ?? team,
         scored: account ? goalsToName(match, score, team) : 0,
-        players: playersFrom(lineUp, squadOf(where, team))
+        players: playersFrom(lineUp, squad ? [...squad].sort((x, y) => x.shirt_number - y.shirt_number) : squadOf(where, team))
       };
     });
   }
@@ -67,25 +105,18 @@ export class ReportForm extends Component {
     const { changedTeams } = this.state;
     if (!score || (match.score && changedTeams.length === 0)) return {};
     const sent = goals.filter(x => (!match.score || changedTeams.includes(x.team)) && (x.player || x.own_goal));
-    const emptied = changedTeams.filter(team => sent.every(x => x.team !== team));
+    const emptied = changedTeams.filter(team => this.teamsWithScorers.includes(team) && sent.every(x => x.team !== team));
     return { score, goals: sent, ...(emptied.length > 0 && { teams_without_goals: emptied }) };
   }
 
   submit(event) {
     event.preventDefault();
-    const { where, match, names, account, score, close } = this.props;
+    const { account, score, close } = this.props;
     const { text, scorers } = this.state;
     const teams = this.teams();
     const goals = teams.flatMap((side, i) => draftedGoals(side, scorers[i]));
     const cards = draftedCards(teams, this.state.cards);
-    send({
-      method: 'POST',
-      path: `${leaguePath(where)}match-reports`,
-      body: { number: match.number, ...(account && { account, ...this.scoreAndScorers(goals) }), cards, text },
-      about: aboutMatchReport(this.props),
-      label: `${pairOf(names, match)}: ${texts.referee.report}`,
-      shown: { score, goals, cards, text }
-    });
+    sendMatchReport(this.props, account ? { account, ...this.scoreAndScorers(goals) } : {}, { score, goals, cards, text });
     // `close` may leave the page before the form is drawn again.
     event.currentTarget.dataset.unsaved = 'no';
     close();

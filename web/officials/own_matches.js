@@ -1,9 +1,8 @@
 // The matches of the signed-in person's teams, and those that they referee. One request gives them
 // for all divisions and cups of a league.
-import { holder } from '../components/account.js';
-import { read } from '../components/data.js';
 import { entriesOf } from '../shared/league_data.js';
 import { isStruck, isSuperseded, isVoid } from '../shared/match_rules.js';
+import { readMatches } from '../signed_in/account_matches.js';
 import { aboutReport } from '../signed_in/desk.js';
 import { aboutOf, expected } from '../signed_in/matches.js';
 import { latest } from '../signed_in/outbox.js';
@@ -40,24 +39,12 @@ import { pyramidOf } from '../shared/route.js';
  */
 
 /**
- * A match to which the person is appointed. `state` is that of the appointment, and `sent` is a
- * match report that the server's data may not include yet.
+ * A match to which the person is appointed. `state` is that of the appointment, `reported` is the
+ * score that they reported, and `sent` is a match report that the server's data may not include yet.
  * @typedef {Competition & MatchParts & {state: string, hasCards: boolean, lineUps: Api.LineUp[],
+ *   squads: Api.AccountMatches_Squad[], refereed: Api.RefereeMatches, reported?: Api.RefereeScore,
  *   sent?: any}} RefereedMatch
  */
-
-/**
- * The server's answer, as `read` gives it.
- * @param {string} pyramid
- * @param {Record<string, string>} [query] `season` or `team`.
- */
-export function readMatches(pyramid, query = {}) {
-  const account = encodeURIComponent(holder()?.account ?? '');
-  const search = new URLSearchParams(query).toString();
-  /** @type {Api.Query} */
-  const end = search ? `?${search}` : '';
-  return read(`/v1/pyramids/${encodeURIComponent(pyramid)}/accounts/${account}/matches${end}`);
-}
 
 /**
  * @param {Api.AccountMatches_Competition} competition
@@ -145,7 +132,7 @@ export const aboutClubReport = ({ where, match, team }) => `${aboutReport(where,
 function refereedMatchesIn(entry) {
   const competition = competitionOf(entry);
   const { where, list } = competition;
-  const { appointments = [], sheets, line_ups: lineUps, cards } = entry.refereed ?? {};
+  const { appointments = [], sheets, scores, line_ups: lineUps, cards } = entry.refereed ?? {};
   return appointments.flatMap(appointment => {
     const match = ofMatch(list.fixtures, appointment);
     if (!match || isSuperseded(match) || match.state === 'REMOVED') return [];
@@ -156,6 +143,9 @@ function refereedMatchesIn(entry) {
       state: latest(aboutAnswer({ where, match }))?.shown ?? appointment.state,
       hasCards: cards,
       lineUps,
+      squads: entry.squads,
+      refereed: entry.refereed,
+      reported: ofMatch(scores, match),
       goals: ofMatch(entry.goals?.matches, match)?.goals ?? [],
       sheet: ofMatch(sheets, match),
       sent: latest(aboutMatchReport({ where, match }))?.shown

@@ -3,7 +3,7 @@
 /**
  * @typedef {object} Players
  * @property {(Api.LinedPlayer | Api.Player)[]} listed The line-up, or the squad if there is no line-up.
- * @property {Api.Player[]} others The rest of the squad.
+ * @property {(Api.LinedPlayer | Api.Player)[]} others The rest of the squad.
  */
 
 const folded = name => name.trim().replace(/\s+/gu, ' ').toLowerCase();
@@ -14,7 +14,7 @@ export const isSamePlayer = (x, y) =>
 
 /**
  * @param {Api.LinedPlayer[]} lineUp
- * @param {Api.Player[]} squad
+ * @param {(Api.LinedPlayer | Api.Player)[]} squad
  * @returns {Players}
  */
 export const playersFrom = (lineUp, squad) =>

@@ -12,9 +12,10 @@ import { today } from '../signed_in/weeks.js';
 import { leaguePath } from '../shared/route.js';
 import { scoreText } from '../shared/words.js';
 import { cardsLine } from './cards.js';
-import { awaitsResult, isComing } from './due.js';
+import { differenceNotes } from './differences.js';
+import { awaitsLeague, awaitsResult, isComing, refereeScoreOf } from './due.js';
 import { groundLine, matchHeading } from './match_heading.js';
-import { ReportForm, reportSoFar } from './match_report.js';
+import { acceptSavedResult, ReportForm, reportSoFar } from './match_report.js';
 import { aboutAnswer, aboutMatchReport } from './own_matches.js';
 import { draftedScore, scoreDraft, scoreFields } from './score_entry.js';
 import { scorersLine } from './scorers.js';
@@ -59,6 +60,27 @@ function appointment(item) {
 }
 
 /**
+ * What became of the referee's score, unless it simply became the result.
+ * @param {RefereedMatch} item
+ */
+function outcomeText(item) {
+  const { score, outcome } = refereeScoreOf(item);
+  const words = texts.referee;
+  switch (outcome) {
+    case 'DISPUTED':
+      return words.disputed(score, item.match.score);
+    case 'UPHELD':
+      return words.upheld(score);
+    case 'OVERRULED':
+      return words.overruled(score, item.match.score);
+    case 'NOT_SAVED':
+      return words.notSaved(score);
+    default:
+      return '';
+  }
+}
+
+/**
  * Properties: `item`, a RefereedMatch; and `task`, as in `matchHeading`.
  * @extends {Component<{item: RefereedMatch, task?: string}>}
  */
@@ -73,7 +95,9 @@ export class RefereeCard extends Component {
     const { match, sent } = item;
     const { isWriting } = this.state;
     const draft = this.state.draft ?? scoreDraft(refusal(aboutMatchReport(item))?.shown.score);
-    const known = match.score ?? sent?.score;
+    const own = refereeScoreOf(item);
+    const isWaiting = awaitsLeague(item);
+    const known = isWaiting ? own.score : (match.score ?? sent?.score);
     const { score, isComplete } = known ? { score: known, isComplete: true } : draftedScore(item, draft);
     const takesScore = !known && awaitsResult(item);
     const write = () => this.setState({ isWriting: true });
@@ -81,8 +105,8 @@ export class RefereeCard extends Component {
     const reported = known || takesScore ? score : undefined;
     if (isWriting)
       return [
-        takesScore && p({}, strong({}, scoreText(score))),
-        el(ReportForm, { ...item, account: holder()?.account, score: match.score ? undefined : reported, close })
+        (takesScore || isWaiting) && p({}, strong({}, scoreText(score))),
+        el(ReportForm, { ...item, account: holder()?.account, score: match.score && !isWaiting ? undefined : reported, close })
       ];
     if (takesScore)
       return div(
@@ -92,18 +116,26 @@ export class RefereeCard extends Component {
       );
     if (!known && match.state !== 'ABANDONED') return null;
     const { goals, cards } = reportSoFar(item);
+    const isReported = sent || (item.sheet && !item.sheet.from_clubs);
+    const status = outcomeText(item) || (isReported && texts.referee.reported);
+    const accept = () => acceptSavedResult(item, holder()?.account ?? '');
     return [
+      status && p({ role: 'status' }, status),
       scorersLine(goals),
       cardsLine(cards),
-      (sent || (item.sheet && !item.sheet.from_clubs)) && p({ role: 'status' }, texts.referee.reported),
-      buttonRow(action(texts.referee.report, write))
+      differenceNotes(item, item.refereed),
+      buttonRow(
+        action(texts.referee.report, write),
+        own.outcome === 'DISPUTED' && action(texts.result.accept(match.score), accept)
+      )
     ];
   }
 
   /** @param {this['props']} properties */
   render({ item, task }) {
     const { match, names, sent } = item;
-    const score = match.score ?? sent?.score;
+    // Beside the sentence that gives both scores, one alone would be ambiguous.
+    const score = !awaitsLeague(item) && (match.score ?? sent?.score);
     return section(
       { class: 'card report', 'aria-label': texts.referee.of(pairOf(names, match)) },
       matchHeading(item, task),

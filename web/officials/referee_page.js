@@ -6,7 +6,7 @@ import { pyramidFor } from '../shared/league_data.js';
 import { LastChange } from '../signed_in/last_change.js';
 import { toLeague } from '../shared/route.js';
 import { Availability } from '../referees/availability.js';
-import { isComing, needsMatchReport } from './due.js';
+import { awaitsLeague, isComing, needsMatchReport } from './due.js';
 import { Linked, linkedMatch } from './linked.js';
 import { appointmentsIn, readSeasonMatches } from './own_matches.js';
 import { prepareForms } from './prepare_forms.js';
@@ -26,7 +26,7 @@ export function RefereePage({ where }) {
   const linked = linkedMatch(where, all);
   const others = all.filter(x => x !== linked);
   /** @param {RefereedMatch} x */
-  const isFinished = x => !needsMatchReport(x) && !isComing(x) && !x.sent;
+  const isFinished = x => !needsMatchReport(x) && !isComing(x) && !awaitsLeague(x) && !x.sent;
   /** @param {RefereedMatch} item */
   const card = item => el(RefereeCard, { item, key: item.key });
   return div(

@@ -7,6 +7,7 @@ import { refusal } from '../signed_in/outbox.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { weekdayAndTime } from '../shared/words.js';
 import { cardsLine } from './cards.js';
+import { differenceNotes } from './differences.js';
 import { reportsOf, resultStep } from './due.js';
 import { matchHeading } from './match_heading.js';
 import { aboutClubReport } from './own_matches.js';
@@ -95,6 +96,7 @@ export class ResultCard extends Component {
       theirs && p({}, office.tasks.says(theirs.name, theirs.score)),
       mine && !(match.score && isSameScore(mine, match.score)) && p({}, texts.result.youSaid(mine)),
       !form && [scorersLine(goals), cardsLine(cards)],
+      differenceNotes(item, item.desk, [item.team]),
       p({ role: 'status' }, statusText(item)),
       form ?? this.buttons()
     );

@@ -3,10 +3,11 @@ import { holder } from '../components/account.js';
 import { span, unseen } from '../components/elements.js';
 import { entriesOf } from '../shared/league_data.js';
 import { isOpen } from '../shared/match_rules.js';
+import { readMatches } from '../signed_in/account_matches.js';
 import { belongsTo, isOfficial, pyramidOfAccount, readAccount } from '../signed_in/catalogue.js';
 import { pyramidOf, to } from '../shared/route.js';
-import { countOf, needsMatchReport, tasksOf } from './due.js';
-import { appointmentsIn, readMatches, teamsIn } from './own_matches.js';
+import { awaitsLeague, countOf, needsMatchReport, tasksOf } from './due.js';
+import { appointmentsIn, teamsIn } from './own_matches.js';
 import { texts } from './texts/club.js';
 
 /** The league of the signed-in account, or the one that it has joined; '' if there is none. */
@@ -40,7 +41,7 @@ export function rolesIn(pyramid) {
   const appointments = appointmentsIn(source.data.competitions);
   const due = countOf(tasksOf(teamsIn(source.data.competitions), appointments));
   // An administrator who once stood in for a referee gets their usual start page back.
-  const referees = appointments.some(x => !isOfficial(who, pyramid) || isOpen(x.match) || needsMatchReport(x));
+  const referees = appointments.some(x => !isOfficial(who, pyramid) || isOpen(x.match) || needsMatchReport(x) || awaitsLeague(x));
   return { hasClub, referees, awaitsAppointment: !referees && who.role === 'VIEWER', due };
 }
 

@@ -57,10 +57,16 @@ const scorerName = goal => goal.player || (goal.own_goal ? texts.scorers.ownGoal
 const goalText = goal => (goal.player ? texts.scorers.goal(goal.player, goal) : scorerName(goal));
 
 /**
+ * "Ada, Bea (pen.)".
+ * @param {Api.Goal[]} goals
+ */
+export const scorersText = goals => goals.map(goalText).join(', ');
+
+/**
  * "Scorers: Ada, Bea (pen.)"; nothing if there are none.
  * @param {Api.Goal[]} goals
  */
-export const scorersLine = goals => goals.length > 0 && p({}, texts.scorers.list(goals.map(goalText).join(', ')));
+export const scorersLine = goals => goals.length > 0 && p({}, texts.scorers.list(scorersText(goals)));
 
 const chip = (words, onClick) => button({ type: 'button', class: 'choice', onClick }, words);
 

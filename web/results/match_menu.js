@@ -6,6 +6,7 @@ import { note } from '../signed_in/audience.js';
 import { allowsVoid, isCupTie } from '../signed_in/cup_ties.js';
 import { deskOf } from '../signed_in/desk.js';
 import { announce, LastChange, sendAndWarn } from '../signed_in/last_change.js';
+import { differenceNotes } from '../officials/differences.js';
 import { ReportForm } from '../officials/match_report.js';
 import { aboutOf, postpone, removeMatch, takeBack } from '../signed_in/matches.js';
 import { drop, refusal, send } from '../signed_in/outbox.js';
@@ -136,6 +137,7 @@ export class MatchMenu extends Component {
           this.element = x ?? this.element;
         }
       },
+      differenceNotes({ match, names }, deskOf(where)),
       this.group(
         words.result,
         this.opener('result', score ? words.correctResult : words.enterResult),

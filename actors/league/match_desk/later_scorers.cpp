@@ -71,20 +71,26 @@ void send_later_scorers(const DeskMatch& match, const MatchReport& report, const
   send_scorers(match, report, teams_with_scorers(match.fixture(), report), head, result);
 }
 
-void send_upheld_scorers(const DeskMatch& before, const MatchDeskState& desk,
-                         decision<MatchDeskEvent>& result) {
-  if (!before.has_referee() || !before.fixture().has_score())
+void send_decided_scorers(const DeskMatch& before, const MatchDeskState& desk,
+                          decision<MatchDeskEvent>& result) {
+  if (!before.referee_scorers().was_disputed())
     return;
   const auto& match = desk.matches(static_cast<int>(before.fixture().number()) - 1);
   const auto& fixture = match.fixture();
   if (!fixture.has_score() || is_same_score(fixture.score(), before.fixture().score()))
     return;
+  const auto was_upheld = is_same_score(before.fixture().score(), before.referee_scorers().score());
   ScorersSettle message;
-  for (const auto away : {false, true})
-    if (const auto goals = prevailing_scorers(match, away, fixture.score())) {
-      message.add_teams(away ? fixture.away() : fixture.home());
-      message.mutable_goals()->MergeFrom(*goals);
-    }
+  for (const auto away : {false, true}) {
+    auto goals = prevailing_scorers(match, away, fixture.score());
+    if (const auto& club = away ? match.away_scorers() : match.home_scorers();
+        was_upheld && club.has_score() && is_same_score(club.score(), fixture.score()))
+      goals = club.goals();
+    if (!goals)
+      continue;
+    message.add_teams(away ? fixture.away() : fixture.home());
+    message.mutable_goals()->MergeFrom(*goals);
+  }
   if (message.teams().empty())
     return;
   message.set_league(desk.league());

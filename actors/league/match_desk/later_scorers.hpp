@@ -24,9 +24,9 @@ void send_later_scorers(const DeskMatch& before, const DeskMatch& after, const R
 void send_later_scorers(const DeskMatch& match, const MatchReport& report, const header& head,
                         decision<MatchDeskEvent>& result);
 
-/// Passes on the referee's scorers if the league has just accepted the referee's disputed score.
-/// `desk` has the match as it is now.
-void send_upheld_scorers(const DeskMatch& before, const MatchDeskState& desk,
-                         decision<MatchDeskEvent>& result);
+/// If the league changes a result to or from a referee's disputed score, passes on the scorers that
+/// were reported with the new result. `desk` has the match as it is now.
+void send_decided_scorers(const DeskMatch& before, const MatchDeskState& desk,
+                          decision<MatchDeskEvent>& result);
 
 } // namespace touchline::actors

@@ -420,7 +420,7 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
     if (had_result != fixture.has_score())
       publish_line_ups(next, next.matches(place), result);
     if (had_result)
-      send_upheld_scorers(now.matches(place), next, result);
+      send_decided_scorers(now.matches(place), next, result);
     const auto before = result.events.size();
     settle_if_agreed(next.matches(place), next, result);
     if (result.events.size() > before)

@@ -50,13 +50,14 @@ async function comeHome(phone, count) {
   assert.ok(signal.log.some(x => x.isRepeat));
 }
 
-test('a referee answers an appointment and reports a match with scorers and cards', async () => {
+test('a referee answers an appointment and reports a match with hidden players as scorers and for cards', async () => {
   const league = await makeLeague();
   const account = await makeAccount(league, 'Rita', 'VIEWER');
   for (const number of [1, 3]) await ask('PUT', `${league.season}fixtures/${number}/referee`, { account, name: 'Rita' });
   const { squad } = await ask('GET', `/v1/leagues/${league.key}/teams/ash`);
   const players = squad.slice(0, 1).map(({ player, name }) => ({ player, name }));
   await ask('POST', league.season + 'line-ups', { team: 'ash', number: 1, players });
+  for (const name of [players[0].name, 'Bo Marsh']) await ask('POST', `/v1/leagues/${league.key}/hidden-people`, { name });
   const phone = await preparedPhone(league, account, ['ash', 'bay', 'elm']);
 
   signal.set('hanging');

@@ -244,6 +244,48 @@ test('a referee without signal names scorers and books players who are not in th
   assert.deepEqual(suspensions.map(y => [y.player, y.name]), [['ash-u12.3', 'Cleo Ash'], ['', 'Kim Guest']]);
 });
 
+test('a referee who was offline sees both scores, the decision, and how the scorers differ', async () => {
+  const x = await newLeague();
+  const u12 = x.division(1);
+  await x.setRules(u12, { referees: true });
+  const rita = await x.account('rita', 'VIEWER');
+  for (const number of [1, 3]) await x.appoint(u12, number, rita);
+  const page = await x.phone(browser, rita, '/#/due');
+  const card = page.getByRole('region', { name: 'Refereeing Ash U12 v Elm U12' });
+  await taskCard(page, 'Fir U12 v Ash U12').waitFor();
+  assert.equal(await page.getByText('You have no more matches').count(), 0);
+  page.expectsRefusals = true;
+  await page.context().setOffline(true);
+  for (const name of ['Add a goal for Ash U12', 'Continue with 1–0', '3 Cleo Ash', 'Send report']) await button(card, name).click();
+  for (const team of ['ash-u12', 'elm-u12']) await x.report('op', u12, team, 1, [2, 0]);
+  await page.context().setOffline(false);
+  const disputed = taskCard(page, 'You reported 1–0. The saved result is 2–0. The league will decide.');
+  await becomes(async () => (await x.desk(u12)).reports.map(y => y.state), ['RESULT_DISPUTED']);
+  await disputed.waitFor();
+  await page.reload();
+  await disputed.getByText('Scorers: Cleo Ash').waitFor();
+  await checkPage(page, 'due-referee-dispute', { whole: true });
+  await x.op('DELETE', x.path(u12, 'reports/1'));
+  await card.getByText('You reported 1–0. The league has decided that the result is 2–0.').waitFor();
+
+  const goals = name => [{ team: 'ash-u12', player: name }];
+  const report = { account: rita, number: 1, score: { home: 3, away: 0 }, goals: goals('Eve Ash') };
+  await server.must(rita, 'POST', x.path(u12, 'match-reports'), report);
+  await button(card, 'Accept 2–0').click();
+  await becomes(async () => (await x.desk(u12)).reports, []);
+  await server.must(rita, 'POST', x.path(u12, 'match-reports'), { ...report, score: { home: 2, away: 0 } });
+  await x.report('op', u12, 'ash-u12', 1, [2, 0], { goals: goals('Dara Ash') });
+  const difference = 'The referee’s scorers count for Ash U12: Eve Ash. The club reported: Dara Ash.';
+  await card.getByText(difference).waitFor();
+  const jo = await x.account('jo', 'TEAM_OWNER', ['ash-u12']);
+  for (const [who, address] of [[jo, '/#/due'], ['op', x.page(u12, 'match/1')]]) {
+    const other = await x.phone(browser, who, address);
+    await other.getByText(difference).waitFor();
+    await checkPage(other, `scorer-difference-${who === jo ? 'club' : 'league'}`, { whole: true });
+    await other.close();
+  }
+});
+
 test('a club adds scorers and cards afterwards, and a refused report keeps its input', async () => {
   const x = await newLeague();
   const u12 = x.division(1);

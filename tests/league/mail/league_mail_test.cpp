@@ -93,6 +93,54 @@ BOOST_FIXTURE_TEST_CASE(an_email_whose_reason_has_gone_is_not_sent, sunday_leagu
   collect_at(13, 18).are({});
 }
 
+BOOST_FIXTURE_TEST_CASE(a_referee_is_told_of_a_disputed_score_and_of_the_decision, sunday_league) {
+  add_account("sunday/rita", "Rita", "VIEWER");
+  in_division("desk.update", "rules { referees: true }");
+  in_division("referee.appoint", "number: 1 account: 'sunday/rita' name: 'Rita'");
+  subscribe({"ash"});
+  collect_at(12, 17);
+  in_division("result.create", "number: 1 score { home: 2 }");
+  const std::string report = "number: 1 account: 'sunday/rita' score { home: 1 }";
+  in_division("match.report", report);
+  collect()
+    .are({"ash: Disputed score: Ash v Birch", "rita: Disputed score: Ash v Birch"})
+    .tell("rita", {"You reported 1–0. The saved result is 2–0. The league will decide.",
+                   "referee?match=1"});
+  in_division("report.drop", "number: 1");
+  collect()
+    .are({"rita: Result decided: Ash v Birch"})
+    .tell("rita", {"You reported 1–0. The league has decided that the result is 2–0."});
+  in_division("match.report", report);
+  in_division("result.correct", "number: 1 score { home: 1 }");
+  collect()
+    .are({"rita: Result decided: Ash v Birch"})
+    .tell("rita", {"The league has accepted your score. The result is 1–0."});
+  in_division("match.report", report);
+  collect().are({});
+}
+
+BOOST_FIXTURE_TEST_CASE(a_club_is_told_of_a_suspension_before_and_after_it_signs_the_player,
+                        sunday_league) {
+  send("league.update",
+       "league: 'sunday' rules { windows { name: 'Always' from: '01-01' to: '12-31' } }");
+  send("player.add", "league: 'sunday' team: 'ash' player { name: 'Nell New' shirt_number: 9 }");
+  in_division("player.suspend",
+              "team: 'ash' player: 'ash.1' name: 'Nell New' matches: 2 reason: 'unpaid fine'");
+  subscribe({"ash", "elm"});
+  TransferProposal offer;
+  offer.ParseFromString(
+    send("transfer.propose", "league: 'sunday' team: 'ash' with: 'elm' player: 'ash.1'"));
+  collect()
+    .are({"elm: Transfer offer from Ash"})
+    .tell("elm", {"The player is suspended for 2 more matches."})
+    .withhold("elm", "unpaid");
+  send("transfer.accept", "league: 'sunday' team: 'elm' proposal: '" + offer.proposal() + "'");
+  collect()
+    .are({"elm: New player suspended: Elm"})
+    .tell("elm", {"Nell New: 2 matches", "club/elm?show=suspensions"})
+    .withhold("elm", "unpaid");
+}
+
 BOOST_FIXTURE_TEST_CASE(an_email_is_not_sent_to_somebody_who_turned_it_off_or_lost_the_team,
                         sunday_league) {
   send("account.create", "account: 'sunday/kim' name: 'Kim' role: TEAM_OWNER teams: 'birch'");

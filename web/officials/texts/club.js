@@ -13,6 +13,7 @@ export const texts = translated('club', {
     open: 'open',
     kinds: {
       dispute: 'Disputed score',
+      refereeDispute: 'Waiting for the league',
       confirmation: 'Score to confirm',
       result: 'Result to report',
       matchReport: 'Referee’s report to send',
@@ -103,6 +104,12 @@ export const texts = translated('club', {
     kinds: { YELLOW: 'Yellow', SECOND_YELLOW: 'Second yellow', RED: 'Red' },
     fields: { side: 'Team', player: 'Player', kind: 'Card', name: 'Player’s name' }
   },
+  differences: {
+    /** `club` and `referee` are lists of names, and may be empty. */
+    scorers: (team, club, referee) =>
+      `The referee’s scorers count for ${team}: ${referee || 'none named'}. The club reported: ${club || 'none named'}.`,
+    cards: (team, cards) => `${team} reported cards that are not in the match report, so they do not count: ${cards}.`
+  },
   referee: {
     title: 'My matches',
     of: match => `Refereeing ${match}`,
@@ -116,6 +123,12 @@ export const texts = translated('club', {
     goOn: score => `Continue with ${scoreText(score)}`,
     report: 'Match report',
     reported: 'This match has been reported.',
+    disputed: (own, saved) =>
+      `You reported ${scoreText(own)}. The saved result is ${scoreText(saved)}. The league will decide.`,
+    upheld: own => `The league has accepted your score. The result is ${scoreText(own)}.`,
+    overruled: (own, saved) =>
+      `You reported ${scoreText(own)}. The league has decided that the result is ${scoreText(saved)}.`,
+    notSaved: own => `You reported ${scoreText(own)}, but it could not be saved. The league will enter the result.`,
     text: 'Notes for the league (optional)',
     send: 'Send report'
   },

@@ -141,6 +141,8 @@ export const texts = translated('office', {
     offer: (from, to, fee, asked) =>
       `Transfer from ${from} to ${to || 'a team outside the league'}, ${fee ? 'for ' + fee : 'with no fee'}. ` +
       `Waiting for ${asked || 'the league'} to accept.`,
+    suspended: left =>
+      `The player is suspended for ${many(left, 'more match', 'more matches')}. A transfer does not end a suspension.`,
     accept: 'Accept',
     decline: 'Decline',
     takeBack: 'Withdraw offer'

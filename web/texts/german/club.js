@@ -13,6 +13,7 @@ export const club = {
     open: 'offen',
     kinds: {
       dispute: 'Strittiges Ergebnis',
+      refereeDispute: 'Wartet auf die Liga',
       confirmation: 'Ergebnis bestätigen',
       result: 'Ergebnis melden',
       matchReport: 'Spielbericht offen',
@@ -107,6 +108,13 @@ export const club = {
     kinds: { YELLOW: 'Gelb', SECOND_YELLOW: 'Gelb-Rot', RED: 'Rot' },
     fields: { side: 'Mannschaft', player: 'Spieler', kind: 'Karte', name: 'Name des Spielers' }
   },
+  differences: {
+    scorers: (team, club, referee) =>
+      `Für ${team} zählen die Torschützen des Schiedsrichters: ${referee || 'keine genannt'}. ` +
+      `Der Verein hat gemeldet: ${club || 'keine genannt'}.`,
+    cards: (team, cards) =>
+      `${team} hat Karten gemeldet, die nicht im Spielbericht stehen und deshalb nicht zählen: ${cards}.`
+  },
   referee: {
     title: 'Meine Spiele',
     of: match => `Spielleitung ${match}`,
@@ -119,6 +127,13 @@ export const club = {
     goOn: score => `Mit ${scoreText(score)} fortfahren`,
     report: 'Spielbericht',
     reported: 'Der Spielbericht liegt vor.',
+    disputed: (own, saved) =>
+      `Sie haben ${scoreText(own)} gemeldet. Das gespeicherte Ergebnis ist ${scoreText(saved)}. Die Liga entscheidet.`,
+    upheld: own => `Die Liga hat Ihre Meldung übernommen. Das Ergebnis ist ${scoreText(own)}.`,
+    overruled: (own, saved) =>
+      `Sie haben ${scoreText(own)} gemeldet. Die Liga hat entschieden: Das Ergebnis ist ${scoreText(saved)}.`,
+    notSaved: own =>
+      `Sie haben ${scoreText(own)} gemeldet, aber das Ergebnis konnte nicht gespeichert werden. Die Liga trägt es ein.`,
     text: 'Bemerkungen für die Liga (optional)',
     send: 'Spielbericht senden'
   },

@@ -153,6 +153,8 @@ export const office = {
     offer: (from, to, fee, asked) =>
       `Transfer von ${from} zu ${to || 'einer Mannschaft außerhalb der Liga'}, ${fee ? 'für ' + fee : 'ablösefrei'}. ` +
       `Die Zustimmung ${asked ? 'von ' + asked : 'der Liga'} steht noch aus.`,
+    suspended: left =>
+      `Der Spieler ist noch für ${many(left, 'Spiel', 'Spiele')} gesperrt. Ein Transfer beendet eine Sperre nicht.`,
     accept: 'Annehmen',
     decline: 'Ablehnen',
     takeBack: 'Angebot zurückziehen'
