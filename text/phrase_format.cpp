@@ -1,5 +1,6 @@
 #include "text/phrase_format.hpp"
 
+#include "text/text_direction.hpp"
 #include "text/trimmed.hpp"
 
 #include <algorithm>
@@ -47,13 +48,14 @@ std::string_view chosen_branch(std::string_view branches, std::string_view exact
 
 class phrase_formatter {
 public:
-  explicit phrase_formatter(const std::map<std::string, std::string>& patterns)
-    : patterns_{patterns} {}
+  phrase_formatter(const std::map<std::string, std::string>& patterns, bool isolates_names)
+    : patterns_{patterns},
+      isolates_names_{isolates_names} {}
 
   /// `last_separator` stands before the last item of a list.
   std::string text_of(const nlohmann::json& value, std::string_view last_separator = ", ") const {
     if (value.is_string())
-      return value.get<std::string>();
+      return isolates_names_ ? isolated(value.get<std::string>()) : value.get<std::string>();
     if (value.is_object())
       return filled(pattern_of(value.value("code", ""), value.value("pattern", "")),
                     value.value("parameters", nlohmann::json::object()), "#");
@@ -110,13 +112,18 @@ private:
   }
 
   const std::map<std::string, std::string>& patterns_;
+  bool isolates_names_;
 };
 
 } // namespace
 
-std::string format_phrase(const nlohmann::json& what,
-                          const std::map<std::string, std::string>& patterns) {
-  return phrase_formatter{patterns}.text_of(what);
+std::string format_phrase(const nlohmann::json& what) {
+  return phrase_formatter{{}, false}.text_of(what);
+}
+
+std::string display_phrase(const nlohmann::json& what,
+                           const std::map<std::string, std::string>& patterns) {
+  return phrase_formatter{patterns, true}.text_of(what);
 }
 
 } // namespace touchline

@@ -13,7 +13,7 @@ translation::translation(std::string_view json) {
 
 std::string translation::text_of(const phrase& what) const {
   const auto all = nlohmann::json::parse(what.json(), nullptr, false);
-  return all.is_object() ? format_phrase(all, patterns_) : what.text();
+  return all.is_object() ? display_phrase(all, patterns_) : what.text();
 }
 
 } // namespace touchline

@@ -3,6 +3,7 @@ import { el, render } from './components/elements.js';
 import { begin, startReading } from './components/data.js';
 import { oncePerFrame } from './components/frame.js';
 import { offerLanguages } from './components/language.js';
+import { isolated } from './components/text_direction.js';
 import { divisionName, leagueName } from './shared/division_heading.js';
 import { Layout } from './layout/layout.js';
 import { currentScope } from './layout/scope.js';
@@ -49,7 +50,7 @@ function titleOf(where) {
   const name = (top?.querySelector('.page-name') ?? top)?.textContent?.trim();
   const context = where.season ? [divisionName(where), leagueName(where)] : [];
   const parts = [name, context[0] || (where.area !== 'home' && 'Touchline'), context[1]];
-  return [...new Set(parts.filter(Boolean))].join(' · ') || 'Touchline';
+  return [...new Set(parts.filter(Boolean))].map(isolated).join(' · ') || 'Touchline';
 }
 
 const focusHeading = () => document.getElementById('heading')?.focus({ preventScroll: true });

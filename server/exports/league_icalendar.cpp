@@ -5,6 +5,7 @@
 #include "messages/league/values.hpp"
 #include "server/exports/league_rows.hpp"
 #include "server/history/kick_off.hpp"
+#include "text/text_direction.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -79,7 +80,7 @@ std::string event_of(const calendar_part& part, const Fixture& x,
   const auto& list = part.list;
   auto name = [&names](const std::string& team) {
     auto at = names.find(team);
-    return at == names.end() || at->second.empty() ? team : at->second;
+    return at == names.end() || at->second.empty() ? team : isolated(at->second);
   };
   auto summary = name(x.home()) + " – " + name(x.away());
   if (x.has_score())
@@ -87,7 +88,7 @@ std::string event_of(const calendar_part& part, const Fixture& x,
   const auto is_off = x.state() == POSTPONED || is_void(x);
   if (is_off || x.state() == ABANDONED)
     summary += x.state() == VOID ? " (not played)" : " (" + fixture_state_name(x.state()) + ')';
-  auto about = list.league_name().empty() ? list.league() : list.league_name();
+  auto about = list.league_name().empty() ? list.league() : isolated(list.league_name());
   if (x.decider())
     about += " (a decider, which does not count in the table)";
   if (!x.round().empty())
@@ -162,7 +163,7 @@ std::optional<std::string> season_calendar(const std::vector<calendar_part>& par
   auto title = !team.empty() && names[team].empty() ? team : names[team];
   if (team.empty())
     title = list.league_name().empty() ? list.league() : list.league_name();
-  title += ' ' + list.season();
+  title = isolated(title) + ' ' + list.season();
   auto out = calendar_head(title, list.rules().time_zone());
   if (team.empty() && list.has_cup())
     out += calendar_line(league::calendar_cup_property + (':' + calendar_text(rules_cell(list))));

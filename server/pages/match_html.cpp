@@ -3,6 +3,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "server/history/kick_off.hpp"
 #include "server/mail/match_text.hpp"
+#include "text/text_direction.hpp"
 
 #include <date/date.h>
 #include <nlohmann/json.hpp>
@@ -41,7 +42,7 @@ html goals_html(const Score& score, const language& words) {
 html match_item(const shown_match& match, const language& words, bool has_date) {
   const auto& x = match.fixture;
   const auto side = [](std::string_view classes, const std::string& name) {
-    return classed("span", classes, {classed("span", "side", {name})});
+    return classed("span", classes, {classed("span", "side", {isolated(name)})});
   };
   const auto kick_off
     = is_scheduled(x) && !x.time().empty() ? x.time() : words.text_of(phrase("page.versus", "v"));
@@ -80,7 +81,8 @@ phrase special_outcome(const Fixture& match, const SeasonRules& rules) {
 
 std::string match_headline(const shown_match& match, const language& words) {
   if (match.fixture.has_score() && match.outcome.empty())
-    return match.home + ' ' + words.text_of(goals_only(match.fixture)) + ' ' + match.away;
+    return isolated(match.home) + ' ' + words.text_of(goals_only(match.fixture)) + ' '
+           + isolated(match.away);
   const auto pair = words.text_of(
     phrase("page.match", "{home} v {away}", {{"home", match.home}, {"away", match.away}}));
   return match.outcome.empty() ? pair : pair + ": " + words.text_of(match.outcome);
@@ -139,7 +141,7 @@ std::string sports_event(const shown_match& match, const std::string& time_zone,
   };
   json out{{"@context", "https://schema.org"},
            {"@type", "SportsEvent"},
-           {"name", match.home + " v " + match.away},
+           {"name", isolated(match.home) + " v " + isolated(match.away)},
            {"sport", "Football"},
            {"startDate", start_of(dated, time_zone)},
            {"eventStatus", std::string{"https://schema.org/"} + event_status(match.fixture)},

@@ -2,6 +2,7 @@
 
 #include "nodes/records/message_json.hpp"
 #include "server/pages/page_address.hpp"
+#include "text/text_direction.hpp"
 #include "text/trimmed.hpp"
 
 #include <algorithm>
@@ -135,7 +136,7 @@ std::string dotted(const std::vector<std::string>& parts) {
   std::string out;
   for (const auto& part : parts)
     if (!part.empty())
-      out.append(out.empty() ? "" : " \u00b7 ").append(part);
+      out.append(out.empty() ? "" : " \u00b7 ").append(isolated(part));
   return out;
 }
 

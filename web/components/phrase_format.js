@@ -1,5 +1,6 @@
 // Fills in the pattern of a phrase from the server, as text/phrase_format.cpp does.
 // include/touchline/phrase.hpp describes the patterns.
+import { isolated } from './text_direction.js';
 
 /**
  * @typedef {object} Phrase
@@ -60,7 +61,7 @@ export function formatPhrase(phrase, patterns = {}, kinds = {}) {
         : items.join(', ');
     }
     if (typeof value === 'object') return formatPhrase(value, patterns, kinds);
-    return Object.hasOwn(kinds, kind) ? kinds[kind](String(value)) : String(value);
+    return isolated(Object.hasOwn(kinds, kind) ? kinds[kind](String(value)) : String(value));
   };
 
   /** @type {(inner: string, count: string) => string} */

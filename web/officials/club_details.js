@@ -2,6 +2,7 @@
 import { linkRow, row, rowList } from '../components/controls.js';
 import { a, details, div, p, summary } from '../components/elements.js';
 import { card, icon } from '../components/pieces.js';
+import { isolated } from '../components/text_direction.js';
 import { accountsOf, usesTransfers } from '../signed_in/catalogue.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { pyramidOf, toLeague } from '../shared/route.js';
@@ -41,7 +42,7 @@ export const EarlierResults = ({ items }) =>
     rowList(items, ({ where, team, names, match }) =>
       linkRow({
         href: `${toLeague(where, 'club', team)}?match=${match.number}`,
-        title: `${names.get(match.home)} ${scoreText(match.score)} ${names.get(match.away)}`,
+        title: `${isolated(names.get(match.home))} ${scoreText(match.score)} ${isolated(names.get(match.away))}`,
         detail: kickOffText(match)
       })
     )

@@ -4,6 +4,7 @@ import { read } from '../components/data.js';
 import { button, Component, details, div, el, h2, li, p, summary, ul } from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
 import { instead, linkButton } from '../components/pieces.js';
+import { isolated } from '../components/text_direction.js';
 import { divisionHeading } from '../shared/division_heading.js';
 import { ask, send } from '../signed_in/outbox.js';
 import { unsaved } from '../signed_in/unsaved.js';
@@ -63,7 +64,7 @@ function reviewOf(change) {
       { key: i },
       x.date && `${dayOfSeason(x.date)}: `,
       x.score
-        ? `${names.get(x.home)} ${scoreText(x.score)} ${names.get(x.away)}`
+        ? `${isolated(names.get(x.home))} ${scoreText(x.score)} ${isolated(names.get(x.away))}`
         : versus(names.get(x.home), names.get(x.away))
     );
   const part = (matches, sentence) =>

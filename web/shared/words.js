@@ -1,6 +1,7 @@
 // How days, money and names are written, in the language of the page.
 import { dates, number } from '../components/formats.js';
 import { localeOf, texts } from '../components/language.js';
+import { isolated } from '../components/text_direction.js';
 import { hasShootout, isKnockout } from './match_rules.js';
 
 const dateParts = { day: 'numeric', month: 'short', timeZone: 'UTC' };
@@ -82,7 +83,7 @@ export function scoreText(score) {
 }
 
 /** "Ash Rovers v Elm Town". */
-export const versus = (home, away) => texts.match.pair(home, away);
+export const versus = (home, away) => texts.match.pair(isolated(home), isolated(away));
 
 /** "Round 3": rounds that the server has named are stored in English. */
 export const roundName = name => texts.round(name);

@@ -1,6 +1,7 @@
 // The footnotes of a table: deductions with their reasons, halving, ties and deciders.
 import { a, li, span, ul } from '../components/elements.js';
 import { texts } from '../components/language.js';
+import { isolated } from '../components/text_direction.js';
 import { phraseText } from '../components/phrases.js';
 import { hasShootout, isByGoals } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
@@ -40,7 +41,7 @@ function deciderNote(where, names, match) {
   const how = hasShootout(match.score)
     ? texts.match.penalties(shootout_home, shootout_away)
     : !isByGoals(match.score) && texts.match.awarded;
-  const result = `${names.get(match.home)} ${home}${texts.dash}${away} ${names.get(match.away)}`;
+  const result = `${isolated(names.get(match.home))} ${home}${texts.dash}${away} ${isolated(names.get(match.away))}`;
   return [
     texts.table.notes.decider,
     a({ href: toLeague(where, 'match', String(match.number)) }, result + (how ? ` (${how})` : ''))
