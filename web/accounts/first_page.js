@@ -40,7 +40,7 @@ export const FirstAccountPage = ({ code, entered }) =>
     newPassword()
   );
 
-/** #/invitation/CODE: the code begins with the account that it is for. */
+/** #/invitation/CODE, for an invitation or a password reset. The code begins with the account that it is for. */
 export function InvitationPage({ code, entered }) {
   const account = code.slice(0, code.indexOf(':'));
   const send = async ({ password }) => {
@@ -51,7 +51,7 @@ export function InvitationPage({ code, entered }) {
     await signIn(account, password.value, isInstalled());
   };
   return page(
-    texts.first.welcome,
+    texts.first.choose,
     { send, entered, words: wordsOf(texts.first.accept) },
     p({}, texts.first.invited(account)),
     // For the browser's own list of passwords.

@@ -330,7 +330,7 @@ export const texts = translated('office', {
     password: 'New password',
     passwordHelp: least => `Use at least ${least} characters. A short sentence is easy to remember.`,
     begin: 'Create account',
-    welcome: 'Welcome',
+    choose: 'Choose a new password',
     invited: account => `Your user name is ${account}. Choose a password to sign in.`,
     oldPassword: 'Current password',
     change: 'Change password',

@@ -341,7 +341,7 @@ export const office = {
     password: 'Neues Passwort',
     passwordHelp: least => `Verwenden Sie mindestens ${least} Zeichen. Ein kurzer Satz ist leicht zu merken.`,
     begin: 'Konto anlegen',
-    welcome: 'Willkommen',
+    choose: 'Neues Passwort wählen',
     invited: account => `Ihr Benutzername ist ${account}. Wählen Sie ein Passwort, um sich anzumelden.`,
     oldPassword: 'Aktuelles Passwort',
     change: 'Passwort ändern',
