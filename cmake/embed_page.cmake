@@ -29,7 +29,7 @@ endif()
 # The files that the build writes, which are taken from the work folder.
 set(written ${packed_files})
 if(ESBUILD)
-  list(APPEND written index.html embedded.html)
+  list(APPEND written index.html embedded.html parents.html)
 endif()
 if(service_worker.js IN_LIST FILES)
   include(${CMAKE_CURRENT_LIST_DIR}/version_page.cmake)

@@ -8,7 +8,8 @@ function(pack_page source work)
   file(COPY ${source}/ DESTINATION ${work})
   set(esbuild ${ESBUILD} --bundle --minify --format=esm --charset=utf8 --log-level=error --outdir=packed
     --entry-names=[name]-[hash])
-  execute_process(COMMAND ${esbuild} embedded.js first.js style.css print.css WORKING_DIRECTORY ${work} COMMAND_ERROR_IS_FATAL ANY)
+  execute_process(COMMAND ${esbuild} embedded.js parents.js first.js style.css print.css WORKING_DIRECTORY ${work}
+    COMMAND_ERROR_IS_FATAL ANY)
 
   # Style sheets that are loaded on demand keep their addresses. The runtime's are embedded separately, as they are.
   file(GLOB_RECURSE sheets RELATIVE ${source} ${source}/*.css)
@@ -36,10 +37,10 @@ function(pack_page source work)
   set(first_view ${CMAKE_MATCH_1})
   file(REMOVE ${app})
 
-  foreach(html index.html embedded.html)
+  foreach(html index.html embedded.html parents.html)
     file(READ ${work}/${html} text)
     string(REPLACE /page/app.js /page/packed/${first_view} text "${text}")
-    foreach(name embedded.js first.js style.css print.css)
+    foreach(name embedded.js parents.js first.js style.css print.css)
       string(REPLACE . -*. pattern ${name})
       file(GLOB packed RELATIVE ${work} ${work}/packed/${pattern})
       string(REPLACE /page/${name} /page/${packed} text "${text}")

@@ -57,10 +57,11 @@ export function clubsOf(season) {
 }
 
 /**
- * Whether an account acts for a team of a ClubView, under the key that it has or had.
- * @param {Api.AccountDetails} account
+ * Whether an account has a team of a ClubView, under the key that it has or had.
+ * @param {{account: string, teams: string[]}} account
+ * @param {{pyramid: string, team: string}} place
  */
-export function actsFor(account, { pyramid, team }) {
+export function namesTeam(account, { pyramid, team }) {
   const own = pyramidOfAccount(account.account);
   return account.teams.some(id => {
     const [from, key] = id.includes('/') ? id.split('/') : [own, id];
@@ -69,6 +70,13 @@ export function actsFor(account, { pyramid, team }) {
     return carried.some(x => x.team === key && x.to_team === team && pyramidOf(x.to_league) === pyramid);
   });
 }
+
+/**
+ * A link for parents has a team too, but does not act for it.
+ * @param {Api.AccountDetails} account
+ * @param {{pyramid: string, team: string}} place
+ */
+export const actsFor = (account, place) => account.role !== 'VIEWER' && namesTeam(account, place);
 
 /**
  * Every team has an account from the start. Nobody has been given its link yet.
@@ -83,7 +91,7 @@ export const isUnclaimed = x =>
   x.teams.length === 1;
 
 /**
- * A calendar link is stored as an account.
+ * A link for a calendar or for parents is stored as an account.
  * @param {Api.AccountDetails} x
  */
 export const isReadingLink = x => /-link-\d+$/u.test(x.account);

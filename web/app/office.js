@@ -15,6 +15,7 @@ export { MailForm } from '../accounts/mail.js';
 export { adminEntries, adminEntryOf } from './admin/navigation.js';
 export { texts } from '../signed_in/texts/office.js';
 export { Offers } from '../money/transfers.js';
+export { ParentLinks } from '../parents/share_card.js';
 export { Waiting } from '../signed_in/waiting.js';
 
 loadStyle('/page/officials/club.css');

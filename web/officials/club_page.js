@@ -9,6 +9,7 @@ import { may } from '../signed_in/catalogue.js';
 import { LastChange } from '../signed_in/last_change.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { Offers } from '../money/transfers.js';
+import { ParentLinks } from '../parents/share_card.js';
 import { pyramidOf, to, toLeague } from '../shared/route.js';
 import { ClosuresCard } from './closures.js';
 import { ClubLinks, ClubOfficials, EarlierResults } from './club_details.js';
@@ -106,6 +107,7 @@ function TeamPage({ where, own, teams }) {
     el(ClubLinks, { own }),
     el(ClosuresCard, { own }),
     el(ClubOfficials, { own }),
+    el(ParentLinks, { where: own.where, team: own.team, name: own.name }),
     el(CalendarLink, { where: own.where, team: own.team }),
     el(LastChange, {})
   );

@@ -1,5 +1,5 @@
 // A team's next match in any competition: when, against whom and where, and its calendar.
-import { a, el, h2, p, section, span, strong } from '../components/elements.js';
+import { a, el, h2, p, section, strong } from '../components/elements.js';
 import { hint } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { texts as common } from '../components/language.js';
@@ -7,8 +7,9 @@ import { roundOfMatch } from '../shared/cup_words.js';
 import { hasLaterSeason } from '../shared/later_season.js';
 import { isOpen, isScheduled, isStruck } from '../shared/match_rules.js';
 import { leaguePath, toLeague } from '../shared/route.js';
-import { day, dayOfSeason, versus, withoutSeason } from '../shared/words.js';
+import { dayOfSeason, versus, withoutSeason } from '../shared/words.js';
 import { Subscribe } from './calendar/subscribe.js';
+import { todayIn, whenText } from './match_time.js';
 import { texts } from './texts/team.js';
 import { readVenue, venueLines } from './venue.js';
 import { stableAddress } from './address.js';
@@ -16,35 +17,10 @@ import { matchesOf } from '../shared/competitions.js';
 
 /** @import { Where } from '../shared/competitions.js' */
 
-const dayMs = 86400000;
-
-/**
- * Today's date at the league's grounds, as "2026-09-05".
- * @param {string} [timeZone] The reader's own is used if it is empty or unknown to the browser.
- */
-function todayIn(timeZone) {
-  try {
-    return new Date().toLocaleDateString('sv', { timeZone: timeZone || undefined });
-  } catch {
-    return todayIn();
-  }
-}
-
 /** @param {{match: Api.Fixture, list: Api.FixtureList}} given */
 function pairOf({ match, list }) {
   const name = team => list.teams.find(x => x.team === team)?.name ?? '';
   return versus(name(match.home), name(match.away));
-}
-
-/**
- * @param {Api.Fixture} fixture
- * @param {string} today
- */
-function whenText({ date, time }, today) {
-  const days = (Date.parse(date) - Date.parse(today)) / dayMs;
-  const near = [texts.next.today, texts.next.tomorrow][days];
-  const kickOff = time ? texts.next.kickOff(time) : texts.next.noKickOff;
-  return [near ? `${near}, ${dayOfSeason(date)}` : day(date), ' · ', span({}, kickOff)];
 }
 
 /** @param {{match: Api.Fixture, list: Api.FixtureList, cup: Where | undefined}} given */

@@ -156,6 +156,7 @@ export function TeamPage({ where, site }) {
     el(Tabs, { where, team, tab }),
     tab === 'results' && [
       el(NextMatch, { where, team, division, cups }),
+      office && el(office.ParentLinks, { key, where, team: key, name: team.name }),
       row && standingTiles(row, record),
       cups.length > 0 && cupTiles(cups, key)
     ],

@@ -41,6 +41,11 @@ void add_stored_grounds(actors::client& client, const League& league, calendar_p
   for (const auto& ground : grounds.grounds())
     if (!ground.address().empty())
       part.addresses[ground.name()] = ground.address();
+  // A match keeps the name that its ground had when it was arranged.
+  for (const auto& match : part.list.fixtures())
+    for (const auto& ground : grounds.grounds())
+      if (match.ground_id() == ground.ground_id() && !ground.address().empty())
+        part.addresses.emplace(match.ground(), ground.address());
   for (auto& [team, name] : part.grounds)
     for (const auto& ground : grounds.grounds())
       if (std::ranges::count(ground.teams(), team_id(list.pyramid(), division, team)) > 0)

@@ -1,6 +1,7 @@
-// The only two routes that accept the key of a link for parents.
+// A link for parents: its page, and the only two routes that accept its key.
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/api/operation_response.hpp"
+#include "nodes/front/page_files.hpp"
 #include "server/routes/access/link_keys.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/routes/site/team_fixtures.hpp"
@@ -8,6 +9,8 @@
 namespace touchline::front {
 
 namespace {
+
+constexpr const char* not_indexed = "noindex, nofollow";
 
 using shared_fixtures_format = packed_text (*)(const shared_fixtures&);
 
@@ -44,8 +47,15 @@ http_response team_link_response(league_services& services, shared_fixtures_form
   if (!found)
     return response_of(found.error());
   auto out = read_response(format(*found), x.request, false);
-  out.set("X-Robots-Tag", "noindex, nofollow");
+  out.set("X-Robots-Tag", not_indexed);
   return out;
+}
+
+/// The same for every team. The key follows "#" in its address, which browsers never send.
+void serve_parents_page(const shared_exchange& x) {
+  auto out = page_response(*find_page_file("/page/parents.html"), x->request);
+  out.set("X-Robots-Tag", not_indexed);
+  x->respond(std::move(out));
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
@@ -72,6 +82,7 @@ void serve_team_link(league_services& services, shared_fixtures_format format,
 } // namespace
 
 void add_team_link_routes(route_list& routes, league_services& services) {
+  routes.add({"GET", "/parents", "page", permission::anyone, serve_parents_page, outside_api});
   const route_parameter key{"key", "query", "The key of a link that was created for a team"};
   routes.add(
     {"GET", "/v1/team-link", "team-link.get", permission::anyone,

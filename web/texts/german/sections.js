@@ -2,6 +2,7 @@
 // a feature's texts/.
 import { home, notices, search } from './home.js';
 import { install } from './install.js';
+import { parents } from './parents.js';
 import { team } from './team.js';
 
-export const sections = { home, install, notices, search, team };
+export const sections = { home, install, notices, parents, search, team };

@@ -1,0 +1,29 @@
+// When a match is played, as seen from today.
+import { span } from '../components/elements.js';
+import { day, dayOfSeason } from '../shared/words.js';
+import { texts } from './texts/team.js';
+
+const dayMs = 86400000;
+
+/**
+ * Today's date at the league's grounds, as "2026-09-05".
+ * @param {string} [timeZone] The reader's own is used if it is empty or unknown to the browser.
+ */
+export function todayIn(timeZone) {
+  try {
+    return new Date().toLocaleDateString('sv', { timeZone: timeZone || undefined });
+  } catch {
+    return todayIn();
+  }
+}
+
+/**
+ * @param {{date: string, time: string}} match
+ * @param {string} today
+ */
+export function whenText({ date, time }, today) {
+  const days = (Date.parse(date) - Date.parse(today)) / dayMs;
+  const near = [texts.next.today, texts.next.tomorrow][days];
+  const kickOff = time ? texts.next.kickOff(time) : texts.next.noKickOff;
+  return [near ? `${near}, ${dayOfSeason(date)}` : day(date), ' · ', span({}, kickOff)];
+}
