@@ -1,5 +1,5 @@
 // Names in right-to-left scripts within other text. The page does the same in
-// web/components/text_direction.js.
+// web/shared/text_direction.js.
 #pragma once
 
 #include <string>

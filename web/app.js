@@ -3,7 +3,6 @@ import { el, render } from './components/elements.js';
 import { begin, startReading } from './components/data.js';
 import { oncePerFrame } from './components/frame.js';
 import { offerLanguages } from './components/language.js';
-import { isolated } from './components/text_direction.js';
 import { divisionName, leagueName } from './shared/division_heading.js';
 import { Layout } from './layout/layout.js';
 import { currentScope } from './layout/scope.js';
@@ -12,6 +11,7 @@ import { isSignedInPage } from './app/pages.js';
 import './shared/phrase_rules.js';
 import { followLinks, mayLeave, settle } from './shared/route.js';
 import { notePage } from './shared/start.js';
+import { isolated } from './shared/text_direction.js';
 import { translations } from './texts/translations.js';
 
 setLoaders({

@@ -1,6 +1,5 @@
 // Fills in the pattern of a phrase from the server, as text/phrase_format.cpp does.
 // include/touchline/phrase.hpp describes the patterns.
-import { isolated } from './text_direction.js';
 
 /**
  * @typedef {object} Phrase
@@ -61,7 +60,7 @@ export function formatPhrase(phrase, patterns = {}, kinds = {}) {
         : items.join(', ');
     }
     if (typeof value === 'object') return formatPhrase(value, patterns, kinds);
-    return isolated(Object.hasOwn(kinds, kind) ? kinds[kind](String(value)) : String(value));
+    return Object.hasOwn(kinds, kind) ? kinds[kind](String(value)) : String(value);
   };
 
   /** @type {(inner: string, count: string) => string} */

@@ -2,11 +2,11 @@
 import { linkRow, row, rowList } from '../components/controls.js';
 import { a, details, div, p, summary } from '../components/elements.js';
 import { card, icon } from '../components/pieces.js';
-import { isolated } from '../components/text_direction.js';
 import { accountsOf, usesTransfers } from '../signed_in/catalogue.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { pyramidOf, toLeague } from '../shared/route.js';
 import { scoreText } from '../shared/words.js';
+import { isolated } from '../shared/text_direction.js';
 import { kickOffText } from './match_heading.js';
 import { texts } from './texts/club.js';
 

@@ -3,8 +3,8 @@ import { a, details, div, el, h2, p, section, strong, summary } from '../compone
 import { action, hint, rowList } from '../components/controls.js';
 import { texts as common } from '../components/language.js';
 import { badge, card, empty, heading, instead, notice } from '../components/pieces.js';
-import { isolated } from '../components/text_direction.js';
 import { dayOfSeason, roundName, versus, withoutSeason } from '../shared/words.js';
+import { isolated } from '../shared/text_direction.js';
 import { subscriptionLinks } from '../team_page/calendar/address.js';
 import { CalendarOptions } from '../team_page/calendar/subscribe.js';
 import { todayIn, whenText } from '../team_page/match_time.js';

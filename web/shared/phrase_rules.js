@@ -1,6 +1,7 @@
 // How the league's page shows the server's sentences: with names for keys, and without machinery.
 import { loadedData, redraw } from '../components/data.js';
 import { setPhraseRules } from '../components/phrases.js';
+import { isolated } from './text_direction.js';
 import { day } from './words.js';
 
 /**
@@ -21,11 +22,12 @@ function search(data, nameIn) {
  * @param {(object: any, key: string) => string | false | undefined} nameIn
  * @returns {(key: string) => string}
  */
-const nameBy = nameIn => key => search(loadedData(), x => nameIn(x, key)) ?? key;
+const nameBy = nameIn => key => isolated(search(loadedData(), x => nameIn(x, key)) ?? key);
 
 setPhraseRules({
   onLoaded: () => redraw(),
   kinds: {
+    '': isolated,
     // Advice for users of the API and the command line, such as the name of a field.
     api: () => '',
     date: day,

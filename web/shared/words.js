@@ -1,8 +1,8 @@
 // How days, money and names are written, in the language of the page.
 import { dates, number } from '../components/formats.js';
 import { localeOf, texts } from '../components/language.js';
-import { isolated } from '../components/text_direction.js';
 import { hasShootout, isKnockout } from './match_rules.js';
+import { isolated } from './text_direction.js';
 
 const dateParts = { day: 'numeric', month: 'short', timeZone: 'UTC' };
 const dayParts = { ...dateParts, weekday: 'short' };

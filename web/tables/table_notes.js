@@ -1,12 +1,12 @@
 // The footnotes of a table: deductions with their reasons, halving, ties and deciders.
 import { a, li, span, ul } from '../components/elements.js';
 import { texts } from '../components/language.js';
-import { isolated } from '../components/text_direction.js';
 import { phraseText } from '../components/phrases.js';
 import { hasShootout, isByGoals } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
 import { decisiveTies } from '../shared/table_positions.js';
 import { birthday } from '../shared/words.js';
+import { isolated } from '../shared/text_direction.js';
 
 /**
  * A node of an earlier release sends only the sum.
