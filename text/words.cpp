@@ -1,11 +1,14 @@
 #include "text/words.hpp"
 
+#include "text/placed_words.hpp"
+
 #include <algorithm>
 #include <cstdint>
 
 #include <unicode/normalizer2.h>
 #include <unicode/uchar.h>
 #include <unicode/unistr.h>
+#include <unicode/utf8.h>
 
 namespace touchline {
 
@@ -67,6 +70,34 @@ std::vector<std::string> folded_words(std::string_view text) {
   if (words.back().empty())
     words.pop_back();
   return words;
+}
+
+/// Folds one character at a time, to see which words it begins or continues.
+std::vector<placed_word> placed_words(std::string_view text) {
+  std::vector<std::string> words(1);
+  std::vector<placed_word> out;
+  for (size_t begin = 0, end = 1; begin < text.size(); begin = end++) {
+    while (end < text.size() && U8_IS_TRAIL(text[end]))
+      ++end;
+    const auto open = words.size() - 1;
+    const auto length = words.back().size();
+    const auto character = text.substr(begin, end - begin);
+    if (static_cast<unsigned char>(character.front()) < first_non_ascii)
+      add_ascii_words(character, words);
+    else
+      add_unicode_words(character, words);
+    for (auto i = open; i < words.size(); ++i) {
+      const auto has_only_ended = i == open && i + 1 < words.size() && words[i].size() == length;
+      if (words[i].empty() || has_only_ended)
+        continue;
+      if (i == out.size())
+        out.push_back({{}, begin, end});
+      out[i].end = end;
+    }
+  }
+  for (size_t i = 0; i < out.size(); ++i)
+    out[i].word = std::move(words[i]);
+  return out;
 }
 
 } // namespace touchline

@@ -16,16 +16,19 @@ namespace {
 
 constexpr size_t erasure_id_bytes = 16;
 
-/// Shorter parts of a name occur in too many texts to be worth listing.
-constexpr size_t min_name_part_bytes = 3;
-
-/// Nested messages and lists are left out, because they may describe other people.
-std::string plain_fields(const google::protobuf::Message& message) {
+/// Nested messages and lists are left out, because they may describe other people. So is the text
+/// of a message that has only the person's id, because they are its author or its recipient.
+std::string plain_fields(const message_part& part) {
   auto out = nlohmann::json::object();
-  const auto all = to_json(message);
+  const auto all = to_json(part.message());
   for (const auto& field : all.items())
     if (!field.value().is_structured() || field.value().contains("minor_units"))
       out[field.key()] = field.value();
+  part.edit([&](const classified_field& field, const std::string&) {
+    if (part.name().empty() && is_struck_class(field.personal))
+      out.erase(field.field->name());
+    return false;
+  });
   return out.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
@@ -53,7 +56,7 @@ public:
     const auto& type = part.message().GetDescriptor()->name();
     const auto is_own = identifies(subject_, part.person());
     if (is_own)
-      add(finding_kind::record, type, plain_fields(part.message()), part.group());
+      add(finding_kind::record, type, plain_fields(part), part.group(), part.id().empty());
     part.edit([&](const classified_field& field, const std::string& value) {
       const auto what = [&] { return std::string{type}.append(".").append(field.field->name()); };
       if (is_own && field.personal == PERSON_DETAIL)
@@ -64,7 +67,7 @@ public:
         add(finding_kind::record, type, nlohmann::json{{field.field->name(), value}}.dump(),
             part.group());
       else if (is_kept(field.personal, part, is_own) && has_name(hashed_words{value}))
-        add(finding_kind::kept, what(), value, part.group());
+        add(finding_kind::kept, what(), value, part.group(), false, field.personal);
       return false;
     });
   }
@@ -85,10 +88,11 @@ public:
   }
 
 private:
-  /// A name with another id is a namesake's, and is not a trace of this person.
-  static bool is_kept(Personal kind, const message_part& part, bool is_own) {
-    return kind == PERSON_NAME ? !is_own && part.id().empty()
-                               : kind == NOT_PERSONAL || kind == PERSON_ID || kind == PERSON_GROUP;
+  /// A namesake's name is not a trace of this person.
+  bool is_kept(Personal kind, const message_part& part, bool is_own) const {
+    if (kind != PERSON_NAME && kind != PERSON_DETAIL)
+      return kind == NOT_PERSONAL || kind == PERSON_ID || kind == PERSON_GROUP;
+    return !is_own && !identifies(subject_, {{}, part.name(), {}});
   }
 
   bool is_own_id(const std::string& id) const {
@@ -102,7 +106,7 @@ private:
 
   /// The same text is copied into several types of message, and is listed once.
   void add(finding_kind kind, const std::string& what, const std::string& value,
-           const std::string& group) {
+           const std::string& group, bool is_by_name = false, Personal personal = UNCLASSIFIED) {
     const auto is_typed = kind == finding_kind::record || kind == finding_kind::action;
     auto key = std::tuple{kind, is_typed ? what + ' ' + group : std::string{}, value};
     if (found_.size() >= max_person_findings && !found_.contains(key)) {
@@ -114,6 +118,8 @@ private:
     const auto last_ms = std::max(finding.last_ms, here_.last_ms);
     if (count == 1 || here_.first_ms < finding.first_ms)
       finding = {kind, what, value, group, here_.address, here_.message, here_.first_ms};
+    finding.is_by_name = is_by_name;
+    finding.personal = personal;
     finding.count = count;
     finding.last_ms = last_ms;
   }

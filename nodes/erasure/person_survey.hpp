@@ -43,6 +43,10 @@ struct person_finding {
   int64_t first_ms = 0;
   int64_t last_ms = 0;
   uint64_t count = 0;
+  /// For a record: it has no id, so it could be a namesake's.
+  bool is_by_name = false;
+  /// For a kept value: the class of its field.
+  Personal personal = UNCLASSIFIED;
 };
 
 struct person_survey {

@@ -30,7 +30,8 @@ std::string initial_of(const std::string& word) {
           })};
 }
 
-/// Other ways to write a name: without middle names, with an initial, and as a genitive.
+} // namespace
+
 std::vector<std::string> short_forms(const std::string& name) {
   const auto words = folded_words(name);
   if (words.size() < 2 || initial_of(words.front()) == words.front()
@@ -41,8 +42,6 @@ std::vector<std::string> short_forms(const std::string& name) {
   return {first + last, first + last + 's', first + initial_of(last),
           initial_of(first) + ' ' + last};
 }
-
-} // namespace
 
 std::set<std::string> names_of(const person_query& query, std::span<const person_sighting> people) {
   std::set<std::string> names{query.names.begin(), query.names.end()};

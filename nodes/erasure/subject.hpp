@@ -14,6 +14,9 @@ namespace touchline::nodes {
 /// A shorter detail is cleared only beside the person's name or id.
 inline constexpr size_t min_searched_detail_bytes = 6;
 
+/// Shorter parts of a name occur in too many texts to be worth listing.
+inline constexpr size_t min_name_part_bytes = 3;
+
 /// Who is meant. It needs `ids`, `names` or both.
 struct person_query {
   std::string tenant;
@@ -28,6 +31,9 @@ struct person_query {
   /// The text that replaces the name.
   std::string replacement = "Removed person";
 };
+
+/// Other ways to write a name: without middle names, with an initial, and as a genitive.
+std::vector<std::string> short_forms(const std::string& name);
 
 /// Every spelling of the person's name.
 std::set<std::string> names_of(const person_query& query, std::span<const person_sighting> people);

@@ -4,6 +4,8 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/shell/text_table.hpp"
+#include "server/commands/mention_lines.hpp"
+#include "server/people/mentions.hpp"
 #include "server/people/person_export.hpp"
 #include "storage/private_files.hpp"
 #include "text/program_name.hpp"
@@ -11,6 +13,7 @@
 #include <spdlog/fmt/fmt.h>
 
 #include <algorithm>
+#include <functional>
 #include <iostream>
 #include <memory>
 
@@ -61,42 +64,86 @@ int list_people(const common_options& options, const person_arguments& args) {
   return print_person_text(person_json_text({{"people", std::move(list)}}));
 }
 
-tl::expected<nlohmann::json, refusal> read_person_export(const common_options& options,
-                                                         const person_arguments& args) {
+using person_action = std::function<int(const storage::store&, const people::people_directory&,
+                                        const people::person&)>;
+
+int with_chosen_person(const common_options& options, const person_arguments& args,
+                       const person_action& act) {
   const auto store = open_records(options);
   if (!store)
-    return refuse(UNAVAILABLE, store.error());
+    return fail(store.error());
   const auto directory = people::read_directory(**store, args.league);
-  if (!directory)
-    return tl::unexpected{directory.error()};
-  return choose_person(*directory, args).and_then([&](const people::person& who) {
-    return people::export_person(**store, *directory, who, actors::system_clock().now_ms());
-  });
+  const auto who = directory.and_then([&](const auto& x) { return choose_person(x, args); });
+  return who ? act(**store, *directory, *who) : fail(who.error().text);
 }
 
 int show_person(const common_options& options, const person_arguments& args) {
-  auto exported = read_person_export(options, args);
-  if (!exported)
-    return fail(exported.error().text);
-  exported->erase("records");
-  return print_person_text(options.format == output_format::json ? person_json_text(*exported)
-                                                                 : people::export_text(*exported));
+  return with_chosen_person(options, args, [&](auto& store, auto& directory, auto& who) {
+    auto found = people::describe_person(store, directory, who, actors::system_clock().now_ms());
+    if (!found)
+      return fail(found.error().text);
+    if (options.format == output_format::json)
+      return print_person_text(person_json_text(*found));
+    (*found)["summary"]["texts"].clear();
+    auto out = people::export_text(*found) + '\n' + namesake_lines(directory, who);
+    for (const auto is_linked : {true, false}) {
+      std::string lines;
+      for (const auto& x : (*found)["mentions"])
+        lines += x["linked"] == is_linked ? mention_lines(x) : "";
+      if (!lines.empty())
+        out += (is_linked ? "Texts in their own records, which every export has:\n"
+                          : "Texts that may be about them, exported only with --include ID:\n")
+               + lines;
+    }
+    if (const auto& omitted = (*found)["omitted_mentions"]; omitted != 0)
+      out += "Further texts that are not listed: " + omitted.dump() + '\n';
+    return print_person_text(out);
+  });
+}
+
+/// On standard error, because the export may be on standard output.
+void print_export_notes(const storage::store& store, const people::people_directory& directory,
+                        const people::person& who, const std::set<std::string>& included) {
+  const auto left_out = std::ranges::count_if(
+    people::find_mentions(store, directory, who).mentions,
+    [&](const people::mention& x) { return !x.is_linked && !included.contains(x.id); });
+  if (left_out > 0)
+    std::cerr << "Texts that may be about this person, and were left out: " << left_out
+              << ". Read them with `" << program_name()
+              << " person show`, and add each with --include ID.\n";
+  if (const auto count = people::namesakes_of(directory, who).size(); count > 0)
+    std::cerr << "Other people with the same name: " << count << ".\n";
 }
 
 int write_person_export(const common_options& options, const person_arguments& args) {
   auto out = whole_file::create(args.file, args.overwrite, storage::private_file_mode);
   if (!out)
     return fail(out.error());
-  const auto exported = read_person_export(options, args);
-  if (!exported)
-    return fail(exported.error().text);
-  const auto is_html
-    = args.file_format.empty() ? args.file.ends_with(".html") : args.file_format == "html";
-  const auto written = out
-                         ->write(is_html ? people::export_html(*exported, args.language)
-                                         : person_json_text(*exported))
-                         .and_then([&] { return out->finish(); });
-  return written ? 0 : fail(written.error());
+  return with_chosen_person(options, args, [&](auto& store, auto& directory, auto& who) {
+    const std::set included(args.included.begin(), args.included.end());
+    const auto exported
+      = people::export_person(store, directory, who, actors::system_clock().now_ms(), included);
+    if (!exported)
+      return fail(exported.error().text);
+    const auto is_html
+      = args.file_format.empty() ? args.file.ends_with(".html") : args.file_format == "html";
+    const auto written = out
+                           ->write(is_html ? people::export_html(*exported, args.language)
+                                           : person_json_text(*exported))
+                           .and_then([&] { return out->finish(); });
+    if (!written)
+      return fail(written.error());
+    print_export_notes(store, directory, who, included);
+    return 0;
+  });
+}
+
+void add_repeated_option(CLI::App& command, const char* name, std::vector<std::string>& values,
+                         const std::string& help) {
+  command.add_option(name, values, help + " (repeatable)")
+    ->take_all()
+    ->expected(1)
+    ->allow_extra_args(false);
 }
 
 } // namespace
@@ -163,15 +210,22 @@ void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen)
     ->check(CLI::IsMember({"json", "html"}));
   copy->add_option("--language", own->language, "Language of the HTML page (default: en)")
     ->check(CLI::IsMember({"en", "de"}));
+  add_repeated_option(*copy, "--include", own->included,
+                      "ID of a text from `person show` to add to the export");
   copy->add_flag("--force", own->overwrite, "Overwrite FILE if it exists");
   auto* erase = add("erase", "Permanently remove a person's names, date of birth and contacts",
                     erase_person_command);
   erase->footer("Without --yes it lists what would be erased, changes nothing, and exits with "
                 "status 1. If an erasure is interrupted, run the same command again.");
-  erase->add_option("--also", own->also, "Also strike free text with these words (repeatable)")
-    ->take_all()
-    ->expected(1)
-    ->allow_extra_args(false);
+  add_repeated_option(*erase, "--also", own->also, "Also strike free text with these words");
+  add_repeated_option(*erase, "--keep", own->keep, "ID of a text to leave unchanged");
+  add_repeated_option(*erase, "--remove-name", own->remove_name,
+                      "ID of a text to remove only the name from");
+  add_repeated_option(*erase, "--remove", own->remove, "ID of a text to remove");
+  erase
+    ->add_flag("--keep-duplicates", own->keeps_duplicates,
+               "With --id, keep other records with the same name and date of birth")
+    ->needs("--id");
   erase->add_flag("--yes", own->is_confirmed, "Erase the person. This cannot be undone");
 }
 

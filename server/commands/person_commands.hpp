@@ -18,7 +18,13 @@ struct person_arguments {
   std::string language;
   bool overwrite = false;
   bool only_duplicates = false;
+  /// The ids of mentions.
+  std::vector<std::string> included;
+  std::vector<std::string> keep;
+  std::vector<std::string> remove_name;
+  std::vector<std::string> remove;
   std::vector<std::string> also;
+  bool keeps_duplicates = false;
   bool is_confirmed = false;
 };
 

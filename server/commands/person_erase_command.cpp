@@ -6,7 +6,9 @@
 #include "nodes/access/node_request.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/erasure/erasure_job.hpp"
+#include "server/commands/mention_lines.hpp"
 #include "server/commands/person_commands.hpp"
 #include "server/people/erasure_preview.hpp"
 #include "server/people/person_erasure.hpp"
@@ -40,27 +42,76 @@ void print_omitted_findings(const people::erasure_preview& x) {
     std::cout << "Further occurrences that are not listed: " << x.omitted << '\n';
 }
 
+void print_mentions(const people::erasure_preview& x, const char* action, const char* heading) {
+  std::string lines;
+  for (const auto& mention : x.mentions)
+    lines += mention["action"] == action ? mention_lines(mention) : "";
+  if (!lines.empty())
+    std::cout << heading << ":\n" << terminal_text(lines);
+}
+
+/// A list of namesakes shows likely duplicates as one person, so their ID stands for all of them.
+tl::expected<people::person, refusal> person_to_erase(const people::people_directory& directory,
+                                                      const person_arguments& args) {
+  return choose_person(directory, args).map([&](const people::person& who) {
+    return args.keeps_duplicates
+             ? who
+             : people::with_records(directory, who, people::duplicates_listed_with(directory, who));
+  });
+}
+
+tl::expected<people::erasure_request, refusal> request_of(const person_arguments& args) {
+  return people::choices_of(args.keep, args.remove_name, args.remove).map([&args](auto choices) {
+    people::erasure_request request{.also = args.also, .choices = std::move(choices)};
+    request.by.from = command_line_origin;
+    return request;
+  });
+}
+
+/// A preview must not start a node, because that changes the data directory. Only a running
+/// server's store has no rows of its own. Erasing finishes the upgrade of a store without an
+/// archive.
+tl::expected<bool, refusal> can_edit_stored_texts(const common_options& options,
+                                                  const storage::store& store) {
+  const auto archive = store.meta(storage::archive_row);
+  if (archive)
+    return !*archive
+           || runtime_revision_of(cluster::directory_revision(store).value_or(0)) >= touchline_0_4;
+  return open_existing(options).and_then([](auto x) { return people::can_edit_texts(*x); });
+}
+
 int print_erasure_preview(const common_options& options, const person_arguments& args) {
   const auto store = open_records(options);
   if (!store)
     return fail(store.error());
-  const auto directory = people::read_directory(**store, args.league);
-  const auto who = directory.and_then([&](const auto& x) { return choose_person(x, args); });
-  const auto preview = who.and_then(
-    [&](const auto& x) { return people::preview_erasure(**store, *directory, x, args.also); });
+  const auto can_edit = can_edit_stored_texts(options, **store);
+  const auto directory
+    = can_edit.and_then([&](bool) { return people::read_directory(**store, args.league); });
+  const auto who = directory.and_then([&](const auto& x) { return person_to_erase(x, args); });
+  const auto preview = who.and_then([&](auto&) { return request_of(args); }).and_then([&](auto x) {
+    return people::preview_erasure(**store, *directory, *who, x, *can_edit);
+  });
   if (!preview)
     return fail(preview.error().text);
-  std::cout << "Erasing " << who->id << " would change the league " << directory->tenants.front()
-            << " as follows.\n";
+  std::cout << "Erasing " << fmt::format("{}", fmt::join(who->ids, ", "))
+            << " would change the league " << directory->tenants.front() << " as follows.\n";
   print_erasure_list("Names that become \"" + preview->replacement + '"', preview->names);
   print_erasure_list("Details that are cleared", preview->details);
   print_erasure_list("Squads that release the player", preview->squads);
   print_erasure_list("Accounts that are deleted", preview->deleted_accounts);
   print_erasure_list("Shared accounts that are kept, without the name", preview->shared_accounts);
-  print_erasure_list("Texts that are struck", preview->texts);
-  print_erasure_list("Texts with only part of the name, kept unless you add --also WORDS",
-                     preview->possible_texts);
-  print_erasure_list("Keys and other names that contain the name, and are kept", preview->kept);
+  print_mentions(*preview, "REMOVE", "Texts that are struck");
+  print_mentions(*preview, "REMOVE_NAME", "Texts that lose only the name");
+  print_mentions(*preview, "KEEP", "Texts that are kept");
+  if (!preview->mentions.empty())
+    std::cout << (*can_edit ? "To change what happens to a text, add --keep ID, --remove-name ID "
+                              "or --remove ID.\n"
+                            : "To choose what happens to each text, finish the upgrade first.\n");
+  std::vector<std::string> kept;
+  for (const auto& x : preview->kept_names)
+    kept.push_back(x.value("text", "") + " (" + x.value("place", "") + ')');
+  print_erasure_list("Keys and other names that contain the name, and are kept", kept);
+  std::cout << terminal_text(namesake_lines(*directory, *who));
   print_erasure_list("Likely duplicates that are kept", who->duplicates);
   print_omitted_findings(*preview);
   std::cout << "Results, tables, money and the person's ID are kept.\n";
@@ -100,8 +151,8 @@ void print_erased(const people::erasure_preview& x, const people::ordered_erasur
     hidden.add(detail);
   for (const auto& words : also)
     hidden.add(words);
-  print_erasure_list("Struck texts", x.texts, hidden);
-  print_erasure_list("Kept texts with only part of the name", x.possible_texts, hidden);
+  print_erasure_list("Struck or shortened texts", x.texts, hidden);
+  print_erasure_list("Kept texts", x.possible_texts, hidden);
   print_erasure_list("Kept keys and other names that contain the name", x.kept, hidden);
   print_erasure_list("Deleted accounts", x.deleted_accounts, hidden);
   print_erasure_list("Kept shared accounts; rename them and invite their new holders",
@@ -115,13 +166,15 @@ tl::expected<void, refusal> order_chosen_erasure(league_access& access,
                                                  const people::people_directory& directory,
                                                  const people::person& who,
                                                  const person_arguments& args) {
-  const auto preview = people::preview_erasure(access.store(), directory, who, args.also);
-  if (!preview)
-    return tl::unexpected{preview.error()};
-  people::erasure_request request{.also = args.also};
-  request.by.from = command_line_origin;
-  return finish_upgrade_for_erasure(access)
-    .and_then([&] { return people::erase_person(access, directory, who, request); })
+  const auto request = request_of(args);
+  const auto preview
+    = request.and_then([&](auto&) { return finish_upgrade_for_erasure(access); })
+        .and_then([&] { return people::can_edit_texts(access); })
+        .and_then([&](bool can_edit) {
+          return people::preview_erasure(access.store(), directory, who, *request, can_edit);
+        });
+  return preview
+    .and_then([&](auto&) { return people::erase_person(access, directory, who, *request); })
     .map([&](const auto& ordered) { print_erased(*preview, ordered, args.also); });
 }
 
@@ -141,7 +194,7 @@ tl::expected<bool, refusal> order_unless_erased(league_access& access, const per
       }))
     return finish_erasures(access).and_then(
       [&](const auto&) { return order_unless_erased(access, args, true); });
-  const auto who = choose_person(*directory, args);
+  const auto who = person_to_erase(*directory, args);
   if (!who && who.error().code == NOT_FOUND && !earlier->empty())
     return has_resumed;
   return who

@@ -94,6 +94,10 @@ bool is_link_account(const std::string& account) {
               == std::string::npos;
 }
 
+std::string maker_of_link(const std::string& link) {
+  return link.substr(0, link.rfind(actors::link_account_part));
+}
+
 storage::result<void> read_account(const storage::store& from, const std::string& address,
                                    account_trace& out) {
   auto had_password = false;

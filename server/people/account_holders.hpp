@@ -15,6 +15,9 @@ namespace touchline::people {
 /// Whether an account, or its address, is that of a read-only link.
 bool is_link_account(const std::string& account);
 
+/// The account that made a link.
+std::string maker_of_link(const std::string& link);
+
 struct account_trace {
   struct name_use {
     int64_t first_ms = 0;

@@ -1,37 +1,58 @@
 #include "server/people/erasure_preview.hpp"
 
-#include "actors/league/league_accounts/league_accounts.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/people/person_erasure.hpp"
+#include "server/people/account_holders.hpp"
+#include "server/people/mention_json.hpp"
 
 #include <algorithm>
 
 namespace touchline::people {
 
+namespace {
+
+phrase place_of_kept(const nodes::person_finding& x) {
+  if (x.personal == PERSON_ID && x.value.find('/') != std::string::npos)
+    return phrase("place.user-name", "User name of an account that is not deleted");
+  if (x.personal == PERSON_ID)
+    return phrase("place.player-key", "Key of a player");
+  return phrase("place.thing", "Name or key of a team, a ground or something else");
+}
+
+/// Names and details are among the mentions. A deleted account gets a pseudonym, as do its links.
+void add_kept(erasure_preview& out, const person& who, const nodes::person_survey& found) {
+  for (const auto& x : found.findings) {
+    if (x.kind != nodes::finding_kind::kept || x.personal == PERSON_NAME
+        || x.personal == PERSON_DETAIL || has_key(who, key_kind::account, maker_of_link(x.value)))
+      continue;
+    out.kept.push_back(x.value);
+    out.kept_names.push_back(place_json(place_of_kept(x)));
+    out.kept_names.back()["text"] = x.value;
+  }
+}
+
+} // namespace
+
 tl::expected<erasure_preview, refusal> preview_erasure(const storage::store& from,
                                                        const people_directory& directory,
                                                        const person& who,
-                                                       const std::vector<std::string>& also) {
-  auto found = survey(from, directory, who, also);
+                                                       const erasure_request& request,
+                                                       bool can_edit) {
+  const auto list = planned_mentions(from, directory, who, request, can_edit);
+  auto found = list.and_then([&](auto&) { return survey(from, directory, who, request.also); });
   if (!found)
     return tl::unexpected{std::move(found.error())};
   erasure_preview out;
   out.replacement = replacement_for(who);
   out.names = std::move(found->names);
   out.details = std::move(found->details);
-  out.omitted = found->omitted;
-  // A deleted account gets a pseudonym, as do the accounts of its links.
-  const auto is_renamed = [&who](const std::string& value) {
-    return has_key(who, key_kind::account, value.substr(0, value.rfind(actors::link_account_part)));
-  };
-  for (auto& x : found->findings) {
-    if (x.kind == nodes::finding_kind::text)
-      out.texts.push_back(std::move(x.value));
-    else if (x.kind == nodes::finding_kind::possible_text)
-      out.possible_texts.push_back(std::move(x.value));
-    else if (x.kind == nodes::finding_kind::kept && !is_renamed(x.value))
-      out.kept.push_back(std::move(x.value));
+  out.omitted = found->omitted + unlisted_mentions(*list);
+  place_reader places{from, directory};
+  out.mentions = mentions_json(places, *list);
+  for (size_t i = 0; i < out.mentions.size(); ++i) {
+    const auto& x = list->mentions[i];
+    (x.action == mention_action::keep ? out.possible_texts : out.texts).push_back(x.stored->text);
   }
+  add_kept(out, who, *found);
   for (const auto& key : who.keys)
     if (key.kind != key_kind::player)
       (key.kind == key_kind::account ? out.deleted_accounts : out.shared_accounts)

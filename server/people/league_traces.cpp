@@ -56,7 +56,9 @@ public:
 private:
   storage::result<void> read_names() {
     std::set<nodes::person_sighting> sightings;
-    const auto begin = [this](const std::string& address, const Cause& cause) {
+    nodes::text_collector texts;
+    const auto begin = [&](const std::string& address, const Cause& cause) {
+      texts.begin(address, cause);
       if (address != address_)
         parts_ = 0;
       address_ = address;
@@ -67,11 +69,17 @@ private:
       if (!part.id().empty() || !part.name().empty())
         sightings.insert(nodes::sighting_of(part));
       note(part);
+      texts.visit(part);
       return false;
     };
-    return nodes::visit_tenant(from_, tenant_, begin,
-                               {visit, [](Personal, std::string&) { return false; }})
-      .map([&] { out_.sightings[tenant_].assign(sightings.begin(), sightings.end()); });
+    const auto visit_text = [&texts](Personal kind, const std::string& text) {
+      texts.visit(kind, text);
+      return false;
+    };
+    return nodes::visit_tenant(from_, tenant_, begin, {visit, visit_text}).map([&] {
+      out_.sightings[tenant_].assign(sightings.begin(), sightings.end());
+      out_.texts[tenant_] = texts.take();
+    });
   }
 
   void note(const message_part& part) {

@@ -2,7 +2,7 @@
 // them are the same person.
 #pragma once
 
-#include "nodes/erasure/stored_tenant.hpp"
+#include "nodes/erasure/stored_texts.hpp"
 #include "server/people/person.hpp"
 
 #include <map>
@@ -22,6 +22,8 @@ struct league_traces {
   std::map<tenant_key, std::string> team_names;
   /// By tenant, as from `read_sightings`.
   std::map<std::string, std::vector<nodes::person_sighting>> sightings;
+  /// By tenant.
+  std::map<std::string, std::vector<nodes::stored_text>> texts;
 };
 
 /// The directory's id for a player key. `league` is the key of the main tenant.

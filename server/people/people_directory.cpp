@@ -138,7 +138,7 @@ tl::expected<people_directory, refusal> read_directory(const storage::store& fro
   });
   flag_duplicates(people, *links);
   return people_directory{std::move(*tenants), std::move(people), std::move(traces->team_names),
-                          std::move(traces->sightings)};
+                          std::move(traces->sightings), std::move(traces->texts)};
 }
 
 const person* find_by_id(const people_directory& directory, const std::string& id) {
@@ -170,6 +170,26 @@ std::vector<person> find_by_name(const people_directory& directory, std::string_
   for (auto& who : out)
     std::erase_if(who.duplicates, [&who](const auto& x) { return std::ranges::count(who.ids, x); });
   return out;
+}
+
+std::vector<std::string> duplicates_listed_with(const people_directory& directory,
+                                                const person& who) {
+  std::vector<std::string> out;
+  for (const auto& listed : find_by_name(directory, who.name))
+    for (const auto& id : who.duplicates)
+      if (std::ranges::count(listed.ids, who.id) > 0 && std::ranges::count(listed.ids, id) > 0)
+        out.push_back(id);
+  return out;
+}
+
+person with_records(const people_directory& directory, person who,
+                    const std::vector<std::string>& ids) {
+  for (const auto& id : ids)
+    if (const auto* other = find_by_id(directory, id);
+        other && std::ranges::count(who.ids, id) == 0)
+      absorb(who, *other);
+  std::erase_if(who.duplicates, [&who](const auto& x) { return std::ranges::count(who.ids, x); });
+  return who;
 }
 
 bool matches_search(const person& who, std::string_view search) {

@@ -20,6 +20,8 @@ struct people_directory {
   std::map<tenant_key, std::string> team_names;
   /// By tenant, as from `read_sightings`.
   std::map<std::string, std::vector<nodes::person_sighting>> sightings;
+  /// By tenant.
+  std::map<std::string, std::vector<nodes::stored_text>> texts;
 };
 
 /// The directory's `tenants` alone, which reads no records.
@@ -37,6 +39,14 @@ const person* find_by_id(const people_directory& directory, const std::string& i
 
 /// Everyone who has or had this name. Likely duplicates are returned as one person.
 std::vector<person> find_by_name(const people_directory& directory, std::string_view name);
+
+/// The ids of the likely duplicates that `find_by_name` returns as one person with this one.
+std::vector<std::string> duplicates_listed_with(const people_directory& directory,
+                                                const person& who);
+
+/// The person together with the records that have these ids.
+person with_records(const people_directory& directory, person who,
+                    const std::vector<std::string>& ids);
 
 /// Whether each word of `search` begins a word of one of the person's names.
 bool matches_search(const person& who, std::string_view search);

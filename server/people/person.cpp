@@ -7,7 +7,10 @@
 namespace touchline::people {
 
 std::string comparable_name(std::string_view name) {
-  auto words = folded_words(name);
+  return comparable_words(folded_words(name));
+}
+
+std::string comparable_words(std::vector<std::string> words) {
   std::ranges::sort(words);
   std::string out;
   for (const auto& word : words)

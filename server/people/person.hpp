@@ -67,6 +67,9 @@ struct person {
 /// Equal for names that differ only in case, accents, punctuation or the order of words.
 std::string comparable_name(std::string_view name);
 
+/// The same for a name that has been through `folded_words`.
+std::string comparable_words(std::vector<std::string> words);
+
 /// The present name and the earlier ones.
 std::set<std::string> all_names(const person& who);
 

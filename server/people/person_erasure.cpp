@@ -44,6 +44,54 @@ bool is_erasure_of(const Erasure& erasure, const std::vector<std::string>& tenan
          && identifies(erasure.subject(), {listed_id, name, {}});
 }
 
+tl::expected<uint32_t, refusal> revision_for_erasure(nodes::league_access& access) {
+  cluster::Request question;
+  question.set_map(true);
+  return nodes::ask_node(access, question).map([](const auto& reply) {
+    return cluster::revision_in_use(reply.map());
+  });
+}
+
+/// Whether a queued erasure already removes all of the person's records and these words.
+bool covers_request(const Erasure& queued, const person& who,
+                    const std::vector<std::string>& also) {
+  const auto& subject = queued.subject();
+  return std::ranges::all_of(who.ids, [&](auto& id) { return has_person_id(subject, '#' + id); })
+         && std::ranges::all_of(also, [&](auto& x) { return mentions(subject, hashed_words{x}); });
+}
+
+/// One erasure for each tenant that does not have one under way. The person's own tenant comes
+/// last, so that they can still be found after an interruption.
+tl::expected<std::vector<Erasure>, refusal> erasures_to_order(nodes::league_access& access,
+                                                              const people_directory& directory,
+                                                              const person& who,
+                                                              const erasure_request& request) {
+  const auto links = link_accounts(access.store(), who);
+  const auto queue = links.and_then([&](const auto&) { return nodes::pending_erasures(access); });
+  if (!queue)
+    return tl::unexpected{queue.error()};
+  auto tenants = directory.tenants;
+  for (const auto& queued : queue->pending())
+    if (queued.stage() == ERASURE_ORDERED && covers_request(queued, who, request.also))
+      std::erase(tenants, queued.tenant());
+  std::ranges::stable_partition(
+    tenants, [&who](const auto& x) { return who.keys.empty() || x != who.keys.front().tenant; });
+  std::vector<Erasure> out;
+  for (const auto& tenant : tenants) {
+    auto query = query_for(tenant, who, request.also);
+    query.shared_ids.insert(query.shared_ids.end(), links->begin(), links->end());
+    auto& erasure = out.emplace_back(nodes::erasure_of(query, directory.sightings.at(tenant)));
+    erasure.set_ordered_by(request.by.account);
+    for (const auto& key : who.keys)
+      if (key.kind == key_kind::account && key.tenant == tenant)
+        erasure.add_entities(account_address(key.id));
+    for (const auto& account : *links)
+      if (account.starts_with(tenant + '/'))
+        erasure.add_entities(account_address(account));
+  }
+  return out;
+}
+
 } // namespace
 
 /// An account can act in all tenants, but a player's key means somebody else in another one. The
@@ -88,42 +136,55 @@ tl::expected<nodes::person_survey, refusal> survey(const storage::store& from,
   return out;
 }
 
+tl::expected<bool, refusal> can_edit_texts(nodes::league_access& access) {
+  return revision_for_erasure(access).map(
+    [](uint32_t revision) { return runtime_revision_of(revision) >= touchline_0_4; });
+}
+
+tl::expected<mention_list, refusal> planned_mentions(const storage::store& from,
+                                                     const people_directory& directory,
+                                                     const person& who,
+                                                     const erasure_request& request,
+                                                     bool can_edit) {
+  if (!can_edit && !request.choices.empty())
+    return tl::unexpected{needs_finished_upgrade("choices for single texts")};
+  auto list = find_mentions(from, directory, who, request.also);
+  if (!can_edit)
+    use_default_actions(list);
+  if (auto refused = apply_choices(list, request.choices))
+    return tl::unexpected{std::move(*refused)};
+  return list;
+}
+
+/// Everything is checked first, so that nobody is released for an erasure that cannot be ordered.
 tl::expected<ordered_erasure, refusal> erase_person(nodes::league_access& access,
                                                     const people_directory& directory,
                                                     const person& who,
                                                     const erasure_request& request) {
-  // Checked first, so that nobody is released for an erasure that cannot be ordered.
   if (auto refused = nodes::check_classified())
     return tl::unexpected{std::move(*refused)};
-  cluster::Request question;
-  question.set_map(true);
-  const auto reply = nodes::ask_node(access, question);
-  if (!reply)
-    return tl::unexpected{reply.error()};
-  if (!cluster::has_archive(cluster::revision_in_use(reply->map())))
+  const auto revision = revision_for_erasure(access);
+  if (!revision)
+    return tl::unexpected{revision.error()};
+  if (!cluster::has_archive(*revision))
     return tl::unexpected{needs_finished_upgrade("erasure")};
-  const auto links = link_accounts(access.store(), who);
-  if (!links)
-    return tl::unexpected{links.error()};
+  auto erasures = erasures_to_order(access, directory, who, request);
+  if (!erasures || erasures->empty())
+    return erasures.map([](const auto&) { return ordered_erasure{}; });
+  const auto can_edit = can_edit_texts(access);
+  const auto list = can_edit.and_then(
+    [&](bool x) { return planned_mentions(access.store(), directory, who, request, x); });
+  if (!list)
+    return tl::unexpected{list.error()};
+  for (auto& erasure : *erasures)
+    if (auto refused
+        = *can_edit ? add_edits(*erasure.mutable_subject(), erasure.tenant(), *list) : std::nullopt)
+      return tl::unexpected{std::move(*refused)};
   auto unreleased = release_person(access, directory, who, request.by);
   if (!unreleased)
     return tl::unexpected{std::move(unreleased.error())};
   ordered_erasure out{{}, std::move(*unreleased)};
-  // The person's own tenant comes last, so that they can still be found after an interruption.
-  auto tenants = directory.tenants;
-  std::ranges::stable_partition(
-    tenants, [&who](const auto& x) { return who.keys.empty() || x != who.keys.front().tenant; });
-  for (const auto& tenant : tenants) {
-    auto query = query_for(tenant, who, request.also);
-    query.shared_ids.insert(query.shared_ids.end(), links->begin(), links->end());
-    auto erasure = nodes::erasure_of(query, directory.sightings.at(tenant));
-    erasure.set_ordered_by(request.by.account);
-    for (const auto& key : who.keys)
-      if (key.kind == key_kind::account && key.tenant == tenant)
-        erasure.add_entities(account_address(key.id));
-    for (const auto& account : *links)
-      if (account.starts_with(tenant + '/'))
-        erasure.add_entities(account_address(account));
+  for (const auto& erasure : *erasures) {
     if (auto done = nodes::order_erasure(access, erasure); !done)
       return tl::unexpected{std::move(done.error())};
     out.ids.push_back(erasure.subject().id());

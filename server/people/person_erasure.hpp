@@ -3,6 +3,7 @@
 
 #include "nodes/access/league_access.hpp"
 #include "nodes/erasure/person_survey.hpp"
+#include "server/people/mention_edits.hpp"
 #include "server/people/people_directory.hpp"
 
 #include <string>
@@ -30,7 +31,18 @@ struct erasure_request {
   std::vector<std::string> also = {};
   /// Who ordered it. The account is empty for an automatic erasure or a local command.
   origin by = {};
+  /// Mentions without a choice get their suggested action.
+  mention_choices choices = {};
 };
+
+/// Whether erasures can keep or shorten single texts, which needs a finished upgrade.
+tl::expected<bool, refusal> can_edit_texts(nodes::league_access& access);
+
+/// The person's mentions, each with the action that this request takes.
+tl::expected<mention_list, refusal> planned_mentions(const storage::store& from,
+                                                     const people_directory& directory,
+                                                     const person& who,
+                                                     const erasure_request& request, bool can_edit);
 
 struct ordered_erasure {
   /// The id of the erasure in each tenant.
@@ -42,7 +54,8 @@ struct ordered_erasure {
 
 /// Releases the person from squads and future appointments, suspends their own accounts, and orders
 /// one erasure for each tenant. Running nodes carry those out; `finish_erasures` waits for that.
-/// One directory can serve many calls. Needs a finished upgrade, and is safe to repeat.
+/// One directory can serve many calls. Needs a finished upgrade, and is safe to repeat: the
+/// choices of an erasure that is under way stay in force.
 tl::expected<ordered_erasure, refusal> erase_person(nodes::league_access& access,
                                                     const people_directory& directory,
                                                     const person& who,

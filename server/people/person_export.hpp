@@ -5,19 +5,34 @@
 
 #include <nlohmann/json.hpp>
 
+#include <set>
 #include <string>
 #include <string_view>
 
 namespace touchline::people {
 
+/// The most texts that one request can add to a copy. Their ids must fit into its address.
+inline constexpr size_t max_included_texts = 500;
+
+/// "2026-11-22" in UTC; empty for 0.
+std::string day_text(int64_t ms);
+
 /// A person as lists show them.
 nlohmann::json person_json(const person& who);
 
 /// Has `league`, `exported`, `person`, `details`, the lists of rows in `summary`, and `records`.
-/// Other people's names and details are masked. It reads all of the league's records.
+/// Of the person's mentions it has those that are linked to them, and those whose ids are in
+/// `included`. Other people's names and details are masked. It reads all of the league's records.
 tl::expected<nlohmann::json, refusal> export_person(const storage::store& from,
                                                     const people_directory& directory,
-                                                    const person& who, int64_t now_ms);
+                                                    const person& who, int64_t now_ms,
+                                                    const std::set<std::string>& included = {});
+
+/// For an administrator: an export without `records`, but with `mentions` and `namesakes`. Its
+/// texts are all that are probably about the person.
+tl::expected<nlohmann::json, refusal> describe_person(const storage::store& from,
+                                                      const people_directory& directory,
+                                                      const person& who, int64_t now_ms);
 
 /// An export as one HTML page that needs no other file. `language` is a tag such as "de".
 std::string export_html(const nlohmann::json& exported, std::string_view language);

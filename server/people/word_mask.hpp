@@ -1,7 +1,8 @@
 // Hides names and details within a text, however they were typed.
 #pragma once
 
-#include <set>
+#include "server/people/name_finder.hpp"
+
 #include <string>
 #include <string_view>
 
@@ -12,13 +13,14 @@ public:
   /// Hides these words wherever they stand next to each other, in any order.
   void add(std::string_view words);
 
+  /// Shows these words, unless they are part of something longer that is hidden.
+  void spare(std::string_view words);
+
   /// Replaces each match, or each run of matches.
   std::string apply(std::string_view text, std::string_view replacement) const;
 
 private:
-  /// As `comparable_name` gives them.
-  std::set<std::string> hidden_;
-  std::set<size_t> word_counts_;
+  name_finder finder_;
 };
 
 } // namespace touchline::people

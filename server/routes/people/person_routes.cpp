@@ -3,12 +3,12 @@
 #include "messages/league/field_names.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"
-#include "nodes/front/api/message_body.hpp"
 #include "nodes/front/http/json_response.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
 #include "server/people/erasure_preview.hpp"
+#include "server/people/mention_json.hpp"
 #include "server/people/person_erasure.hpp"
 #include "server/people/person_export.hpp"
+#include "server/routes/people/person_fields.hpp"
 #include "server/routes/people/person_schemas.hpp"
 #include "server/routes/route_groups.hpp"
 
@@ -43,7 +43,6 @@ struct people_request {
     return people::read_directory(store, tenants.front());
   }
   std::string id() const { return x.path.field("person"); }
-  std::vector<std::string> also() const { return fields.value("also", std::vector<std::string>{}); }
 };
 
 using people_handler = std::function<people_response(const people_request&)>;
@@ -99,12 +98,11 @@ people_response list_people_page(const people_request& request) {
   });
 }
 
-people_response describe_person(const people_request& request,
-                                const people::people_directory& directory,
-                                const people::person& who) {
-  return people::export_person(request.store, directory, who, actors::system_clock().now_ms())
+people_response person_details(const people_request& request,
+                               const people::people_directory& directory,
+                               const people::person& who) {
+  return people::describe_person(request.store, directory, who, actors::system_clock().now_ms())
     .map([&](json out) {
-      out.erase("records");
       out["person"] = listed_person_json(directory, who);
       out["duplicates"] = json::array();
       for (const auto& other : directory.people)
@@ -117,7 +115,11 @@ people_response describe_person(const people_request& request,
 people_response download_person(bool as_html, const people_request& request,
                                 const people::people_directory& directory,
                                 const people::person& who) {
-  return people::export_person(request.store, directory, who, actors::system_clock().now_ms())
+  return included_texts(request.fields)
+    .and_then([&](const std::set<std::string>& included) {
+      return people::export_person(request.store, directory, who, actors::system_clock().now_ms(),
+                                   included);
+    })
     .map([&](const json& exported) {
       spdlog::info("account {} exported the person {} of {}", request.x.holder->account(), who.id,
                    request.tenants.front());
@@ -137,19 +139,30 @@ people_response download_person(bool as_html, const people_request& request,
 
 people_response preview_person_erasure(const people_request& request,
                                        const people::people_directory& directory,
-                                       const people::person& who) {
-  return people::preview_erasure(request.store, directory, who, request.also())
-    .map([&who](const people::erasure_preview& x) {
+                                       const people::person& found) {
+  const auto wanted = read_erasure_fields(request.fields, directory, found);
+  const auto can_edit
+    = wanted.and_then([&](auto&) { return people::can_edit_texts(request.services.base.access); });
+  if (!can_edit)
+    return tl::unexpected{can_edit.error()};
+  const auto& who = wanted->who;
+  return people::preview_erasure(request.store, directory, who, wanted->request, *can_edit)
+    .map([&](const people::erasure_preview& x) {
       return json_response({{"replacement", x.replacement},
                             {"names", x.names},
                             {"details", x.details},
+                            {"mentions", x.mentions},
+                            {"takes_choices", *can_edit},
                             {"texts", x.texts},
                             {"possible_texts", x.possible_texts},
                             {"kept", x.kept},
+                            {"kept_names", x.kept_names},
                             {"deleted_accounts", x.deleted_accounts},
                             {"shared_accounts", x.shared_accounts},
                             {"squads", x.squads},
+                            {"namesakes", people::namesakes_json(directory, found)},
                             {"duplicates", who.duplicates},
+                            {"listed_as_one", people::duplicates_listed_with(directory, found)},
                             {"omitted", x.omitted}});
     });
 }
@@ -163,12 +176,17 @@ people_response person_erasure_progress(const people_request& request) {
 
 people_response order_person_erasure(const people_request& request,
                                      const people::people_directory& directory,
-                                     const people::person& who) {
+                                     const people::person& found) {
+  auto wanted = read_erasure_fields(request.fields, directory, found);
+  if (!wanted)
+    return tl::unexpected{std::move(wanted.error())};
+  const auto& who = wanted->who;
+  wanted->request.by = request.x.sender();
   if (people::has_key(who, people::key_kind::account, request.x.holder->account()))
     return refuse(CONFLICT, phrase("people.own-account", "You cannot erase yourself. Ask another "
                                                          "administrator to do it."));
   auto& base = request.services.base;
-  return people::erase_person(base.access, directory, who, {request.also(), request.x.sender()})
+  return people::erase_person(base.access, directory, who, wanted->request)
     .map([&](const people::ordered_erasure& ordered) {
       spdlog::info("account {} ordered the erasure of the person {} of {}",
                    request.x.holder->account(), who.id, request.tenants.front());
@@ -192,42 +210,6 @@ people_response start_person_erasure(const people_request& request) {
   if (out)
     out->status = accepted_status;
   return out;
-}
-
-/// Checks them against the route's description.
-tl::expected<json, problem> read_people_fields(const http_request& request,
-                                               const route_description& route) {
-  auto fields = json::object();
-  auto query = request.query;
-  for (const auto& parameter : route.parameters)
-    if (std::string_view{parameter.in} == "query")
-      fields[parameter.name] = take_parameter(query, parameter.name);
-  if (!query.empty())
-    return tl::unexpected{wrong(INVALID_ARGUMENT, "The query has an unknown parameter.")};
-  if (route.request.name.empty() || request.body.empty())
-    return fields;
-  if (auto type = check_content_type(request); !type)
-    return tl::unexpected{std::move(type.error())};
-  fields = json::parse(request.body, nullptr, false);
-  if (!fields.is_object())
-    return tl::unexpected{wrong(INVALID_ARGUMENT, "The body must be a JSON object.")};
-  const auto& known = route.request.definition["properties"];
-  for (const auto& field : fields.items()) {
-    const auto name = excerpt(field.key());
-    const auto& value = field.value();
-    if (!known.contains(field.key()))
-      return tl::unexpected{wrong(INVALID_ARGUMENT, "There is no field \"" + name + "\".", name)};
-    const auto is_list = known[field.key()]["type"] == "array";
-    if (is_list != value.is_array()
-        || !std::all_of(value.begin(), value.end(), [](const json& x) { return x.is_string(); })
-        || value.is_object() || value.is_null())
-      return tl::unexpected{
-        wrong(INVALID_ARGUMENT,
-              is_list ? "This field must be a list of texts." : "This field must be text.", name)};
-  }
-  if (auto why = people::check_further_words(fields.value("also", std::vector<std::string>{})))
-    return tl::unexpected{wrong(why->code, why->text, "also")};
-  return fields;
 }
 
 http_response run_people_route(league_services& services, const people_handler& handle,
@@ -267,6 +249,7 @@ void add_person_routes(route_list& routes, league_services& services) {
   namespace schemas = person_schemas;
   const auto add = std::bind_front(add_people_route, std::ref(routes), std::ref(services),
                                    std::ref(services.people_reader));
+  const auto* included = "The IDs of mentions to add to the copy, separated by commas";
   add("GET", "", "person.list", list_people_page,
       route_description{
         .summary = "List a league's people, including those who have left, one page at a time",
@@ -276,17 +259,19 @@ void add_person_routes(route_list& routes, league_services& services) {
       route_description{.summary = "Find a league's people by name. This changes nothing",
                         .request = schemas::search(),
                         .response = schemas::list()});
-  add("GET", "/{person}", "person.get", for_person(describe_person),
+  add("GET", "/{person}", "person.get", for_person(person_details),
       route_description{.summary = "Get a person, with their teams, matches and accounts",
                         .response = schemas::details()});
   add("GET", "/{person}/export.json", "person.export",
       for_person(std::bind_front(download_person, false)),
       route_description{.summary = "Download everything that is stored about a person",
+                        .parameters = {{"include", "query", included}},
                         .response = schemas::exported()});
   add("GET", "/{person}/export.html", "person.export.html",
       for_person(std::bind_front(download_person, true)),
       route_description{.summary = "Download everything about a person as one readable page",
-                        .parameters = {{"language", "query", "en (the default) or de"}},
+                        .parameters = {{"language", "query", "en (the default) or de"},
+                                       {"include", "query", included}},
                         .content_type = "text/html"});
   add("POST", "/{person}/erasure-preview", "person.erasure.preview",
       for_person(preview_person_erasure),

@@ -1,0 +1,84 @@
+// The texts in a tenant's records that can mention somebody, and where each was written.
+#pragma once
+
+#include "messages/runtime/person_matcher.hpp"
+#include "messages/runtime/record.pb.h"
+#include "nodes/erasure/stored_tenant.hpp"
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// Where a text is stored.
+struct text_place {
+  std::string address;
+  /// The nearest group; may be empty.
+  std::string group;
+  /// The field `number` of the text's message; 0 if it has none.
+  uint32_t number = 0;
+
+  friend auto operator<=>(const text_place&, const text_place&) = default;
+};
+
+/// The first occurrence of a text.
+struct text_source {
+  text_place place;
+  /// The type of the text's message, such as "Fixture". Empty for an error.
+  std::string type;
+  /// Such as "Fixture.reason", or "error".
+  std::string field;
+  /// The name of the catalogue message that caused it.
+  std::string message;
+  /// The account that began the flow. Empty for a local command or a background job.
+  std::string account;
+  int64_t time_ms = 0;
+};
+
+/// One value of a text field, however often it occurs.
+struct stored_text {
+  /// DOCUMENT_TEXT if any occurrence of a free text has that class.
+  Personal kind = FREE_TEXT;
+  /// For a name or a detail, the id beside it.
+  std::string holder;
+  std::string text;
+  hashed_words words{{}};
+  text_source source;
+  /// When it was last written, how often, and where.
+  int64_t last_ms = 0;
+  uint64_t count = 0;
+  std::set<text_place> places;
+  /// The people whose records have the text in a field, such as the reason for their suspension.
+  std::set<person_sighting> about;
+  /// The derived texts that are stored beside it.
+  std::set<std::string> forms;
+
+  held_text value() const { return {kind, holder, text}; }
+};
+
+/// Collects free texts, names and details from what `visit_tenant` gives it.
+class text_collector {
+public:
+  void begin(const std::string& address, const Cause& cause);
+  void visit(const message_part& part);
+
+  /// For an error, and for the derived text that follows it.
+  void visit(Personal kind, const std::string& text);
+
+  std::vector<stored_text> take();
+
+private:
+  stored_text& add(const held_text& value, const text_source& source);
+  stored_text& note_occurrence(stored_text& text) const;
+
+  text_source here_;
+  /// The error that the current record has, if any.
+  stored_text* error_ = nullptr;
+  std::map<std::tuple<Personal, std::string, std::string>, stored_text> found_;
+};
+
+} // namespace touchline::nodes
