@@ -122,7 +122,7 @@ async function busyOfficial() {
   await x.op('POST', x.path(u12, 'registrations'), { team: 'ash-u12', players: [{ player: 'ash-u12.2', name: 'Bea Ash' }] });
   await x.op('PUT', x.path(u12, 'registrations'), { team: 'ash-u12', approved: false, reason: 'No photo' });
   await allowTransfers(x);
-  await x.op('POST', `/v1/leagues/${u13}/teams/oak-u13/transfers/proposals`, { with: 'ash-u12', buys: true, player: 'ash-u12.6' });
+  await x.op('POST', `/v1/leagues/${u13}/teams/oak-u13/transfers/proposals`, { with: 'ash-u12', buys: true, player: ada.player });
   await x.op('POST', `/v1/pyramids/${x.key}/grounds`, { name: 'Mill Field', address: '1 Mill Lane', teams: ['fir-u12', 'fir-u13'] });
   return { x, u12, u13, jo };
 }
@@ -141,6 +141,7 @@ test('every kind of task is listed, the most urgent first, and is done in place'
   assert.deepEqual(await dueCount(page), ['9 open']);
   await taskCard(page, 'Ash U12 v Elm U12').getByText('Disputed score').waitFor();
   await taskCard(page, 'Transfer offers').getByText('from Ash U12 to Oak U13').waitFor();
+  await taskCard(page, 'Transfer offers').getByText('The player is suspended for 2 more matches.').waitFor();
   await taskCard(page, 'Fir U13 v Oak U13').getByText('Mill Field').waitFor();
   const map = page.locator('.coming li', { hasText: 'Fir U12 v Ash U12' }).getByRole('link', { name: /map/iu });
   assert.match(await map.getAttribute('href'), /Mill%20Lane/u);
@@ -199,7 +200,7 @@ test('a link opens on its item after signing in, and says when it is done', asyn
   await opens(x.page(u12, 'club/ash-u12?match=99'), 'not in your fixtures');
   await opens(x.page(u12, 'club/ash-u12?show=suspensions'), 'Misconduct');
   await opens(x.page(u13, 'club/ash-u13?show=suspensions'), 'None of your players is suspended');
-  await opens(x.page(u12, 'club/ash-u12?show=transfers'), 'Fay Ash');
+  await opens(x.page(u12, 'club/ash-u12?show=transfers'), 'Ada Ash');
   await checkPage(page, 'club-full-phone', { whole: true });
   await button(linked, 'Decline').click();
   await linked.getByText('No transfer offer is waiting').waitFor();

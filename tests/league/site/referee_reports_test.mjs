@@ -210,6 +210,7 @@ test('a dispute ends when the league keeps the result, or the referee accepts it
   const x = await RefereedLeague.open();
   await x.byBothClubs([2, 0]);
   await x.byReferee([1, 0]);
+  await becomes(x.outcome, ['1-0 DISPUTED']);
   await x.op('DELETE', x.path(x.u12, 'reports/1'));
   assert.deepEqual(await x.outcome(), ['1-0 OVERRULED']);
   await x.byReferee([3, 0]);
