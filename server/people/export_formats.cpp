@@ -3,6 +3,7 @@
 #include "server/people/export_words.hpp"
 #include "server/people/person_export.hpp"
 
+#include <map>
 #include <span>
 #include <utility>
 
@@ -27,7 +28,11 @@ public:
   summary_writer(const json& exported, const export_words& words, bool is_page)
     : exported_{exported},
       words_{words},
-      is_page_{is_page} {}
+      is_page_{is_page} {
+    for (const auto& record : exported["records"])
+      if (record.contains("text") && record.contains("names"))
+        named_texts_[record.value("text", "")] = record["names"].value("text", "");
+  }
 
   std::vector<export_detail> facts() const {
     auto all = exported_["person"];
@@ -57,10 +62,11 @@ public:
 private:
   export_entry entry_of(json row) const {
     export_entry out;
-    if (const auto place = row.value("place_phrase", json{}); !place.is_null())
-      row["place"] = words_.say(phrase::restored(
-        row.value("place", ""), place.is_string() ? place.get<std::string>() : place.dump()));
     if (is_page_) {
+      for (const std::string key : {"place", "reason"})
+        row[key] = words_.translated(row.value(key, ""), row.value(key + "_phrase", json{}));
+      if (const auto named = named_texts_.find(row.value("text", "")); named != named_texts_.end())
+        row["text"] = named->second;
       out.heading = words_.date(row.value("date", ""));
       if (row.contains("home"))
         out.heading.append(out.heading.empty() ? "" : ": ")
@@ -99,6 +105,8 @@ private:
   const json& exported_;
   const export_words& words_;
   const bool is_page_;
+  /// Texts that the server wrote with keys, and the same with names.
+  std::map<std::string, std::string> named_texts_;
 };
 
 html detail_html(const export_detail& detail) {

@@ -3,6 +3,7 @@
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/pyramid/league_description.hpp"
 #include "messages/league/privacy/disclosure.hpp"
+#include "messages/league/pyramid.hpp"
 #include "server/people/league_states.hpp"
 
 #include <map>
@@ -13,6 +14,10 @@ namespace {
 
 using nlohmann::json;
 
+bool is_account_message(const std::string& field) {
+  return field == "IdentityEvent.notice" || field == "AccountDetails.notices";
+}
+
 class key_names {
 public:
   explicit key_names(const people_directory& directory) : directory_{directory} {}
@@ -22,7 +27,7 @@ public:
     if (!season.league_name().empty())
       competitions_[key.substr(0, key.find('/'))] = season.league_name();
     for (const auto& match : season.fixtures())
-      matches_[key][match.number()] = {match.home(), match.away()};
+      matches_[{key, match.number()}] = {match.home(), match.away()};
   }
 
   /// A league that was never described goes by the name of its first competition.
@@ -47,19 +52,38 @@ public:
       add(key, team_name(tenant, text(key)));
     if (const auto found = competitions_.find(text("league")); found != competitions_.end())
       add("league", found->second);
+    if (auto written = json::parse(text("phrase"), nullptr, false);
+        written.contains("parameters")) {
+      if (auto& parameters = written["parameters"]; parameters.contains("team"))
+        parameters["team"] = team_name(tenant, parameters.value("team", ""));
+      out["phrase"] = std::move(written);
+    }
     // A suspension can be about a match of another competition.
     const auto own_season = address.substr(address.find('/') + 1);
     const auto slash = std::min(own_season.find('/'), own_season.size());
     const auto season
-      = matches_.find((text("league").empty() ? own_season.substr(0, slash) : text("league"))
-                      + (text("season").empty() ? own_season.substr(slash) : '/' + text("season")));
-    if (const auto number = fields.value("number", json{});
-        season != matches_.end() && number.is_number())
-      if (const auto match = season->second.find(number.get<uint32_t>());
-          match != season->second.end())
+      = (text("league").empty() ? own_season.substr(0, slash) : text("league"))
+        + (text("season").empty() ? own_season.substr(slash) : '/' + text("season"));
+    if (const auto number = fields.value("number", json{}); number.is_number())
+      if (const auto match = matches_.find({season, number.get<uint32_t>()});
+          match != matches_.end())
         out["number"] = {{"home", team_name(tenant, match->second.first)},
                          {"away", team_name(tenant, match->second.second)}};
     return out;
+  }
+
+  /// The server's message to a club about a transfer begins with the key of a competition, and may
+  /// end with that of a team and a full stop.
+  std::string with_names(std::string message) const {
+    const auto key = message.substr(0, message.find_first_of(" :"));
+    const auto last = message.rfind(' ') + 1;
+    const auto team
+      = team_name(std::string{pyramid_of(key)}, message.substr(last, message.size() - last - 1));
+    if (!team.empty())
+      message.replace(last, std::string::npos, team + '.');
+    if (const auto found = competitions_.find(key); found != competitions_.end())
+      message.replace(0, key.size(), found->second);
+    return message;
   }
 
 private:
@@ -71,7 +95,7 @@ private:
   const people_directory& directory_;
   std::map<std::string, std::string> competitions_;
   /// The keys of the home and away teams, by season and match number.
-  std::map<std::string, std::map<uint32_t, std::pair<std::string, std::string>>> matches_;
+  std::map<std::pair<std::string, uint32_t>, std::pair<std::string, std::string>> matches_;
 };
 
 } // namespace
@@ -96,6 +120,8 @@ tl::expected<void, refusal> add_export_names(const storage::store& from,
   for (auto& record : exported["records"])
     if (record.contains("fields"))
       record["names"] = names.names_in(record);
+    else if (is_account_message(record.value("type", "")))
+      record["names"] = {{"text", names.with_names(record.value("text", ""))}};
   return {};
 }
 

@@ -162,6 +162,9 @@ private:
     // A message within another may leave the team to the outer one.
     if (names.contains("team") && plain_value(fields.value("team", json{})).empty())
       fields["team"] = names["team"];
+    for (const auto* key : {"reason", "barred"})
+      if (fields.contains(key))
+        fields[key] = words_.translated(plain_value(fields[key]), names.value("phrase", json{}));
     std::vector<export_detail> out;
     for (const auto& field : record_fields) {
       const std::string_view listed = field.key;

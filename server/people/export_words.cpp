@@ -16,6 +16,18 @@ std::string export_words::date(const std::string& text) const {
                      {"year", std::to_string(static_cast<int>(parsed->year()))}}));
 }
 
+std::string export_words::translated(const std::string& text, const nlohmann::json& stored) const {
+  auto parsed = stored.is_string()
+                  ? nlohmann::json::parse(stored.get<std::string>(), nullptr, false)
+                  : stored;
+  if (!parsed.contains("parameters"))
+    return text;
+  for (auto& value : parsed["parameters"])
+    if (value.is_string())
+      value = date(value.get<std::string>());
+  return say(phrase::restored(text, parsed.dump()));
+}
+
 std::string export_words::match(const std::string& home, const std::string& away) const {
   return say(phrase("person.export-match", "{home} v {away}", {{"home", home}, {"away", away}}));
 }

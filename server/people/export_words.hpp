@@ -37,6 +37,9 @@ public:
   /// "22 November 2026" for "2026-11-22". Any other text is unchanged.
   std::string date(const std::string& text) const;
 
+  /// A text in the reader's language, if the server wrote it and `stored` is its phrase as JSON.
+  std::string translated(const std::string& text, const nlohmann::json& stored) const;
+
   std::string match(const std::string& home, const std::string& away) const;
 
   /// The words for one of `value_labels`. An unknown enum value is "Other".

@@ -126,7 +126,8 @@ private:
                  {"team", team_name(x.team())},
                  {"matches", x.matches()},
                  {"matches_left", x.left()},
-                 {"reason", x.reason()}});
+                 {"reason", x.reason()},
+                 {"reason_phrase", x.phrase()}});
   }
 
   void add_goals(const actors::StatsManagerState& stats) {
