@@ -2,7 +2,7 @@
 import { numberField, pair, selectField, textField } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { isStruck } from '../shared/match_rules.js';
-import { squadOf, teamPath } from '../signed_in/catalogue.js';
+import { activeSquadOf, teamPath } from '../signed_in/catalogue.js';
 import { awardMatch, expected, pairOf } from '../signed_in/matches.js';
 import { send } from '../signed_in/outbox.js';
 import { today } from '../signed_in/weeks.js';
@@ -110,7 +110,7 @@ export class SuspensionForm extends DisciplineForm {
   render(_, { player, typedName = '', count }) {
     const words = texts.suspension;
     const team = this.chosen();
-    const squad = team ? squadOf(team.division.where, team.team) : [];
+    const squad = team ? activeSquadOf(team.division.where, team.team) : [];
     const member = squad.find(x => x.player === player);
     const name = member?.name ?? typedName.trim();
     const body = { player: member?.player ?? '', name, matches: Number(count), reason: this.reason };

@@ -3,7 +3,7 @@ import { action, buttonRow, checkField, problem } from '../components/controls.j
 import { Component, div, h2, p, section, span } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { badge, linkButton } from '../components/pieces.js';
-import { readTeam, squadOf } from '../signed_in/catalogue.js';
+import { activeSquadOf, readTeam } from '../signed_in/catalogue.js';
 import { announce } from '../signed_in/last_change.js';
 import { pairOf } from '../signed_in/matches.js';
 import { refusal, send } from '../signed_in/outbox.js';
@@ -71,7 +71,7 @@ export class LineUpCard extends Component {
   squad() {
     const { item } = this.props;
     const { where, team } = item;
-    const squad = squadOf(where, team);
+    const squad = activeSquadOf(where, team);
     if (squad.length === 0)
       return (
         readTeam(where, team).data && [

@@ -1,4 +1,5 @@
 // The players who can be chosen as scorers or given a card.
+import { isRemovedName } from '../shared/removed_player.js';
 
 /**
  * @typedef {object} Players
@@ -17,10 +18,11 @@ export const isSamePlayer = (x, y) =>
  * @param {(Api.LinedPlayer | Api.Player)[]} squad
  * @returns {Players}
  */
-export const playersFrom = (lineUp, squad) =>
-  lineUp.length > 0
-    ? { listed: lineUp, others: squad.filter(x => !lineUp.some(y => isSamePlayer(x, y))) }
-    : { listed: squad, others: [] };
+export function playersFrom(lineUp, squad) {
+  const listed = lineUp.filter(x => !isRemovedName(x.name));
+  const others = squad.filter(x => !isRemovedName(x.name) && !listed.some(y => isSamePlayer(x, y)));
+  return listed.length > 0 ? { listed, others } : { listed: others, others: [] };
+}
 
 /**
  * The player of a typed name. If they are in the squad, they have their key and its spelling.

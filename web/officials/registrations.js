@@ -2,7 +2,7 @@
 import { action, buttonRow, problem, row, rowList } from '../components/controls.js';
 import { p } from '../components/elements.js';
 import { badge, card, linkButton } from '../components/pieces.js';
-import { squadOf } from '../signed_in/catalogue.js';
+import { activeSquadOf } from '../signed_in/catalogue.js';
 import { latest, refusal, send } from '../signed_in/outbox.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { ageLimitsNote, ageProblem } from '../squads/age_limits.js';
@@ -39,7 +39,7 @@ const squadLink = ({ where, team }) => linkButton(texts.lineUp.toSquad, toLeague
 /** @param {{own: Team}} properties */
 export function RegistrationsCard({ own }) {
   const { registrations } = own.desk;
-  const squad = squadOf(own.where, own.team);
+  const squad = activeSquadOf(own.where, own.team);
   const missing = squad.filter(x => !registrations.some(y => y.player === x.player && y.state !== 'REJECTED'));
   return card(
     texts.registrations.title,

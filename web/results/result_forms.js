@@ -5,7 +5,7 @@ import { read } from '../components/data.js';
 import { instead } from '../components/pieces.js';
 import { hasShootout, isByGoals } from '../shared/match_rules.js';
 import { audienceNote } from '../signed_in/audience.js';
-import { squadOf, teamPath } from '../signed_in/catalogue.js';
+import { activeSquadOf, teamPath } from '../signed_in/catalogue.js';
 import { allowsExtraTime, allowsVoid, isCupTie, needsShootout, offersShootout } from '../signed_in/cup_ties.js';
 import { abandon, aboutOf, awardMatch, awardOf, recordScore, setScorers } from '../signed_in/matches.js';
 import { latest, send } from '../signed_in/outbox.js';
@@ -260,7 +260,7 @@ export class ScorersForm extends Component {
     const words = texts.result;
     const { division, match } = this.props.item;
     const { chosen, typed } = this.state;
-    const squad = squadOf(division.where, match[side]);
+    const squad = activeSquadOf(division.where, match[side]);
     // A scorer may have left the squad since.
     const isListed = ['', ownGoal, ...squad.map(x => x.name)].includes(before);
     return [

@@ -2,6 +2,7 @@
 import { action, checkField, row, rowList, selectField } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { button, form, h2, input, label, option, p, section, select, span } from '../components/elements.js';
+import { isRemovedName } from '../shared/removed_player.js';
 import { audienceNote, note } from '../signed_in/audience.js';
 import { leagueOf } from '../signed_in/catalogue.js';
 import { texts } from '../signed_in/texts/office.js';
@@ -64,7 +65,7 @@ export class HiddenPeople extends SiteSender {
 
   /** @param {this['props']} properties */
   render({ where, site, teams }) {
-    const hidden = peopleRules(where)?.hidden ?? [];
+    const hidden = (peopleRules(where)?.hidden ?? []).filter(x => !isRemovedName(x.name));
     const hiddenRow = ({ person, name, team }) =>
       row(
         { title: name, detail: teams.find(x => x.team === team)?.name },

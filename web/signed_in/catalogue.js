@@ -4,6 +4,7 @@ import { holder } from '../components/account.js';
 import { read, redraw } from '../components/data.js';
 import { operationsOf } from './operations.js';
 import { pyramidFor, pyramidOf, pyramidPath } from '../shared/league_data.js';
+import { isRemovedName } from '../shared/removed_player.js';
 
 /** The document changes with the program only. */
 const source = '/openapi.json';
@@ -81,6 +82,12 @@ export const readTeam = (where, team) => read(teamPath(where, team));
  */
 export const squadOf = (where, team) =>
   [...((team && readTeam(where, team).data?.squad) || [])].sort((x, y) => x.shirt_number - y.shirt_number);
+
+/**
+ * The squad without erased players, who stay in it only to keep its minimum size.
+ * @type {typeof squadOf}
+ */
+export const activeSquadOf = (where, team) => squadOf(where, team).filter(x => !isRemovedName(x.name));
 
 export { pyramidOf };
 
