@@ -224,7 +224,7 @@ int erase_person_command(const common_options& options, const person_arguments& 
                      purged->waiting_nodes);
   std::cout << "Erasure cannot reach:\n  older backups, until you run `" << program_name()
             << " backup purge`\n  exports and downloaded files\n  emails that have been sent\n"
-               "  browsers' offline copies, until they are next online\n";
+               "  pages saved on devices, until the site is next opened there with a connection\n";
   return std::cout.flush() ? 0 : fail("Cannot write to standard output.");
 }
 

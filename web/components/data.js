@@ -18,6 +18,7 @@ import { abortAfter } from './timeout.js';
  * @property {any} problem
  * @property {number} seen When the server last confirmed the data, as `Date.now()`.
  * @property {string} [token] The token that it was read with.
+ * @property {boolean} [isOutrun] Whether it changed while it was being read.
  */
 
 /**
@@ -66,9 +67,16 @@ export function begin(draw, pauseMs = pollMs) {
     if (!document.hidden) refresh();
   });
   addEventListener('online', () => refresh());
-  addEventListener('touchline-signed-out', () => {
-    for (const url of known.keys()) if (!wanted.has(url)) known.delete(url);
-  });
+  addEventListener('touchline-signed-out', forgetUnseen);
+}
+
+/**
+ * Forgets the answers that are not in sight.
+ * @returns {Iterable<Source>} The others.
+ */
+export function forgetUnseen() {
+  for (const url of known.keys()) if (!wanted.has(url)) known.delete(url);
+  return known.values();
 }
 
 /** @param {PathRules} own How the application's own paths are kept fresh. */

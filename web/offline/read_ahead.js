@@ -33,17 +33,26 @@ async function readAhead(reader) {
 export function keepReadingAhead(reader) {
   let last = { token: '', at: 0 };
   let isReading = false;
+  let renewals = 0;
   const run = async () => {
     const token = holder()?.token;
     const isDue = token !== last.token || Date.now() - last.at > repeatMs;
     if (!token || !isDue || isReading || document.hidden) return;
     isReading = true;
+    const before = renewals;
     try {
-      if (await readAhead(reader)) last = { token, at: Date.now() };
+      if ((await readAhead(reader)) && before === renewals) last = { token, at: Date.now() };
     } finally {
       isReading = false;
     }
+    if (before !== renewals) await run();
   };
+  // editions.js has dropped what was saved.
+  addEventListener('touchline-renewed', () => {
+    ++renewals;
+    last = { token: '', at: 0 };
+    run();
+  });
   // Signing in clears the page's data just after the event.
   for (const type of ['touchline-connected', 'touchline-signed-in']) addEventListener(type, () => setTimeout(run));
   document.addEventListener('visibilitychange', run);

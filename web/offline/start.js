@@ -6,15 +6,16 @@ import { pyramidFor } from '../shared/league_data.js';
 import { loadComingMatches } from '../shared/lazy.js';
 import { lastLeague } from '../shared/remembered.js';
 import { current } from '../shared/route.js';
+import { editionOf, watchEditions } from './editions.js';
 import './installation.js';
-import { deleteSavedReads, savedReads as store } from './saved_reads.js';
+import { deleteSavedReads, savedReadsWith } from './saved_reads.js';
 import { watchForUpdates } from './updates.js';
 import { hasWorkers } from './worker.js';
 
 export { recoverFromFailedImport } from './updates.js';
 
 /** Without a service worker the page cannot open offline, so saving would only leave data behind. */
-export const savedReads = hasWorkers ? store : undefined;
+export const savedReads = hasWorkers ? savedReadsWith(editionOf) : undefined;
 
 /** The app gets the name and colour of the league that is open when it is installed. */
 function linkManifest() {
@@ -54,3 +55,4 @@ for (const type of ['touchline-moved', 'popstate']) addEventListener(type, linkM
 linkManifest();
 prepareForAccount();
 watchForUpdates();
+if (hasWorkers) watchEditions();

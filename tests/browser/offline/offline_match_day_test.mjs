@@ -6,6 +6,7 @@ import { checkPage } from '../../support/browser/real_browser.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import {
   ask,
+  cachesOf,
   front,
   makeAccount,
   makeLeague,
@@ -116,4 +117,56 @@ test("a club's official submits a line-up and reports a result with its scorer",
   const desk = await ask('GET', league.season + 'desk?team=ash');
   assert.deepEqual(desk.line_ups.map(x => x.players.map(y => y.name)), [['Amy Hill']]);
   assert.deepEqual(desk.reports.map(x => [x.home.score.home, x.home.goals[0].player]), [[1, 'Amy Hill']]);
+});
+
+test("any contact after an erasure drops the saved pages, and an official's work is kept", async () => {
+  const league = await makeLeague();
+  const goals = [{ team: 'bay', player: 'Bo Marsh' }];
+  await ask('POST', league.season + 'results', { number: 4, score: { home: 0, away: 1 }, goals });
+  const account = await makeAccount(league, 'Olga', 'TEAM_OWNER', { teams: ['ash'] });
+  const [official, visitor] = [await preparedPhone(league, account, ['ash']), await newPhone()];
+  const scorers = league.season + 'stats';
+  for (const phone of [official, visitor]) {
+    const page = await phone.open(league.address + 'scorers');
+    await page.waitForSelector('text=Bo Marsh');
+    await waitUntilCached(page, [scorers], { isSignedIn: phone === official });
+    await page.close();
+  }
+  signal.set('none');
+  const atGround = await official.open();
+  await atGround.getByText('Choose players for Ash').first().click();
+  await atGround.getByRole('checkbox', { name: 'Amy Hill' }).check();
+  await atGround.click('text=Save line-up (1)');
+  await waitingCount(atGround, 1);
+  await atGround.close();
+
+  const erasure = `/v1/pyramids/${league.key}/people/bay.2/erasure`;
+  await ask('POST', erasure, { confirm: 'bay.2' });
+  await eventually(async () => (await ask('GET', erasure)).stage === 'ERASURE_COMPLETE', 'the erasure');
+  const { edition } = await ask('GET', `/v1/pyramids/${league.key}/edition`);
+  // The line-up does not get through, so it has to outlast the saved pages.
+  signal.intercept = async x => x.method === 'POST' && { status: 503 };
+  signal.set('good');
+  for (const phone of [visitor, official]) {
+    const page = await phone.open('/#/account');
+    const isDropped = async () => !Object.values(await cachesOf(page)).flat().includes(scorers);
+    await eventually(isDropped, 'the scorers are dropped');
+    const editionOf = async path => (await caches.match(path))?.headers.get('Saved-Edition');
+    if (phone === official)
+      for (const path of [`/v1/leagues/${league.key}/teams/ash`, `/v1/pyramids/${league.key}/grounds`])
+        await eventually(async () => (await page.evaluate(editionOf, path)) === edition, 'the next match is saved again');
+    await page.close();
+  }
+
+  signal.set('none');
+  for (const phone of [visitor, official]) {
+    const page = await phone.open(league.address + 'scorers');
+    await page.waitForSelector('text=The server cannot be reached');
+    assert.doesNotMatch(await page.innerText('body'), /Marsh/u);
+    await page.close();
+  }
+  const page = await official.open();
+  await waitingCount(page, 1);
+  await page.getByLabel('Add a goal for Ash').click();
+  await page.getByRole('button', { name: 'Amy Hill' }).waitFor();
 });

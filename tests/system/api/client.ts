@@ -801,6 +801,7 @@ async function erasePlayer(client: League) {
   const body = { team: 'ash', name: 'Ash', squad: [{ name: 'Una Rook', shirt_number: 1 }] };
   await done(client.POST('/v1/leagues/{league}/teams', { params: { path: { league: 'leavers' } }, body }));
   const people = '/v1/pyramids/{pyramid}/people';
+  await done(client.GET('/v1/pyramids/{pyramid}/edition', { params: { path: league } }));
   await done(client.GET('/v1/pyramids/{pyramid}/duplicates', { params: { path: league } }));
   await done(client.GET('/v1/leagues/{league}/teams/{team}/duplicates', { params: ash }));
   await done(client.GET(people, { params: { path: league } }));

@@ -51,7 +51,7 @@ export const texts = translated('persons', {
     administrator: 'Administrator',
     sponsor: 'Sponsor',
     viewer: 'Viewer',
-    STARTED: 'Started',
+    STARTED: 'Starting line-up',
     SUBSTITUTE: 'Substitute',
     YELLOW: 'Yellow card',
     SECOND_YELLOW: 'Second yellow card',
@@ -136,7 +136,7 @@ export const texts = translated('persons', {
       'Older backups, until the server administrator purges them',
       'Exports and downloaded files',
       'Emails that have been sent',
-      'Offline copies in browsers, until they are next online'
+      'Pages saved on phones and computers, until this site is next opened there with a connection'
     ],
     sure: 'I understand that this cannot be undone',
     submit: 'Erase permanently',

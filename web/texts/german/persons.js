@@ -140,7 +140,7 @@ export const persons = {
       'Ältere Sicherungen, bis der Server-Administrator sie bereinigt',
       'Exporte und heruntergeladene Dateien',
       'Bereits versendete E-Mails',
-      'Offline-Kopien in Browsern, bis diese wieder online sind'
+      'Auf Handys und Computern gespeicherte Seiten, bis diese Website dort wieder mit Verbindung geöffnet wird'
     ],
     sure: 'Mir ist bewusst, dass sich das nicht rückgängig machen lässt',
     submit: 'Endgültig löschen',
