@@ -10,6 +10,9 @@ rule_files:
 scrape_configs:
   # List every HTTP gateway here. The alerts rely on the name of this job.
   - job_name: touchline
+    # Without a token, the series that name a private league are left out. The alerts do not need them.
+    # authorization:
+    #   credentials_file: /etc/prometheus/touchline.token
     static_configs:
       - targets: ["127.0.0.1:8081", "127.0.0.1:8082", "127.0.0.1:8083"]
   # Uncomment this job if you run HAProxy with config/haproxy.cfg.

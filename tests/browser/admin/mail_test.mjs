@@ -142,4 +142,6 @@ test('the sign-in page takes a request for a password reset', async () => {
   await reset.locator('input[name=account]').fill('sunday/vera');
   await reset.getByRole('button', { name: 'Send reset link' }).click();
   assert.match(await reset.locator('[role=status]').innerText(), /a reset link is on its way/);
+  await visitor.evaluate(() => (location.hash = '#/invitation/sunday/vera:2:code'));
+  await visitor.getByRole('heading', { name: 'Choose a new password' }).waitFor();
 });

@@ -186,3 +186,15 @@ test('a club’s calendar link works without a password', async () => {
   const reply = await fetch(await copied(page, 'Copy link'));
   assert.match(await reply.text(), /BEGIN:VCALENDAR[^]*Red Lion/u);
 });
+
+test('a club shares its fixtures with parents, and revokes the link', async () => {
+  const page = await myClub();
+  await press(page, 'Share fixtures with parents', 'Create link');
+  const link = new URL(await copied(page, 'Copy link'));
+  const shown = () => fetch(`${link.origin}/v1/team-link?key=${link.hash.slice(1)}`);
+  assert.equal(link.pathname, '/parents');
+  assert.match((await (await shown()).json()).name, /Red Lion/u);
+  await press(page, 'Revoke link');
+  await read(page, 'Create link');
+  assert.equal((await shown()).status, 401);
+});

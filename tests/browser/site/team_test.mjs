@@ -19,6 +19,7 @@ import {
   teams,
   year
 } from '../../support/league/keyed_league.mjs';
+import { claimAccount } from '../../support/league/old_leagues.mjs';
 
 const browser = new RealBrowser();
 const address = '12 Mill Road & Canal Side, Millbrook MB1 2AB';
@@ -195,6 +196,38 @@ test('the site opens on the followed team, also after its promotion', async () =
   await page.getByRole('button', { name: 'Following' }).tap();
   await page.goto(front.base);
   await page.waitForURL(`${front.base}/league/${league}`);
+});
+
+test('a parent opens a private league’s link, until an administrator revokes it', async () => {
+  const kids = 'kids';
+  const hope = 'نادي الأمل';
+  await createSmallLeague(kids, hope);
+  await send('PATCH', `/v1/leagues/${kids}/rules`, { disclosure: { audience: 'OWN_ACCOUNTS' } });
+  await send('POST', `/v1/pyramids/${kids}/grounds`, { name: 'Canal Field', address, teams: [teams[1].team] });
+  await send('PATCH', `${seasonPath(kids)}/fixtures/1`, { postponed: true });
+  await claimAccount(server, `${kids}/${ash}`);
+  const { key } = await server.must(`${kids}/${ash}`, 'POST', '/v1/links', { name: 'Our parents', team: ash });
+
+  const parent = await open(`/parents#${key}`);
+  const pair = `\u2068${hope} Bay Town\u2069 v \u2068${hope} Ash Rovers\u2069`;
+  await nextMatch(parent).getByText(/on Sun 13 Sept? is postponed/u).waitFor();
+  assert.equal(await nextMatch(parent).locator('.next-pair').textContent(), pair);
+  const map = await nextMatch(parent).getByRole('link', { name: /^Open map/u }).getAttribute('href');
+  assert.equal(new URL(map).searchParams.get('query'), `Canal Field, ${address}`);
+  assert.match(await calendarAt(await subscribe(parent).getAttribute('href')), /STATUS:CANCELLED/u);
+  assert.equal(await parent.title(), `\u2068${hope} Ash Rovers\u2069 · Team fixtures`);
+  await checkPage(parent, 'parents', { whole: true });
+
+  const admin = await open(pagePath(kids, `team/${ash}`), { account: 'op' });
+  admin.on('dialog', x => x.accept());
+  await admin.getByText('Share fixtures with parents').tap();
+  await admin.getByText('Our parents').waitFor();
+  await checkPage(admin, 'parents-links', { whole: true });
+  await admin.getByRole('button', { name: 'Revoke link' }).tap();
+  await admin.getByText('The link has been revoked.').waitFor();
+  await parent.reload();
+  await parent.getByText('This link has been revoked.').waitFor();
+  assert.equal(await nextMatch(parent).count(), 0);
 });
 
 /** A league of one division with two matches, whose teams have the same keys as the other's. */

@@ -58,6 +58,14 @@ BOOST_AUTO_TEST_CASE(a_phrase_has_an_english_text_a_code_and_parameters) {
   BOOST_TEST(parameters.at("note").at("code") == "t.again");
 }
 
+BOOST_AUTO_TEST_CASE(emails_and_pages_isolate_right_to_left_parameters) {
+  const std::string hebrew = "\u05d0\u05d1 2";
+  const phrase pair("t.pair", "{a} v {b}", {{"a", hebrew}, {"b", "Caf\u00e9"}});
+  const phrase line("t.line", "{pair}: 4-0", {{"pair", pair}});
+  BOOST_TEST(translation{}.text_of(line) == "\u2068" + hebrew + "\u2069 v Caf\u00e9: 4-0");
+  BOOST_TEST(line.text() == hebrew + " v Caf\u00e9: 4-0");
+}
+
 BOOST_AUTO_TEST_CASE(a_plain_text_has_no_code_and_is_not_translated) {
   const phrase plain{"The {name}"};
   BOOST_TEST(plain.code().empty());
