@@ -9,7 +9,7 @@ import { texts } from './texts/persons.js';
 
 /**
  * One line that tells a person from others with the same name.
- * @param {Api.PeopleList['people'][number]} person
+ * @param {Api.PersonExport['person']} person
  */
 export const personDetail = person =>
   [

@@ -1,12 +1,13 @@
 // Erasing a person: the preview, the confirmation and the progress.
 import { action, buttonRow, checkField, confirmation, hint, problem, textField } from '../components/controls.js';
-import { a, div, el, h2, li, p, section, ul } from '../components/elements.js';
+import { a, Component, div, el, h2, li, p, section, ul } from '../components/elements.js';
 import { heading, instead, linkButton } from '../components/pieces.js';
 import { refreshLeague } from '../shared/league_data.js';
 import { refreshAccounts } from '../signed_in/catalogue.js';
 import { go, toLeague } from '../shared/route.js';
 import { Form } from '../signed_in/forms.js';
-import { askAboutPeople, Loading, personAddress, personPath } from './person_requests.js';
+import { choiceFields, erasureChoices, nameAndDetail, namesakeWarning, placeOf } from './mentions.js';
+import { askAboutPeople, personAddress, personPath } from './person_requests.js';
 import { refused } from '../signed_in/setup_pieces.js';
 import { texts as personTexts } from './texts/persons.js';
 
@@ -23,11 +24,21 @@ const wordsIn = text =>
     .filter(Boolean);
 
 /** Properties: `where` and `id`. Give it a `key` that changes with the id. */
-export class ErasurePage extends Loading {
+export class ErasurePage extends Component {
   constructor(properties) {
     super(properties);
-    // `also` has the further words that the preview was made with, and `typed` those in the field.
-    this.state = { source: {}, typed: '', also: [], isSure: false, failure: '', stage: '', unreleased: [] };
+    // `asked` has the further words and duplicates of the preview, and `typed` the words in the field.
+    this.state = {
+      source: {},
+      typed: '',
+      asked: { also: [], with: [] },
+      chosen: {},
+      isUpdating: false,
+      isSure: false,
+      failure: '',
+      stage: '',
+      unreleased: []
+    };
     this.path = personPath(properties.where, properties.id);
     this.timer = 0;
     this.isGone = false;
@@ -35,7 +46,11 @@ export class ErasurePage extends Loading {
 
   /** An erasure may be under way, or complete, when the page is opened again. */
   async componentDidMount() {
-    if (!(await this.load(this.path + '/erasure-preview', {}))) this.poll();
+    const { ok, status, body } = await askAboutPeople(this.path + '/erasure-preview', {});
+    if (ok && body.listed_as_one.length > 0) await this.updatePreview({ with: body.listed_as_one });
+    const source = ok ? { data: body } : { problem: { status, sentence: body.detail } };
+    this.setState(x => (x.source.data ? {} : { source }));
+    if (!ok) this.poll();
   }
 
   componentWillUnmount() {
@@ -43,16 +58,19 @@ export class ErasurePage extends Loading {
     clearTimeout(this.timer);
   }
 
-  async updatePreview() {
-    const also = wordsIn(this.state.typed);
-    const { ok, body } = await askAboutPeople(this.path + '/erasure-preview', { also });
-    this.setState(ok ? { source: { data: body }, also, failure: '' } : { failure: body.detail });
+  /** @param {{also?: string[], with?: string[]}} change */
+  async updatePreview(change) {
+    const asked = { ...this.state.asked, ...change };
+    this.setState({ isUpdating: true });
+    const { ok, body } = await askAboutPeople(this.path + '/erasure-preview', asked);
+    this.setState({ isUpdating: false, ...(ok ? { source: { data: body }, asked } : {}), failure: ok ? '' : body.detail });
   }
 
   erase() {
-    const { typed, also } = this.state;
-    if (wordsIn(typed).join() !== also.join()) return refused(texts.previewFirst);
-    return askAboutPeople(this.path + '/erasure', { also, confirm: this.props.id });
+    const { typed, asked, chosen, source, isUpdating } = this.state;
+    if (isUpdating || wordsIn(typed).join() !== asked.also.join()) return refused(texts.previewFirst);
+    const choices = choiceFields(source.data.mentions, chosen);
+    return askAboutPeople(this.path + '/erasure', { ...asked, ...choices, confirm: this.props.id });
   }
 
   follow({ stage, unreleased = this.state.unreleased }) {
@@ -84,30 +102,65 @@ export class ErasurePage extends Loading {
   }
 
   /** @param {Api.PersonErasurePreview} x */
+  namesakes(x) {
+    const { asked, isUpdating } = this.state;
+    const isDuplicate = other => x.duplicates.includes(other.id) || asked.with.includes(other.id);
+    const duplicates = x.namesakes.filter(isDuplicate);
+    const choose = (id, isErased) =>
+      this.updatePreview({ with: isErased ? [...asked.with, id] : asked.with.filter(other => other !== id) });
+    return [
+      duplicates.length > 0 && hint(texts.duplicates),
+      duplicates.map(other =>
+        checkField({
+          label: texts.eraseToo(nameAndDetail(other)),
+          name: `with-${other.id}`,
+          value: asked.with.includes(other.id),
+          disabled: isUpdating,
+          change: value => choose(other.id, value)
+        })
+      ),
+      namesakeWarning(this.props.where, x.namesakes.filter(other => !isDuplicate(other)))
+    ];
+  }
+
+  /** @param {Api.PersonErasurePreview} x */
+  mentions(x) {
+    const { typed, chosen, isUpdating, failure } = this.state;
+    const choose = (id, value) => this.setState(state => ({ chosen: { ...state.chosen, [id]: value } }));
+    return section(
+      { class: 'card stack', 'aria-label': personTexts.mentions.title },
+      h2({}, personTexts.mentions.title),
+      p({ class: 'quiet' }, x.mentions.length > 0 ? texts.mentionsHelp : texts.noMentions),
+      !x.takes_choices && x.mentions.length > 0 && hint(texts.upgradeFirst),
+      x.mentions.length > 0 && erasureChoices(x, chosen, choose),
+      x.omitted > 0 && hint(texts.omitted(x.omitted)),
+      textField({
+        label: texts.also,
+        name: 'also',
+        value: typed,
+        autocomplete: 'off',
+        note: texts.alsoHelp,
+        change: value => this.setState({ typed: value })
+      }),
+      buttonRow(action(texts.updatePreview, () => this.updatePreview({ also: wordsIn(typed) }), '', { disabled: isUpdating })),
+      problem(failure)
+    );
+  }
+
+  /** @param {Api.PersonErasurePreview} x */
   preview(x) {
     const { where, id } = this.props;
-    const { typed, isSure, failure } = this.state;
+    const { isSure } = this.state;
     return [
       section(
         { class: 'card stack' },
-        x.duplicates.length > 0 && hint(texts.duplicates),
+        this.namesakes(x),
         listOf(texts.names(x.replacement), x.names),
-        ...['details', 'squads', 'deleted_accounts', 'shared_accounts', 'texts', 'possible_texts', 'kept'].map(name =>
-          listOf(texts.lists[name], x[name])
-        ),
-        x.omitted > 0 && hint(texts.omitted(x.omitted)),
-        p({}, texts.resultsKept),
-        textField({
-          label: texts.also,
-          name: 'also',
-          value: typed,
-          autocomplete: 'off',
-          note: texts.alsoHelp,
-          change: value => this.setState({ typed: value })
-        }),
-        buttonRow(action(texts.updatePreview, () => this.updatePreview())),
-        problem(failure)
+        ...['details', 'squads', 'deleted_accounts', 'shared_accounts'].map(name => listOf(texts.lists[name], x[name])),
+        listOf(texts.lists.kept, x.kept_names.map(kept => `${placeOf(kept)}: ${kept.text}`)),
+        p({}, texts.resultsKept)
       ),
+      this.mentions(x),
       section(
         { class: 'card stack' },
         listOf(texts.outOfReach, texts.copies),

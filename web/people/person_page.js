@@ -1,11 +1,12 @@
 // Everything about one person, with Download, Merge and Erase.
-import { action, buttonRow, confirmation, panel, problem, row, rowList } from '../components/controls.js';
-import { a, dd, div, dl, dt, el, h2, p, section } from '../components/elements.js';
+import { action, buttonRow, confirmation, hint, panel, problem, row, rowList } from '../components/controls.js';
+import { a, dd, div, dl, dt, el, h2, h3, p, section } from '../components/elements.js';
 import { language } from '../components/language.js';
 import { heading, instead, linkButton } from '../components/pieces.js';
 import { toLeague } from '../shared/route.js';
 import { birthday, versus } from '../shared/words.js';
 import { transfer } from '../imports/league_file.js';
+import { copyChoices, namesakeWarning } from './mentions.js';
 import { PeopleSearch, personDetail } from './people_search.js';
 import { decide, Loading, personAddress, personPath } from './person_requests.js';
 import { saveFile } from '../signed_in/save_file.js';
@@ -17,7 +18,6 @@ const part = (title, ...children) =>
 /** A row of any list in the summary. Its first part is the title. */
 function summaryRow(x) {
   const [title, ...details] = [
-    x.text,
     x.account,
     x.home && versus(x.home, x.away),
     'to_team' in x && texts.transfer(x.from_team, x.to_team),
@@ -58,7 +58,7 @@ function facts({ person, details }) {
 export class PersonPage extends Loading {
   constructor(properties) {
     super(properties);
-    this.state = { source: {}, isMerging: false, saved: {}, refused: {} };
+    this.state = { source: {}, isMerging: false, ticked: {}, saved: {}, refused: {} };
   }
 
   componentDidMount() {
@@ -68,13 +68,17 @@ export class PersonPage extends Loading {
   /** @param {'html' | 'json'} format */
   async download(format) {
     const { where, id } = this.props;
-    const query = format === 'html' ? `?language=${language}` : '';
+    const { mentions } = /** @type {Api.PersonDetails} */ (this.state.source.data);
+    const include = mentions.filter(x => this.state.ticked[x.id]).map(x => x.id);
+    const query = `?include=${include.join()}${format === 'html' ? `&language=${language}` : ''}`;
     const name = `person-${id}.${format}`;
     try {
       saveFile(name, await transfer(`${personPath(where, id)}/export.${format}${query}`, {}, x => x.blob()));
       this.setState({ saved: { download: texts.downloaded(name) }, refused: {} });
     } catch (/** @type {any} */ why) {
       this.setState({ saved: {}, refused: { download: why.message } });
+      // A ticked text may have changed.
+      if (include.length > 0) this.componentDidMount();
     }
   }
 
@@ -134,7 +138,30 @@ export class PersonPage extends Loading {
     );
   }
 
-  render({ where, id }, { source, saved, refused }) {
+  /** @param {Api.PersonDetails} found */
+  downloadPart({ mentions, omitted_mentions: omitted, namesakes }) {
+    const { ticked, saved, refused } = this.state;
+    const tick = (id, value) => this.setState(x => ({ ticked: { ...x.ticked, [id]: value }, saved: {} }));
+    return part(
+      texts.downloadTitle,
+      p({ class: 'quiet' }, texts.downloadHelp),
+      namesakeWarning(this.props.where, namesakes),
+      mentions.length > 0 && [
+        h3({}, texts.mentions.title),
+        p({ class: 'quiet' }, texts.mentions.copyHelp),
+        copyChoices(mentions, ticked, tick)
+      ],
+      omitted > 0 && hint(texts.mentions.omitted(omitted)),
+      buttonRow(
+        action(texts.downloadPage, () => this.download('html')),
+        action(texts.downloadJson, () => this.download('json'))
+      ),
+      confirmation(saved.download),
+      problem(refused.download)
+    );
+  }
+
+  render({ where, id }, { source }) {
     const back = p({}, a({ href: toLeague(where, 'people', 'everyone') }, texts.allPeople));
     if (!source.data) return div({ class: 'middle' }, heading(texts.person), back, instead(source, texts.thePerson));
     const { person, summary } = /** @type {Api.PersonDetails} */ (source.data);
@@ -148,16 +175,7 @@ export class PersonPage extends Loading {
         ([name, title]) => lists[name].length > 0 && part(title, rowList(lists[name], summaryRow))
       ),
       person.keys.length > 0 && this.mergePart(source.data),
-      part(
-        texts.downloadTitle,
-        p({ class: 'quiet' }, texts.downloadHelp),
-        buttonRow(
-          action(texts.downloadPage, () => this.download('html')),
-          action(texts.downloadJson, () => this.download('json'))
-        ),
-        confirmation(saved.download),
-        problem(refused.download)
-      ),
+      this.downloadPart(source.data),
       part(
         texts.eraseTitle,
         p({ class: 'quiet' }, texts.eraseHelp),

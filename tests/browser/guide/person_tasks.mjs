@@ -31,15 +31,18 @@ test('a person is found, downloaded and erased', async () => {
   await read(page, '1 person');
   await press(page, 'Wyn Corrigan', 'Find another record');
   await read(beside(page, 'Other records'), 'Find person');
+  await read(page, 'Texts that may be about this person');
+  await fill(page, { 'Include in the copy': true });
   for (const label of ['Download page', 'Download JSON']) {
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, label)]);
-    assert.match(readFileSync(await file.path(), 'utf8'), /2001-02-03/u);
+    assert.match(readFileSync(await file.path(), 'utf8'), /Wyn argued/u);
   }
   await press(page, 'Erase person');
-  await read(page, 'Texts with only part of the name, which are kept');
+  await sees(page, 'It has only part of the name.');
   await fill(page, { 'Also remove texts with these words': 'Wyn' });
   await press(page, 'Update preview');
-  await read(page, 'Texts that are removed');
+  await sees(page, 'It has words that you entered.');
+  for (const action of ['Keep text', 'Remove only the name', 'Remove text']) await fill(page, { 'What to do': action });
   await fill(page, { 'I understand that this cannot be undone': true });
   await press(page, 'Erase permanently');
   await sees(page, 'The person has been erased.');

@@ -78,7 +78,9 @@ before(async () => {
 after(() => front.stop());
 
 test('the export has everything about the child, and nothing about other children', async () => {
-  const { output } = await person('export', '--name', 'QUILLFEATHER, zófia');
+  const { mentions } = JSON.parse((await person('show', '--name', name, '--format', 'json')).output);
+  const { id } = mentions.find(x => x.text === `${name} is in hospital that day`);
+  const { output } = await person('export', '--name', 'QUILLFEATHER, zófia', '--include', id);
   const { person: child, details, summary, records } = JSON.parse(output);
   assert.deepEqual(
     [child.id, child.earlier_names, details, child.teams.map(x => x.team)],

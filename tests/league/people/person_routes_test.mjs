@@ -115,9 +115,10 @@ test('a scorer without a key is found, and other people are left out of the expo
     await must('POST', '/v1/leagues/u14/teams/ash/fines', { amount: { minor_units: 1, currency: 'GBP' }, reason });
   const [{ id }] = await eventually(() => search('vance').then(x => x.length > 0 && x), 'the scorer');
   assert.doesNotMatch(id, /otto|vance/iu);
-  const { summary } = await must('GET', `${people}/${id}/export.json`);
+  const [mention] = (await must('GET', `${people}/${id}`)).mentions;
+  const { summary } = await must('GET', `${people}/${id}/export.json?include=${mention.id}`);
   assert.deepEqual([summary.goals.length, summary.texts[0].text], [1, 'Otto <b>Vance pushed [another person]']);
-  const { text } = await server.ask(admin, 'GET', `${people}/${id}/export.html?language=de`);
+  const { text } = await server.ask(admin, 'GET', `${people}/${id}/export.html?language=de&include=${mention.id}`);
   assert.match(text, /Otto &lt;b&gt;Vance.*<h2>Tore<\/h2>/su);
   assert.doesNotMatch(text, /Mina|<b>Vance/u);
 

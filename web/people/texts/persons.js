@@ -41,8 +41,7 @@ export const texts = translated('persons', {
     unavailable: 'Unavailable dates',
     accounts: 'Accounts',
     emails: 'Emails',
-    privacy: 'Privacy choices',
-    texts: 'Texts that mention this person'
+    privacy: 'Privacy choices'
   },
   values: {
     player: 'Player',
@@ -103,10 +102,32 @@ export const texts = translated('persons', {
   },
   downloadTitle: 'Copy of their data',
   downloadHelp:
-    'Everything that is stored about this person, without other people’s details. Give it only to them or their parents.',
+    'This person’s own records, without other people’s details. Give the copy only to them or their parents.',
   downloadPage: 'Download page',
   downloadJson: 'Download JSON',
   downloaded: name => `${name} was downloaded.`,
+  mentions: {
+    title: 'Texts that may be about this person',
+    copyHelp: 'Read each text. Tick it only if it is about this person and they may see all of it.',
+    written: (date, author) => (author ? `Written by ${author} on ${date}.` : `Written on ${date}.`),
+    matches: {
+      NAME: 'It has the full name.',
+      SHORT_NAME: 'It has a short form of the name.',
+      FURTHER_WORDS: 'It has words that you entered.',
+      DETAIL: 'It has their date of birth or contact details.',
+      PART_OF_NAME: 'It has only part of the name.'
+    },
+    probablyAbout: person => `This is probably about someone else: ${person}.`,
+    namesakes: count => `${many(count, 'other person has', 'other people have')} the same name. Check who each text is about.`,
+    include: 'Include in the copy',
+    alwaysIncluded: 'Always included, because it is part of their own record.',
+    inCopy: text => `In the copy: ${text}`,
+    omitted: count => `Not listed, and not in the copy: ${many(count, 'further text')}.`,
+    action: 'What to do',
+    actions: { REMOVE: 'Remove text', REMOVE_NAME: 'Remove only the name', KEEP: 'Keep text' },
+    becomes: text => `It becomes: ${text}`,
+    becomesEmpty: 'It becomes empty.'
+  },
   eraseTitle: 'Erasure',
   eraseHelp: 'Removes their name, date of birth and contacts for good. You see a preview first.',
   erase: 'Erase person',
@@ -119,18 +140,19 @@ export const texts = translated('persons', {
       squads: 'Squads that release the player',
       deleted_accounts: 'Accounts that are deleted',
       shared_accounts: 'Shared accounts that are kept without the name',
-      texts: 'Texts that are removed',
-      possible_texts: 'Texts with only part of the name, which are kept',
-      kept: 'User names and other names that are kept'
+      kept: 'Keys and names that contain the name, and are kept'
     },
-    duplicates:
-      'Another record has the same name and date of birth, and is kept. To erase both, go back and merge them first.',
-    omitted: count => `Also erased, but not listed: ${many(count, 'further occurrence')}.`,
+    duplicates: 'Another record has the same name and date of birth. Untick it if it is a different person.',
+    eraseToo: person => `Also erase ${person}`,
+    mentionsHelp: 'Choose what happens to each text. Without the name, a text may still show who it is about.',
+    noMentions: 'No text has this person’s name or details.',
+    upgradeFirst: 'You can choose for each text once the server administrator has finished the upgrade.',
+    omitted: count => `Not listed: ${many(count, 'further occurrence')}. The suggested action applies to them.`,
     resultsKept: 'Results, tables and money do not change.',
     also: 'Also remove texts with these words',
     alsoHelp: 'For example, a first name or a nickname. Separate several with commas.',
     updatePreview: 'Update preview',
-    previewFirst: 'You have changed the further words. Update the preview first.',
+    previewFirst: 'The preview is out of date. Update it first.',
     outOfReach: 'Copies that cannot be erased from here',
     copies: [
       'Older backups, until the server administrator purges them',

@@ -43,8 +43,7 @@ export const persons = {
     unavailable: 'Abwesenheiten',
     accounts: 'Konten',
     emails: 'E-Mails',
-    privacy: 'Datenschutzeinstellungen',
-    texts: 'Texte, die diese Person erwähnen'
+    privacy: 'Datenschutzeinstellungen'
   },
   values: {
     player: 'Spieler',
@@ -106,10 +105,32 @@ export const persons = {
   },
   downloadTitle: 'Kopie der Daten',
   downloadHelp:
-    'Alles, was über diese Person gespeichert ist, ohne Angaben anderer Personen. Geben Sie es nur ihr selbst oder ihren Eltern.',
+    'Die Einträge dieser Person, ohne Angaben anderer Personen. Geben Sie die Kopie nur ihr selbst oder ihren Eltern.',
   downloadPage: 'Als Seite herunterladen',
   downloadJson: 'Als JSON herunterladen',
   downloaded: name => `${name} wurde heruntergeladen.`,
+  mentions: {
+    title: 'Texte, die diese Person betreffen könnten',
+    copyHelp: 'Lesen Sie jeden Text. Kreuzen Sie ihn nur an, wenn er diese Person betrifft und sie ihn ganz sehen darf.',
+    written: (date, author) => (author ? `Geschrieben von ${author} am ${date}.` : `Geschrieben am ${date}.`),
+    matches: {
+      NAME: 'Er enthält den vollen Namen.',
+      SHORT_NAME: 'Er enthält eine Kurzform des Namens.',
+      FURTHER_WORDS: 'Er enthält Wörter, die Sie eingegeben haben.',
+      DETAIL: 'Er enthält das Geburtsdatum oder Kontaktdaten.',
+      PART_OF_NAME: 'Er enthält nur einen Teil des Namens.'
+    },
+    probablyAbout: person => `Wahrscheinlich ist jemand anderes gemeint: ${person}.`,
+    namesakes: count => `${many(count, 'weitere Person hat', 'weitere Personen haben')} denselben Namen. Prüfen Sie bei jedem Text, wer gemeint ist.`,
+    include: 'In die Kopie aufnehmen',
+    alwaysIncluded: 'Immer enthalten, weil er zum Eintrag dieser Person gehört.',
+    inCopy: text => `In der Kopie: ${text}`,
+    omitted: count => `Nicht aufgeführt und nicht in der Kopie: ${many(count, 'weiterer Text', 'weitere Texte')}.`,
+    action: 'Aktion',
+    actions: { REMOVE: 'Text entfernen', REMOVE_NAME: 'Nur den Namen entfernen', KEEP: 'Text behalten' },
+    becomes: text => `Danach: ${text}`,
+    becomesEmpty: 'Danach ist er leer.'
+  },
   eraseTitle: 'Löschung',
   eraseHelp: 'Entfernt Namen, Geburtsdatum und Kontaktdaten endgültig. Sie sehen zuerst eine Vorschau.',
   erase: 'Person löschen',
@@ -122,19 +143,19 @@ export const persons = {
       squads: 'Kader, aus denen der Spieler abgemeldet wird',
       deleted_accounts: 'Konten, die gelöscht werden',
       shared_accounts: 'Gemeinsame Konten, die ohne den Namen bestehen bleiben',
-      texts: 'Texte, die entfernt werden',
-      possible_texts: 'Texte mit nur einem Teil des Namens, die bestehen bleiben',
-      kept: 'Benutzernamen und andere Namen, die bestehen bleiben'
+      kept: 'Kennungen und Namen, die den Namen enthalten und bestehen bleiben'
     },
-    duplicates:
-      'Ein anderer Eintrag hat denselben Namen und dasselbe Geburtsdatum und bleibt bestehen. Um beide zu löschen, gehen Sie zurück und führen Sie sie zuerst zusammen.',
-    omitted: count =>
-      `Ebenfalls gelöscht, aber nicht aufgeführt: ${many(count, 'weitere Fundstelle', 'weitere Fundstellen')}.`,
+    duplicates: 'Ein anderer Eintrag hat denselben Namen und dasselbe Geburtsdatum. Wählen Sie ihn ab, wenn es eine andere Person ist.',
+    eraseToo: person => `Auch ${person} löschen`,
+    mentionsHelp: 'Wählen Sie für jeden Text, was geschehen soll. Auch ohne den Namen kann ein Text verraten, wer gemeint ist.',
+    noMentions: 'Kein Text enthält den Namen oder Angaben dieser Person.',
+    upgradeFirst: 'Sie können für jeden Text wählen, sobald der Server-Administrator das Upgrade abgeschlossen hat.',
+    omitted: count => `Nicht aufgeführt: ${many(count, 'weitere Fundstelle', 'weitere Fundstellen')}. Für sie gilt die vorgeschlagene Aktion.`,
     resultsKept: 'Ergebnisse, Tabellen und Finanzen ändern sich nicht.',
     also: 'Auch Texte mit diesen Wörtern entfernen',
     alsoHelp: 'Zum Beispiel ein Vorname oder Spitzname. Trennen Sie mehrere durch Kommas.',
     updatePreview: 'Vorschau aktualisieren',
-    previewFirst: 'Sie haben die weiteren Wörter geändert. Aktualisieren Sie zuerst die Vorschau.',
+    previewFirst: 'Die Vorschau ist nicht mehr aktuell. Aktualisieren Sie sie zuerst.',
     outOfReach: 'Kopien, die sich von hier aus nicht löschen lassen',
     copies: [
       'Ältere Sicherungen, bis der Server-Administrator sie bereinigt',

@@ -1,0 +1,247 @@
+// Which texts go into a person's copy, and what their erasure does with each.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import path from 'node:path';
+import { after, before, describe, test } from 'node:test';
+import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
+import { RealFront } from '../../support/front/real_front.mjs';
+import * as family from '../../support/league/family_league.mjs';
+import { accountPath, password, Server } from '../../support/league/privacy_league.mjs';
+import { tracesIn, tracesInBytes } from '../../support/storage/file_traces.mjs';
+
+const { admin, people, texts, zofia } = family;
+
+const byText = mentions => Object.fromEntries(mentions.map(x => [x.text, x]));
+
+/** Keeps the notice's other lines, shortens one text, and removes one that is kept by default. */
+const choicesIn = found => ({ remove_name: [found[texts.both].id], remove: [found[texts.firstName].id] });
+
+const gone = [zofia, 'in hospital', 'swore', 'inhaler'];
+const left = [
+  ...['twin', 'initial', 'namesake', 'namesakeSuspension', 'list', 'longerName'].map(x => texts[x]),
+  '[…]’s lift also brings Zuzanna Wróblewska',
+  'Marek, father of […]',
+  '07700 900555 ([…])',
+  'Calendar for […]',
+  'Training is off.\n[…]\nSee you soon.'
+];
+
+function checkFiles(folder) {
+  assert.deepEqual(tracesIn(folder, gone), []);
+  const found = tracesIn(folder, left).join();
+  assert.deepEqual(left.filter(x => !found.includes(x)), []);
+}
+
+describe('on a single server', () => {
+  const front = new RealFront('mentions');
+  let server;
+  let keys;
+  const must = (...request) => server.must(admin, ...request);
+  const person = (...words) => front.run('', 'person', ...words, '--league', 'vy');
+  const preview = (id, body = {}) => must('POST', `${people}/${id}/erasure-preview`, body);
+  const fine = reason => must('POST', `${family.division}/teams/ash/fines`, { amount: { minor_units: 1, currency: 'GBP' }, reason });
+  const add = async (team, name, date_of_birth) =>
+    (await must('POST', `${family.division}/teams/${team}/players`, { player: { name, date_of_birth } })).player;
+  const idsOf = async name => (await must('POST', `${people}/search`, { name })).people.map(x => x.id).sort();
+
+  async function erase(id, body = {}) {
+    await must('POST', `${people}/${id}/erasure`, { ...body, confirm: id });
+    await eventually(async () => (await must('GET', `${people}/${id}/erasure`)).stage === 'ERASURE_COMPLETE', 'the erasure');
+  }
+
+  before(async () => {
+    await front.start();
+    server = new Server(front.base);
+    await family.signInFirst(front, server, password);
+    keys = await family.fillFamilyLeague(server);
+  });
+
+  after(() => front.stop());
+
+  test('a copy has no text that is not linked to the person', async () => {
+    const { suspension, bareLink, ...others } = texts;
+    for (const format of ['json', 'html']) {
+      const { text } = await server.ask(admin, 'GET', `${people}/${keys.zofia}/export.${format}`);
+      assert.ok(text.includes(suspension));
+      assert.deepEqual(Object.values(others).filter(x => text.includes(x)), []);
+      assert.doesNotMatch(text, /Wroblewska|Zuzanna|allergy|Get well|lift|Marek|900555|Elm/u);
+    }
+    const [referee] = await idsOf('okafor');
+    assert.doesNotMatch((await server.ask(admin, 'GET', `${people}/${referee}/export.json`)).text, /hospital|allergy/u);
+  });
+
+  test('the administrator sees each text with its author and place, and who else it may be about', async () => {
+    const { mentions, namesakes } = await must('GET', `${people}/${keys.zofia}`);
+    assert.deepEqual(namesakes.map(x => x.id), [keys.namesake]);
+    const found = byText(mentions);
+    const facts = name => {
+      const x = found[texts[name]];
+      return x && [x.place, x.author, x.match, x.action, x.other_person?.id ?? ''].join(' | ');
+    };
+    assert.deepEqual(Object.fromEntries(Object.keys(texts).map(x => [x, facts(x)])), {
+      suspension: 'Reason for a suspension: Oak | vy/admin | NAME | REMOVE | ',
+      hers: "Referee's note: Oak v Ash | vy/ref | NAME | REMOVE | ",
+      both: 'Fine or payment: Oak | vy/admin | NAME | REMOVE | ',
+      firstName: 'Fine or payment: Oak | vy/admin | PART_OF_NAME | KEEP | ',
+      twin: `Referee's note: Ash v Oak | vy/ref | DETAIL | KEEP | ${keys.twin}`,
+      initial: "Referee's note: Oak v Fir | vy/ref | PART_OF_NAME | KEEP | ",
+      namesake: `Referee's note: Elm v Fir | vy/ref | NAME | KEEP | ${keys.namesake}`,
+      namesakeSuspension: `Reason for a suspension: Elm | vy/admin | NAME | KEEP | ${keys.namesake}`,
+      list: `Fine or payment: Oak | vy/admin | PART_OF_NAME | KEEP | ${keys.twin}`,
+      notice: 'Notice | vy/admin | NAME | REMOVE | ',
+      account: 'Name of an account | vy/admin | NAME | REMOVE_NAME | ',
+      contact: 'Contact details of an account | vy/admin | NAME | REMOVE_NAME | ',
+      link: 'Name of a link | vy/oak | NAME | REMOVE_NAME | ',
+      bareLink: 'Name of a link | vy/oak | NAME | REMOVE_NAME | ',
+      longerName: 'Name of a player or referee: Fir | op | PART_OF_NAME | KEEP | fir.1'
+    });
+    assert.equal(mentions.length, Object.keys(texts).length);
+    assert.deepEqual(mentions.filter(x => x.linked).map(x => x.text), [texts.suspension]);
+    assert.equal(found[texts.hers].author_name, 'Rita Okafor');
+    const previewed = await preview(keys.zofia);
+    assert.deepEqual(previewed.mentions.map(x => x.id), mentions.map(x => x.id));
+    assert.deepEqual(previewed.kept, []);
+  });
+
+  test('a ticked text is in the copy, without other people’s names or its author', async () => {
+    const found = byText((await must('GET', `${people}/${keys.zofia}`)).mentions);
+    const { id, in_copy: masked } = found[texts.both];
+    assert.equal(masked, 'Zofia Wróblewska’s lift also brings [another person]');
+    const query = `?include=${id},${found[texts.hers].id}`;
+    const copy = await must('GET', `${people}/${keys.zofia}/export.json${query}`);
+    const expected = [texts.hers, texts.suspension, masked];
+    assert.deepEqual(copy.summary.texts.map(x => x.text), expected);
+    assert.deepEqual(copy.records.filter(x => x.kind === 'text').map(x => x.text), expected);
+    assert.doesNotMatch(JSON.stringify(copy), /Okafor|vy\/ref/u);
+    assert.match((await server.ask(admin, 'GET', `${people}/${keys.zofia}/export.html${query}`)).text, /in hospital/u);
+
+    const shown = (await person('show', '--id', keys.zofia)).output;
+    assert.match(shown, new RegExp(`same name:\\n.*elm\\.1.*${id}  ${texts.both}\\n +Fine or payment: Oak`, 'su'));
+    const { output, errors } = await person('export', '--id', keys.zofia, '--include', id);
+    assert.deepEqual(JSON.parse(output).summary.texts.map(x => x.text), [texts.suspension, masked]);
+    assert.match(errors, /left out: 13\..*same name: 1/su);
+  });
+
+  test('bad choices change nothing', async () => {
+    const [{ id }] = (await preview(keys.zofia)).mentions;
+    const erasure = `${people}/${keys.zofia}/erasure`;
+    for (const [status, body] of [
+      [409, { keep: ['t-0'] }],
+      [422, { keep: [id], remove: [id] }],
+      [422, { keep: id }],
+      [409, { with: [keys.twin] }],
+      [409, { with: [keys.namesake] }]
+    ])
+      assert.equal((await server.ask(admin, 'POST', erasure, { ...body, confirm: keys.zofia })).status, status);
+    assert.equal((await server.ask(admin, 'GET', erasure)).status, 404);
+    assert.equal((await must('GET', `${people}/${keys.zofia}`)).person.left, '');
+    const copy = `${people}/${keys.zofia}/export.json?include=`;
+    assert.equal((await server.ask(admin, 'GET', `${copy}t-0`)).status, 409);
+    assert.equal((await server.ask(admin, 'GET', copy + Array.from({ length: 501 }, (_, i) => i).join())).status, 422);
+  });
+
+  test('a request without choices shortens a relative’s account, and spares a twin’s note', async () => {
+    const mia = await add('ash', 'Mia Twinning', '2013-04-05');
+    await add('ash', 'Mae Twinning', '2013-04-05');
+    const kept = ['Mae Twinning (born 2013-04-05) is vegan', 'Mae, born 05/04/2013, wears glasses'];
+    for (const reason of [...kept, 'Mia and Mae, born 2013-04-05, quarrelled', 'The child born 2013-04-05 sulked']) await fine(reason);
+    const details = { name: 'Tom (Mia Twinning’s dad)', contact: 'Ask TWINNING, Mia', mail: 'mia.twinning@example.org' };
+    await must('POST', '/v1/accounts', { account: 'vy/tom', role: 'VIEWER', ...details });
+    await erase(mia);
+    const { name, contact, mail } = await must('GET', accountPath('vy/tom'));
+    assert.deepEqual([name, contact, mail], ['Tom ([…]’s dad)', 'Ask […]', '']);
+    const readable = await family.everythingReadable(server);
+    for (const text of kept) assert.ok(readable.includes(text), text);
+    assert.deepEqual(tracesIn(front.data, ['Mia Tw', 'mia.tw', 'TWINNING', 'quarrelled', 'sulked']), []);
+  });
+
+  test('the choices hold in the records, and when an older backup is restored', async () => {
+    const backups = path.join(front.folder, 'backups');
+    const backUp = async () => assert.equal((await front.run('', 'backup', backups)).status, 0);
+    const offline = (...words) => execFileSync(front.program, words, { encoding: 'utf8' });
+    await backUp();
+    const moment = new Date(JSON.parse(offline('backup', 'list', backups, '--format', 'json'))[0].moment_ms);
+    const table = await must('GET', `${family.season}/table`);
+    await erase(keys.zofia, choicesIn(byText((await preview(keys.zofia)).mentions)));
+    checkFiles(front.data);
+    const readable = await family.everythingReadable(server);
+    assert.deepEqual(gone.filter(x => readable.includes(x)), []);
+    assert.deepEqual(tracesInBytes(await family.downloadLeague(server), gone), []);
+    assert.deepEqual(await must('GET', `${family.season}/table`), table);
+
+    // The second erasure changes what the first one left.
+    const found = byText((await preview(keys.twin)).mentions);
+    const shortened = found['[…]’s lift also brings Zuzanna Wróblewska'];
+    const { status, errors } = await person('erase', '--id', keys.twin, '--yes', '--remove-name', shortened.id, '--keep', found[texts.list].id);
+    assert.equal(status, 0, errors);
+    await backUp();
+    const restored = path.join(front.folder, 'restored');
+    assert.match(offline('restore', backups, '--data-dir', restored, '--at', moment.toISOString()), /Applied 2 later/u);
+    for (const folder of [front.data, restored]) {
+      assert.deepEqual(tracesIn(folder, [...gone, 'allergy', 'brings Zuzanna']), []);
+      for (const text of ['[…]’s lift also brings […]', texts.list, texts.namesake, 'Marek, father of […]'])
+        assert.notDeepEqual(tracesIn(folder, [text]), [], text);
+    }
+    offline('backup', 'purge', backups, '--yes');
+    assert.deepEqual(tracesIn(backups, gone), []);
+    assert.notDeepEqual(tracesIn(backups, ['[…]’s lift also brings […]']), []);
+  });
+
+  test('an ID from the list of namesakes erases all the records that its row stands for', async () => {
+    const same = [await add('ash', 'Kit Marlow', '2012-06-07'), await add('fir', 'Kit Marlow', '2012-06-07')];
+    const other = await add('elm', 'Kit Marlow', '2012-01-01');
+    const { errors } = await person('erase', '--name', 'Kit Marlow', '--yes');
+    assert.match(errors, /2 people have this name/u);
+    const listed = same.find(x => errors.includes(x));
+    assert.match((await person('erase', '--id', listed, '--keep-duplicates')).output, /Likely duplicates that are kept/u);
+    assert.equal((await person('erase', '--id', listed, '--yes')).status, 0);
+    assert.deepEqual(await idsOf('marlow'), [other]);
+    assert.deepEqual(tracesIn(front.data, ['2012-06-07']), []);
+  });
+
+  test('a request erases the duplicates that it names', async () => {
+    const same = [];
+    for (const team of ['ash', 'elm', 'fir']) same.push(await add(team, 'Una Pell', '2012-08-09'));
+    assert.deepEqual((await preview(same[0])).listed_as_one, same.slice(1));
+    assert.deepEqual((await preview(same[0], { with: [same[1]] })).duplicates, [same[2]]);
+    await erase(same[0], { with: [same[1]] });
+    assert.deepEqual(await idsOf('pell'), [same[2]]);
+  });
+
+  test('a user name with the name is kept, and the preview says what it is', async () => {
+    const key = await add('ash', 'Ivo Brandt', '2012-10-11');
+    await must('POST', '/v1/accounts', { account: 'vy/ivo-brandt-mum', role: 'VIEWER', name: 'Eva' });
+    const { kept_names: kept } = await preview(key);
+    assert.deepEqual(kept.map(x => [x.text, x.place]), [['vy/ivo-brandt-mum', 'User name of an account that is not deleted']]);
+    assert.doesNotMatch((await server.ask(admin, 'GET', `${people}/${key}/export.json`)).text, /mum/u);
+  });
+});
+
+describe('on three nodes', () => {
+  const cluster = new RealCluster({ name: 'mentions' });
+  after(() => cluster.stop());
+
+  test('the choices outlive the node that took them, and a retry without them', async () => {
+    await cluster.start(3);
+    await cluster.account('op', 'operator', password);
+    const server = new Server(cluster.base(1));
+    await server.signIn('op');
+    const keys = await family.fillFamilyLeague(server);
+    const erasure = `${people}/${keys.zofia}/erasure`;
+    const found = await eventually(async () => {
+      const listed = byText((await server.must(admin, 'POST', `${erasure}-preview`, {})).mentions);
+      return Object.values(texts).every(x => listed[x]) && listed;
+    }, 'all texts');
+    await server.must(admin, 'POST', erasure, { confirm: keys.zofia, ...choicesIn(found) });
+    cluster.kill(1);
+    server.base = cluster.base(2);
+    const answer = (...request) => server.ask(admin, ...request);
+    await eventually(async () => (await answer('POST', erasure, { confirm: keys.zofia })).status === 202, 'the retry');
+    cluster.startNode(1);
+    await eventually(async () => (await answer('GET', erasure)).text.includes('ERASURE_COMPLETE'), 'the erasure', 120000);
+    const folders = [1, 2, 3].map(id => path.join(cluster.folder, `node-${id}`));
+    await eventually(() => cluster.isReady(1), 'node 1');
+    await eventually(() => tracesIn(folders[0], gone).length === 0, 'the purge of node 1');
+    folders.forEach(checkFiles);
+  });
+});
