@@ -84,7 +84,7 @@ async function writeTexts(server, keys) {
     await must('POST', `${season}/suspensions`, { team, player, name, matches: 1, reason });
   for (const reason of [texts.both, texts.firstName, texts.list])
     await must('POST', `${division}/teams/oak/fines`, { amount: { minor_units: 100, currency: 'GBP' }, reason });
-  await must('POST', '/v1/pyramids/vy/notices', { title: 'News', text: texts.notice });
+  await must('POST', '/v1/pyramids/vy/notices', { title: 'News', text: texts.notice, on_home_page: true });
 }
 
 /** What the administrator and Oak's official can read, as one text. */
