@@ -10,7 +10,7 @@ namespace touchline::people {
 
 /// The headings under which records are listed. Each key has message types, separated by spaces.
 inline constexpr auto record_topics = std::to_array<export_label>({
-  {"Player PlayerChange TeamState DepartedPerson",
+  {"Player PlayerChange TeamState DepartedPerson Departure",
    field_name{"person.topic-squad", "Squad entries"}},
   {"NamedPlayer Registration PlayerApprove PlayerAge",
    field_name{"person.topic-registration", "Registration and age checks"}},

@@ -640,6 +640,18 @@ BOOST_AUTO_TEST_CASE(every_message_between_entities_is_handled_once_by_each_of_i
   BOOST_TEST(!refused.ok());
   BOOST_TEST(node.settle());
   BOOST_TEST(send(node, "cards", {"desk.update", season_text + "rules { cards: true }"}).ok());
+  // A club's commands wait for its team to confirm the players.
+  node.client().speak_for({"de/ash", TEAM_OWNER, "program"});
+  BOOST_TEST(send(node, "a club hides",
+                  {"person.hide", "league: 'de.1' team: 'ash' player: 'ash.1' name: 'A'"})
+               .ok());
+  BOOST_TEST(send(node, "a rival's player",
+                  {"lineup.report", below_text
+                                      + "team: 'gum' number: 1 "
+                                        "players { player: 'ivy.1' name: 'Berta' }"})
+               .code
+             == FORBIDDEN);
+  node.client().speak_for({});
   for (const auto& x : storage_commands())
     BOOST_TEST(send(node, id_of(x.command, 0), x.command).ok());
   BOOST_TEST(send(node, "an action", {"audit.record", "who: 'chief' what: 'drain node 2'"}).ok());

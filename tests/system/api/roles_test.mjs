@@ -423,7 +423,7 @@ function bodyOf(name, scope, n) {
     'text.strike': { text: `Struck ${n}` },
     'player.add': { player },
     'player.approve': { team: scope.team, approved: true },
-    'player.register': { team: scope.team, players: [{ player: 'ann', name: 'Ann' }] },
+    'player.register': { team: scope.team, players: [{ player: `${scope.team}.1`, name: 'Ann' }] },
     'player.suspend': { team: scope.team, name: 'Ann', matches: 1 + (n % 9) },
     'referee.answer': { account: scope.account, accepts: true },
     'referee.appoint': { account: `${scope.pyramid}/somebody`, name: 'Somebody' },
