@@ -7,11 +7,11 @@ import { oncePerFrame, staleBanner } from './components/frame.js';
 import { offerLanguages, texts } from './components/language.js';
 import { withStyles } from './components/load_style.js';
 import { roundOfMatch } from './shared/cup_words.js';
-import { isCup, leagueEntry, readCup, readLeague } from './shared/league_data.js';
+import { hidesResults, isCup, leagueEntry, readCup, readLeague } from './shared/league_data.js';
 import { leagueTable } from './tables/league_table.js';
 import { wear } from './shared/look.js';
 import { byDay, matchLine } from './shared/match_list.js';
-import { isScheduled } from './shared/match_rules.js';
+import { isPlayed, isScheduled } from './shared/match_rules.js';
 import { empty, instead } from './components/pieces.js';
 import { leaguePath, toLeague } from './shared/route.js';
 import './shared/phrase_rules.js';
@@ -40,7 +40,7 @@ function Matches({ where, cup }) {
   const own = source.data.fixtures.filter(x => !team || x.home === team || x.away === team).sort(byDay);
   const coming = own.filter(isScheduled).slice(0, listed);
   const played = own
-    .filter(x => x.score)
+    .filter(isPlayed)
     .slice(-listed)
     .reverse();
   if (!coming.length && !played.length)
@@ -53,7 +53,7 @@ function Matches({ where, cup }) {
       h2({ key: title }, title),
       ul({ key: title + 's', class: 'matches' }, ...list.map(x => matchLine(where, names, x, noteOf(x))))
     ];
-  return div({ class: 'inset' }, part(texts.table.next, coming), part(texts.table.latest, played));
+  return div({ class: 'inset' }, part(texts.table.next, coming), part(hidesResults(where) ? texts.fixtures.lastPlayed : texts.table.latest, played));
 }
 
 function Table({ where }) {
@@ -88,8 +88,9 @@ function Cup({ where }) {
   const missing = instead(cupViews ? source : {}, texts.cup.theCup, 10);
   if (missing || !cupViews) return missing;
   const cup = source.data;
-  if (what === 'fixtures' && !cup.format.tournament) return el(Matches, { where, cup });
-  return el(cupViews.CupView, { cup, view: what, team: query.get('team') });
+  const view = hidesResults(where) ? 'fixtures' : what;
+  if (view === 'fixtures' && !cup.format.tournament) return el(Matches, { where, cup });
+  return el(cupViews.CupView, { cup, view, team: query.get('team') });
 }
 
 const titled = (where, name, content) =>
@@ -111,6 +112,7 @@ function Embedded() {
   const missing = instead(teams, texts.frame.thePage, 6);
   if (missing) return missing;
   const where = { league, season: teams.data.season };
+  if (hidesResults(where)) return titled(where, entry?.name ?? '', Matches);
   const name = read(`${leaguePath(where)}table`).data?.league_name ?? '';
   return titled(where, name, isCup(where) ? Cup : what === 'fixtures' ? Matches : Table);
 }

@@ -5,8 +5,8 @@ import { texts } from '../components/language.js';
 import { loadStyle } from '../components/load_style.js';
 import { empty, heading } from '../components/pieces.js';
 import { adminPart, later, loadingPage } from '../shared/lazy.js';
-import { isCup } from '../shared/league_data.js';
-import { go, leaguePath, replace, to } from '../shared/route.js';
+import { hidesResults, isCup } from '../shared/league_data.js';
+import { go, leaguePath, replace, to, toLeague } from '../shared/route.js';
 import { StartPage, afterSignIn } from '../shared/start.js';
 import { TablePage } from '../tables/table_page.js';
 
@@ -77,6 +77,10 @@ function NotFound() {
  * @param {import('../shared/route.js').Where} where
  */
 function competitionPage(where) {
+  if (hidesResults(where) && !['fixtures', 'match', 'team'].includes(where.page)) {
+    queueMicrotask(() => replace(toLeague(where, 'fixtures')));
+    return undefined;
+  }
   const own = Object.hasOwn(competitionPages, where.page) ? competitionPages[where.page] : null;
   if (sharedPages.includes(where.page)) return own;
   const cup = isCup(where);

@@ -90,7 +90,7 @@ export function instead(source, what, rows = 8) {
     return notice(
       'sign',
       words.signIn,
-      holder() ? why.sentence : words.whoAreYou(what),
+      holder() ? why.sentence : words.whoAreYou(what, why),
       a({ class: 'button', href: '#/account' }, texts.frame.signIn)
     );
   if (why.status === 403)

@@ -21,6 +21,7 @@ export const common = {
   missing: {
     loading: what => `Loading ${what}…`,
     signIn: 'Sign in to see this',
+    /** @type {(what: string, problem?: any) => string} */
     whoAreYou: what => `You must sign in to see ${what}.`,
     notForYou: 'You do not have access',
     another: 'Use another account',

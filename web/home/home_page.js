@@ -134,6 +134,7 @@ export function HomePage({ where, office }) {
   const maySetUp = isAdmin && who.account.startsWith(pyramid + '/');
   const cups = competitions.filter(x => x.cup);
   const tables = competitions.filter(x => x.table).slice(0, hidden > 0 ? mostTables : Infinity);
+  const withoutTable = competitions.filter(x => !x.cup && !x.table);
   const toNotices = more(to('notices', pyramid), isAdmin ? texts.writeNotice : texts.allNotices);
   return div(
     { class: 'league-home' },
@@ -150,7 +151,7 @@ export function HomePage({ where, office }) {
     hidden > 0
       ? card(
           texts.findTeam,
-          p({}, texts.more(hidden + competitions.length - tables.length - cups.length)),
+          p({}, texts.more(hidden + competitions.length - tables.length - withoutTable.length - cups.length)),
           linkButton(texts.search, to('search'), 'main')
         )
       : teamFinder(competitions),
@@ -160,6 +161,7 @@ export function HomePage({ where, office }) {
       matchCard(texts.results, source.data.results, competitions)
     ),
     div({ class: 'home-columns' }, tables.map(tableCard)),
+    withoutTable.length > 0 && card(texts.fixturesOnly, p({ class: 'home-links' }, withoutTable.map(x => more(toLeague(x, 'fixtures'), nameOf(x))))),
     cups.length > 0 && card(texts.cups, ul({}, cups.map(cupLine)))
   );
 }

@@ -3,7 +3,7 @@ import { navLink } from '../components/address.js';
 import { classes, nav, span } from '../components/elements.js';
 import { texts } from '../components/language.js';
 import { icon } from '../components/pieces.js';
-import { isCup, readCup } from '../shared/league_data.js';
+import { hidesResults, isCup, readCup } from '../shared/league_data.js';
 import { followedTeam, isFollowed } from '../shared/remembered.js';
 import { to, toLeague } from '../shared/route.js';
 
@@ -88,16 +88,17 @@ function entriesOf(scope) {
   if (isAdmin) return adapted(office.adminEntries(own[0]));
   if (!competition) return own.slice(0, 1);
   const followed = own.length === 0 && followedTeam();
+  const hasResults = !hidesResults(competition);
   const all = [
     ...own,
     entry('home', to('league', pyramid)),
     followed && entry('myTeam', to('team', followed.pyramid, followed.team)),
-    entry('table'),
-    cup && cup.format.rounds.some(x => x.groups?.count > 0) && entry('groups'),
+    hasResults && entry('table'),
+    hasResults && cup && cup.format.rounds.some(x => x.groups?.count > 0) && entry('groups'),
     entry('fixtures'),
-    !hasBracket && entry('positions'),
-    !site?.without_forecast && entry('forecast'),
-    entry('scorers')
+    hasResults && !hasBracket && entry('positions'),
+    hasResults && !site?.without_forecast && entry('forecast'),
+    hasResults && entry('scorers')
   ].filter(x => x);
   const rank = x => (priority.includes(x.page) ? priority.indexOf(x.page) : priority.length);
   const inBar = [...all].sort((x, y) => rank(x) - rank(y)).slice(0, barEntries);

@@ -4,12 +4,12 @@ import { read } from '../components/data.js';
 import { texts } from '../components/language.js';
 import { placeInCup, roundOfMatch, teamName, verdictText } from '../shared/cup_words.js';
 import { adminPart, loadedOffice } from '../shared/lazy.js';
-import { readCup } from '../shared/league_data.js';
+import { hidesResults, readCup } from '../shared/league_data.js';
 import { byDay, matchLine, stateOf } from '../shared/match_list.js';
 import { crest, formMarks } from '../shared/league_pieces.js';
 import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
 import { reasonOf } from '../shared/match_reason.js';
-import { isSuperseded, isUnarranged } from '../shared/match_rules.js';
+import { isPlayed, isSuperseded, isUnarranged } from '../shared/match_rules.js';
 import { PageTools } from '../shared/page_tools.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { texts as teamTexts } from '../team_page/texts/team.js';
@@ -36,9 +36,9 @@ const goalsOf = (where, team, goals) =>
           // Whoever scored an own goal plays for the other side.
           x.player && !x.own_goal
             ? a({ href: toLeague(where, 'player', team, x.player) }, x.player)
-            : x.player || texts.match.unnamed,
-          x.penalty && span({ class: 'quiet' }, ` (${texts.match.penalty})`),
-          x.own_goal && span({ class: 'quiet' }, ` (${texts.match.ownGoal})`)
+            : x.player || texts.matchPage.unnamed,
+          x.penalty && span({ class: 'quiet' }, ` (${texts.matchPage.penalty})`),
+          x.own_goal && span({ class: 'quiet' }, ` (${texts.matchPage.ownGoal})`)
         )
       )
   );
@@ -64,7 +64,7 @@ function Side({ where, team, names, table, forms }) {
     span({}, names.get(team) ?? ''),
     table &&
       row &&
-      span({ class: 'quiet' }, texts.match.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)),
+      span({ class: 'quiet' }, texts.matchPage.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)),
     forms.has(team) && formMarks(forms.get(team))
   );
 }
@@ -108,8 +108,9 @@ const roundOf = (cup, match) =>
  */
 function Summary({ where, match, list, cup, names }) {
   const words = texts.match;
-  const table = match.tie > 0 ? undefined : read(`${leaguePath(where)}table`).data;
-  const stats = read(`${leaguePath(where)}stats`).data;
+  const hasResults = !hidesResults(where);
+  const table = hasResults && !(match.tie > 0) ? read(`${leaguePath(where)}table`).data : undefined;
+  const stats = hasResults ? read(`${leaguePath(where)}stats`).data : undefined;
   const forms = new Map((stats?.teams ?? []).map(x => [x.team, x.form]));
   const side = team => el(Side, { where, team, names, table, forms });
   const facts = [
@@ -137,7 +138,8 @@ function Summary({ where, match, list, cup, names }) {
         strong({}, state),
         (match.reason || isSuperseded(match)) && span({ class: 'quiet' }, ` ${reasonOf(match, list)}`)
       ),
-    cup && cupNotes(cup, match)
+    !hasResults && isPlayed(match) && p({ class: 'match-note' }, texts.matchPage.playedWithoutResult),
+    cup && hasResults && cupNotes(cup, match)
   );
 }
 
@@ -152,7 +154,6 @@ function Ground({ where, match, list }) {
  * @param {{where: any, match: Api.Fixture}} properties
  */
 function GoalsAndLineUps({ where, match }) {
-  const words = texts.match;
   const goals = read(`${leaguePath(where)}goals?number=${match.number}`).data?.matches[0]?.goals ?? [];
   const lineUps = read(`${leaguePath(where)}line-ups?number=${match.number}`).data?.line_ups ?? [];
   /**
@@ -162,8 +163,8 @@ function GoalsAndLineUps({ where, match }) {
   const bothSides = (title, listOf, items) =>
     card(title, div({ class: 'goals' }, listOf(where, match.home, items), listOf(where, match.away, items)));
   return [
-    goals.length > 0 && bothSides(words.goals, goalsOf, goals),
-    lineUps.some(x => x.players.some(y => y.name)) && bothSides(words.lineUps, playersOf, lineUps)
+    goals.length > 0 && bothSides(texts.matchPage.goals, goalsOf, goals),
+    lineUps.some(x => x.players.some(y => y.name)) && bothSides(texts.matchPage.lineUps, playersOf, lineUps)
   ];
 }
 
@@ -178,19 +179,19 @@ function OtherMeetings({ where, match, list, cup, names }) {
   /** @param {Api.Fixture} x */
   const noteOf = x => [x.stage > 0 && roundOf(cup, x), x.date && day(x.date)].filter(Boolean).join(' · ');
   const lines = others.map(x => matchLine(where, names, x, noteOf(x)));
-  return others.length > 0 && card(texts.match.others, ul({ class: 'matches' }, ...lines));
+  return others.length > 0 && card(texts.matchPage.others, ul({ class: 'matches' }, ...lines));
 }
 
 export function MatchPage({ where }) {
   const words = texts.match;
   const source = read(`${leaguePath(where)}fixtures`);
-  const missing = instead(source, words.theMatch, 6);
+  const missing = instead(source, texts.matchPage.theMatch, 6);
   if (missing) return div({}, heading(words.title), missing);
   const list = source.data;
   const match = list.fixtures.find(x => String(x.number) === where.rest[0]);
   if (!match) {
     const next = linkButton(teamTexts.seeFixtures, toLeague(where, 'fixtures'));
-    return div({}, heading(words.title), empty(words.none, words.noneHelp, next));
+    return div({}, heading(words.title), empty(texts.matchPage.none, texts.matchPage.noneHelp, next));
   }
   const names = new Map(list.teams.map(x => [x.team, x.name]));
   const shown = { where, match, list, names, cup: match.stage > 0 && readCup(where).data };

@@ -20,6 +20,7 @@ import { competitionsOf, readLeagueSeason } from '../signed_in/league_season.js'
 import { linkedKey, RevealLinked } from './linked_match.js';
 import { MatchRow, typedLeague } from './match_row.js';
 import { appointedTo, usesReferees } from '../referees/matchday.js';
+import { publishingTask } from './publishing_task.js';
 import { SmallTable } from './small_table.js';
 import { task, tasksOf } from './tasks.js';
 import { texts } from '../fixtures/texts/matches.js';
@@ -78,6 +79,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
   const schedule = toLeague(where, 'schedule');
   const findDates = link(texts.rearrange.title, toLeague(where, 'schedule', 'rearrange'));
   const tasks = [
+    publishingTask(where, season),
     isOver &&
       task(
         'over',

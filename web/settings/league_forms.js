@@ -15,6 +15,7 @@ import { consistent, pathProblems } from '../setup/promotion.js';
 import { promotionFields } from '../setup/promotion_form.js';
 import { publishedName, refused, replaced, showFromTop, without } from '../signed_in/setup_pieces.js';
 import { timeZone } from '../setup/setup_store.js';
+import { choiceField, isForYoungChildren, saveFirstChoices, youngDefault } from '../publishing/choice.js';
 import { ageGroupOf } from '../signed_in/team_names.js';
 import { texts } from './texts/settings.js';
 import { texts as setupTexts } from '../setup/texts/setup.js';
@@ -127,17 +128,21 @@ export class DivisionsForm extends LeagueForm {
   }
 
   /** A new division goes below the last one of its age group; an open-age one feeds it. */
-  add() {
+  async add() {
     const { divisions } = this.state.league;
     const name = this.state.newName.trim();
     const age_group = ageGroupOf(name);
     const upper = divisions.filter(x => x.age_group === age_group).at(-1);
     const promotion = upper && !age_group ? { league: upper.league, up: 2, down: 2 } : undefined;
     const added = { name, age_group, tier: (upper?.tier ?? 0) + 1, promotion };
-    return this.update({ divisions: [...divisions, added] });
+    const outcome = await this.update({ divisions: [...divisions, added] });
+    if (!outcome.ok || !isForYoungChildren(added)) return outcome;
+    // The division exists now. If its choice is not saved, the administrators are prompted for it.
+    await saveFirstChoices([{ league: outcome.body.divisions.at(-1).league, published: this.state.published ?? youngDefault }]);
+    return outcome;
   }
 
-  render({ where, season }, { league, saved, next, newName = '' }) {
+  render({ where, season }, { league, saved, next, newName = '', published = youngDefault }) {
     const teams = teamsOf(season);
     const wasRead = new Set(divisionsOf(season).map(x => x.where.league));
     // Not a number for a division that a large league's season leaves out.
@@ -156,7 +161,7 @@ export class DivisionsForm extends LeagueForm {
         toLeague(season.omitted_competitions ? { ...where, league: answer.divisions.at(-1).league } : where, 'teams'),
         'main'
       );
-      this.setState({ newName: '' });
+      this.setState({ newName: '', published: youngDefault });
       this.finish(answer, texts.added(newName.trim()), link);
     };
     const draw = shown =>
@@ -185,7 +190,8 @@ export class DivisionsForm extends LeagueForm {
             value: newName,
             change: x => this.setState({ newName: x }),
             note: publishedName()
-          })
+          }),
+          isForYoungChildren({ name: newName }) && choiceField({ name: 'published', value: published, change: x => this.setState({ published: x }) })
         )
       )
     ];

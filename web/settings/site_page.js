@@ -9,6 +9,7 @@ import { tenantsOf } from '../accounts/invitations.js';
 import { competitionsByTeam, readLeagueSeason } from '../signed_in/league_season.js';
 import { LegalTexts } from '../notices/admin/legal_texts.js';
 import { PublicSwitch } from '../joining/public_switch.js';
+import { ChoicesCard } from '../publishing/choices_card.js';
 import { SiteLook } from './site_look.js';
 import { HiddenPeople, StruckTexts } from './site_privacy.js';
 
@@ -27,6 +28,7 @@ function siteCards(where, site, season) {
     .flatMap(x => x.teams);
   return [
     el(PublicSwitch, { where }),
+    el(ChoicesCard, { where, season }),
     el(SiteLook, { where, site }),
     el(HiddenPeople, { where, joined, site, teams }),
     el(StruckTexts, { where, joined }),

@@ -1,6 +1,7 @@
 // The league that set-up's answers describe, in the terms of the API.
 import { readRights } from '../signed_in/catalogue.js';
 import { withKnownTeams } from '../calendar/calendar_form.js';
+import { isForYoungChildren, youngDefault } from '../publishing/choice.js';
 import { readTeams } from './pasted_teams.js';
 import { consistent, pathProblems, usualPaths } from './promotion.js';
 import { roundsNeeded, seasonOf, usualCalendar } from '../calendar/season_dates.js';
@@ -19,6 +20,8 @@ export const noAnswers = {
   /** Fields of the Calendar. */
   calendar: {},
   meetings: 2,
+  /** What visitors see of a division, by its name. */
+  published: /** @type {Record<string, string>} */ ({}),
   separatesClubTeams: false,
   /** Null until the user chooses; the server's start-up flag is the default. */
   isPublic: /** @type {boolean | null} */ (null)
@@ -70,7 +73,9 @@ export function planOf(answers) {
   const { meetings } = answers;
   const isPublic = answers.isPublic ?? Boolean(readRights().data?.public_reads);
   const hasChildren = divisions.some(x => Number(/^U\D*(\d+)/iu.exec(x.age_group)?.[1]) <= oldestYouth);
+  const choices = divisions.filter(isForYoungChildren).map(x => ({ league: x.league, published: answers.published?.[x.league] ?? youngDefault }));
   return {
+    choices,
     hasChildren,
     name,
     reading,
@@ -114,6 +119,7 @@ export function keyed(plan, pyramid) {
       age_group: x.age_group.trim(),
       promotion: x.promotion ? { ...x.promotion, league: divisionKey(x.promotion.league) } : undefined
     })),
+    choices: plan.choices.map(x => ({ ...x, league: divisionKey(x.league) })),
     clubs: groups(plan.clubs, 'club', () => ({})),
     grounds: groups(plan.grounds, 'ground_id', x => ({ pitches: pitchNames(x.pitches) })),
     calendar: {

@@ -3,6 +3,7 @@ import { leagueOf, me, pyramidOfAccount } from '../signed_in/catalogue.js';
 import { reserveKey, suggestKey } from '../signed_in/league_key.js';
 import { ask, send } from '../signed_in/outbox.js';
 import { leaguePath } from '../shared/route.js';
+import { saveFirstChoices } from '../publishing/choice.js';
 import { movesOf } from './promotion.js';
 import { inTurn, refused } from '../signed_in/setup_pieces.js';
 import { keyed } from './setup_plan.js';
@@ -151,6 +152,7 @@ export async function storeLeague(plan, lists, progress, remember) {
             disclosure: { audience },
             mask: ['audience']
           }),
+    () => saveFirstChoices(league.choices),
     // Age groups cannot be stored during an upgrade, so the server would not know to hide the names.
     async () =>
       isUpgrading && plan.hasChildren

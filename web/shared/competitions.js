@@ -1,6 +1,6 @@
 // The competitions in which a team plays in a season, and its matches in all of them.
 import { read } from '../components/data.js';
-import { competitionEntries, isCup, pyramidOf, readCup } from './league_data.js';
+import { competitionEntries, hidesResults, isCup, pyramidOf, readCup } from './league_data.js';
 import { isSuperseded } from './match_rules.js';
 import { leaguePath } from './route.js';
 
@@ -40,11 +40,14 @@ const siblingsOf = where =>
 export function divisionOf(where, team, current) {
   if (!isCup(where)) return where;
   const divisions = siblingsOf(where).filter(x => !x.cup);
-  const tableOf = x => read(`${leaguePath(x)}table`);
+  const sourceOf = x => (hidesResults(x) ? read(`${leaguePath(x)}fixtures`) : read(`${leaguePath(x)}table`));
+  const playsIn = x => {
+    const { rows, teams } = /** @type {Partial<Api.LeagueTable & Api.FixtureList>} */ (sourceOf(x).data ?? {});
+    return hasTeam(rows ?? teams ?? [], team);
+  };
   const likely = divisions.find(x => x.league === current);
-  if (likely && !tableOf(likely).data && !tableOf(likely).problem) return undefined;
-  if (likely && hasTeam(tableOf(likely).data?.rows, team)) return likely;
-  return divisions.filter(x => hasTeam(tableOf(x).data?.rows, team))[0];
+  if (likely && !sourceOf(likely).data && !sourceOf(likely).problem) return undefined;
+  return likely && playsIn(likely) ? likely : divisions.filter(playsIn)[0];
 }
 
 /**

@@ -1,5 +1,6 @@
 // Which league a division belongs to, and keeping its data fresh: the event stream says when to
 // request it again.
+import { holder } from '../components/account.js';
 import { expire, invalidate, read, refresh, setPathRules } from '../components/data.js';
 import { leaguePath, pyramidOf } from './route.js';
 
@@ -76,6 +77,12 @@ export const pyramidOfEntry = entry => entry.pyramid || pyramidOf(entry.league);
 
 /** A division's entry in /v1/leagues; undefined while that is loading. */
 export const leagueEntry = league => entriesOf(league).find(x => x.league === league);
+
+/**
+ * Whether a competition shows this visitor its fixtures only.
+ * @param {{league: string}} where
+ */
+export const hidesResults = where => !holder() && leagueEntry(where.league)?.published === 'FIXTURES_ONLY';
 
 /** Whether a competition is a cup; undefined while that is loading. */
 export function isCup(where) {

@@ -2,6 +2,7 @@
 import { a, classes, li, span } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { texts } from '../components/language.js';
+import { hidesResults } from './league_data.js';
 import { crest } from './league_pieces.js';
 import { isByGoals, isStruck, isSuperseded, isUnarranged } from './match_rules.js';
 import { leaguePath, toLeague } from './route.js';
@@ -36,7 +37,7 @@ export const stateOf = (where, x) => {
 export const teamNames = where =>
   new Map(
     [
-      ...(read(`${leaguePath(where)}table`).data?.rows ?? []),
+      ...((!hidesResults(where) && read(`${leaguePath(where)}table`).data?.rows) || []),
       ...(read(`${leaguePath(where)}fixtures`).data?.teams ?? [])
     ].map(x => [x.team, x.name])
   );

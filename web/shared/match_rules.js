@@ -10,10 +10,16 @@
 export const isVoid = match => ['VOID', 'REMOVED'].includes(match.state);
 
 /**
+ * Has a result, which is left out for visitors if the competition publishes fixtures only.
+ * @param {Api.Fixture} match
+ */
+export const isPlayed = match => Boolean(match.score) || match.state === 'PLAYED';
+
+/**
  * Whether a match still has to be played, with or without a date.
  * @param {Api.Fixture} match
  */
-export const isOpen = match => !match.score && !isVoid(match);
+export const isOpen = match => !isPlayed(match) && !isVoid(match);
 
 /**
  * Part of a knock-out tie: in a cup, or in a division's promotion play-offs.

@@ -14,12 +14,18 @@ export const comparable = name =>
 const age = /\b(?:u|under)[\s-]?(\d{1,2})(?:['’]?s)?\b/iu;
 const overAge = /\b(?:o|over)[\s-]?(\d{2})(?:['’]?s)?\b/iu;
 
+/**
+ * 12 for "U12" and for "Under 12s North"; undefined if the text names no such age.
+ * @param {string} text
+ */
+export const underAgeOf = text => Number(age.exec(text)?.[1]) || undefined;
+
 /** "U12" for "Under 12s North", "Veterans" for "Vets Division"; empty for open age. */
 export function ageGroupOf(heading) {
-  const under = age.exec(heading);
+  const under = underAgeOf(heading);
   const over = overAge.exec(heading);
   return [
-    under && `U${Number(under[1])}`,
+    under && `U${under}`,
     over && `O${over[1]}`,
     !over && /\b(?:vets|veterans?)\b/iu.test(heading) && 'Veterans',
     /\bgirls\b/iu.test(heading) && 'Girls',

@@ -12,7 +12,7 @@ import { EmbedHelp } from '../shared/embed_help.js';
 import { readGrounds } from '../shared/grounds.js';
 import { loadedOffice } from '../shared/lazy.js';
 import { hasLaterSeason } from '../shared/later_season.js';
-import { isCup, pyramidFor } from '../shared/league_data.js';
+import { hidesResults, isCup, pyramidFor } from '../shared/league_data.js';
 import { crest, formMarks } from '../shared/league_pieces.js';
 import { teamNames } from '../shared/match_list.js';
 import { PageTools } from '../shared/page_tools.js';
@@ -50,7 +50,7 @@ function Head({ where, team, division, table, row, record }) {
   const facts = [
     readGrounds(where)({ home: team.team })?.name ?? team.stadium,
     team.relegated && texts.left,
-    row && divisionName(division),
+    division && (row || hidesResults(division)) && divisionName(division),
     row && table && table.results > 0 && placeOf(table, row)
   ];
   return div(
@@ -139,11 +139,13 @@ export function TeamPage({ where, site }) {
   const team = source.data ?? (source.problem?.status === 404 && guestOf(cups, key));
   if (!team || isCup(where) === undefined) return el(MissingTeam, { where, source });
   const division = divisionOf(where, key, team.league);
-  const table = division && read(`${leaguePath(division)}table`).data;
-  const stats = division && read(`${leaguePath(division)}stats`).data;
-  const positions = division && read(`${leaguePath(division)}positions`).data;
+  const ranked = division && !hidesResults(division) ? division : undefined;
+  const table = ranked && read(`${leaguePath(ranked)}table`).data;
+  const stats = ranked && read(`${leaguePath(ranked)}stats`).data;
+  const positions = ranked && read(`${leaguePath(ranked)}positions`).data;
   const row = table?.rows.find(x => x.team === key);
   const record = stats?.teams.find(x => x.team === key);
+  const rankedCups = cups.filter(x => !hidesResults(x));
   const names = teamNames(where);
   const office = loadedOffice();
   return div(
@@ -158,7 +160,7 @@ export function TeamPage({ where, site }) {
       el(NextMatch, { where, team, division, cups }),
       office && el(office.ParentLinks, { key, where, team: key, name: team.name }),
       row && standingTiles(row, record),
-      cups.length > 0 && cupTiles(cups, key)
+      rankedCups.length > 0 && cupTiles(rankedCups, key)
     ],
     tab === 'transfers' && office && el(office.Offers, { where, team: key }),
     el(tabPages[tab], { key: tab, where, team, names, division, cups, stats, positions }),

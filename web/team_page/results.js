@@ -5,9 +5,10 @@ import { read } from '../components/data.js';
 import { texts as common } from '../components/language.js';
 import { card, empty, instead, linkButton } from '../components/pieces.js';
 import { roundOfMatch } from '../shared/cup_words.js';
+import { hidesResults } from '../shared/league_data.js';
 import { crest } from '../shared/league_pieces.js';
 import { stateOf } from '../shared/match_list.js';
-import { isByGoals, isOpen, isStruck } from '../shared/match_rules.js';
+import { isByGoals, isOpen, isPlayed, isStruck } from '../shared/match_rules.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { dayOfSeason, outcome, scoreNote } from '../shared/words.js';
 import { texts } from './texts/team.js';
@@ -120,7 +121,7 @@ function ownMatch(team, entry) {
           strong({}, [ownScore.home, ownScore.away].join(common.dash)),
           unseen(common.form.said[result])
         )
-      : span({ class: 'own-score quiet' }, score ? common.match.struck : match.time || texts.toCome),
+      : span({ class: 'own-score quiet' }, score ? common.match.struck : isPlayed(match) ? texts.played : match.time || texts.toCome),
     note && span({ class: 'own-cup' }, note)
   );
 }
@@ -165,7 +166,7 @@ export function Results({ where, team, division, cups, positions }) {
     return empty(texts.noFixtures, texts.noFixturesHelp, next);
   }
   const coming = matches.filter(x => isOpen(x.match));
-  const played = matches.filter(x => x.match.score).reverse();
+  const played = matches.filter(x => isPlayed(x.match)).reverse();
   return div(
     { class: 'two' },
     div(
@@ -173,6 +174,6 @@ export function Results({ where, team, division, cups, positions }) {
       el(ComingMatches, { team: team.team, matches: coming, linked: division ?? where }),
       el(PositionChart, { team, positions })
     ),
-    card(texts.results, matchList(team.team, played, texts.noneYet))
+    card(hidesResults(division ?? where) ? texts.playedMatches : texts.results, matchList(team.team, played, texts.noneYet))
   );
 }

@@ -73,7 +73,7 @@ export const english = {
 
   missing: {
     ...common.missing,
-    whoAreYou: what => `This league is private. Sign in to see ${what}.`
+    whoAreYou: (what, why) => why?.body.phrase?.code?.endsWith('-not-published') ? why.sentence : `This league is private. Sign in to see ${what}.`
   },
 
   form: {
@@ -162,10 +162,6 @@ export const english = {
 
   match: {
     title: 'Match',
-    theMatch: 'the match',
-    none: 'Match not found',
-    noneHelp: 'This match is not in this season’s fixture list. It may have been deleted.',
-    lineUps: 'Line-ups',
     versus: 'v',
     decider: 'Decider',
     struck: 'Does not count',
@@ -186,12 +182,6 @@ export const english = {
       fewerMeetings: 'The number of meetings was reduced',
       bracketChanged: 'This match is no longer part of the cup, because an earlier result or the draw changed.'
     },
-    goals: 'Goals',
-    penalty: 'penalty',
-    ownGoal: 'own goal',
-    unnamed: 'Goal',
-    place: (place, points, isTied) => `${isTied ? 'Joint ' : ''}${ordinal(place)}, ${many(points, 'point')}`,
-    others: 'Other meetings this season',
     pair: (home, away) => `${home} v ${away}`
   }
 };

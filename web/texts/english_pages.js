@@ -7,9 +7,25 @@ import { listed, many } from './english_grammar.js';
 const { ordinal } = english;
 
 export const englishPages = {
+  matchPage: {
+    playedWithoutResult: 'This match has been played. Its result is not published.',
+    theMatch: 'the match',
+    none: 'Match not found',
+    noneHelp: 'This match is not in this season’s fixture list. It may have been deleted.',
+    lineUps: 'Line-ups',
+    goals: 'Goals',
+    penalty: 'penalty',
+    ownGoal: 'own goal',
+    unnamed: 'Goal',
+    place: (place, points, isTied) => `${isTied ? 'Joint ' : ''}${ordinal(place)}, ${many(points, 'point')}`,
+    others: 'Other meetings this season'
+  },
+
   fixtures: {
     title: 'Fixtures and results',
     theFixtures: 'the fixtures',
+    lastPlayed: 'Latest matches',
+    withoutResults: 'This competition does not publish scores or tables.',
     none: 'No fixtures',
     noneHelp: 'This season’s fixtures have not been published yet.',
     noneHere: 'No matches',

@@ -89,7 +89,7 @@ export const german = {
   missing: {
     loading: what => `Touchline lädt ${what} …`,
     signIn: 'Anmeldung erforderlich',
-    whoAreYou: what => `Diese Liga ist privat. Melden Sie sich an, um ${what} zu sehen.`,
+    whoAreYou: (what, why) => why?.body.phrase?.code?.endsWith('-not-published') ? why.sentence : `Diese Liga ist privat. Melden Sie sich an, um ${what} zu sehen.`,
     notForYou: 'Sie haben keinen Zugriff',
     another: 'Anderes Konto verwenden',
     nothing: 'Nicht gefunden',
@@ -185,10 +185,6 @@ export const german = {
 
   match: {
     title: 'Spiel',
-    theMatch: 'das Spiel',
-    none: 'Spiel nicht gefunden',
-    noneHelp: 'Dieses Spiel steht nicht im Spielplan dieser Saison. Vielleicht wurde es gelöscht.',
-    lineUps: 'Aufstellungen',
     versus: '–',
     decider: 'Entscheidungsspiel',
     struck: 'Ohne Wertung',
@@ -210,17 +206,27 @@ export const german = {
       bracketChanged:
         'Dieses Spiel gehört nicht mehr zum Pokal, weil sich ein früheres Ergebnis oder die Auslosung geändert hat.'
     },
+    pair: (home, away) => `${home} – ${away}`
+  },
+
+  matchPage: {
+    playedWithoutResult: 'Dieses Spiel wurde ausgetragen. Das Ergebnis wird nicht veröffentlicht.',
+    theMatch: 'das Spiel',
+    none: 'Spiel nicht gefunden',
+    noneHelp: 'Dieses Spiel steht nicht im Spielplan dieser Saison. Vielleicht wurde es gelöscht.',
+    lineUps: 'Aufstellungen',
     goals: 'Tore',
     penalty: 'Elfmeter',
     ownGoal: 'Eigentor',
     unnamed: 'Tor',
     place: (place, count, isTied) => `${place}. Platz${isTied ? ' (geteilt)' : ''}, ${points(count)}`,
-    others: 'Weitere Begegnungen in dieser Saison',
-    pair: (home, away) => `${home} – ${away}`
+    others: 'Weitere Begegnungen in dieser Saison'
   },
 
   fixtures: {
     title: 'Spielplan und Ergebnisse',
+    lastPlayed: 'Letzte Spiele',
+    withoutResults: 'Dieser Wettbewerb veröffentlicht keine Ergebnisse und Tabellen.',
     theFixtures: 'den Spielplan',
     none: 'Kein Spielplan',
     noneHelp: 'Der Spielplan dieser Saison ist noch nicht veröffentlicht.',

@@ -42,6 +42,18 @@ test('the league is made private and public, and gets a colour and a crest', asy
   await api('PATCH', `${division}/site`, { colour: '', crest: '' });
 });
 
+test('a division publishes fixtures only', async () => {
+  const { path } = (await matches()).find(x => x.league === 'millbrook.1');
+  const { name } = (await api('GET', '/v1/leagues?pyramid=millbrook')).leagues[0];
+  const page = await secretary();
+  await open(page, 'Settings', 'Public pages');
+  await read(page, 'What visitors see');
+  for (const choice of ['Fixtures only', 'Everything']) {
+    await fill(page, { [name]: choice });
+    await published(`${path}/fixtures`, '"score"', choice === 'Everything');
+  }
+});
+
 test('a notice is posted and removed, and the legal texts are published', async () => {
   const page = await secretary();
   await open(page, 'Notices', 'Write a notice');

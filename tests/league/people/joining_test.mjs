@@ -221,6 +221,9 @@ test('at the rollover a joined league’s teams move in with all that they have'
   const linkTo = (who, league, team) => server.must(who, 'POST', '/v1/links', { name: 'Parents', league, team });
   const parentLinks = [await linkTo('u16/ash', 'u16', 'ash'), await linkTo('u14/guest', 'u16', 'elm')];
 
+  const publish = (league, published) =>
+    asOperator('PATCH', `/v1/leagues/${league}/rules`, { disclosure: { competitions: [{ league, published }] } });
+  await publish('u16', 'FIXTURES_ONLY');
   const rollover = `${host}/seasons/2026-27/rollover`;
   const plan = await server.must('u14/admin', 'POST', rollover + '/preview', {});
   assert.deepEqual(
@@ -236,6 +239,11 @@ test('at the rollover a joined league’s teams move in with all that they have'
     const team = status === 200 && JSON.parse(text);
     return team && team.squad.length > 0 && team.balances.length > 0 && team.season && team;
   }, 'the team has arrived');
+
+  await t.test('the choice to publish fixtures only', async () => {
+    assert.equal(await statusOf(visitor, 'GET', `/v1/leagues/${league}/seasons/${plan.next_season}/table`), 401);
+    for (const key of ['u16', league]) await publish(key, 'NOT_CHOSEN');
+  });
 
   await t.test('squad, stadium, aliases, money and sponsors', async () => {
     assert.notEqual(keyOf('ash'), 'ash');

@@ -107,7 +107,7 @@ export const accountPath = (account, rest = '') =>
   `/v1/accounts/${encodeURIComponent(account)}${rest}`;
 
 /** Every address that a path template gives with the values of its parameters. */
-function fill(template, values) {
+export function fill(template, values) {
   const name = /{(\w+)}/.exec(template)?.[1];
   if (!name) return [template];
   return (values[name] ?? ['1']).flatMap(x => fill(template.replace(`{${name}}`, x), values));

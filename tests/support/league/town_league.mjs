@@ -18,13 +18,16 @@ export const teamsOf = keys =>
   keys.split(' ').map(team => ({ team, name: team[0].toUpperCase() + team.slice(1) }));
 export const divisionTeams = ['ash bay cove dale', 'elm fir glen holt'];
 
-/** Starts a server with public reads, and signs the operator `op` in. `Kind` may be RealNode. */
-export async function startServer(name, Kind = RealFront) {
+/**
+ * Starts a server with public reads, and signs the operator `op` in. `Kind` may be RealNode, and
+ * `more` has further lines for the section `front`.
+ */
+export async function startServer(name, Kind = RealFront, more = '') {
   const front = new Kind(name);
   const config = front.folder + '/front.conf';
   writeFileSync(
     config,
-    'front {\npublic-reads = true\nevents { heartbeat = 200ms }\nlimits { requests-per-second = 100000 }\n}\n'
+    `front {\npublic-reads = true\nevents { heartbeat = 200ms }\nlimits { requests-per-second = 100000 }\n${more}\n}\n`
   );
   await front.start('--config', config);
   const server = new Server(front.base);

@@ -15,6 +15,7 @@ import { cupKey, datesOfCup, formatOf, isSeeded, timeZoneOf, usualAnswers, withD
 import { chosenEntrants, cupTeamsField, leagueEntrants, teamRefs } from './cup_teams_field.js';
 import { Form } from '../../signed_in/forms.js';
 import { competitionsOf, cupsOf } from '../../signed_in/league_season.js';
+import { choiceField, isForYoungChildren, saveFirstChoices, youngDefault } from '../../publishing/choice.js';
 import { Preview } from '../../fixtures/preview.js';
 import { publishedName } from '../../signed_in/setup_pieces.js';
 import { texts } from './texts/cups.js';
@@ -136,6 +137,15 @@ export class CreateCupForm extends Component {
     };
   }
 
+  /**
+   * What visitors will see of a cup for young children. Undefined for any other cup.
+   * @param {Answers} answers
+   */
+  published(answers) {
+    const isYoung = isForYoungChildren(answers) || this.entrants(answers).some(x => x.member && isForYoungChildren(x.member.division.entry.division));
+    return isYoung ? (this.state.edits.published ?? youngDefault) : undefined;
+  }
+
   async save() {
     const { answers, preview } = this;
     if (preview.outcome?.ok === false) preview.forget();
@@ -143,6 +153,9 @@ export class CreateCupForm extends Component {
     const planned = await preview.answer;
     // A refused preview is already shown above the button.
     if (!planned?.ok) return null;
+    const published = this.published(answers);
+    const chosen = published && (await saveFirstChoices([{ league: cupKey(this.props.season, answers.name.trim()), published }]));
+    if (chosen && !chosen.ok) return chosen;
     return send({ method: 'POST', ...this.creation(answers, planned.body), label: answers.name });
   }
 
@@ -209,6 +222,7 @@ export class CreateCupForm extends Component {
     const { outcome } = preview;
     if (outcome?.ok) this.cup = outcome.body;
     const { cup } = this;
+    const published = this.published(answers);
     return el(
       Form,
       { save: () => this.save(), done: created => go(toCupAdmin(created)), submit: texts.create },
@@ -224,6 +238,7 @@ export class CreateCupForm extends Component {
         note: publishedName()
       }),
       cupTeamsField(this.listed, answers, change),
+      published && choiceField({ name: 'published', value: published, change: x => change({ published: x }) }),
       furtherOptions(season, answers, change, this.entrants(answers)),
       cup && !answers.isTournament && datesOfCup(cup).length > 0 && this.dateFields(answers, change, cup),
       outcome?.ok === false

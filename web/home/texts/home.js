@@ -12,6 +12,7 @@ export const texts = section('home', {
   allMatches: 'All matches',
   fullTable: teams => `Full table (${teams} teams)`,
   table: 'Table and form',
+  fixturesOnly: 'Divisions that publish fixtures only',
   cups: 'Cups',
   wonBy: team => `Won by ${team}`,
   finished: 'Finished',

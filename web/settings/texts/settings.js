@@ -17,7 +17,7 @@ export const texts = translated('settings', {
     rollover: ['Start next season', 'Promotion, relegation and new fixtures'],
     details: ['League details', 'Name, time zone, email sender, wages and transfers'],
     divisions: ['Divisions', 'Names, age groups, promotion and relegation'],
-    site: ['Public pages', 'Colours, crest and players’ names'],
+    site: ['Public pages', 'What visitors see, colours and crest'],
     import: ['Import', 'Fixtures and results from a file or a message'],
     join: ['Join another league', 'Bring separate leagues together as divisions'],
     new: ['New league', 'Set up a separate league'],

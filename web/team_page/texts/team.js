@@ -30,6 +30,8 @@ export const texts = section('team', {
   home: ['H', 'Home', 'at home to'],
   guest: ['A', 'Away', 'away to'],
   toCome: 'to play',
+  played: 'played',
+  playedMatches: 'Matches played',
   lines: { GK: 'Goalkeepers', DF: 'Defenders', MF: 'Midfielders', FW: 'Forwards', '': 'Others' },
   noPlayers: 'No players to show',
   noPlayersHelp: 'Players appear here once they are registered, if the league publishes names.',

@@ -12,6 +12,7 @@ export const home = {
   allMatches: 'Alle Spiele',
   fullTable: teams => `Ganze Tabelle (${teams} Mannschaften)`,
   table: 'Tabelle und Form',
+  fixturesOnly: 'Staffeln, die nur den Spielplan veröffentlichen',
   cups: 'Pokale',
   wonBy: team => `Sieger: ${team}`,
   finished: 'Beendet',

@@ -12,6 +12,7 @@ import { notices } from './notices.js';
 import { office } from './office.js';
 import { people } from './people.js';
 import { persons } from './persons.js';
+import { publishing } from './publishing.js';
 import { referees } from './referees.js';
 import { registrations } from './registrations.js';
 import { retention } from './retention.js';
@@ -38,6 +39,7 @@ export const parts = {
   office,
   people,
   persons,
+  publishing,
   referees,
   registrations,
   retention,

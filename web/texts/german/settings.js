@@ -19,7 +19,7 @@ export const settings = {
     rollover: ['Nächste Saison starten', 'Aufstieg, Abstieg und neuer Spielplan'],
     details: ['Angaben zur Liga', 'Name, Zeitzone, E-Mail-Absender, Gehälter und Transfers'],
     divisions: ['Staffeln', 'Namen, Altersklassen, Auf- und Abstieg'],
-    site: ['Öffentliche Seiten', 'Farben, Wappen und Spielernamen'],
+    site: ['Öffentliche Seiten', 'Was Besucher sehen, Farben und Wappen'],
     import: ['Import', 'Spielplan und Ergebnisse aus einer Datei oder Nachricht'],
     join: ['Mit anderer Liga verbinden', 'Getrennte Ligen als Staffeln zusammenführen'],
     new: ['Neue Liga', 'Eine weitere, eigenständige Liga anlegen'],

@@ -28,6 +28,8 @@ export const team = {
   home: ['H', 'Heim', 'zu Hause gegen'],
   guest: ['A', 'Auswärts', 'auswärts gegen'],
   toCome: 'steht aus',
+  played: 'gespielt',
+  playedMatches: 'Ausgetragene Spiele',
   lines: { GK: 'Tor', DF: 'Abwehr', MF: 'Mittelfeld', FW: 'Angriff', '': 'Weitere' },
   noPlayers: 'Keine Spieler zu sehen',
   noPlayersHelp: 'Spieler erscheinen hier, sobald sie angemeldet sind, sofern die Liga Namen veröffentlicht.',

@@ -1,0 +1,92 @@
+// A youth league's secretary keeps young children's results off the public site, on a phone.
+import assert from 'node:assert/strict';
+import { after, afterEach, before, test } from 'node:test';
+import { checkPage } from '../../support/browser/real_browser.mjs';
+import { enter, Secretary, sees, tap } from '../../support/browser/secretary.mjs';
+import { eventually } from '../../support/cluster/real_cluster.mjs';
+
+const secretary = new Secretary();
+const api = secretary.api.bind(secretary);
+const key = 'valley-youth';
+const season = number => `/v1/leagues/${key}.${number}/seasons/2026-27`;
+const pageOf = (number, name) => `/league/${key}.${number}/2026-27/${name}`;
+const clubs = 'Under 9s\nAsh U9\nBay U9\nCove U9\nDale U9\n\nUnder 14s\nAsh U14\nBay U14\nCove U14\nDale U14';
+
+const choices = async () => (await api('GET', `/v1/leagues/${key}/rules`)).disclosure.competitions.map(x => `${x.league.split('.')[1]} ${x.published}`);
+const hasChoices = (...wanted) => eventually(async () => String(await choices()) === String(wanted), String(wanted));
+const chosen = (page, name) => page.locator(`[name="${name}"]`).inputValue();
+
+before(() => secretary.start());
+afterEach(() => secretary.closePages());
+after(() => secretary.stop());
+
+test('fixtures only is preselected for a new league, division and cup of young children', async () => {
+  const page = await secretary.phone('/#/office/new');
+  await enter(page, { name: 'Valley Youth', clubs, public: true });
+  assert.equal(await chosen(page, 'published-0'), 'FIXTURES_ONLY');
+  assert.equal(await page.locator('[name^="published-"]').count(), 1);
+  await checkPage(page, 'publishing-set-up', { whole: true });
+  await tap(page, 'Draft fixtures');
+  await tap(page, 'Create league');
+  await page.waitForURL(/schedule/u);
+  assert.deepEqual(await choices(), ['1 FIXTURES_ONLY']);
+
+  await page.goto(secretary.front.base + pageOf(1, 'settings/divisions'));
+  await enter(page, { 'new-division': 'U7 North' });
+  assert.equal(await chosen(page, 'published'), 'FIXTURES_ONLY');
+  await enter(page, { published: 'Nothing' });
+  await tap(page, 'Add division');
+  await hasChoices('1 FIXTURES_ONLY', '3 NOT_PUBLISHED');
+
+  await page.goto(secretary.front.base + pageOf(1, 'cups/new'));
+  await enter(page, { name: 'Spring Cup', 'division-1': false });
+  assert.equal(await chosen(page, 'published'), 'FIXTURES_ONLY');
+  await tap(page, 'Create cup');
+  await hasChoices('1 FIXTURES_ONLY', '101 FIXTURES_ONLY', '3 NOT_PUBLISHED');
+  await eventually(async () => (await secretary.request('GET', `${season(101)}/cup`)).ok, 'the cup');
+});
+
+test('the administrators of existing competitions are prompted, and can choose for each', async () => {
+  const competitions = [1, 101].map(x => ({ league: `${key}.${x}`, published: 'NOT_CHOSEN' }));
+  await api('PATCH', `/v1/leagues/${key}/rules`, { disclosure: { competitions } });
+  const page = await secretary.phone(pageOf(2, 'weekend'));
+  await sees(page, 'Results are not yet hidden for Under 9s and Spring Cup.');
+  await checkPage(page, 'publishing-prompt');
+  await tap(page, 'Publish fixtures only');
+  await hasChoices('1 FIXTURES_ONLY', '101 FIXTURES_ONLY', '3 NOT_PUBLISHED');
+  await page.getByText('Results are not yet hidden').waitFor({ state: 'detached' });
+
+  await page.goto(secretary.front.base + pageOf(2, 'site'));
+  await enter(page, { [`published-${key}.2`]: 'Nothing' });
+  await hasChoices('1 FIXTURES_ONLY', '101 FIXTURES_ONLY', '2 NOT_PUBLISHED', '3 NOT_PUBLISHED');
+  await checkPage(page, 'publishing-choices', { whole: true });
+});
+
+test('a parent sees fixtures and no scores, on the site and in an embedded view', async () => {
+  await api('POST', `${season(101)}/cup/draws`, {});
+  for (const competition of [1, 101])
+    for (const number of [1, 2]) await api('POST', `${season(competition)}/results`, { number, score: { home: 17, away: 13 } });
+  const page = await secretary.browser.open({ viewport: { width: 390, height: 844 }, locale: 'en-GB' });
+  secretary.pages.push(page);
+  const refused = [];
+  page.on('response', x => x.status() === 401 && refused.push(x.url()));
+  const open = async (address, text, name) => {
+    await page.goto(secretary.front.base + address);
+    await sees(page, text);
+    assert.doesNotMatch(await page.innerText('main'), /17\s*–\s*13|Won by|Knocked out/u, address);
+    await checkPage(page, `publishing-${name}`, { whole: true });
+  };
+  await open(pageOf(1, 'table'), '2 of 2 played', 'fixtures');
+  assert.match(page.url(), /\/fixtures$/u);
+  assert.deepEqual(await page.locator('nav.bottom a').allInnerTexts(), ['Home', 'Fixtures']);
+  await open(pageOf(1, 'match/1'), 'This match has been played.', 'match');
+  await open(pageOf(1, 'team/ash-u9'), 'Matches played', 'team');
+  await open(pageOf(101, 'table'), 'This competition does not publish scores or tables.', 'cup');
+  await open(`/league/${key}`, 'Divisions that publish fixtures only', 'home');
+  assert.doesNotMatch(await page.innerText('main'), /U14|Under 14/u);
+  await open(`/embed/${key}.1/table`, 'Latest matches', 'embedded');
+  assert.deepEqual(refused, []);
+
+  page.expectsRefusals = true;
+  await open(pageOf(2, 'table'), 'This competition is not published.', 'nothing');
+});
