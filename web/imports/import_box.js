@@ -2,6 +2,7 @@
 import { action, buttonRow, checkField, confirmation, hint, problem } from '../components/controls.js';
 import { classes, Component, div, h2, p, span } from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
+import { saveFirstChoices } from '../publishing/choice.js';
 import { pyramidOf, refreshLeague, refreshLeagueList } from '../shared/league_data.js';
 import { listedKeys, ownEntries, reserveKey, suggestKey } from '../signed_in/league_key.js';
 import { drawKey } from '../signed_in/outbox.js';
@@ -9,6 +10,7 @@ import { texts as office } from '../signed_in/texts/office.js';
 import { unsaved } from '../signed_in/unsaved.js';
 import { byKey, keyOf, misfitsOf, postFile, withAnswer } from './import_answers.js';
 import { fileButton, pasteForm } from './import_forms.js';
+import { publishingChoices, publishingFields } from './import_publishing.js';
 import { questionFields, questionsIn, questionsToShow } from './import_questions.js';
 import { readingOf } from './import_reading.js';
 import { hasChanges, rowAccount, seasonReports, seasonsIn, textOf } from './import_report.js';
@@ -32,6 +34,7 @@ const dragEvents = ['dragover', 'dragleave', 'drop'];
  * @property {boolean} canRetry The preview failed for a reason other than the file.
  * @property {boolean} wasRefused Once, so that the choices stay open while they are corrected.
  * @property {number} dropped The answers that the latest change made void.
+ * @property {Record<string, string>} published What the user has chosen for visitors, by competition.
  */
 
 /** @type {Progress} */
@@ -44,7 +47,8 @@ const start = {
   wrong: '',
   canRetry: false,
   wasRefused: false,
-  dropped: 0
+  dropped: 0,
+  published: {}
 };
 
 const showBox = () => requestAnimationFrame(() => document.querySelector('.drop')?.scrollIntoView());
@@ -169,7 +173,7 @@ export class ImportBox extends Component {
     this.setState({ busy: 'importing', wrong: '' });
     const request = ++this.requests;
     const outcome =
-      (await this.reserve()) ??
+      (await this.prepare()) ??
       (await postFile(file, this.state.answers, { where: this.props.where, isPreview: false }));
     if (outcome.ok) {
       refreshLeagueList();
@@ -197,8 +201,8 @@ export class ImportBox extends Component {
     return this.newSeasons().find(x => taken.has(x.league))?.league;
   }
 
-  /** Reserves the keys of new leagues, and returns the outcome of the first that fails. */
-  async reserve() {
+  /** Reserves the keys of new leagues and saves what visitors see. Returns the first outcome that is a failure. */
+  async prepare() {
     const seasons = this.newSeasons();
     for (const { league, cup, new_teams: names } of seasons) {
       // A cup among a division's matches belongs to that division's league.
@@ -207,7 +211,8 @@ export class ImportBox extends Component {
       if (outcome.body.code === 'already-exists') this.refused.push(league);
       if (!outcome.ok) return outcome;
     }
-    return null;
+    const chosen = await saveFirstChoices(publishingChoices(this.state.plan, this.state.published));
+    return chosen.ok ? null : chosen;
   }
 
   /** @param {string} key Of the league that exists. */
@@ -289,6 +294,7 @@ export class ImportBox extends Component {
       questionFields(questions, dialog),
       plan && rowAccount(plan),
       plan && seasonReports(plan),
+      publishingFields(plan, this.state.published, published => this.setState({ published })),
       keyed('nothing', plan && !hasChanges(plan) && questionsIn(plan).length === 0 && p({}, texts.nothing)),
       readingOf(dialog, { asked: byKey(questions), isOpen: wasRefused, reset: () => this.preview([]) }),
       keyed('failed', plan && problem(wrong)),

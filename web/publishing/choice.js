@@ -37,7 +37,7 @@ export const choiceField = ({ name, label = texts.field, value, isYoung = true, 
  * @param {{league: string, published: string}[]} choices
  */
 export async function saveChoices(choices) {
-  const all = choices.flatMap(x => [x.league, ...(leagueEntry(x.league)?.former_keys ?? [])].map(league => ({ ...x, league })));
+  const all = choices.flatMap(x => [x.league, ...(leagueEntry(x.league)?.former_keys ?? [])].map(league => ({ league, published: x.published })));
   const outcome = await inTurn(
     [...new Set(all.map(x => pyramidOf(x.league)))].map(tenant => () =>
       send({
@@ -48,7 +48,7 @@ export async function saveChoices(choices) {
       })
     )
   );
-  refreshLeagueList();
+  if (all.length > 0) refreshLeagueList();
   return outcome;
 }
 

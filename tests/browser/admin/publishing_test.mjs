@@ -46,6 +46,18 @@ test('fixtures only is preselected for a new league, division and cup of young c
   await eventually(async () => (await secretary.request('GET', `${season(101)}/cup`)).ok, 'the cup');
 });
 
+test('fixtures only is preselected when such a league is imported', async () => {
+  const page = await secretary.phone('/#/office/new');
+  const buffer = Buffer.from('Date,Home,Away,Score\n2026-09-05,Elm,Fir,17-13\n2026-09-12,Fir,Elm,\n');
+  await page.setInputFiles('.drop input[type=file]', { name: 'Hill U8.csv', mimeType: 'text/csv', buffer });
+  assert.equal(await chosen(page, 'published-hill-u8'), 'FIXTURES_ONLY');
+  await checkPage(page, 'publishing-import', { whole: true });
+  await tap(page, 'Import');
+  await page.locator('.import-plan .confirmation').waitFor();
+  const { disclosure } = await api('GET', '/v1/leagues/hill-u8/rules');
+  assert.deepEqual(disclosure.competitions, [{ league: 'hill-u8', published: 'FIXTURES_ONLY' }]);
+});
+
 test('the administrators of existing competitions are prompted, and can choose for each', async () => {
   const competitions = [1, 101].map(x => ({ league: `${key}.${x}`, published: 'NOT_CHOSEN' }));
   await api('PATCH', `/v1/leagues/${key}/rules`, { disclosure: { competitions } });
