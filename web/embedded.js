@@ -39,10 +39,7 @@ function Matches({ where, cup }) {
   const names = new Map(source.data.teams.map(x => [x.team, x.name]));
   const own = source.data.fixtures.filter(x => !team || x.home === team || x.away === team).sort(byDay);
   const coming = own.filter(isScheduled).slice(0, listed);
-  const played = own
-    .filter(isPlayed)
-    .slice(-listed)
-    .reverse();
+  const played = own.filter(isPlayed).slice(-listed).reverse();
   if (!coming.length && !played.length)
     return empty(texts.fixtures.none, cup ? texts.cup.noMatchesHelp : texts.fixtures.noneHelp);
   /** @param {Api.Fixture} x */
@@ -53,7 +50,11 @@ function Matches({ where, cup }) {
       h2({ key: title }, title),
       ul({ key: title + 's', class: 'matches' }, ...list.map(x => matchLine(where, names, x, noteOf(x))))
     ];
-  return div({ class: 'inset' }, part(texts.table.next, coming), part(hidesResults(where) ? texts.fixtures.lastPlayed : texts.table.latest, played));
+  return div(
+    { class: 'inset' },
+    part(texts.table.next, coming),
+    part(hidesResults(where) ? texts.fixtures.lastPlayed : texts.table.latest, played)
+  );
 }
 
 function Table({ where }) {

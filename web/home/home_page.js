@@ -161,7 +161,14 @@ export function HomePage({ where, office }) {
       matchCard(texts.results, source.data.results, competitions)
     ),
     div({ class: 'home-columns' }, tables.map(tableCard)),
-    withoutTable.length > 0 && card(texts.fixturesOnly, p({ class: 'home-links' }, withoutTable.map(x => more(toLeague(x, 'fixtures'), nameOf(x))))),
+    withoutTable.length > 0 &&
+      card(
+        texts.fixturesOnly,
+        p(
+          { class: 'home-links' },
+          withoutTable.map(x => more(toLeague(x, 'fixtures'), nameOf(x)))
+        )
+      ),
     cups.length > 0 && card(texts.cups, ul({}, cups.map(cupLine)))
   );
 }

@@ -11,7 +11,9 @@ import { seasonsIn } from './import_report.js';
  * @param {Record<string, string>} edits What the user has chosen, by the competition's key.
  */
 export function publishingChoices(plan, edits) {
-  const names = new Map((plan?.preview ? seasonsIn(plan) : []).map(x => [x.league, withoutSeason(x.league_name || x.league)]));
+  const names = new Map(
+    (plan?.preview ? seasonsIn(plan) : []).map(x => [x.league, withoutSeason(x.league_name || x.league)])
+  );
   return [...names]
     .filter(([league, name]) => isForYoungChildren({ name }) && !leagueEntry(league)?.published)
     .map(([league, name]) => ({ league, name, published: edits[league] ?? youngDefault }));
@@ -24,5 +26,10 @@ export function publishingChoices(plan, edits) {
  */
 export const publishingFields = (plan, edits, change) =>
   publishingChoices(plan, edits).map(({ league, name, published }) =>
-    choiceField({ name: `published-${league}`, label: texts.fieldOf(name), value: published, change: x => change({ ...edits, [league]: x }) })
+    choiceField({
+      name: `published-${league}`,
+      label: texts.fieldOf(name),
+      value: published,
+      change: x => change({ ...edits, [league]: x })
+    })
   );

@@ -17,7 +17,8 @@ export const youngDefault = 'FIXTURES_ONLY';
 export const isYoungAge = under => Number(under) > 0 && Number(under) <= oldestYoungAge;
 
 /** @param {{name?: string, age_group?: string}} competition */
-export const isForYoungChildren = ({ name = '', age_group = '' }) => isYoungAge(underAgeOf(age_group) ?? underAgeOf(name));
+export const isForYoungChildren = ({ name = '', age_group = '' }) =>
+  isYoungAge(underAgeOf(age_group) ?? underAgeOf(name));
 
 /**
  * @param {{name: string, label?: string, value: string, isYoung?: boolean, change: (published: string) => void}} field
@@ -37,15 +38,21 @@ export const choiceField = ({ name, label = texts.field, value, isYoung = true, 
  * @param {{league: string, published: string}[]} choices
  */
 export async function saveChoices(choices) {
-  const all = choices.flatMap(x => [x.league, ...(leagueEntry(x.league)?.former_keys ?? [])].map(league => ({ league, published: x.published })));
+  const all = choices.flatMap(x =>
+    [x.league, ...(leagueEntry(x.league)?.former_keys ?? [])].map(league => ({ league, published: x.published }))
+  );
   const outcome = await inTurn(
-    [...new Set(all.map(x => pyramidOf(x.league)))].map(tenant => () =>
-      send({
-        method: 'PATCH',
-        path: `${leagueOf({ league: tenant })}rules`,
-        body: { disclosure: { competitions: all.filter(x => pyramidOf(x.league) === tenant) }, mask: ['competitions'] },
-        label: texts.title
-      })
+    [...new Set(all.map(x => pyramidOf(x.league)))].map(
+      tenant => () =>
+        send({
+          method: 'PATCH',
+          path: `${leagueOf({ league: tenant })}rules`,
+          body: {
+            disclosure: { competitions: all.filter(x => pyramidOf(x.league) === tenant) },
+            mask: ['competitions']
+          },
+          label: texts.title
+        })
     )
   );
   if (all.length > 0) refreshLeagueList();

@@ -20,11 +20,18 @@ export function presentCompetitions(where) {
  * @param {Api.LeagueSeason} season
  */
 export function youngCompetitions(where, season) {
-  const keys = new Set(competitionEntries(where).filter(isForYoungChildren).map(x => x.league));
+  const keys = new Set(
+    competitionEntries(where)
+      .filter(isForYoungChildren)
+      .map(x => x.league)
+  );
   const playing = competitionsOf(season).filter(x => x.teams.length > 0);
   for (const x of playing)
     if (x.fixtures.length > 0 && isYoungAge(deskOf(x.where)?.rules?.age_limits?.under)) keys.add(x.where.league);
-  const teams = new Set(playing.filter(x => !x.isCup && keys.has(x.where.league)).flatMap(x => x.teams.map(y => y.team)));
-  for (const cup of playing.filter(x => x.isCup)) if (cup.teams.some(x => teams.has(x.team))) keys.add(cup.where.league);
+  const teams = new Set(
+    playing.filter(x => !x.isCup && keys.has(x.where.league)).flatMap(x => x.teams.map(y => y.team))
+  );
+  for (const cup of playing.filter(x => x.isCup))
+    if (cup.teams.some(x => teams.has(x.team))) keys.add(cup.where.league);
   return keys;
 }

@@ -64,7 +64,10 @@ function Side({ where, team, names, table, forms }) {
     span({}, names.get(team) ?? ''),
     table &&
       row &&
-      span({ class: 'quiet' }, texts.matchPage.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)),
+      span(
+        { class: 'quiet' },
+        texts.matchPage.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)
+      ),
     forms.has(team) && formMarks(forms.get(team))
   );
 }

@@ -138,7 +138,9 @@ export class DivisionsForm extends LeagueForm {
     const outcome = await this.update({ divisions: [...divisions, added] });
     if (!outcome.ok || !isForYoungChildren(added)) return outcome;
     // The division exists now. If its choice is not saved, the administrators are prompted for it.
-    await saveFirstChoices([{ league: outcome.body.divisions.at(-1).league, published: this.state.published ?? youngDefault }]);
+    await saveFirstChoices([
+      { league: outcome.body.divisions.at(-1).league, published: this.state.published ?? youngDefault }
+    ]);
     return outcome;
   }
 
@@ -191,7 +193,8 @@ export class DivisionsForm extends LeagueForm {
             change: x => this.setState({ newName: x }),
             note: publishedName()
           }),
-          isForYoungChildren({ name: newName }) && choiceField({ name: 'published', value: published, change: x => this.setState({ published: x }) })
+          isForYoungChildren({ name: newName }) &&
+            choiceField({ name: 'published', value: published, change: x => this.setState({ published: x }) })
         )
       )
     ];

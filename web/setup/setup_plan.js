@@ -73,7 +73,9 @@ export function planOf(answers) {
   const { meetings } = answers;
   const isPublic = answers.isPublic ?? Boolean(readRights().data?.public_reads);
   const hasChildren = divisions.some(x => Number(/^U\D*(\d+)/iu.exec(x.age_group)?.[1]) <= oldestYouth);
-  const choices = divisions.filter(isForYoungChildren).map(x => ({ league: x.league, published: answers.published?.[x.league] ?? youngDefault }));
+  const choices = divisions
+    .filter(isForYoungChildren)
+    .map(x => ({ league: x.league, published: answers.published?.[x.league] ?? youngDefault }));
   return {
     choices,
     hasChildren,

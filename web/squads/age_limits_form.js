@@ -39,7 +39,14 @@ class LimitsForm extends Component {
     const ofAgeGroup = { under: /^U-?(\d+)$/iu.exec(competition.entry.division.age_group)?.[1] };
     const { under, over, cut_off = '' } = rules.age_limits ?? ofAgeGroup;
     const { registration, line_ups } = rules;
-    this.state = { under: String(under || ''), over: String(over || ''), cut_off, registration, line_ups, published: youngDefault };
+    this.state = {
+      under: String(under || ''),
+      over: String(over || ''),
+      cut_off,
+      registration,
+      line_ups,
+      published: youngDefault
+    };
   }
 
   /** Whether the limits are those of young children, and the league has not chosen what visitors see. */
@@ -51,7 +58,8 @@ class LimitsForm extends Component {
     const { where, name } = this.props.competition;
     const { under, over, cut_off, registration, line_ups } = this.state;
     const age_limits = { under: Number(under), over: Number(over), cut_off };
-    const chosen = this.needsChoice && (await saveFirstChoices([{ league: where.league, published: this.state.published }]));
+    const chosen =
+      this.needsChoice && (await saveFirstChoices([{ league: where.league, published: this.state.published }]));
     if (chosen && !chosen.ok) return chosen;
     return send({
       method: 'PATCH',
@@ -76,7 +84,8 @@ class LimitsForm extends Component {
       { save: () => this.save(), submit: texts.save, done, cancel },
       pair(age('under', texts.underField), age('over', texts.overField)),
       textField(field('cut_off', texts.cutOff, { type: 'date', note: texts.cutOffNote })),
-      this.needsChoice && choiceField({ name: 'published', value: values.published, change: published => this.setState({ published }) }),
+      this.needsChoice &&
+        choiceField({ name: 'published', value: values.published, change: published => this.setState({ published }) }),
       checkField(field('registration', texts.registration)),
       checkField(field('line_ups', texts.lineUps)),
       !values.registration && !values.line_ups && hint(texts.unchecked)

@@ -121,7 +121,10 @@ function ownMatch(team, entry) {
           strong({}, [ownScore.home, ownScore.away].join(common.dash)),
           unseen(common.form.said[result])
         )
-      : span({ class: 'own-score quiet' }, score ? common.match.struck : isPlayed(match) ? texts.played : match.time || texts.toCome),
+      : span(
+          { class: 'own-score quiet' },
+          score ? common.match.struck : isPlayed(match) ? texts.played : match.time || texts.toCome
+        ),
     note && span({ class: 'own-cup' }, note)
   );
 }
@@ -174,6 +177,9 @@ export function Results({ where, team, division, cups, positions }) {
       el(ComingMatches, { team: team.team, matches: coming, linked: division ?? where }),
       el(PositionChart, { team, positions })
     ),
-    card(hidesResults(division ?? where) ? texts.playedMatches : texts.results, matchList(team.team, played, texts.noneYet))
+    card(
+      hidesResults(division ?? where) ? texts.playedMatches : texts.results,
+      matchList(team.team, played, texts.noneYet)
+    )
   );
 }

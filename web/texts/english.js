@@ -73,7 +73,10 @@ export const english = {
 
   missing: {
     ...common.missing,
-    whoAreYou: (what, why) => why?.body.phrase?.code?.endsWith('-not-published') ? why.sentence : `This league is private. Sign in to see ${what}.`
+    whoAreYou: (what, why) =>
+      why?.body.phrase?.code?.endsWith('-not-published')
+        ? why.sentence
+        : `This league is private. Sign in to see ${what}.`
   },
 
   form: {

@@ -89,7 +89,10 @@ export const german = {
   missing: {
     loading: what => `Touchline lädt ${what} …`,
     signIn: 'Anmeldung erforderlich',
-    whoAreYou: (what, why) => why?.body.phrase?.code?.endsWith('-not-published') ? why.sentence : `Diese Liga ist privat. Melden Sie sich an, um ${what} zu sehen.`,
+    whoAreYou: (what, why) =>
+      why?.body.phrase?.code?.endsWith('-not-published')
+        ? why.sentence
+        : `Diese Liga ist privat. Melden Sie sich an, um ${what} zu sehen.`,
     notForYou: 'Sie haben keinen Zugriff',
     another: 'Anderes Konto verwenden',
     nothing: 'Nicht gefunden',

@@ -12,7 +12,10 @@ const season = number => `/v1/leagues/${key}.${number}/seasons/2026-27`;
 const pageOf = (number, name) => `/league/${key}.${number}/2026-27/${name}`;
 const clubs = 'Under 9s\nAsh U9\nBay U9\nCove U9\nDale U9\n\nUnder 14s\nAsh U14\nBay U14\nCove U14\nDale U14';
 
-const choices = async () => (await api('GET', `/v1/leagues/${key}/rules`)).disclosure.competitions.map(x => `${x.league.split('.')[1]} ${x.published}`);
+const choices = async () =>
+  (await api('GET', `/v1/leagues/${key}/rules`)).disclosure.competitions.map(
+    x => `${x.league.split('.')[1]} ${x.published}`
+  );
 const hasChoices = (...wanted) => eventually(async () => String(await choices()) === String(wanted), String(wanted));
 const chosen = (page, name) => page.locator(`[name="${name}"]`).inputValue();
 
@@ -77,7 +80,8 @@ test('the administrators of existing competitions are prompted, and can choose f
 test('a parent sees fixtures and no scores, on the site and in an embedded view', async () => {
   await api('POST', `${season(101)}/cup/draws`, {});
   for (const competition of [1, 101])
-    for (const number of [1, 2]) await api('POST', `${season(competition)}/results`, { number, score: { home: 17, away: 13 } });
+    for (const number of [1, 2])
+      await api('POST', `${season(competition)}/results`, { number, score: { home: 17, away: 13 } });
   const page = await secretary.browser.open({ viewport: { width: 390, height: 844 }, locale: 'en-GB' });
   secretary.pages.push(page);
   const refused = [];

@@ -47,16 +47,30 @@ async function playSeason(town, isMirrored) {
   await town.send('POST', `${town.at(groups)}/cup`, {
     league_name: 'Festival',
     teams: teamsOf('ash bay cove dale'),
-    format: { draw: 'SEEDED_BRACKET', rounds: [{ groups: { count: 1, advance: 2 }, dates: [9, 10, 11].map(sunday) }, {}] }
+    format: {
+      draw: 'SEEDED_BRACKET',
+      rounds: [{ groups: { count: 1, advance: 2 }, dates: [9, 10, 11].map(sunday) }, {}]
+    }
   });
   await choose(town, 'FIXTURES_ONLY', division, cup, groups);
   const results = `${town.at(division)}/results`;
-  await town.send('POST', results, { number: 1, score: { award: isMirrored ? 'TO_AWAY' : 'TO_HOME' }, reason: `${loser} did not come` });
+  await town.send('POST', results, {
+    number: 1,
+    score: { award: isMirrored ? 'TO_AWAY' : 'TO_HOME' },
+    reason: `${loser} did not come`
+  });
   await town.send('POST', results, { number: 2, score: { home: isMirrored ? 0 : 5, away: 3 } });
-  await town.send('PUT', results, { number: 2, score: { home: isMirrored ? 1 : 4, away: 3 }, reason: `${winner} told us` });
+  await town.send('PUT', results, {
+    number: 2,
+    score: { home: isMirrored ? 1 : 4, away: 3 },
+    reason: `${winner} told us`
+  });
   await town.send('POST', `${town.at(division)}/adjustments`, { team: loser, points: -1, reason: 'Late' });
   const [first] = await town.matches(groups);
-  await town.send('POST', `${town.at(groups)}/results`, { number: first.number, score: { home: isMirrored ? 0 : 2, away: 1 } });
+  await town.send('POST', `${town.at(groups)}/results`, {
+    number: first.number,
+    score: { home: isMirrored ? 0 : 2, away: 1 }
+  });
   await play(town, cup, isMirrored);
   await play(town, division, isMirrored);
   await play(town, adults, false);
@@ -73,7 +87,10 @@ async function rollOver(town) {
 const comparable = (text, key) =>
   text
     .replaceAll(key, 'KEY')
-    .replace(/"(?:\w+_ms|position|id|sequence|time|edition|fingerprint|flow|command)":(?=\S*\d{5}|"[^"]{12})("[^"]*"|\d+)/gu, '')
+    .replace(
+      /"(?:\w+_ms|position|id|sequence|time|edition|fingerprint|flow|command)":(?=\S*\d{5}|"[^"]{12})("[^"]*"|\d+)/gu,
+      ''
+    )
     .replace(/^(?:DTSTAMP|LAST-MODIFIED|id):.*$/gmu, '');
 
 for (const Kind of [RealFront, RealNode])
@@ -88,7 +105,18 @@ for (const Kind of [RealFront, RealNode])
       const { paths } = await server.must(visitor, 'GET', '/openapi.json');
       const leagues = numbers.map(x => `${key}.${x}`);
       const values = { league: leagues, pyramid: [key], season: [year], team: ['ash', 'bay'], date: [sunday(0)] };
-      const pages = ['', '/table', '/fixtures', '/fixtures?all=1', '/groups', '/match/1', '/match/2', '/team/ash', '/scorers', '/forecast'];
+      const pages = [
+        '',
+        '/table',
+        '/fixtures',
+        '/fixtures?all=1',
+        '/groups',
+        '/match/1',
+        '/match/2',
+        '/team/ash',
+        '/scorers',
+        '/forecast'
+      ];
       const targets = [
         ...Object.keys(paths)
           .filter(x => paths[x].get && /\{(?:league|pyramid)\}/u.test(x))
@@ -120,7 +148,12 @@ for (const Kind of [RealFront, RealNode])
       const path = `/${key}-${name}`;
       const webhook = { name, url: receiver.base + path, start: 'beginning', ...more };
       await server.must(`${key}/admin`, 'POST', '/v1/webhooks', webhook);
-      await eventually(async () => receiver.callsTo(path).length > 0 && (await server.must(`${key}/admin`, 'GET', `/v1/webhooks/${name}`)).lag === 0, 'the webhook');
+      await eventually(
+        async () =>
+          receiver.callsTo(path).length > 0 &&
+          (await server.must(`${key}/admin`, 'GET', `/v1/webhooks/${name}`)).lag === 0,
+        'the webhook'
+      );
       await server.must(`${key}/admin`, 'DELETE', `/v1/webhooks/${name}`);
       return receiver.callsTo(path).map(x => x.event.data);
     }
@@ -139,7 +172,10 @@ for (const Kind of [RealFront, RealNode])
         const town = await new TownLeague(server, key).create();
         await playSeason(town, key === 'south');
         const account = `${key}/admin`;
-        await server.activate(account, await town.send('POST', '/v1/accounts', { account, name: 'Sam', role: 'LEAGUE_ADMINISTRATOR' }));
+        await server.activate(
+          account,
+          await town.send('POST', '/v1/accounts', { account, name: 'Sam', role: 'LEAGUE_ADMINISTRATOR' })
+        );
         towns.push(town);
       }
     });
@@ -151,7 +187,9 @@ for (const Kind of [RealFront, RealNode])
 
     test('no answer to a visitor, another league or a link depends on the results', async () => {
       const all = [division, adults, cup, groups];
-      const linkOf = async ({ key }) => (await server.must(`${key}/admin`, 'POST', '/v1/links', { name: 'Sheet', league: `${key}.1`, reads: 'league' })).key;
+      const linkOf = async ({ key }) =>
+        (await server.must(`${key}/admin`, 'POST', '/v1/links', { name: 'Sheet', league: `${key}.1`, reads: 'league' }))
+          .key;
       const readers = {
         visitor: town => readAll(visitor, town, all),
         outsider: town => readAll(`${twins.find(x => x !== town.key)}/admin`, town, [division, cup]),
@@ -170,10 +208,27 @@ for (const Kind of [RealFront, RealNode])
       const [town] = towns;
       const get = target => server.ask(visitor, 'GET', target);
       const { fixtures } = await server.must(visitor, 'GET', `${town.at(division)}/fixtures`);
-      assert.deepEqual(fixtures.slice(0, 3).map(x => [x.state, x.date, x.score]), [['VOID', sunday(0), undefined], ['PLAYED', sunday(0), undefined], ['PLAYED', sunday(1), undefined]]);
+      assert.deepEqual(
+        fixtures.slice(0, 3).map(x => [x.state, x.date, x.score]),
+        [
+          ['VOID', sunday(0), undefined],
+          ['PLAYED', sunday(0), undefined],
+          ['PLAYED', sunday(1), undefined]
+        ]
+      );
       assert.match((await get(`${town.at(division)}/teams/ash/fixtures.ics`)).text, /SUMMARY:.*Ash.*Cove/u);
       assert.match((await get(`/league/north.1/${year}/table`)).text, /<h1.*Fixtures.*Dale/su);
-      for (const name of ['table', 'table.csv', 'table.xlsx', 'results.csv', 'positions', 'stats', 'goals', 'forecast', 'minutes']) {
+      for (const name of [
+        'table',
+        'table.csv',
+        'table.xlsx',
+        'results.csv',
+        'positions',
+        'stats',
+        'goals',
+        'forecast',
+        'minutes'
+      ]) {
         const { status, text } = await get(`${town.at(division)}/${name}`);
         assert.equal(status, 401, name);
         assert.match(text, /publishes fixtures only/u, name);
@@ -183,29 +238,39 @@ for (const Kind of [RealFront, RealNode])
       }
       const home = await server.must(visitor, 'GET', '/v1/pyramids/north/home');
       assert.deepEqual([...new Set(home.results.map(x => x.league))], ['north.2']);
-      assert.deepEqual(home.competitions.filter(x => x.table).map(x => x.league), ['north.2']);
+      assert.deepEqual(
+        home.competitions.filter(x => x.table).map(x => x.league),
+        ['north.2']
+      );
       assert.equal((await server.must('north/admin', 'GET', `${town.cup}/cup`)).winner, 'ash');
     });
 
     test('no live event, public export or public webhook depends on the results, even at a rollover', async () => {
       for (const town of towns) {
         await rollOver(town);
-        await eventually(async () => (await town.get(`/v1/leagues/${town.key}.1/teams/ash`)).season === nextYear, 'the next season');
+        await eventually(
+          async () => (await town.get(`/v1/leagues/${town.key}.1/teams/ash`)).season === nextYear,
+          'the next season'
+        );
       }
       // The last messages of a rollover may still be on their way.
       let failure;
-      await eventually(async () => {
-        try {
-          for (const [name, events] of Object.entries(await publicEvents())) {
-            assert.ok(`fixture-manager/KEY.1/${year}` in factsOf(events, 'north'), name);
-            assert.deepEqual(factsOf(events, 'south'), factsOf(events, 'north'), name);
+      await eventually(
+        async () => {
+          try {
+            for (const [name, events] of Object.entries(await publicEvents())) {
+              assert.ok(`fixture-manager/KEY.1/${year}` in factsOf(events, 'north'), name);
+              assert.deepEqual(factsOf(events, 'south'), factsOf(events, 'north'), name);
+            }
+            return true;
+          } catch (wrong) {
+            failure = wrong;
+            return false;
           }
-          return true;
-        } catch (wrong) {
-          failure = wrong;
-          return false;
-        }
-      }, 'the same events', 15000).catch(() => Promise.reject(failure));
+        },
+        'the same events',
+        15000
+      ).catch(() => Promise.reject(failure));
       const [north, south] = [await webhookEvents('north', 'public'), await webhookEvents('south', 'public')];
       assert.deepEqual(factsOf(south, 'south'), factsOf(north, 'north'));
       const hasScore = events => /"score":\{"home"/u.test(factsOf(events, 'north')[`fixture-manager/KEY.1/${year}`]);
@@ -232,7 +297,11 @@ for (const Kind of [RealFront, RealNode])
       const events = { ...(await publicEvents()), webhook: await webhookEvents('north', 'again') };
       for (const [name, all] of Object.entries(events)) {
         const addresses = Object.keys(factsOf(all, 'north'));
-        assert.deepEqual(addresses.filter(x => /KEY\.1\d*\/|KEY\/cove/u.test(x)), [], name);
+        assert.deepEqual(
+          addresses.filter(x => /KEY\.1\d*\/|KEY\/cove/u.test(x)),
+          [],
+          name
+        );
         assert.ok(addresses.includes(`fixture-manager/KEY.2/${year}`), name);
       }
       const { key } = await server.must('north/admin', 'POST', '/v1/links', { name: 'Phone', league: 'north.1' });
@@ -258,9 +327,15 @@ for (const Kind of [RealFront, RealNode])
       await town.send('PUT', rules, { rules: { squad_max: 20, disclosure: { audience: 'EVERYBODY' } } });
       assert.equal(await status(), 401);
       const { leagues } = await server.must(visitor, 'GET', '/v1/leagues?pyramid=east');
-      assert.deepEqual(leagues.map(x => x.published), ['FIXTURES_ONLY', 'FIXTURES_AND_RESULTS']);
+      assert.deepEqual(
+        leagues.map(x => x.published),
+        ['FIXTURES_ONLY', 'FIXTURES_AND_RESULTS']
+      );
       const foreign = { disclosure: { competitions: [{ league: 'north.1', published: 'FIXTURES_AND_RESULTS' }] } };
-      assert.match((await town.refusal('PATCH', rules, foreign)).detail, /north\.1 does not belong to the league east/u);
+      assert.match(
+        (await town.refusal('PATCH', rules, foreign)).detail,
+        /north\.1 does not belong to the league east/u
+      );
       await choose(town, 'NOT_CHOSEN', division);
       assert.equal(await status(), 200);
     });

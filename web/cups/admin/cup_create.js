@@ -142,7 +142,9 @@ export class CreateCupForm extends Component {
    * @param {Answers} answers
    */
   published(answers) {
-    const isYoung = isForYoungChildren(answers) || this.entrants(answers).some(x => x.member && isForYoungChildren(x.member.division.entry.division));
+    const isYoung =
+      isForYoungChildren(answers) ||
+      this.entrants(answers).some(x => x.member && isForYoungChildren(x.member.division.entry.division));
     return isYoung ? (this.state.edits.published ?? youngDefault) : undefined;
   }
 
@@ -154,7 +156,8 @@ export class CreateCupForm extends Component {
     // A refused preview is already shown above the button.
     if (!planned?.ok) return null;
     const published = this.published(answers);
-    const chosen = published && (await saveFirstChoices([{ league: cupKey(this.props.season, answers.name.trim()), published }]));
+    const chosen =
+      published && (await saveFirstChoices([{ league: cupKey(this.props.season, answers.name.trim()), published }]));
     if (chosen && !chosen.ok) return chosen;
     return send({ method: 'POST', ...this.creation(answers, planned.body), label: answers.name });
   }
