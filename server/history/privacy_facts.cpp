@@ -43,14 +43,11 @@ void add_to_career(const Player& player, const std::string& team, player_careers
     path.names.insert(player.name());
 }
 
-/// A transfer counts from its first record, which is committed before the buyer shows the player.
+/// A transfer counts once the seller has released the player, because a request can name anybody.
+/// The buyer counts from the record that asks it to sign, which is committed before it shows them.
 void add_transfers(const Record& record, player_careers& out) {
-  for (const auto& event : events_in<actors::TransferManagerEvent>(record)) {
-    const auto& details = event.begun().details();
-    add_to_career(details.player(), details.from_team(), out);
-    add_to_career(details.player(), details.to_team(), out);
+  for (const auto& event : events_in<actors::TransferManagerEvent>(record))
     add_to_career(event.confirmed().player(), event.confirmed().team(), out);
-  }
   for (const auto& sent : record.outgoing())
     if (TransferSign sign;
         sent.message() == number_of<TransferSign> && sign.ParseFromString(sent.body()))

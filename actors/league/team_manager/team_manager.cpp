@@ -5,7 +5,6 @@
 #include "actors/league/team_manager/entered_cups.hpp"
 #include "actors/league/team_manager/league_reservations.hpp"
 #include "actors/league/team_manager/linked_desks.hpp"
-#include "actors/league/team_manager/squad.hpp"
 #include "actors/league/team_manager/team_index.hpp"
 #include "actors/league/team_manager/team_phrases.hpp"
 #include "actors/league/team_manager/youth_teams.hpp"
@@ -652,16 +651,6 @@ decided<event> team_manager::decide(const state& now, const PlayerAdd& message,
     numbered.set_shirt_number(1);
   if (auto wrong = check_player(numbered))
     return refuse(INVALID_ARGUMENT, *wrong);
-  // The keys of the team "oak.u12" begin like those of "oak", which must not give them out.
-  if (const auto& key = message.player().player();
-      head.by.role == TEAM_OWNER && is_own_key(message.team(), key)
-      && std::ranges::any_of(now.teams(), [&](const TeamEntry& x) {
-           return x.team().size() > message.team().size() && is_own_key(x.team(), key);
-         }))
-    return refuse(FORBIDDEN, phrase("player.key-of-other-team",
-                                    "The key \"{key}\" is reserved for another team's players. "
-                                    "Leave it empty to have one assigned automatically.",
-                                    {{"key", key}}));
   auto request = squad_request<SquadAdd>(message, head);
   *request.mutable_player() = message.player();
   request.set_squad_max(squad_limit(now.rules()));

@@ -155,6 +155,19 @@ for (const Kind of [RealFront, RealNode])
       assertAccepted(await league.hide({ player: 'cedar.2', name: 'Bea' }));
     });
 
+    test("a refused sale does not let a club hide a rival's player by name", async () => {
+      const league = await open();
+      const teams = `/v1/leagues/${league.first}/teams`;
+      await league.transfer('cedar.2', 'cedar', 'elm');
+      const sale = await server.ask(league.ash, 'POST', `${teams}/ash/transfers/out`, { player: 'cedar.2' });
+      assert.equal(sale.status, 404, sale.text);
+      assertAccepted(await league.hide({ name: 'Bea' }));
+      const birch = await league.official('birch');
+      const squadOf = async team => (await server.must(birch, 'GET', `${teams}/${team}`)).squad.map(x => x.player);
+      await becomes(() => squadOf('ash'), ['ash.1']);
+      assert.deepEqual(await squadOf('elm'), ['elm.1', 'elm.2', 'cedar.2']);
+    });
+
     test('a released player can be named in earlier matches only', async () => {
       const league = await open();
       const nextMonth = new Date(Date.now() + 30 * 86400000).toISOString().slice(0, 10);
@@ -195,16 +208,6 @@ for (const Kind of [RealFront, RealNode])
       await league.op('POST', league.path(league.first, '/match-reports'), { number: 1, cards: [ringer] });
       assertAccepted(await report([ringer, both[0]]));
       assertRefused(await report([ringer, ringer]));
-    });
-
-    test("a club cannot give a rival's key to a player of its own", async () => {
-      const league = await open();
-      const teams = `/v1/leagues/${league.first}/teams`;
-      await league.op('POST', teams, { team: 'ash.vale', name: 'Ash Vale', squad: [{ name: 'Val', shirt_number: 1 }] });
-      const add = player => server.ask(league.ash, 'POST', `${teams}/ash/players`, { player: { player, name: 'Cleo' } });
-      assertRefused(await add('ash.vale.1'));
-      assertAccepted(await add('ash.cleo.b'));
-      assertAccepted(await league.lineUp(1, [{ player: 'ash.cleo.b', name: 'Cleo' }]));
     });
 
     test('a connected program is held to the same, and a repeated command gets its first answer', async () => {
