@@ -139,7 +139,7 @@ html records_html(const json& exported, const export_words& words) {
     out += element("p", {},
                    {words.say(phrase("person.export-records-intro",
                                      "The league also keeps entries that were later changed or "
-                                     "removed. Each date is when the entry was first saved."))});
+                                     "removed. Some of them repeat what is listed above."))});
   }
   for (const auto& section : sections)
     out += section_html("h3", section);

@@ -4,6 +4,8 @@
 #include "messages/runtime/text.hpp"
 
 #include <array>
+#include <string>
+#include <string_view>
 
 namespace touchline::people {
 
@@ -12,6 +14,11 @@ struct export_label {
   const char* key;
   field_name words;
 };
+
+/// Whether a list that is separated by spaces has this word.
+inline bool is_listed(std::string_view list, const std::string& word) {
+  return (' ' + std::string{list} + ' ').find(' ' + word + ' ') != std::string::npos;
+}
 
 // Words that more than one list uses.
 inline constexpr field_name fact_name_words{"person.fact-name", "Name"};
@@ -40,6 +47,7 @@ inline constexpr field_name column_email_words{"person.column-email", "Email add
 inline constexpr field_name column_contact_words{"person.column-contact", "Contact details"};
 inline constexpr field_name value_unsubscribed_words{"person.value-unsubscribed", "Unsubscribed"};
 inline constexpr field_name fact_left_words{"person.fact-left", "Left the league"};
+inline constexpr field_name column_topic_words{"person.column-topic", "Topic"};
 inline constexpr field_name column_text_words{"person.column-text", "Text"};
 inline constexpr field_name column_reason_words{"person.column-reason", "Reason"};
 
@@ -88,13 +96,13 @@ inline constexpr auto column_labels = std::to_array<export_label>({
   {"matches_left", column_matches_left_words},
   {"email", column_email_words},
   {"contact", column_contact_words},
-  {"topic", field_name{"person.column-topic", "Topic"}},
+  {"topic", column_topic_words},
   {"reason", column_reason_words},
   {"text", column_text_words},
   {"place", field_name{"person.column-place", "Where"}},
-  {"author", field_name{"person.column-author", "Written by"}},
 });
 
+/// A key can have several values, separated by spaces.
 inline constexpr auto value_labels = std::to_array<export_label>({
   {"player", field_name{"person.value-player", "Player"}},
   {"referee", field_name{"person.value-referee", "Referee"}},
@@ -125,16 +133,23 @@ inline constexpr auto value_labels = std::to_array<export_label>({
   {"INVITATIONS", field_name{"person.value-invitations", "Invitation"}},
   {"LOST_PASSWORDS", field_name{"person.value-lost-passwords", "Password reset"}},
   {"MOVED_MATCHES", field_name{"person.value-moved-matches", "Rearranged matches"}},
-  {"MISSING_RESULTS", field_name{"person.value-missing-results", "Missing results"}},
+  {"MISSING_RESULTS RESULT_REMINDER",
+   field_name{"person.value-missing-results", "Missing results"}},
   {"WEEKLY_SHEET", field_name{"person.value-weekly-sheet", "Weekly summary"}},
-  {"APPOINTMENTS", field_name{"person.value-appointments", "Referee appointments"}},
-  {"CHANGE_REQUESTS", field_name{"person.value-change-requests", "Requests to rearrange"}},
-  {"UNCONFIRMED_REPORTS", field_name{"person.value-unconfirmed-reports", "Scores to confirm"}},
-  {"DISPUTED_REPORTS", field_name{"person.value-disputed-reports", "Disputed scores"}},
-  {"OFFERS", field_name{"person.value-offers", "Transfer offers"}},
-  {"SUSPENSIONS", field_name{"person.value-suspensions", "Suspensions"}},
-  {"ADMIN_TASKS", field_name{"person.value-admin-tasks", "Administrators' tasks"}},
-  {"NOTICES", field_name{"person.value-notices", "Notices"}},
+  {"APPOINTMENTS APPOINTMENT_CHANGED APPOINTMENT_DECLINED",
+   field_name{"person.value-appointments", "Referee appointments"}},
+  {"CHANGE_REQUESTS REQUEST_ANSWERED REQUEST_OPEN",
+   field_name{"person.value-change-requests", "Requests to rearrange"}},
+  {"UNCONFIRMED_REPORTS SCORE_REMINDER SCORE_UNCONFIRMED",
+   field_name{"person.value-unconfirmed-reports", "Scores to confirm"}},
+  {"DISPUTED_REPORTS SCORE_DECIDED SCORE_DISPUTED",
+   field_name{"person.value-disputed-reports", "Disputed scores"}},
+  {"OFFERS TRANSFER_OFFER", field_name{"person.value-offers", "Transfer offers"}},
+  {"SUSPENSIONS SUSPENDED_SIGNING SUSPENSION",
+   field_name{"person.value-suspensions", "Suspensions"}},
+  {"ADMIN_TASKS ERASURES_DUE REFEREE_NOTE REGISTRATIONS_PENDING WEBHOOK_PAUSED",
+   field_name{"person.value-admin-tasks", "Administrators' tasks"}},
+  {"NOTICES NOTICE", field_name{"person.value-notices", "Notices"}},
   {"GK", field_name{"person.choice-gk", "Goalkeeper"}},
   {"DF", field_name{"person.choice-df", "Defender"}},
   {"MF", field_name{"person.choice-mf", "Midfielder"}},

@@ -17,11 +17,6 @@ namespace {
 
 using nlohmann::json;
 
-/// Whether a list that is separated by spaces has this word.
-bool is_listed(std::string_view list, const std::string& word) {
-  return (' ' + std::string{list} + ' ').find(' ' + word + ' ') != std::string::npos;
-}
-
 /// Empty for a value that says nothing. 64-bit numbers are strings in JSON.
 std::string plain_value(const json& value) {
   const auto text = value.is_string() ? value.get<std::string>() : value.dump();
@@ -76,7 +71,7 @@ class record_writer {
 public:
   record_writer(const json& exported, const export_words& words)
     : words_{words},
-      name_{exported.at("person").value("name", "")} {
+      person_{exported.at("person")} {
     for (const auto& topic : record_topics)
       sections_.push_back({words.say(topic.words), {}});
     for (const auto& row : exported.at("summary").value("texts", json::array()))
@@ -86,7 +81,7 @@ public:
   void add(const json& record) {
     const auto kind = record.value("kind", "");
     const auto text = record.value("text", "");
-    export_entry entry{words_.date(record.value("first_date", "")), {}};
+    export_entry entry{saved_on(record.value("first_date", "")), {}};
     if (kind == "action")
       return count_action(record);
     if (kind == "record") {
@@ -106,7 +101,7 @@ public:
     for (const auto& [details, seen] : actions_) {
       auto& entry
         = entries_of(words_.say(phrase("person.topic-actions", "Changes made with the account")))
-            .emplace_back(export_entry{words_.date(seen.first_date), details});
+            .emplace_back(export_entry{saved_on(seen.first_date), details});
       entry.details.emplace_back(words_.say(phrase("person.field-changes", "Number of changes")),
                                  std::to_string(seen.count));
     }
@@ -126,6 +121,11 @@ private:
     const auto found = std::ranges::find(sections_, title, &export_section::title);
     return (found != sections_.end() ? *found : sections_.emplace_back(export_section{title, {}}))
       .entries;
+  }
+
+  std::string saved_on(const std::string& day) const {
+    return words_.say(
+      phrase("person.export-saved", "First saved on {date}", {{"date", words_.date(day)}}));
   }
 
   std::string topic_of(const std::string& type) const {
@@ -193,7 +193,9 @@ private:
       return text;
     switch (style) {
       case field_style::name:
-        return text == name_ ? std::string{} : text;
+        return text == person_.value("name", "") ? std::string{} : text;
+      case field_style::birth:
+        return text == person_.value("date_of_birth", "") ? std::string{} : words_.date(text);
       case field_style::date:
         return words_.date(text);
       case field_style::time:
@@ -214,7 +216,7 @@ private:
   }
 
   const export_words& words_;
-  const std::string name_;
+  const json& person_;
   std::vector<export_section> sections_;
   std::set<std::string> shown_texts_;
   std::map<std::vector<export_detail>, action_count> actions_;

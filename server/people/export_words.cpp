@@ -34,7 +34,7 @@ std::string export_words::match(const std::string& home, const std::string& away
 
 std::string export_words::choice(const std::string& value) const {
   for (const auto& label : value_labels)
-    if (value == label.key)
+    if (is_listed(label.key, value))
       return say(label.words);
   const auto is_code = !value.empty() && std::ranges::all_of(value, [](char x) {
     return x == '_' || (x >= 'A' && x <= 'Z');

@@ -34,7 +34,7 @@ inline constexpr auto record_topics = std::to_array<export_label>({
   {"Grant LateAnswer Origin TokenIssue TokenRevoke",
    field_name{"person.topic-sign-in", "Sign-ins"}},
   {"MailItem MailLetter MailManagerEvent MailSubscribe MailWrite Subscriber",
-   field_name{"person.topic-email", "Emails"}},
+   field_name{"person.topic-email", "Emails to or about this person"}},
   {"RetainedPerson Retention RetentionEvent RetentionExtend RetentionRelease",
    field_name{"person.topic-retention", "How long the data is kept"}},
   {"Erasure ErasureSubject LeagueDeletion Rename Subscription WebhookEvent",
@@ -56,6 +56,8 @@ enum class field_style : uint8_t {
   text,
   /// Left out if it is the person's present name.
   name,
+  /// Left out if it is their present date of birth.
+  birth,
   /// "2026-11-22".
   date,
   /// Milliseconds since 1970.
@@ -86,7 +88,8 @@ inline constexpr field_name ip_address_words{"person.field-origin-from", "IP add
 /// In the order in which they are shown.
 inline constexpr auto record_fields = std::to_array<record_field>({
   {"name", field_style::name, fact_name_words},
-  {"date_of_birth", field_style::date, fact_date_of_birth_words},
+  {"date_of_birth", field_style::birth, fact_date_of_birth_words},
+  {"topic", field_style::choice, column_topic_words},
   {"date", field_style::date, column_date_words},
   {"league", field_style::key, column_competition_words},
   {"season", field_style::text, column_season_words},
@@ -163,6 +166,6 @@ inline constexpr std::string_view unshown_fields
     "owner person person_ids phrase plain_json player players proof proposal pseudonym pyramid "
     "queue_ms referee removed replacement Reported.away request requested_by revision "
     "searches_accounts squad_min stage Subscription.position tenant to_account "
-    "to_administrators to_clubs token topic transfer unlinked unlisted webhook";
+    "to_administrators to_clubs token transfer unlinked unlisted webhook";
 
 } // namespace touchline::people

@@ -45,7 +45,7 @@ async function askForEdition(key) {
     // A proxy's error page or a hotel's sign-in page is not JSON.
     const { edition } = await reply.json();
     if (reply.ok && edition) return edition;
-    return [400, 401, 403, 404].includes(reply.status) ? refused : null;
+    return [401, 403, 404, 422].includes(reply.status) ? refused : null;
   } catch {
     return null;
   }

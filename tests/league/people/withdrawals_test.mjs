@@ -107,7 +107,7 @@ test('each withdrawal gives a new edition at every gateway, and nothing else doe
     assert.equal((await gateway.ask(stranger, 'GET', target)).status, 403);
     assert.ok(!seen.includes(await editionAt(gateway, x, `${x.key}/ash`)));
   }
-  assert.equal((await server.ask(undefined, 'GET', '/v1/pyramids/Not%20a%20key/edition')).status, 400);
+  assert.equal((await server.ask(undefined, 'GET', '/v1/pyramids/Not%20a%20key/edition')).status, 422);
 });
 
 test('a restore brings no edition back from before an erasure, and repeats none', async () => {
@@ -193,8 +193,9 @@ test("a child's HTML copy has names and words, where the JSON has keys", async (
   assert.deepEqual([copy.league, copy.summary.line_ups[1].status], ['vy', 'STARTED']);
   assert.ok(copy.records.some(y => y.type === 'Card' && y.fields.player === key));
 
+  const include = (await x.op('GET', `/v1/pyramids/vy/people/${key}`)).mentions.map(y => y.id).join();
   const textIn = async language => {
-    const { text } = await server.ask('op', 'GET', `${target}.html?language=${language}`);
+    const { text } = await server.ask('op', 'GET', `${target}.html?language=${language}&include=${include}`);
     return text.slice(text.indexOf('<body>')).replace(/<\/(b|li|p|h\d)>/gu, '\n').replace(/<[^>]*>/gu, '');
   };
   const english = await textIn('en');
@@ -208,6 +209,7 @@ test("a child's HTML copy has names and words, where the JSON has keys", async (
     /From: Ash · To: Birch/u,
     /Name hidden from the public/u,
     /Reason: red card on 1 September 2024/u,
+    /Division 1 2024-25: Zofia Quill was transferred out to Birch\./u,
     /Zofia Quill argued\./u
   ])
     assert.match(english, expected);
