@@ -1,5 +1,6 @@
 #include "messages/league/privacy/published_results.hpp"
 
+#include "messages/league/clubs/sponsors.hpp"
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/privacy/disclosure.hpp"
@@ -184,10 +185,12 @@ bool holds_only_results(std::string_view address) {
 }
 
 bool is_result_field(const FieldDescriptor& field) {
-  static const std::array types{Score::descriptor(),       Goal::descriptor(),
-                                LeagueTable::descriptor(), Standing::descriptor(),
-                                Adjustment::descriptor(),  Deduction::descriptor(),
-                                Decider::descriptor(),     FairPlay::descriptor()};
+  static const std::array types{Score::descriptor(), Goal::descriptor(), LeagueTable::descriptor(),
+                                Standing::descriptor(), Adjustment::descriptor(),
+                                Deduction::descriptor(), Decider::descriptor(),
+                                FairPlay::descriptor(),
+                                // Sponsors pay by final position.
+                                Payment::descriptor()};
   return field.options().GetExtension(is_result)
          || std::ranges::find(types, field.message_type()) != types.end();
 }

@@ -65,7 +65,7 @@ async function playSeason(town, isMirrored) {
     score: { home: isMirrored ? 1 : 4, away: 3 },
     reason: `${winner} told us`
   });
-  await town.send('POST', `${town.at(division)}/adjustments`, { team: loser, points: -1, reason: 'Late' });
+  await town.send('POST', `${town.at(division)}/adjustments`, { team: 'dale', points: isMirrored ? -1 : -2, reason: 'Late' });
   const [first] = await town.matches(groups);
   await town.send('POST', `${town.at(groups)}/results`, {
     number: first.number,
@@ -120,6 +120,8 @@ for (const Kind of [RealFront, RealNode])
       const targets = [
         ...Object.keys(paths)
           .filter(x => paths[x].get && /\{(?:league|pyramid)\}/u.test(x))
+          // The forecasts' accuracy is one average over the whole league, and names no team.
+          .filter(x => !x.endsWith('/forecast/quality'))
           .flatMap(x => fill(x, values)),
         ...leagues.flatMap(x => pages.map(page => `/league/${x}/${year}${page}`)),
         ...[`/league/${key}`, `/team/${key}/ash`, `/sitemap.xml?league=${key}`, `/v1/leagues?pyramid=${key}`]
@@ -136,7 +138,7 @@ for (const Kind of [RealFront, RealNode])
     function factsOf(events, key) {
       const out = {};
       for (const { address, facts } of events.filter(x => x.address?.includes(`/${key}`)))
-        (out[address.replace(key, 'KEY')] ??= []).push(comparable(JSON.stringify(facts), key));
+        (out[address.replace(key, 'KEY')] ??= []).push(...facts.map(x => comparable(JSON.stringify(x), key)));
       // Messages from different entities arrive in any order.
       for (const all of Object.values(out)) all.sort();
       return out;
