@@ -140,19 +140,25 @@ describe('on a single server', () => {
     assert.equal((await server.ask(admin, 'GET', copy + Array.from({ length: 501 }, (_, i) => i).join())).status, 422);
   });
 
-  test('a request without choices shortens a relative’s account, and spares a twin’s note', async () => {
+  test('a shared date of birth does not strike a text that names only the twin', async () => {
     const mia = await add('ash', 'Mia Twinning', '2013-04-05');
     await add('ash', 'Mae Twinning', '2013-04-05');
     const kept = ['Mae Twinning (born 2013-04-05) is vegan', 'Mae, born 05/04/2013, wears glasses'];
     for (const reason of [...kept, 'Mia and Mae, born 2013-04-05, quarrelled', 'The child born 2013-04-05 sulked']) await fine(reason);
-    const details = { name: 'Tom (Mia Twinning’s dad)', contact: 'Ask TWINNING, Mia', mail: 'mia.twinning@example.org' };
-    await must('POST', '/v1/accounts', { account: 'vy/tom', role: 'VIEWER', ...details });
     await erase(mia);
-    const { name, contact, mail } = await must('GET', accountPath('vy/tom'));
-    assert.deepEqual([name, contact, mail], ['Tom ([…]’s dad)', 'Ask […]', '']);
     const readable = await family.everythingReadable(server);
     for (const text of kept) assert.ok(readable.includes(text), text);
-    assert.deepEqual(tracesIn(front.data, ['Mia Tw', 'mia.tw', 'TWINNING', 'quarrelled', 'sulked']), []);
+    assert.deepEqual(tracesIn(front.data, ['Mia Tw', 'quarrelled', 'sulked']), []);
+  });
+
+  test('a request without choices takes the name out of a relative’s account', async () => {
+    const [lia, hana] = [await add('ash', 'Lia Varga', '2013-06-07'), await add('ash', '山田花子', '2013-08-09')];
+    const details = { name: 'Tom (Lia Varga’s dad)', contact: 'Ask VARGA, Lia 今日は山田花子が休み', mail: 'lia.varga@example.org' };
+    await must('POST', '/v1/accounts', { account: 'vy/tom', role: 'VIEWER', ...details });
+    for (const id of [lia, hana]) await erase(id);
+    const { name, contact, mail } = await must('GET', accountPath('vy/tom'));
+    assert.deepEqual([name, contact, mail], ['Tom ([…]’s dad)', 'Ask […] 今日は[…]が休み', '']);
+    assert.deepEqual(tracesIn(front.data, ['Varga', 'varga', 'VARGA', '花子']), []);
   });
 
   test('the choices hold in the records, and when an older backup is restored', async () => {
@@ -193,10 +199,11 @@ describe('on a single server', () => {
     const { errors } = await person('erase', '--name', 'Kit Marlow', '--yes');
     assert.match(errors, /2 people have this name/u);
     const listed = same.find(x => errors.includes(x));
-    assert.match((await person('erase', '--id', listed, '--keep-duplicates')).output, /Likely duplicates that are kept/u);
+    const alone = await person('erase', '--id', listed, '--keep-duplicates');
     assert.equal((await person('erase', '--id', listed, '--yes')).status, 0);
     assert.deepEqual(await idsOf('marlow'), [other]);
     assert.deepEqual(tracesIn(front.data, ['2012-06-07']), []);
+    assert.match(alone.output, /Likely duplicates that are kept/u);
   });
 
   test('a request erases the duplicates that it names', async () => {
