@@ -29,7 +29,7 @@ public:
     : exported_{exported},
       words_{words},
       is_page_{is_page} {
-    for (const auto& record : exported["records"])
+    for (const auto& record : exported.value("records", json::array()))
       if (record.contains("text") && record.contains("names"))
         named_texts_[record.value("text", "")] = record["names"].value("text", "");
   }

@@ -144,7 +144,7 @@ private:
 
   std::optional<mention> judge(const nodes::stored_text& text) {
     const auto is_account_name = text.kind == PERSON_NAME && is_account_id(text.holder);
-    const auto found = finder_.find(text.text, is_account_name ? text.text : "");
+    const auto found = finder_.find(text.text, text.kind == PERSON_NAME ? text.text : "");
     mention out;
     for (const auto& x : found) {
       if (x.match == word_match::other_person)
@@ -176,6 +176,9 @@ private:
     const auto is_other = [](const found_words& x) { return x.match == word_match::other_person; };
     if (!found.empty() && std::ranges::all_of(found, is_other))
       return others_.at(found.front().words);
+    if (const auto at = others_.find(comparable_name(text.text));
+        text.kind == PERSON_NAME && match == word_match::name && at != others_.end())
+      return at->second;
     if (match == word_match::detail)
       return named_sharer(text, found);
     const auto has_own_detail = std::ranges::any_of(found, [this](const found_words& x) {
@@ -204,7 +207,7 @@ private:
     return nullptr;
   }
 
-  /// A namesake whose record has the text, or whose team it concerns while the person's does not.
+  /// A namesake whose record has the text, or whose date of birth or team alone fits it.
   const person* likely_namesake(const nodes::stored_text& text) {
     if (namesakes_.empty())
       return nullptr;
@@ -212,7 +215,11 @@ private:
     for (const auto* other : namesakes_) {
       const auto is_theirs = std::ranges::any_of(
         text.about, [&](const auto& x) { return has_key_id(*other, tenant_, x.id); });
-      if (is_theirs || (was_in_any(*other, tenant_, teams) && !was_in_any(who_, tenant_, teams)))
+      const auto has_birthday
+        = other->date_of_birth != who_.date_of_birth
+          && text.words.contains(hashed_words{other->date_of_birth}.fingerprint({}), {});
+      if (is_theirs || has_birthday
+          || (was_in_any(*other, tenant_, teams) && !was_in_any(who_, tenant_, teams)))
         return other;
     }
     return nullptr;

@@ -7,18 +7,19 @@ import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs'
 import { RealFront } from '../../support/front/real_front.mjs';
 import * as family from '../../support/league/family_league.mjs';
 import { accountPath, password, Server } from '../../support/league/privacy_league.mjs';
+import { unpack } from '../../support/league/stored_files.mjs';
 import { tracesIn, tracesInBytes } from '../../support/storage/file_traces.mjs';
 
 const { admin, people, texts, zofia } = family;
 
 const byText = mentions => Object.fromEntries(mentions.map(x => [x.text, x]));
 
-/** Keeps the notice's other lines, shortens one text, and removes one that is kept by default. */
+/** Shortens one text, and removes one that is kept by default. */
 const choicesIn = found => ({ remove_name: [found[texts.both].id], remove: [found[texts.firstName].id] });
 
 const gone = [zofia, 'in hospital', 'swore', 'inhaler'];
 const left = [
-  ...['twin', 'initial', 'namesake', 'namesakeSuspension', 'list', 'longerName'].map(x => texts[x]),
+  ...['twin', 'initial', 'namesake', 'namesakeSuspension', 'namesakeBorn', 'list', 'longerName'].map(x => texts[x]),
   '[…]’s lift also brings Zuzanna Wróblewska',
   'Marek, father of […]',
   '07700 900555 ([…])',
@@ -87,13 +88,14 @@ describe('on a single server', () => {
       initial: "Referee's note: Oak v Fir | vy/ref | PART_OF_NAME | KEEP | ",
       namesake: `Referee's note: Elm v Fir | vy/ref | NAME | KEEP | ${keys.namesake}`,
       namesakeSuspension: `Reason for a suspension: Elm | vy/admin | NAME | KEEP | ${keys.namesake}`,
+      namesakeBorn: `Fine or payment: Oak | vy/admin | NAME | KEEP | ${keys.namesake}`,
       list: `Fine or payment: Oak | vy/admin | PART_OF_NAME | KEEP | ${keys.twin}`,
       notice: 'Notice | vy/admin | NAME | REMOVE | ',
       account: 'Name of an account | vy/admin | NAME | REMOVE_NAME | ',
       contact: 'Contact details of an account | vy/admin | NAME | REMOVE_NAME | ',
       link: 'Name of a link | vy/oak | NAME | REMOVE_NAME | ',
       bareLink: 'Name of a link | vy/oak | NAME | REMOVE_NAME | ',
-      longerName: 'Name of a player or referee: Fir | op | PART_OF_NAME | KEEP | fir.1'
+      longerName: 'Name of a player or referee: Fir | op | NAME | KEEP | fir.1'
     });
     assert.equal(mentions.length, Object.keys(texts).length);
     assert.deepEqual(mentions.filter(x => x.linked).map(x => x.text), [texts.suspension]);
@@ -119,7 +121,7 @@ describe('on a single server', () => {
     assert.match(shown, new RegExp(`same name:\\n.*elm\\.1.*${id}  ${texts.both}\\n +Fine or payment: Oak`, 'su'));
     const { output, errors } = await person('export', '--id', keys.zofia, '--include', id);
     assert.deepEqual(JSON.parse(output).summary.texts.map(x => x.text), [texts.suspension, masked]);
-    assert.match(errors, /left out: 13\..*same name: 1/su);
+    assert.match(errors, /left out: 15\..*same name: 1/su);
   });
 
   test('bad choices change nothing', async () => {
@@ -222,6 +224,25 @@ describe('on a single server', () => {
     assert.deepEqual(kept.map(x => [x.text, x.place]), [['vy/ivo-brandt-mum', 'User name of an account that is not deleted']]);
     assert.doesNotMatch((await server.ask(admin, 'GET', `${people}/${key}/export.json`)).text, /mum/u);
   });
+});
+
+test('before an upgrade is finished, the preview shows that other accounts are left alone', async t => {
+  const front = new RealFront('mentions-upgrade');
+  t.after(() => front.stop());
+  unpack('6b91ff90-demo', front.folder);
+  const { name } = JSON.parse((await front.run('', 'person', 'show', '--league', 'millbrook', '--id', 'oakwood.12', '--format', 'json')).output).person;
+  const erase = (...more) => front.run('', 'person', 'erase', '--league', 'millbrook', '--id', 'oakwood.12', ...more);
+  const created = await front.run('', 'account', 'create', 'millbrook/dad', '--role', 'viewer', '--name', `Father of ${name}`);
+  assert.equal(created.status, 0, created.errors);
+  const listed = heading => new RegExp(`${heading}:\\n  (t-\\w+)  Father of`, 'u');
+  const stopped = (await erase()).output;
+  const [, id] = listed('Texts that are kept').exec(stopped);
+  assert.match((await erase('--remove-name', id, '--yes')).errors, /upgrade finish/u);
+  await front.start();
+  assert.equal((await erase()).output, stopped);
+  await front.kill();
+  await front.run('', 'upgrade', 'finish');
+  assert.match((await erase()).output, listed('Texts that lose only the name'));
 });
 
 describe('on three nodes', () => {

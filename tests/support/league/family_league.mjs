@@ -21,6 +21,7 @@ export const texts = {
   initial: 'Z. Wroblewska had an asthma attack',
   namesake: 'Zofia Wroblewska has a social worker',
   namesakeSuspension: 'Zofia Wroblewska bit an opponent',
+  namesakeBorn: 'Zofia Wroblewska (born 2014-02-03) played as a guest',
   list: 'Late: Zuzanna Wróblewska, Zofia Nowak',
   notice: 'Training is off.\nGet well, Zofia Wróblewska!\nSee you soon.',
   account: 'Marek, father of Zofia Wróblewska',
@@ -82,7 +83,7 @@ async function writeTexts(server, keys) {
     ['elm', keys.namesake, 'Zofia Wroblewska', texts.namesakeSuspension]
   ])
     await must('POST', `${season}/suspensions`, { team, player, name, matches: 1, reason });
-  for (const reason of [texts.both, texts.firstName, texts.list])
+  for (const reason of [texts.both, texts.firstName, texts.list, texts.namesakeBorn])
     await must('POST', `${division}/teams/oak/fines`, { amount: { minor_units: 100, currency: 'GBP' }, reason });
   await must('POST', '/v1/pyramids/vy/notices', { title: 'News', text: texts.notice, on_home_page: true });
 }
@@ -92,7 +93,7 @@ export async function everythingReadable(server) {
   const targets = [
     people,
     '/v1/accounts',
-    '/v1/pyramids/vy/history',
+    '/v1/pyramids/vy/seasons/2026-27/history',
     '/v1/pyramids/vy/notices',
     ...['changes', 'desk', 'goals', 'fixtures'].map(x => `${season}/${x}`),
     ...['oak', 'elm', 'fir'].map(x => `${division}/teams/${x}`)
