@@ -37,7 +37,7 @@ inline constexpr auto record_topics = std::to_array<export_label>({
    field_name{"person.topic-email", "Emails to or about this person"}},
   {"RetainedPerson Retention RetentionEvent RetentionExtend RetentionRelease",
    field_name{"person.topic-retention", "How long the data is kept"}},
-  {"Erasure ErasureSubject LeagueDeletion Rename Subscription WebhookEvent",
+  {"Erasure ErasureSubject LeagueDeletion Rename Subscription WebhookEvent WebhookPaused",
    field_name{"person.topic-administration", "Running the league"}},
 });
 
@@ -166,6 +166,7 @@ inline constexpr std::string_view unshown_fields
     "owner person person_ids phrase plain_json player players proof proposal pseudonym pyramid "
     "queue_ms referee removed replacement Reported.away request requested_by revision "
     "searches_accounts squad_min stage Subscription.position tenant to_account "
-    "to_administrators to_clubs token transfer unlinked unlisted webhook";
+    "to_administrators to_clubs token transfer unlinked unlisted webhook "
+    "WebhookPaused.feed WebhookPaused.pause";
 
 } // namespace touchline::people
