@@ -1,6 +1,5 @@
 #include "server/people/mention_places.hpp"
 
-#include "actors/runtime/identity/identity.pb.h"
 #include "messages/runtime/text.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/people/account_holders.hpp"
@@ -81,6 +80,9 @@ std::set<std::string> place_reader::teams_of(const nodes::stored_text& text) {
     if (const auto* match = match_of(place))
       out.insert({match->home(), match->away()});
   }
+  if (text.holder.find('/') != std::string::npos)
+    for (const auto& account : {text.holder, maker_of_link(text.holder)})
+      out.insert(rights_of(account).teams().begin(), rights_of(account).teams().end());
   return out;
 }
 
@@ -94,12 +96,15 @@ phrase place_reader::place_of(const std::string& tenant, const nodes::stored_tex
 }
 
 std::string place_reader::name_of_account(const std::string& account) {
-  const auto [at, is_new] = account_names_.try_emplace(account);
+  return rights_of(account).name();
+}
+
+const actors::AccountRights& place_reader::rights_of(const std::string& account) {
+  const auto [at, is_new] = accounts_.try_emplace(account);
   if (is_new && !account.empty())
     at->second = nodes::read_state_of<actors::IdentityState>(from_, account_address(account))
                    .value_or(actors::IdentityState{})
-                   .rights()
-                   .name();
+                   .rights();
   return at->second;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "actors/runtime/identity/identity.pb.h"
 #include "server/people/people_directory.hpp"
 
 #include <map>
@@ -15,7 +16,8 @@ class place_reader {
 public:
   place_reader(const storage::store& from, const people_directory& directory);
 
-  /// The keys of the teams that the text's records are about, and of those in its matches.
+  /// The keys of the teams that the text's records are about, and of those in its matches. For
+  /// an account's name or contact, that account's teams.
   std::set<std::string> teams_of(const nodes::stored_text& text);
 
   /// Such as "Referee's note: Ash v Elm". It names no person, so that it can be in a copy.
@@ -25,6 +27,8 @@ public:
   std::string name_of_account(const std::string& account);
 
 private:
+  const actors::AccountRights& rights_of(const std::string& account);
+
   /// Null unless the place is in a season.
   const actors::FixtureManagerState* season_of(const nodes::text_place& place);
   const Fixture* match_of(const nodes::text_place& place);
@@ -33,7 +37,7 @@ private:
   const storage::store& from_;
   const people_directory& directory_;
   std::map<std::string, actors::FixtureManagerState> seasons_;
-  std::map<std::string, std::string> account_names_;
+  std::map<std::string, actors::AccountRights> accounts_;
 };
 
 } // namespace touchline::people

@@ -177,7 +177,8 @@ private:
     if (!found.empty() && std::ranges::all_of(found, is_other))
       return others_.at(found.front().words);
     if (const auto at = others_.find(comparable_name(text.text));
-        text.kind == PERSON_NAME && match == word_match::name && at != others_.end())
+        text.kind == PERSON_NAME && match == word_match::name && !is_whole_name(text.words)
+        && at != others_.end())
       return at->second;
     if (match == word_match::detail)
       return named_sharer(text, found);

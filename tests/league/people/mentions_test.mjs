@@ -19,7 +19,7 @@ const choicesIn = found => ({ remove_name: [found[texts.both].id], remove: [foun
 
 const gone = [zofia, 'in hospital', 'swore', 'inhaler'];
 const left = [
-  ...['twin', 'initial', 'namesake', 'namesakeSuspension', 'namesakeBorn', 'list', 'longerName'].map(x => texts[x]),
+  ...['twin', 'initial', 'namesake', 'namesakeSuspension', 'namesakeBorn', 'namesakeLink', 'list', 'longerName'].map(x => texts[x]),
   '[…]’s lift also brings Zuzanna Wróblewska',
   'Marek, father of […]',
   '07700 900555 ([…])',
@@ -95,6 +95,7 @@ describe('on a single server', () => {
       contact: 'Contact details of an account | vy/admin | NAME | REMOVE_NAME | ',
       link: 'Name of a link | vy/oak | NAME | REMOVE_NAME | ',
       bareLink: 'Name of a link | vy/oak | NAME | REMOVE_NAME | ',
+      namesakeLink: `Name of a link | vy/elm | NAME | KEEP | ${keys.namesake}`,
       longerName: 'Name of a player or referee: Fir | op | NAME | KEEP | fir.1'
     });
     assert.equal(mentions.length, Object.keys(texts).length);
@@ -121,7 +122,7 @@ describe('on a single server', () => {
     assert.match(shown, new RegExp(`same name:\\n.*elm\\.1.*${id}  ${texts.both}\\n +Fine or payment: Oak`, 'su'));
     const { output, errors } = await person('export', '--id', keys.zofia, '--include', id);
     assert.deepEqual(JSON.parse(output).summary.texts.map(x => x.text), [texts.suspension, masked]);
-    assert.match(errors, /left out: 15\..*same name: 1/su);
+    assert.match(errors, /left out: 16\..*same name: 1/su);
   });
 
   test('bad choices change nothing', async () => {

@@ -28,6 +28,7 @@ export const texts = {
   contact: '07700 900555 (Zofia Wróblewska)',
   link: 'Calendar for Zofia Wróblewska',
   bareLink: 'Zofia Wróblewska',
+  namesakeLink: 'Calendar for Zofia Wroblewska',
   longerName: 'Anna Zofia Wroblewska'
 };
 
@@ -57,7 +58,9 @@ export async function fillFamilyLeague(server) {
   await addAccount(server, 'op', admin, 'LEAGUE_ADMINISTRATOR', { name: 'Ada Lockwood' });
   await addAccount(server, admin, 'vy/ref', 'VIEWER', { name: 'Rita Okafor' });
   await addAccount(server, admin, father, 'VIEWER', { name: texts.account, contact: texts.contact });
-  await eventually(() => claimAccount(server, 'vy/oak').then(() => true, () => false), 'the account of Oak');
+  for (const account of ['vy/oak', 'vy/elm'])
+    await eventually(() => claimAccount(server, account).then(() => true, () => false), account);
+  await server.must('vy/elm', 'POST', '/v1/links', { name: texts.namesakeLink });
   for (const name of [texts.link, texts.bareLink]) await server.must('vy/oak', 'POST', '/v1/links', { name });
   const keys = { zofia: 'oak.1', twin: 'oak.2', namesake: 'elm.1' };
   await writeTexts(server, keys);
