@@ -108,6 +108,7 @@ function Tabs({ where, team, tab }) {
     x === tab || (x === 'ledger' ? team.ledger.length > 0 : x !== 'transfers' || showsTransfers(where, team.team));
   const links = Object.entries(texts.parts)
     .filter(([x]) => isShown(x))
+    .map(([x, words]) => [x, x === 'results' && hidesResults(where) ? common.frame.fixtures : words])
     .map(([x, words]) => ({ words, href: toLeague(where, 'team', team.team, x), isCurrent: x === tab }));
   return tabs(texts.about, links);
 }
