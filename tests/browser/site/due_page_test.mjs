@@ -267,16 +267,19 @@ test('a referee who was offline sees both scores, the decision, and how the scor
   await disputed.getByText('Scorers: Cleo Ash').waitFor();
   await checkPage(page, 'due-referee-dispute', { whole: true });
   await x.op('DELETE', x.path(u12, 'reports/1'));
+  await page.reload();
   await card.getByText('You reported 1–0. The league has decided that the result is 2–0.').waitFor();
 
   const goals = name => [{ team: 'ash-u12', player: name }];
   const report = { account: rita, number: 1, score: { home: 3, away: 0 }, goals: goals('Eve Ash') };
   await server.must(rita, 'POST', x.path(u12, 'match-reports'), report);
+  await page.reload();
   await button(card, 'Accept 2–0').click();
   await becomes(async () => (await x.desk(u12)).reports, []);
   await server.must(rita, 'POST', x.path(u12, 'match-reports'), { ...report, score: { home: 2, away: 0 } });
   await x.report('op', u12, 'ash-u12', 1, [2, 0], { goals: goals('Dara Ash') });
   const difference = 'The referee’s scorers count for Ash U12: Eve Ash. The club reported: Dara Ash.';
+  await page.reload();
   await card.getByText(difference).waitFor();
   const jo = await x.account('jo', 'TEAM_OWNER', ['ash-u12']);
   for (const [who, address] of [[jo, '/#/due'], ['op', x.page(u12, 'match/1')]]) {
