@@ -62,7 +62,12 @@ const clubKinds = [
   'NOTICES'
 ];
 const adminKinds = ['CHANGE_REQUESTS', 'DISPUTED_REPORTS', 'ADMIN_TASKS', 'OFFERS'];
-const kindsOfRole = { VIEWER: ['DISPUTED_REPORTS'], TEAM_OWNER: clubKinds, LEAGUE_ADMINISTRATOR: adminKinds, OPERATOR: adminKinds };
+const kindsOfRole = {
+  VIEWER: ['DISPUTED_REPORTS'],
+  TEAM_OWNER: clubKinds,
+  LEAGUE_ADMINISTRATOR: adminKinds,
+  OPERATOR: adminKinds
+};
 
 /**
  * The kinds of email that an account can get and turn off. Anybody can be appointed as a referee.

@@ -184,7 +184,8 @@ export const awaitsLeague = item => ['DISPUTED', 'NOT_SAVED'].includes(refereeSc
  * @param {RefereedMatch} item
  */
 export const isLatelyDecided = item =>
-  ['UPHELD', 'OVERRULED'].includes(refereeScoreOf(item).outcome ?? '') && item.match.date >= later(today(), -decisionDays);
+  ['UPHELD', 'OVERRULED'].includes(refereeScoreOf(item).outcome ?? '') &&
+  item.match.date >= later(today(), -decisionDays);
 
 /**
  * Whether a referee still owes the score, or the cards of a match that was played.

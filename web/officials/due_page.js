@@ -11,7 +11,18 @@ import { OffersCard } from '../money/transfers.js';
 import { to, toLeague } from '../shared/route.js';
 import { firstCompetition, readUsualLeagues, usualLeague } from '../shared/start.js';
 import { ComingMatches, comingOf } from './coming_matches.js';
-import { awaitsLeague, isComing, isLatelyDecided, isNear, needsAnswer, needsMatchReport, needsReply, requestsOf, resultStep, tasksOf } from './due.js';
+import {
+  awaitsLeague,
+  isComing,
+  isLatelyDecided,
+  isNear,
+  needsAnswer,
+  needsMatchReport,
+  needsReply,
+  requestsOf,
+  resultStep,
+  tasksOf
+} from './due.js';
 import { LineUpCard } from './line_up.js';
 import { appointmentsIn, byKickOff, teamsIn } from './own_matches.js';
 import { prepareForms } from './prepare_forms.js';
@@ -80,7 +91,9 @@ function recentCards(teams, appointments) {
   /** @param {{match: Api.Fixture}} x */
   const isRecent = x => x.match.score && isNear(x.match);
   const results = matches.filter(x => resultStep(x) === 'waiting' || (!resultStep(x) && isRecent(x)));
-  const reports = appointments.filter(x => !needsMatchReport(x) && !awaitsLeague(x) && (x.sent || isRecent(x) || isLatelyDecided(x)));
+  const reports = appointments.filter(
+    x => !needsMatchReport(x) && !awaitsLeague(x) && (x.sent || isRecent(x) || isLatelyDecided(x))
+  );
   const requests = matches.flatMap(requestsOf).filter(x => !needsReply(x));
   return (
     results.length + reports.length + requests.length > 0 &&

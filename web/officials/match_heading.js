@@ -40,7 +40,11 @@ export const matchLine = item => p({ class: 'quiet' }, `${competitionText(item)}
  * @param {string} [task] The kind of task that the card is, in a list of tasks.
  */
 export const matchHeading = (item, task) => [
-  task && p({ class: 'task-kind' }, badge(texts.due.kinds[task], ['dispute', 'refereeDispute'].includes(task) ? 'bad' : 'under-way')),
+  task &&
+    p(
+      { class: 'task-kind' },
+      badge(texts.due.kinds[task], ['dispute', 'refereeDispute'].includes(task) ? 'bad' : 'under-way')
+    ),
   h2({}, pairOf(item.names, item.match)),
   matchLine(item)
 ];

@@ -94,7 +94,10 @@ export class ReportForm extends Component {
         team,
         name: names.get(team) ?? team,
         scored: account ? goalsToName(match, score, team) : 0,
-        players: playersFrom(lineUp, squad ? [...squad].sort((x, y) => x.shirt_number - y.shirt_number) : squadOf(where, team))
+        players: playersFrom(
+          lineUp,
+          squad ? [...squad].sort((x, y) => x.shirt_number - y.shirt_number) : squadOf(where, team)
+        )
       };
     });
   }
@@ -105,7 +108,9 @@ export class ReportForm extends Component {
     const { changedTeams } = this.state;
     if (!score || (match.score && changedTeams.length === 0)) return {};
     const sent = goals.filter(x => (!match.score || changedTeams.includes(x.team)) && (x.player || x.own_goal));
-    const emptied = changedTeams.filter(team => this.teamsWithScorers.includes(team) && sent.every(x => x.team !== team));
+    const emptied = changedTeams.filter(
+      team => this.teamsWithScorers.includes(team) && sent.every(x => x.team !== team)
+    );
     return { score, goals: sent, ...(emptied.length > 0 && { teams_without_goals: emptied }) };
   }
 
@@ -116,7 +121,12 @@ export class ReportForm extends Component {
     const teams = this.teams();
     const goals = teams.flatMap((side, i) => draftedGoals(side, scorers[i]));
     const cards = draftedCards(teams, this.state.cards);
-    sendMatchReport(this.props, account ? { account, ...this.scoreAndScorers(goals) } : {}, { score, goals, cards, text });
+    sendMatchReport(this.props, account ? { account, ...this.scoreAndScorers(goals) } : {}, {
+      score,
+      goals,
+      cards,
+      text
+    });
     // `close` may leave the page before the form is drawn again.
     event.currentTarget.dataset.unsaved = 'no';
     close();

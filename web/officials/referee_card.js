@@ -106,7 +106,12 @@ export class RefereeCard extends Component {
     if (isWriting)
       return [
         (takesScore || isWaiting) && p({}, strong({}, scoreText(score))),
-        el(ReportForm, { ...item, account: holder()?.account, score: match.score && !isWaiting ? undefined : reported, close })
+        el(ReportForm, {
+          ...item,
+          account: holder()?.account,
+          score: match.score && !isWaiting ? undefined : reported,
+          close
+        })
       ];
     if (takesScore)
       return div(

@@ -41,7 +41,9 @@ export function rolesIn(pyramid) {
   const appointments = appointmentsIn(source.data.competitions);
   const due = countOf(tasksOf(teamsIn(source.data.competitions), appointments));
   // An administrator who once stood in for a referee gets their usual start page back.
-  const referees = appointments.some(x => !isOfficial(who, pyramid) || isOpen(x.match) || needsMatchReport(x) || awaitsLeague(x));
+  const referees = appointments.some(
+    x => !isOfficial(who, pyramid) || isOpen(x.match) || needsMatchReport(x) || awaitsLeague(x)
+  );
   return { hasClub, referees, awaitsAppointment: !referees && who.role === 'VIEWER', due };
 }
 
