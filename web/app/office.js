@@ -7,6 +7,7 @@ import { RefereePage } from '../officials/referee_page.js';
 import { ActionPage } from '../forms/action_page.js';
 import { SignedInPage } from '../signed_in/signed_in_page.js';
 
+export { RefereeOutcome } from '../officials/referee_outcome.js';
 export { dueEntry, ownLeague, rolesIn } from '../officials/roles.js';
 export { OwnAccountDeletion } from '../accounts/account_deletion.js';
 export { isOfficial, may, me, readRights, usesTransfers } from '../signed_in/catalogue.js';

@@ -17,6 +17,7 @@ import { awaitsLeague, awaitsResult, isComing, refereeScoreOf } from './due.js';
 import { groundLine, matchHeading } from './match_heading.js';
 import { acceptSavedResult, ReportForm, reportSoFar } from './match_report.js';
 import { aboutAnswer, aboutMatchReport } from './own_matches.js';
+import { outcomeSentence } from './referee_outcome.js';
 import { draftedScore, scoreDraft, scoreFields } from './score_entry.js';
 import { scorersLine } from './scorers.js';
 import { texts } from './texts/club.js';
@@ -57,27 +58,6 @@ function appointment(item) {
       action(texts.referee.decline, () => answer(item, false))
     )
   ];
-}
-
-/**
- * What became of the referee's score, unless it simply became the result.
- * @param {RefereedMatch} item
- */
-function outcomeText(item) {
-  const { score, outcome } = refereeScoreOf(item);
-  const words = texts.referee;
-  switch (outcome) {
-    case 'DISPUTED':
-      return words.disputed(score, item.match.score);
-    case 'UPHELD':
-      return words.upheld(score);
-    case 'OVERRULED':
-      return words.overruled(score, item.match.score);
-    case 'NOT_SAVED':
-      return words.notSaved(score);
-    default:
-      return '';
-  }
 }
 
 /**
@@ -122,7 +102,7 @@ export class RefereeCard extends Component {
     if (!known && match.state !== 'ABANDONED') return null;
     const { goals, cards } = reportSoFar(item);
     const isReported = sent || (item.sheet && !item.sheet.from_clubs);
-    const status = outcomeText(item) || (isReported && texts.referee.reported);
+    const status = outcomeSentence(item) || (isReported && texts.referee.reported);
     const accept = () => acceptSavedResult(item, holder()?.account ?? '');
     return [
       status && p({ role: 'status' }, status),

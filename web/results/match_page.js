@@ -203,6 +203,7 @@ export function MatchPage({ where }) {
     { class: 'match-page' },
     heading(versus(names.get(match.home) ?? '', names.get(match.away) ?? ''), el(PageTools, {})),
     el(Summary, shown),
+    office && el(office.RefereeOutcome, { where, number: match.number }),
     el(Ground, shown),
     office?.isOfficial(office.me(), where.league) && el(MatchAdmin, { where, number: match.number }),
     match.score && el(GoalsAndLineUps, shown),

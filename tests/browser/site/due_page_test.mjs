@@ -267,8 +267,13 @@ test('a referee who was offline sees both scores, the decision, and how the scor
   await disputed.getByText('Scorers: Cleo Ash').waitFor();
   await checkPage(page, 'due-referee-dispute', { whole: true });
   await x.op('DELETE', x.path(u12, 'reports/1'));
-  await page.reload();
-  await card.getByText('You reported 1–0. The league has decided that the result is 2–0.').waitFor();
+  const decided = 'You reported 1–0. The league has decided that the result is 2–0.';
+  await page.goto(server.base + x.page(u12, 'match/1'));
+  await page.getByText(decided).waitFor();
+  await page.setViewportSize(sizes.desktop);
+  await checkPage(page, 'match-referee-decision');
+  await page.goto(server.base + '/#/due');
+  await card.getByText(decided).waitFor();
 
   const goals = name => [{ team: 'ash-u12', player: name }];
   const report = { account: rita, number: 1, score: { home: 3, away: 0 }, goals: goals('Eve Ash') };
@@ -278,7 +283,7 @@ test('a referee who was offline sees both scores, the decision, and how the scor
   await becomes(async () => (await x.desk(u12)).reports, []);
   await server.must(rita, 'POST', x.path(u12, 'match-reports'), { ...report, score: { home: 2, away: 0 } });
   await x.report('op', u12, 'ash-u12', 1, [2, 0], { goals: goals('Dara Ash') });
-  const difference = 'The referee’s scorers count for Ash U12: Eve Ash. The club reported: Dara Ash.';
+  const difference = 'Scorers for Ash U12: the referee named Eve Ash, and the club named Dara Ash.';
   await page.reload();
   await card.getByText(difference).waitFor();
   const jo = await x.account('jo', 'TEAM_OWNER', ['ash-u12']);

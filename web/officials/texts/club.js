@@ -107,7 +107,8 @@ export const texts = translated('club', {
   differences: {
     /** `club` and `referee` are lists of names, and may be empty. */
     scorers: (team, club, referee) =>
-      `The referee’s scorers count for ${team}: ${referee || 'none named'}. The club reported: ${club || 'none named'}.`,
+      `Scorers for ${team}: the referee named ${referee || 'nobody'}, and the club named ${club || 'nobody'}. ` +
+      'The referee’s list takes priority.',
     cards: (team, cards) => `${team} reported cards that are not in the match report, so they do not count: ${cards}.`
   },
   referee: {

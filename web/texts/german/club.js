@@ -110,8 +110,8 @@ export const club = {
   },
   differences: {
     scorers: (team, club, referee) =>
-      `Für ${team} zählen die Torschützen des Schiedsrichters: ${referee || 'keine genannt'}. ` +
-      `Der Verein hat gemeldet: ${club || 'keine genannt'}.`,
+      `Torschützen für ${team}: Der Schiedsrichter hat ${referee || 'niemanden'} genannt, ` +
+      `der Verein ${club || 'niemanden'}. Die Angabe des Schiedsrichters hat Vorrang.`,
     cards: (team, cards) =>
       `${team} hat Karten gemeldet, die nicht im Spielbericht stehen und deshalb nicht zählen: ${cards}.`
   },
