@@ -29,13 +29,13 @@ const numberIds = { match: ['number'], request: ['request'] };
 const otherTexts = words(`
   abandoned_on accept active add address after age_group attempt away_name barred before code colour
   column competition confirm contact corrections crest currency cut_off date date_of_birth dates end
-  ending_reason eventsource file filter fingerprint forget from headings home_name if import invitation
-  key kick_offs kind kinds language league_name legal_notice letter listed locale mail mask meetings message
-  minor_units name names new_password next_season parameter password pattern phrase pitch pitches
-  points_halved points_per_game position posted_ms postponed_from present_ids preview privacy_notice
-  q reads reason remove replace round rule_set rules season second_colour seed sender_address
-  sender_name sheet short_name stadium stage start state subject team1 team2 text time time_zone
-  times title to undo url user value wage_minor_units wishes`);
+  ending_reason eventsource file filter fingerprint forget from headings home_name if import include
+  invitation keep key kick_offs kind kinds language league_name legal_notice letter listed locale
+  mail mask meetings message minor_units name names new_password next_season parameter password
+  pattern phrase pitch pitches points_halved points_per_game position posted_ms postponed_from
+  present_ids preview privacy_notice q reads reason remove remove_name replace round rule_set rules
+  season second_colour seed sender_address sender_name sheet short_name stadium stage start state
+  subject team1 team2 text time time_zone times title to undo url user value wage_minor_units wishes`);
 
 /** A shirt number counts within the team that the request names. */
 const otherNumbers = words(`
