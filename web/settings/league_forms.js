@@ -138,9 +138,8 @@ export class DivisionsForm extends LeagueForm {
     const outcome = await this.update({ divisions: [...divisions, added] });
     if (!outcome.ok || !isForYoungChildren(added)) return outcome;
     // The division exists now. If its choice is not saved, the administrators are prompted for it.
-    await saveFirstChoices([
-      { league: outcome.body.divisions.at(-1).league, published: this.state.published ?? youngDefault }
-    ]);
+    const published = this.state.published ?? youngDefault;
+    await saveFirstChoices(outcome.body.divisions.slice(-1).map(({ league }) => ({ league, published })));
     return outcome;
   }
 

@@ -102,7 +102,10 @@ test('a parent sees fixtures and no scores, on the site and in an embedded view'
   assert.doesNotMatch(await page.innerText('main'), /U14|Under 14/u);
   await open(`/embed/${key}.1/table`, 'Latest matches', 'embedded');
   // The table is requested before the page knows of the choice, so that the first view is quick.
-  assert.deepEqual(refused.filter(x => !x.endsWith('/table')), []);
+  assert.deepEqual(
+    refused.filter(x => !x.endsWith('/table')),
+    []
+  );
 
   page.expectsRefusals = true;
   await open(pageOf(2, 'table'), 'This competition is not published.', 'nothing');

@@ -65,7 +65,11 @@ async function playSeason(town, isMirrored) {
     score: { home: isMirrored ? 1 : 4, away: 3 },
     reason: `${winner} told us`
   });
-  await town.send('POST', `${town.at(division)}/adjustments`, { team: 'dale', points: isMirrored ? -1 : -2, reason: 'Late' });
+  await town.send('POST', `${town.at(division)}/adjustments`, {
+    team: 'dale',
+    points: isMirrored ? -1 : -2,
+    reason: 'Late'
+  });
   const [first] = await town.matches(groups);
   await town.send('POST', `${town.at(groups)}/results`, {
     number: first.number,
