@@ -188,7 +188,7 @@ test("a child's HTML copy has names and words, where the JSON has keys", async (
   await x.op('POST', `/v1/leagues/${x.first}/hidden-people`, { name: 'Zofia Quill', team: 'ash', player: key });
   const { transfer } = await x.transfer(key, 'ash', 'birch');
   const target = `/v1/pyramids/vy/people/${key}/export`;
-  await becomes(async () => (await x.op('GET', target + '.json')).summary.transfers[0]?.status, 'COMPLETED');
+  await becomes(async () => (await x.op('GET', `/v1/leagues/${x.first}/transfers/${transfer}`)).state, 'COMPLETED');
   const copy = await x.op('GET', target + '.json');
   assert.deepEqual([copy.league, copy.summary.line_ups[1].status], ['vy', 'STARTED']);
   assert.ok(copy.records.some(y => y.type === 'Card' && y.fields.player === key));
