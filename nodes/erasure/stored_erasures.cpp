@@ -6,6 +6,7 @@
 #include "nodes/erasure/erasure_steps.hpp"
 #include "nodes/erasure/stored_tenant.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -29,6 +30,24 @@ storage::result<void> rewrite_in_store(storage::store& from, const EntityRedact&
     at_end = step->at_end;
   }
   return {};
+}
+
+/// The erasures by tenant and oldest first, in groups that can share their passes. One that keeps a
+/// text ends its group, because it would strike what a later erasure leaves of that text.
+std::vector<std::vector<Erasure>> groups_in_order(std::span<const Erasure> erasures) {
+  std::multimap<std::pair<std::string, int64_t>, const Erasure*> sorted;
+  for (const auto& erasure : erasures)
+    sorted.emplace(std::pair{erasure.tenant(), erasure.ordered_ms()}, &erasure);
+  const auto keeps_text = [](const Erasure& x) {
+    return std::ranges::count(x.subject().edits(), 0, &TextEdit::cuts_size) > 0;
+  };
+  std::vector<std::vector<Erasure>> out;
+  for (const auto& [key, erasure] : sorted) {
+    if (out.empty() || out.back().back().tenant() != key.first || keeps_text(out.back().back()))
+      out.emplace_back();
+    out.back().push_back(*erasure);
+  }
+  return out;
 }
 
 } // namespace
@@ -59,9 +78,6 @@ storage::result<std::vector<Erasure>> read_erasures(const storage::store& from) 
 }
 
 storage::result<uint64_t> erase_in_store(storage::store& from, std::span<const Erasure> erasures) {
-  std::map<std::string, std::vector<Erasure>> by_tenant;
-  for (const auto& erasure : erasures)
-    by_tenant[erasure.tenant()].push_back(erasure);
   std::set<std::string> changed;
   std::optional<storage::storage_error> failure;
   const auto redact = [&](const EntityRedact& request) {
@@ -72,8 +88,8 @@ storage::result<uint64_t> erase_in_store(storage::store& from, std::span<const E
   };
   const erasure_site site{
     from, [] {}, redact, [](const auto&) { return tl::expected<void, refusal>{}; }, {}};
-  for (auto& [tenant, own] : by_tenant)
-    if (auto done = run_erasure_steps(site, std::move(own)); !done)
+  for (auto& group : groups_in_order(erasures))
+    if (auto done = run_erasure_steps(site, std::move(group)); !done)
       return tl::unexpected{
         failure.value_or(storage::storage_error{.text = done.error().text.text()})};
   return changed.size();

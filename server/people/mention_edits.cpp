@@ -70,6 +70,8 @@ std::optional<refusal> add_edits(ErasureSubject& to, const std::string& tenant,
     const auto left = text_after(list, x, x.action);
     if (left != by_default(value))
       add_text_edit(to, value, cuts_for(x, x.action));
+    if (x.unkeyed && left != by_default(x.unkeyed->value()))
+      add_text_edit(to, x.unkeyed->value(), cuts_for(x, x.action));
     if (x.action == mention_action::keep)
       continue;
     // The next round must leave the result alone, although it may have a sibling's details.

@@ -52,9 +52,21 @@ public:
   void read(const std::vector<std::string>& also, std::vector<mention>& out) {
     add_own_words(also);
     add_other_people();
+    std::vector<mention> unkeyed;
     for (const auto& text : directory_.texts.at(tenant_))
       if (auto found = is_candidate(text) ? judge(text) : std::nullopt)
-        out.push_back(std::move(*found));
+        (is_struck_class(text.kind) || !text.holder.empty() ? out : unkeyed)
+          .push_back(std::move(*found));
+    for (auto& found : unkeyed) {
+      const auto keyed = std::ranges::find_if(out, [&found](const mention& x) {
+        return x.tenant == found.tenant && x.stored->kind == found.stored->kind
+               && x.stored->text == found.stored->text;
+      });
+      if (keyed == out.end())
+        out.push_back(std::move(found));
+      else
+        keyed->unkeyed = found.stored;
+    }
   }
 
 private:

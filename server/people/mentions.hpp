@@ -23,6 +23,8 @@ struct mention {
   std::string id;
   std::string tenant;
   const nodes::stored_text* stored = nullptr;
+  /// The same name or detail where it is stored without its holder's id; may be null.
+  const nodes::stored_text* unkeyed = nullptr;
   /// Never `other_person`.
   word_match match = word_match::part_of_name;
   /// The person's names and details in the text.

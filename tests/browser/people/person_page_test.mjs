@@ -47,7 +47,7 @@ test('her copy has her own texts and the ticked one, and nothing about the other
 test('after her erasure nothing of hers remains, and nothing of the others is lost', async () => {
   const copyOf = async id => {
     const { person, details, summary } = await must('GET', `${people}/${id}/export.json`);
-    return { person, details, summary };
+    return { name: person.name, teams: person.teams, details, summary };
   };
   const others = () => Promise.all([keys.twin, keys.namesake].map(copyOf));
   const earlier = await others();

@@ -122,7 +122,7 @@ describe('on a single server', () => {
     assert.match(shown, new RegExp(`same name:\\n.*elm\\.1.*${id}  ${texts.both}\\n +Fine or payment: Oak`, 'su'));
     const { output, errors } = await person('export', '--id', keys.zofia, '--include', id);
     assert.deepEqual(JSON.parse(output).summary.texts.map(x => x.text), [texts.suspension, masked]);
-    assert.match(errors, /left out: 16\..*same name: 1/su);
+    assert.match(errors, /left out: 15\..*same name: 1/su);
   });
 
   test('bad choices change nothing', async () => {
@@ -178,18 +178,18 @@ describe('on a single server', () => {
     assert.deepEqual(tracesInBytes(await family.downloadLeague(server), gone), []);
     assert.deepEqual(await must('GET', `${family.season}/table`), table);
 
-    // The second erasure changes what the first one left.
+    // The second erasure changes what the first one shortened, and what it kept.
     const found = byText((await preview(keys.twin)).mentions);
     const shortened = found['[…]’s lift also brings Zuzanna Wróblewska'];
-    const { status, errors } = await person('erase', '--id', keys.twin, '--yes', '--remove-name', shortened.id, '--keep', found[texts.list].id);
+    const { status, errors } = await person('erase', '--id', keys.twin, '--yes', '--remove-name', shortened.id, '--remove-name', found[texts.list].id);
     assert.equal(status, 0, errors);
     await backUp();
     const restored = path.join(front.folder, 'restored');
     assert.match(offline('restore', backups, '--data-dir', restored, '--at', moment.toISOString()), /Applied 2 later/u);
     for (const folder of [front.data, restored]) {
       assert.deepEqual(tracesIn(folder, [...gone, 'allergy', 'brings Zuzanna']), []);
-      for (const text of ['[…]’s lift also brings […]', texts.list, texts.namesake, 'Marek, father of […]'])
-        assert.notDeepEqual(tracesIn(folder, [text]), [], text);
+      for (const text of ['[…]’s lift also brings […]', 'Late: […], Zofia Nowak', texts.namesake, 'Marek, father of […]'])
+        assert.notDeepEqual(tracesIn(folder, [text]), [], `${text} in ${folder}`);
     }
     offline('backup', 'purge', backups, '--yes');
     assert.deepEqual(tracesIn(backups, gone), []);
@@ -207,6 +207,15 @@ describe('on a single server', () => {
     assert.deepEqual(await idsOf('marlow'), [other]);
     assert.deepEqual(tracesIn(front.data, ['2012-06-07']), []);
     assert.match(alone.output, /Likely duplicates that are kept/u);
+  });
+
+  test('a name that was typed with more words is listed once, and can be shortened', async () => {
+    const key = await add('ash', 'Noa Finch', '2012-09-10');
+    await add('elm', 'Noa Finch (guest)', '');
+    const { mentions } = await preview(key);
+    assert.deepEqual(mentions.map(x => [x.text, x.action]), [['Noa Finch (guest)', 'KEEP']]);
+    await erase(key, { remove_name: [mentions[0].id] });
+    assert.deepEqual(tracesIn(front.data, ['Finch']), []);
   });
 
   test('a request erases the duplicates that it names', async () => {
