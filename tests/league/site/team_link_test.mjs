@@ -113,18 +113,19 @@ for (const Kind of [RealFront, RealNode])
       };
       const pages = ['table', 'fixtures', 'match/1', `team/${ash}`].map(x => keyed.pagePath(premier, x));
       const targets = [
-        ...Object.keys(paths).flatMap(x => (paths[x].get && !x.startsWith('/v1/team-link') ? fill(x) : [])),
+        ...Object.keys(paths).flatMap(x => (paths[x].get && !/^\/v1\/(team-link|events)/u.test(x) ? fill(x) : [])),
         ...[...pages, '/', '/parents', '/sitemap.xml', '/metrics', `/league/${league}`, `/team/${league}/${ash}`],
         ...[`/manifest/${league}`, `/embed/${premier}/table`, `/v1/leagues/${league}/crest/image`]
       ];
       assert.ok(targets.length > 100);
-      const opened = [];
+      const ofLeague = /Rovers|Town|Millbrook|Northgate|Ada |Morgan|Whistle|SECRET/u;
       for (const target of targets) {
         const { status, text } = await server.ask(undefined, 'GET', `${target}?key=${key}`);
-        assert.doesNotMatch(text, /Rovers|Town|Millbrook|Northgate|Ada |Morgan|Whistle|SECRET/u, target);
-        if (status < 400 && target.startsWith('/v1/')) opened.push(target);
+        assert.doesNotMatch(text, ofLeague, target);
+        assert.equal(status, (await server.ask(undefined, 'GET', target)).status, `${target} as for a visitor`);
       }
-      assert.deepEqual(opened.sort(), ['/v1/first-account', `${pyramid}/legal`]);
+      assert.match(await server.readEvents(official), ofLeague);
+      assert.doesNotMatch(await server.readEvents(undefined, `?key=${key}`), ofLeague);
       const asToken = await fetch(`${front.base}${seasonPath(premier)}/table`, {
         headers: { authorization: `Bearer ${key}` }
       });
