@@ -12,6 +12,8 @@
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
 
+#include <algorithm>
+#include <array>
 #include <future>
 
 namespace touchline::front {
@@ -50,9 +52,8 @@ bool may_hide(const message_info& info, const google::protobuf::Message& body) {
     return static_cast<const LeagueUpdate&>(body).has_disclosure();
   if (info.number == number_of<LeagueConfigure>)
     return static_cast<const LeagueConfigure&>(body).rules().has_disclosure();
-  return info.number
-           == number_of<
-             PersonHide> || info.number == number_of<TextStrike> || info.number == number_of<SiteUpdate>;
+  constexpr std::array hiding{number_of<PersonHide>, number_of<TextStrike>, number_of<SiteUpdate>};
+  return std::ranges::count(hiding, info.number) > 0;
 }
 
 publications::publications(nodes::league_access& league, shown_leagues& shown,

@@ -218,12 +218,6 @@ test('at the rollover a joined league’s teams move in with all that they have'
   }, 'the sponsors have paid');
   const oldTable = await get(visitor, `${oldSeason('u16')}/table`);
 
-  const linkTo = (who, league, team) => server.must(who, 'POST', '/v1/links', { name: 'Parents', league, team });
-  const parentLinks = [await linkTo('u16/ash', 'u16', 'ash'), await linkTo('u14/guest', 'u16', 'elm')];
-
-  const publish = (league, published) =>
-    asOperator('PATCH', `/v1/leagues/${league}/rules`, { disclosure: { competitions: [{ league, published }] } });
-  await publish('u16', 'FIXTURES_ONLY');
   const rollover = `${host}/seasons/2026-27/rollover`;
   const plan = await server.must('u14/admin', 'POST', rollover + '/preview', {});
   assert.deepEqual(
@@ -324,12 +318,9 @@ test('at the rollover a joined league’s teams move in with all that they have'
     assert.match(text, new RegExp(`X-WR-CALNAME:.* ${plan.next_season}`));
   });
 
-  await t.test('links for parents follow their teams into the new league', async () => {
-    for (const { key } of [...parentLinks, await linkTo('u16/ash', league, keyOf('ash'))]) {
-      const shown = () => get(visitor, `/v1/team-link?key=${key}`);
-      await eventually(async () => (await shown()).season === plan.next_season, 'the new season');
-      assert.doesNotMatch(JSON.stringify(await shown()), /12 Mill Lane/);
-    }
+  await t.test('links for parents wait until the upgrade is finished', async () => {
+    const link = { name: 'Parents', league, team: keyOf('ash') };
+    assert.equal(await statusOf('u16/ash', 'POST', '/v1/links', link), 501);
   });
 
   await t.test('the old season stays, and the leagues stay joined', async () => {

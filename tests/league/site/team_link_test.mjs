@@ -98,6 +98,15 @@ for (const Kind of [RealFront, RealNode])
       assert.doesNotMatch(Buffer.from(key.split('.')[0], 'base64url').toString('latin1'), /zqleague/u);
     });
 
+    test('it shows competitions that visitors do not get', async () => {
+      const bodies = () => Promise.all(['', '/fixtures.ics'].map(async x => (await open(key, x)).text));
+      const before = await bodies();
+      const competitions = [premier, cup].map(x => ({ league: x, published: 'NOT_PUBLISHED' }));
+      const { disclosure } = await send('PATCH', `/v1/leagues/${league}/rules`, { disclosure: { competitions } });
+      assert.deepEqual([disclosure.audience, disclosure.competitions.length], ['OWN_ACCOUNTS', 2]);
+      assert.deepEqual(await bodies(), before);
+    });
+
     test('the key opens no other route', async () => {
       const { paths } = await send('GET', '/openapi.json');
       const values = {
@@ -218,7 +227,7 @@ for (const Kind of [RealFront, RealNode])
     test('a removed text is gone from it, and a renamed ground keeps its address', async () => {
       await send('POST', `/v1/leagues/${league}/struck-texts`, { text: 'Mrs Lowe' });
       await send('PATCH', `${seasonPath(premier)}/fixtures/3`, { ground: 'Field of Mrs Lowe' });
-      await send('PATCH', `${seasonPath(premier)}/fixtures/9`, { ground_id: 'zqground' });
+      await send('PATCH', `${seasonPath(premier)}/fixtures/9`, { ground_id: 'zqground', ground: 'Northgate Park' });
       await send('PATCH', `${pyramid}/grounds/zqground`, { ground: { name: 'Northgate Arena' } });
       const { matches } = await fixturesOf(key);
       assert.equal(matches[1].ground, 'Field of […]');
@@ -262,5 +271,34 @@ for (const Kind of [RealFront, RealNode])
       assert.match((await open(key, '/fixtures.ics')).text, /DTSTART[^:]*:2100/u);
       await eventually(async () => (await open(leaving.key)).status === 404, 'the team has left');
       await assertEnded(leaving.key, 404);
+    });
+
+    test('it follows its team when its league joins another', async () => {
+      for (const own of ['host', 'inn']) {
+        const teams = ['ash', 'oak'].map(team => ({ team, name: `${own} ${team}` }));
+        for (const team of teams) await send('POST', `/v1/leagues/${own}/teams`, team);
+        const fixtures = [{ number: 1, date: sunday(0), home: 'ash', away: 'oak' }];
+        await send('POST', `${seasonPath(own)}/fixtures`, { league_name: own, teams, fixtures, rules: { meetings: 1 } });
+      }
+      const divisions = [{ league: 'inn', name: 'Inn Division', tier: 2 }];
+      await send('POST', '/v1/pyramids/host/joined-leagues', { joining: 'inn', divisions });
+      await addAccount(server, 'op', 'inn/coach', 'TEAM_OWNER', { teams: ['ash'] });
+      await addAccount(server, 'op', 'host/coach', 'TEAM_OWNER', { teams: ['inn/ash'] });
+      const makers = ['inn/coach', 'host/coach'];
+      const keys = [];
+      for (const who of makers) {
+        assert.equal((await create(who, 'ash', { league: 'host' })).status, 403, 'another team with the same key');
+        keys.push(JSON.parse((await create(who, 'ash', { league: 'inn' })).text).key);
+      }
+      for (const own of ['host', 'inn'])
+        await send('POST', `${seasonPath(own)}/results`, { number: 1, score: { home: 1, away: 0 } });
+      const rollover = `/v1/pyramids/host/seasons/${year}/rollover`;
+      const { fingerprint, next_season } = await send('POST', `${rollover}/preview`, {});
+      await send('POST', rollover, { fingerprint });
+      for (const own of keys)
+        await becomes(async () => {
+          const { name, season } = JSON.parse((await open(own)).text);
+          return [name, season];
+        }, ['inn ash', next_season]);
     });
   });
