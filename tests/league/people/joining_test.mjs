@@ -218,6 +218,9 @@ test('at the rollover a joined league’s teams move in with all that they have'
   }, 'the sponsors have paid');
   const oldTable = await get(visitor, `${oldSeason('u16')}/table`);
 
+  const publish = (league, published) =>
+    asOperator('PATCH', `/v1/leagues/${league}/rules`, { disclosure: { competitions: [{ league, published }] } });
+  await publish('u16', 'FIXTURES_ONLY');
   const rollover = `${host}/seasons/2026-27/rollover`;
   const plan = await server.must('u14/admin', 'POST', rollover + '/preview', {});
   assert.deepEqual(
@@ -316,11 +319,6 @@ test('at the rollover a joined league’s teams move in with all that they have'
     assert.equal(await statusOf(visitor, 'GET', old), 401);
     const { text } = await server.ask(visitor, 'GET', `${old}?key=${key}`);
     assert.match(text, new RegExp(`X-WR-CALNAME:.* ${plan.next_season}`));
-  });
-
-  await t.test('links for parents wait until the upgrade is finished', async () => {
-    const link = { name: 'Parents', league, team: keyOf('ash') };
-    assert.equal(await statusOf('u16/ash', 'POST', '/v1/links', link), 501);
   });
 
   await t.test('the old season stays, and the leagues stay joined', async () => {

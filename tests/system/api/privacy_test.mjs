@@ -193,6 +193,12 @@ describe('data stored by 0.2.0', () => {
   });
   after(() => front.stop());
 
+  test('links for parents wait until the upgrade is finished', async () => {
+    const { status, text } = await site.server.ask('u12/ash', 'POST', '/v1/links', { name: 'Parents', team: 'ash' });
+    assert.equal(status, 501);
+    assert.match(text, /upgrade finish/);
+  });
+
   test("the club's reason was copied into the match", async () => {
     const { fixtures } = await site.server.must('op', 'GET', `${season}/fixtures`);
     assert.equal(fixtures[0].reason, 'PRIVATE-granted');
