@@ -22,19 +22,23 @@ class RivalLeague extends IdentityLeague {
     return this;
   }
 
-  post = (who, rest, body, competition = this.first) => this.server.ask(who, 'POST', this.path(competition, rest), body);
+  post = (who, rest, body, competition = this.first) =>
+    this.server.ask(who, 'POST', this.path(competition, rest), body);
 
-  lineUp = (number, players, competition) => this.post(this.ash, '/line-ups', { team: 'ash', number, players }, competition);
+  lineUp = (number, players, competition) =>
+    this.post(this.ash, '/line-ups', { team: 'ash', number, players }, competition);
 
   report = (number, cards) => this.post(this.ash, '/reports', { team: 'ash', number, score, cards });
 
   hide = body => this.server.ask(this.ash, 'POST', `/v1/leagues/${this.first}/hidden-people`, { team: 'ash', ...body });
 
-  hidden = async () => (await this.op('GET', `/v1/leagues/${this.first}/hidden-people`)).hidden.map(x => x.player || x.name);
+  hidden = async () =>
+    (await this.op('GET', `/v1/leagues/${this.first}/hidden-people`)).hidden.map(x => x.player || x.name);
 
   /** A suspension is listed for the new club once the desk has heard of the transfer. */
   async transferred(player, from, to, date) {
-    const ban = matches => this.op('POST', this.path(this.first, '/suspensions'), { team: from, ...ann(player), matches });
+    const ban = matches =>
+      this.op('POST', this.path(this.first, '/suspensions'), { team: from, ...ann(player), matches });
     await ban(1);
     await this.transfer(player, from, to, date);
     await this.lists(this.first, `?team=${to}`, [`${to} ${player} 1`]);
@@ -72,8 +76,15 @@ for (const Kind of [RealFront, RealNode])
       assertAccepted(await league.report(1, [red('ash', '', 'Bea'), red('ash', 'ash.1')]));
       await league.lists(league.first, '?team=ash', ['ash  1', 'ash ash.1 1']);
       const players = [ann('birch.1'), { player: 'birch.2', name: 'Bea' }, { name: 'Ann' }];
-      const checked = await league.op('POST', league.path(league.first, '/line-ups'), { team: 'birch', number: 4, players });
-      assert.deepEqual(checked.players.map(x => x.barred), ['', '', '']);
+      const checked = await league.op('POST', league.path(league.first, '/line-ups'), {
+        team: 'birch',
+        number: 4,
+        players
+      });
+      assert.deepEqual(
+        checked.players.map(x => x.barred),
+        ['', '', '']
+      );
     });
 
     test("a club cannot cup-tie a rival's player", async () => {
@@ -106,7 +117,13 @@ for (const Kind of [RealFront, RealNode])
     test("a stored line-up with a rival's player does not show the reason", async () => {
       const league = await open();
       const at = rest => league.path(league.first, rest);
-      await league.op('POST', at('/suspensions'), { team: 'birch', ...ann('birch.1'), number: 1, matches: 3, reason: 'PRIVATE' });
+      await league.op('POST', at('/suspensions'), {
+        team: 'birch',
+        ...ann('birch.1'),
+        number: 1,
+        matches: 3,
+        reason: 'PRIVATE'
+      });
       // The league may name anyone. Earlier releases stored the same for a club.
       await league.op('POST', at('/line-ups'), { team: 'ash', number: 3, players: [ann('birch.1')] });
       const desk = await server.must(league.ash, 'GET', at('/desk?team=ash'));
@@ -119,17 +136,24 @@ for (const Kind of [RealFront, RealNode])
       const league = await open({ registration: true });
       await league.op('POST', `/v1/leagues/${league.first}/hidden-people`, { team: 'birch', ...ann('birch.2') });
       const sentence = assertRefused(await league.hide(ann('birch.1')));
-      for (const key of ['birch.2', 'birch.99']) assert.equal(assertRefused(await league.hide(ann(key))), sentence, key);
+      for (const key of ['birch.2', 'birch.99'])
+        assert.equal(assertRefused(await league.hide(ann(key))), sentence, key);
       assertAccepted(await league.hide(ann('ash.1')));
       assertAccepted(await league.hide({ name: 'Bea' }));
       assert.deepEqual(await league.hidden(), ['birch.2', 'ash.1', 'Bea']);
       const cedar = await server.must(league.ash, 'GET', `/v1/leagues/${league.first}/teams/cedar`);
-      assert.deepEqual(cedar.squad.map(x => x.name), ['Ann', 'Bea']);
+      assert.deepEqual(
+        cedar.squad.map(x => x.name),
+        ['Ann', 'Bea']
+      );
 
       const register = players => league.post(league.ash, '/registrations', { team: 'ash', players });
       assertRefused(await register([ann('ash.1'), ann('birch.1')]));
       assertAccepted(await register([ann('ash.2')]));
-      assert.deepEqual((await league.desk(league.first)).registrations.map(x => x.player), ['ash.2']);
+      assert.deepEqual(
+        (await league.desk(league.first)).registrations.map(x => x.player),
+        ['ash.2']
+      );
     });
 
     test('a transferred player belongs to each club for its own matches', async () => {
@@ -189,7 +213,10 @@ for (const Kind of [RealFront, RealNode])
     test('a referee names the players of both teams, and of no other', async () => {
       const league = await open();
       const account = `${league.key}/rita`;
-      await server.activate(account, await league.op('POST', '/v1/accounts', { account, name: 'Rita', role: 'VIEWER' }));
+      await server.activate(
+        account,
+        await league.op('POST', '/v1/accounts', { account, name: 'Rita', role: 'VIEWER' })
+      );
       await league.op('PUT', league.path(league.first, '/fixtures/1/referee'), { account, name: 'Rita' });
       const report = (cards, more) => league.post(account, '/match-reports', { number: 1, account, cards, ...more });
       const both = [red('ash', 'ash.1'), red('birch', 'birch.1'), red('birch', '', 'Cleo')];

@@ -15,7 +15,14 @@ import { season } from '../../support/league/club_league.mjs';
 import { accountPath, password, Server } from '../../support/league/privacy_league.mjs';
 import { answeredOtherwise, harmless, kindOf } from './foreign_ids/id_fields.mjs';
 import { operationsIn, replaced, targetOf, wordsOf } from './foreign_ids/request_fields.mjs';
-import { administrator, administratorsRequest, createTwoLeagues, official, ownPath, referee, sponsor } from './foreign_ids/two_leagues.mjs';
+import {
+  administratorsRequest,
+  createTwoLeagues,
+  official,
+  ownPath,
+  referee,
+  sponsor
+} from './foreign_ids/two_leagues.mjs';
 
 const members = [official, sponsor, referee];
 
@@ -54,8 +61,13 @@ for (const Kind of [RealFront, RealNode])
       const hasBody = operation.fields.some(x => x.place === 'body');
       if (hasBody) headers['content-type'] = 'application/json';
       const body = hasBody ? JSON.stringify(request.body ?? {}) : undefined;
-      const reply = await fetch(server.base + targetOf(operation, request), { method: operation.method, headers, body });
-      if (reply.headers.get('content-type') !== 'text/event-stream') return { status: reply.status, text: await reply.text() };
+      const reply = await fetch(server.base + targetOf(operation, request), {
+        method: operation.method,
+        headers,
+        body
+      });
+      if (reply.headers.get('content-type') !== 'text/event-stream')
+        return { status: reply.status, text: await reply.text() };
       await reply.body.cancel();
       return { status: reply.status, text: '' };
     }
@@ -64,7 +76,16 @@ for (const Kind of [RealFront, RealNode])
       const tokenFile = path.join(front.folder, 'token');
       writeFileSync(tokenFile, server.tokens[request.who], { mode: 0o600 });
       const id = title.replaceAll(' ', '-');
-      return front.run('', 'send', operation.name, ...wordsOf(operation, request), '--id', id, '--token-file', tokenFile);
+      return front.run(
+        '',
+        'send',
+        operation.name,
+        ...wordsOf(operation, request),
+        '--id',
+        id,
+        '--token-file',
+        tokenFile
+      );
     }
 
     /** The request with a foreign ID in one field, for each field and each owner of such IDs. */
@@ -75,7 +96,14 @@ for (const Kind of [RealFront, RealNode])
           const value = world.foreign[owner][kind];
           const key = `${operation.name} ${field.path}`;
           if (value !== undefined)
-            yield { operation, key, kind, owner, request: replaced(requestFor(field), field, value), title: `${key} of ${owner}` };
+            yield {
+              operation,
+              key,
+              kind,
+              owner,
+              request: replaced(requestFor(field), field, value),
+              title: `${key} of ${owner}`
+            };
         }
     }
 
@@ -136,13 +164,23 @@ for (const Kind of [RealFront, RealNode])
           .filter(x => !x.isNumber || world.requests.has(operation.name))
           .map(x => ({ key: `${operation.name} ${x.path}`, kind: kindOf(operation, x) }))
       );
-      assert.deepEqual(fields.filter(x => x.kind === undefined).map(x => x.key), [], 'add these to id_fields.mjs');
-      assert.deepEqual(Object.keys(harmless).filter(key => !fields.some(x => x.key === key && x.kind)), []);
+      assert.deepEqual(
+        fields.filter(x => x.kind === undefined).map(x => x.key),
+        [],
+        'add these to id_fields.mjs'
+      );
+      assert.deepEqual(
+        Object.keys(harmless).filter(key => !fields.some(x => x.key === key && x.kind)),
+        []
+      );
     });
 
     test('there is a request for everything that a club, a sponsor or a referee may change', async () => {
       const output = execFileSync(front.program, ['catalogue'], { encoding: 'utf8' });
-      const rows = output.split('## Who may send what')[1].split('\n## ')[0].matchAll(/^\| `([\w.]+)` \|(.*)\|$/gm);
+      const rows = output
+        .split('## Who may send what')[1]
+        .split('\n## ')[0]
+        .matchAll(/^\| `([\w.]+)` \|(.*)\|$/gm);
       const allowed = [];
       for (const [, name, cells] of rows) {
         const [, , ...roles] = cells.split('|').map(x => x.trim());
@@ -153,19 +191,31 @@ for (const Kind of [RealFront, RealNode])
       // The catalogue does not have the custom routes, so they are tried.
       for (const operation of operations.filter(x => x.isCustom && x.method !== 'GET' && !world.requests.has(x.name)))
         for (const who of members)
-          if ((await send(operation, { ...administratorsRequest(operation.name), who, path: ownPath(who) })).status !== 403) allowed.push(operation.name);
-      assert.deepEqual(allowed.filter(x => !world.requests.has(x)), [], 'add these to two_leagues.mjs');
+          if (
+            (await send(operation, { ...administratorsRequest(operation.name), who, path: ownPath(who) })).status !==
+            403
+          )
+            allowed.push(operation.name);
+      assert.deepEqual(
+        allowed.filter(x => !world.requests.has(x)),
+        [],
+        'add these to two_leagues.mjs'
+      );
     });
 
     test("members read nothing private with somebody else's ID", async () => {
       const reads = operations.filter(x => x.method === 'GET');
-      const cases = members.flatMap(who => reads.flatMap(x => [...substitutions(x, () => ({ who, path: ownPath(who) }))]));
+      const cases = members.flatMap(who =>
+        reads.flatMap(x => [...substitutions(x, () => ({ who, path: ownPath(who) }))])
+      );
       assert.ok(cases.length > 300, `${cases.length}`);
       assert.deepEqual(await faultsIn(cases, () => true), []);
     });
 
     test('an administrator cannot reach another league', async () => {
-      const cases = operations.flatMap(x => [...substitutions(x, field => administratorsRequest(x.name, server.tokens, field), ['another league'])]);
+      const cases = operations.flatMap(x => [
+        ...substitutions(x, field => administratorsRequest(x.name, server.tokens, field), ['another league'])
+      ]);
       assert.ok(cases.length > 400, `${cases.length}`);
       const ownReads = operations
         .filter(x => x.method === 'GET')
@@ -176,8 +226,10 @@ for (const Kind of [RealFront, RealNode])
         const { status, text } = await send(x.operation, x.request);
         assert.doesNotMatch(text, /SECRET/, x.title);
         if (status !== 403) answers[x.key] = status < 300 ? status : (JSON.parse(text).phrase?.code ?? status);
-        if (status < 300 && x.operation.method !== 'GET') assert.deepEqual(await faultsIn(ownReads, () => true), [], x.title);
-        if (status < 300 && x.operation.name === 'league.join') await server.must('op', 'DELETE', '/v1/pyramids/solo/joined-leagues/duo');
+        if (status < 300 && x.operation.method !== 'GET')
+          assert.deepEqual(await faultsIn(ownReads, () => true), [], x.title);
+        if (status < 300 && x.operation.name === 'league.join')
+          await server.must('op', 'DELETE', '/v1/pyramids/solo/joined-leagues/duo');
       }
       // Entities look these keys up, in the same way on both kinds of server.
       const keysWithinLeague = cases.filter(x => Kind === RealFront && !leagueKinds.includes(x.kind));
@@ -204,7 +256,13 @@ for (const Kind of [RealFront, RealNode])
       // With their own IDs the same requests succeed, so it was the ID that was refused.
       const own = [...world.requests].map(([name, request]) => ({ operation: named(name), request, title: name }));
       const isLast = x => x.operation.name.startsWith('account.');
-      assert.deepEqual(await faultsIn(own.filter(x => !isLast(x)), status => status < 300), []);
+      assert.deepEqual(
+        await faultsIn(
+          own.filter(x => !isLast(x)),
+          status => status < 300
+        ),
+        []
+      );
       assert.deepEqual(await faultsIn(exceptions, () => true), []);
       assert.deepEqual(await faultsIn(own.filter(isLast), status => status < 300), []);
       assert.deepEqual(await otherLeague(), untouched[0]);

@@ -60,13 +60,15 @@ export function kindOf(operation, field) {
   const own = renamed[`${operation.name} ${field.path}`];
   if (own !== undefined) return own;
   const [ids, others] = field.isNumber ? [numberIds, otherNumbers] : [textIds, otherTexts];
-  return Object.keys(ids).find(kind => ids[kind].includes(field.name)) ?? (others.includes(field.name) ? null : undefined);
+  return (
+    Object.keys(ids).find(kind => ids[kind].includes(field.name)) ?? (others.includes(field.name) ? null : undefined)
+  );
 }
 
 /** Where a club, a sponsor or a referee may send somebody else's ID, and why that does no harm. */
 export const harmless = {
   'transfer.propose with': 'An offer is made to another club, which has to accept it.',
-  'transfer.propose player': "The selling team looks for the player in its squad when the offer is accepted.",
+  'transfer.propose player': 'The selling team looks for the player in its squad when the offer is accepted.',
   'fixture.request ground': 'A club may ask for any ground, and the league decides.',
   'match.report teams_without_goals': 'Only the two teams of the match are looked for in the list.',
   'player.add player.transfer': 'The field is ignored.',

@@ -10,7 +10,8 @@ function* leavesOf(document, given, steps, seen = []) {
   if (given.$ref) {
     const schema = document.components.schemas[given.$ref.split('/').at(-1)];
     if (!seen.includes(schema)) yield* leavesOf(document, schema, steps, [...seen, schema]);
-  } else if (given.allOf ?? given.oneOf) for (const x of given.allOf ?? given.oneOf) yield* leavesOf(document, x, steps, seen);
+  } else if (given.allOf ?? given.oneOf)
+    for (const x of given.allOf ?? given.oneOf) yield* leavesOf(document, x, steps, seen);
   else if (given.type === 'array') yield* leavesOf(document, given.items, [...steps, 0], seen);
   else if (given.properties)
     for (const [name, x] of Object.entries(given.properties)) yield* leavesOf(document, x, [...steps, name], seen);

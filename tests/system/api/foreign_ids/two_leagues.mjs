@@ -9,7 +9,10 @@ const money = minor_units => ({ minor_units, currency: 'GBP' });
 const terms = { amount_per_season: money(7) };
 
 async function addAccount(server, account, more) {
-  await server.activate(account, await server.must('op', 'POST', '/v1/accounts', { account, name: 'Somebody', ...more }));
+  await server.activate(
+    account,
+    await server.must('op', 'POST', '/v1/accounts', { account, name: 'Somebody', ...more })
+  );
 }
 
 async function switchOn(league) {
@@ -26,7 +29,8 @@ async function addBusiness(league, team, opponents, number, reason) {
   await league.op('PUT', `${at}/sponsors/${key}/proposal`, { terms });
   const wish = { team: opponents, number, time: '11:00', reason };
   const { request } = await league.op('POST', league.path(league.first, '/requests'), wish);
-  const offer = n => league.op('POST', `${at}/teams/${opponents}/transfers/proposals`, { with: team, player: `${opponents}.${n}` });
+  const offer = n =>
+    league.op('POST', `${at}/teams/${opponents}/transfers/proposals`, { with: team, player: `${opponents}.${n}` });
   return { sponsor: key, request, proposals: [(await offer(1)).proposal, (await offer(2)).proposal] };
 }
 
@@ -61,11 +65,12 @@ async function addOtherLeague(server) {
   await away.op('PATCH', '/v1/pyramids/away', { settings: { name: 'SECRET League' }, divisions });
   await away.addDivision(away.first, ['lark wren 09-01']);
   await switchOn(away);
-  const { match, request, ...ids } = await addRival(away, 'lark', 'wren', 1);
+  const ids = await addRival(away, 'lark', 'wren', 1);
   await away.op('PATCH', `/v1/leagues/${away.first}/teams/lark`, { name: 'SECRET Larks' });
   await away.op('PATCH', `/v1/leagues/${away.first}/rules`, { disclosure: { audience: 'OWN_ACCOUNTS' } });
-  // This is how joined leagues name each other's teams.
-  return { ...ids, team: 'away/lark', division: away.first, league: away.key };
+  // Numbers count within a league. Joined leagues name each other's teams as LEAGUE/TEAM.
+  const numbers = { match: undefined, request: undefined };
+  return { ...ids, ...numbers, team: 'away/lark', division: away.first, league: away.key };
 }
 
 /** The administrator has a league of their own, whose second division has finished, and one that may join it. */
@@ -75,7 +80,8 @@ async function addAdministeredLeagues(server) {
   await solo.result(solo.second, 1, 1, 0);
   await solo.op('POST', '/v1/pyramids/solo/clubs', { club: 'ash-fc', name: 'Ash FC' });
   await solo.op('PATCH', '/v1/pyramids/duo', { settings: { name: 'Duo' }, divisions: [{ name: 'Duo', tier: 1 }] });
-  for (const account of [administrator, 'duo/admin']) await addAccount(server, account, { role: 'LEAGUE_ADMINISTRATOR' });
+  for (const account of [administrator, 'duo/admin'])
+    await addAccount(server, account, { role: 'LEAGUE_ADMINISTRATOR' });
 }
 
 /** A valid request for everything that a member of a league may change, in an order that works. */
@@ -127,7 +133,12 @@ function membersRequests(own, token, link) {
   const last = { 'account.setpassword': { body: { password, new_password: `${password}!` } } };
   const from = (who, requests) =>
     Object.entries(requests).map(([name, x]) => [name, { ...x, who, path: { ...ownPath(who), ...x.path } }]);
-  return new Map([...from(official, byOfficial), ...from(referee, byReferee), ...from(sponsor, bySponsor), ...from(referee, last)]);
+  return new Map([
+    ...from(official, byOfficial),
+    ...from(referee, byReferee),
+    ...from(sponsor, bySponsor),
+    ...from(referee, last)
+  ]);
 }
 
 /** For the requests of an administrator that are not valid without further fields. */
@@ -146,15 +157,24 @@ export function administratorsRequest(name, tokens = {}, field) {
     'club.update': { path: { club: 'ash-fc' } },
     'season.import': { body: { name: 'Own 2010/11', matches: [{ date: '2010-08-06', team1: 'Oak', team2: 'Yew' }] } },
     'pyramid.update': { body: { divisions } },
-    'league.join': { body: { joining: 'duo', token: tokens['duo/admin'], divisions: [{ league: 'duo.1', name: 'Duo', tier: 3 }] } },
+    'league.join': {
+      body: { joining: 'duo', token: tokens['duo/admin'], divisions: [{ league: 'duo.1', name: 'Duo', tier: 3 }] }
+    },
     'schedule.draft': {
       path: { season: '2025-26' },
       body: {
-        calendar: { start: '2025-09-01', end: '2026-05-01', days: [{ weekday: 7 }], division_days: [{ league: 'solo.1', days: [{ weekday: 6 }] }] },
+        calendar: {
+          start: '2025-09-01',
+          end: '2026-05-01',
+          days: [{ weekday: 7 }],
+          division_days: [{ league: 'solo.1', days: [{ weekday: 6 }] }]
+        },
         divisions: [{ league: 'solo.1', name: 'One', teams }]
       }
     },
-    'schedule.rearrange': { body: { matches: [match], ...(field?.path.startsWith('draw.') && { draw: { league: 'solo.1', seed: '1' } }) } },
+    'schedule.rearrange': {
+      body: { matches: [match], ...(field?.path.startsWith('draw.') && { draw: { league: 'solo.1', seed: '1' } }) }
+    },
     'rollover.confirm': rollover,
     'rollover.preview': rollover,
     'team.move': { body: { team: 'ash', from_league: 'solo.1', to_league: 'solo.2' } }
