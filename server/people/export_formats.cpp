@@ -156,7 +156,7 @@ phrase export_intro(const json& exported, const export_words& words) {
   return phrase(
     "person.export-intro",
     "This copy shows what {league} had stored about {name} on {date}. Other people's "
-    "names and details have been replaced.",
+    "full names and details have been replaced.",
     {{"league", league.empty() ? phrase("person.export-league", "the league") : phrase{league}},
      {"name", exported["person"].value("name", "")},
      {"date", words.date(exported.value("exported", ""))}});

@@ -162,6 +162,8 @@ test('erased players without keys are not taken for one person', async () => {
   await x.lists(x.first, '', []);
   await x.book('ash', '', 3, 'RED', name);
   const players = [{ name }, { name }, { player: 'ash.1', name }];
-  const reply = await x.op('POST', x.path(x.first, '/line-ups'), { number: 5, team: 'ash', players });
-  assert.deepEqual(reply.players.map(y => y.barred), ['', '', '']);
+  // Only a match that has been played lists erased players.
+  await x.result(x.first, 5, 0, 0);
+  const submit = () => x.op('POST', x.path(x.first, '/line-ups'), { number: 5, team: 'ash', players });
+  await becomes(async () => (await submit()).players.map(y => y.barred), ['', '', '']);
 });
