@@ -23,7 +23,7 @@ function draw() {
   document.title = pageTitle(shown.data);
   const calendar = `${location.origin}/v1/team-link/fixtures.ics${query}`;
   const page = el(FixturesPage, { ...shown, calendar, retry: refresh });
-  render(div({ class: 'frame shared-fixtures' }, main({}, page), el(Footer, { scope: {} })), root);
+  render(div({ class: 'frame shared-fixtures' }, main({}, page), el(Footer, { scope: { pyramid: '' } })), root);
 }
 
 /** The last fixtures stay if the server cannot be reached, but not if the link has ended. */

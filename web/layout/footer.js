@@ -4,7 +4,7 @@ import { language, languages, speak, texts } from '../components/language.js';
 import { to } from '../shared/route.js';
 import { isDark, toggleTheme } from './theme.js';
 
-/** @param {{scope: import('./scope.js').Scope}} properties */
+/** @param {{scope: {site?: Api.Site, pyramid: string}}} properties */
 export function Footer({ scope: { site, pyramid } }) {
   const words = texts.frame;
   /** @param {string[]} offered */

@@ -42,7 +42,7 @@ export const EarlierResults = ({ items }) =>
     rowList(items, ({ where, team, names, match }) =>
       linkRow({
         href: `${toLeague(where, 'club', team)}?match=${match.number}`,
-        title: `${isolated(names.get(match.home))} ${scoreText(match.score)} ${isolated(names.get(match.away))}`,
+        title: `${isolated(names.get(match.home) ?? match.home)} ${scoreText(match.score)} ${isolated(names.get(match.away) ?? match.away)}`,
         detail: kickOffText(match)
       })
     )

@@ -115,7 +115,10 @@ export function FixturesPage({ data, problem, hasEnded, calendar, retry }) {
   const again = action(texts.retry, retry);
   if (hasEnded) return [heading(texts.title), empty(texts.ended, problem)];
   if (!data)
-    return [heading(texts.title), problem ? notice('bad', texts.failed, problem, again) : instead({}, texts.theFixtures, 6)];
+    return [
+      heading(texts.title),
+      problem ? notice('bad', texts.failed, problem, again) : instead({}, texts.theFixtures, 6)
+    ];
   return [
     heading(data.name),
     p({ class: 'quiet shared-league' }, dotted([data.league_name, data.season])),

@@ -64,7 +64,7 @@ function reviewOf(change) {
       { key: i },
       x.date && `${dayOfSeason(x.date)}: `,
       x.score
-        ? `${isolated(names.get(x.home))} ${scoreText(x.score)} ${isolated(names.get(x.away))}`
+        ? `${isolated(names.get(x.home) ?? x.home)} ${scoreText(x.score)} ${isolated(names.get(x.away) ?? x.away)}`
         : versus(names.get(x.home), names.get(x.away))
     );
   const part = (matches, sentence) =>

@@ -5,4 +5,5 @@
  * neighbours, such as a score. Any other text is returned unchanged.
  * @param {string} text
  */
-export const isolated = text => (/[\u05d0-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u.test(text) ? `\u2068${text}\u2069` : text);
+export const isolated = text =>
+  /[\u05d0-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u.test(text) ? `\u2068${text}\u2069` : text;

@@ -41,7 +41,7 @@ function deciderNote(where, names, match) {
   const how = hasShootout(match.score)
     ? texts.match.penalties(shootout_home, shootout_away)
     : !isByGoals(match.score) && texts.match.awarded;
-  const result = `${isolated(names.get(match.home))} ${home}${texts.dash}${away} ${isolated(names.get(match.away))}`;
+  const result = `${isolated(names.get(match.home) ?? match.home)} ${home}${texts.dash}${away} ${isolated(names.get(match.away) ?? match.away)}`;
   return [
     texts.table.notes.decider,
     a({ href: toLeague(where, 'match', String(match.number)) }, result + (how ? ` (${how})` : ''))

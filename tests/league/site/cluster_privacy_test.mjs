@@ -42,7 +42,11 @@ before(async () => {
         ...team,
         squad: team.team === 'ash' ? scorers.map(name => ({ name })) : []
       });
-    const list = { league_name: league, teams, fixtures: [{ number: 1, date: '2026-09-06', home: 'ash', away: 'oak' }] };
+    const list = {
+      league_name: league,
+      teams,
+      fixtures: [{ number: 1, date: '2026-09-06', home: 'ash', away: 'oak' }]
+    };
     await send('POST', `/v1/leagues/${league}/seasons/2026-27/fixtures`, list);
     await addAccount(gateways[0], 'op', `${league}/admin`, 'LEAGUE_ADMINISTRATOR');
     await gateways[0].must(`${league}/admin`, 'POST', '/v1/subscriptions', { name: `feed-of-${league}` });

@@ -278,7 +278,12 @@ for (const Kind of [RealFront, RealNode])
         const teams = ['ash', 'oak'].map(team => ({ team, name: `${own} ${team}` }));
         for (const team of teams) await send('POST', `/v1/leagues/${own}/teams`, team);
         const fixtures = [{ number: 1, date: sunday(0), home: 'ash', away: 'oak' }];
-        await send('POST', `${seasonPath(own)}/fixtures`, { league_name: own, teams, fixtures, rules: { meetings: 1 } });
+        await send('POST', `${seasonPath(own)}/fixtures`, {
+          league_name: own,
+          teams,
+          fixtures,
+          rules: { meetings: 1 }
+        });
       }
       const divisions = [{ league: 'inn', name: 'Inn Division', tier: 2 }];
       await send('POST', '/v1/pyramids/host/joined-leagues', { joining: 'inn', divisions });
