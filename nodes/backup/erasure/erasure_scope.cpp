@@ -40,7 +40,10 @@ erasure_scope::erasure_scope(erasure_list erasures, clean_part clean)
   std::vector<const dated_erasure*> sorted;
   for (const auto& [id, x] : erasures_)
     sorted.push_back(&x);
-  std::ranges::stable_sort(sorted, std::greater{}, &dated_erasure::rewritten_ms);
+  // A restore gives all later erasures the same `rewritten_ms`.
+  std::ranges::stable_sort(sorted, std::greater{}, [](const dated_erasure* x) {
+    return std::pair{x->rewritten_ms, x->erasure.ordered_ms()};
+  });
   for (const auto* x : sorted) {
     for (auto* to : {&by_tenant_[x->erasure.tenant()], &of_all_tenants_}) {
       to->all.push_back(x);
