@@ -121,7 +121,7 @@ BOOST_FIXTURE_TEST_CASE(a_referee_is_told_of_a_disputed_score_and_of_the_decisio
 
 BOOST_FIXTURE_TEST_CASE(a_club_is_told_of_a_suspension_before_and_after_it_signs_the_player,
                         sunday_league) {
-  send("league.update",
+  send("league.configure",
        "league: 'sunday' rules { windows { name: 'Always' from: '01-01' to: '12-31' } }");
   send("player.add", "league: 'sunday' team: 'ash' player { name: 'Nell New' shirt_number: 9 }");
   in_division("player.suspend",
@@ -139,6 +139,21 @@ BOOST_FIXTURE_TEST_CASE(a_club_is_told_of_a_suspension_before_and_after_it_signs
     .are({"elm: New player suspended: Elm"})
     .tell("elm", {"Nell New: 2 matches", "club/elm?show=suspensions"})
     .withhold("elm", "unpaid");
+
+  const std::string lower = "league: 'sunday.2' season: '2026-27' ";
+  send("pyramid.update",
+       "pyramid: 'sunday' divisions { league: 'sunday' name: 'Premier Division' tier: 1 } "
+       "divisions { league: 'sunday.2' name: 'Division Two' tier: 2 }");
+  send("fixturelist.generate", lower
+                                 + "league_name: 'Division Two' teams { team: 'ivy' name: 'Ivy' } "
+                                   "teams { team: 'oak' name: 'Oak' } fixtures { number: 1 home: "
+                                   "'ivy' away: 'oak' date: '2026-12-19' }");
+  send("desk.update", lower + "rules { cards: true }");
+  subscribe({"ivy"});
+  send("transfer.out", "league: 'sunday' team: 'elm' player: 'ash.1' to_team: 'ivy'");
+  collect()
+    .are({"ivy: New player suspended: Ivy"})
+    .tell("ivy", {"sunday.2/2026-27/club/ivy?show=suspensions"});
 }
 
 BOOST_FIXTURE_TEST_CASE(an_email_is_not_sent_to_somebody_who_turned_it_off_or_lost_the_team,
