@@ -190,8 +190,7 @@ html season_writer::round_links() const {
     seen.push_back(key);
     links += link(season_page(list_, "fixtures", key), name);
   }
-  links += link(season_page(list_, "fixtures") + "?all=1",
-                words_.text_of(phrase("page.all-matches", "All matches")));
+  links += link(season_page(list_, "fixtures") + "?all=1", all_matches_text(words_));
   return card(words_.text_of(phrase("page.other-rounds", "Other rounds")),
               classed("p", "served-links", {links}));
 }

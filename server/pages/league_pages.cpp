@@ -47,8 +47,7 @@ std::vector<shown_match> home_matches(
 html competition_card(const HomeCompetition& competition, const language& words) {
   html content;
   if (!competition.cup() && !competition.has_table()) {
-    content += link(season_page(competition, "fixtures"),
-                    words.text_of(phrase("page.all-matches", "All matches")), "more");
+    content += link(season_page(competition, "fixtures"), all_matches_text(words), "more");
   } else if (!competition.cup()) {
     auto table = competition.table();
     table.set_league(competition.league());

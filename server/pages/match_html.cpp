@@ -104,6 +104,10 @@ std::string winners_text(const std::string& team, const language& words) {
   return words.text_of(phrase("page.cup-winners", "Winners: {team}", {{"team", team}}));
 }
 
+std::string all_matches_text(const language& words) {
+  return words.text_of(phrase("page.all-matches", "All matches"));
+}
+
 html match_list(const std::vector<shown_match>& matches, const language& words) {
   html items;
   for (const auto& match : matches)

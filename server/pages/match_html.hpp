@@ -38,6 +38,9 @@ std::string matches_summary(const std::vector<shown_match>& matches, const langu
 /// "Winners: Ash Rovers", for a cup.
 std::string winners_text(const std::string& team, const language& words);
 
+/// The text of a link to all of a competition's matches.
+std::string all_matches_text(const language& words);
+
 /// A list in which each match has its date.
 html match_list(const std::vector<shown_match>& matches, const language& words);
 

@@ -96,7 +96,7 @@ export const matchSides = (cup, match, home, away) =>
 const withdrawalsAt = ({ cup, stage, tie }) =>
   [tie.home, tie.away]
     .filter(side => cup.withdrawn.some(x => x.team === side.team && x.stage <= stage.stage))
-    .map(side => texts.match.causes.withdrew(side.name));
+    .map(side => texts.matchPage.causes.withdrew(side.name));
 
 /**
  * @param {{cup: Api.Cup, tie: Api.CupTie, isPreview?: boolean}} given

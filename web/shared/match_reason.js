@@ -9,7 +9,7 @@ import { isSuperseded } from './match_rules.js';
  * @returns {string}
  */
 export function reasonOf(match, { teams, rules }) {
-  const words = texts.match.causes;
+  const words = texts.matchPage.causes;
   const isCause = (/** @type {{team: string}} */ x) => x.team === match.cause_team;
   const name = teams.find(isCause)?.name;
   if (match.cause === 'TEAM_WITHDREW' && name)

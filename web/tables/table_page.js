@@ -1,7 +1,7 @@
 // Where a visitor begins: the table, what was played, and what comes next.
 import { a, div, el, h2, p, section, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
-import { EmbedHelp } from '../shared/embed_help.js';
+import { later } from '../shared/lazy.js';
 import { divisionHeading } from '../shared/division_heading.js';
 import { texts } from '../components/language.js';
 import { later, loadSignedInTexts } from '../shared/lazy.js';
@@ -15,6 +15,8 @@ import { PageTools } from '../shared/page_tools.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { number } from '../components/formats.js';
 import { actualMoves } from './table_moves.js';
+
+const EmbedHelp = later(() => import('../shared/embed_help.js').then(x => x.EmbedHelp), true);
 
 const listed = 6;
 

@@ -155,14 +155,6 @@ export const english = {
     seasons: 'Earlier seasons'
   },
 
-  embed: {
-    table: 'Show this table on your own website',
-    bracket: 'Show this bracket on your own website',
-    groups: 'Show these groups on your own website',
-    fixtures: 'Show these matches on your own website',
-    help: 'Paste this code into the HTML of your page. It updates automatically.'
-  },
-
   match: {
     title: 'Match',
     versus: 'v',
@@ -178,12 +170,6 @@ export const english = {
       AWARDED: 'Awarded',
       ABANDONED: 'Abandoned',
       VOID: 'Void'
-    },
-    causes: {
-      withdrew: team => `${team} withdrew`,
-      seasonEnded: 'The season was ended early',
-      fewerMeetings: 'The number of meetings was reduced',
-      bracketChanged: 'This match is no longer part of the cup, because an earlier result or the draw changed.'
     },
     pair: (home, away) => `${home} v ${away}`
   }

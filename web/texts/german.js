@@ -202,6 +202,10 @@ export const german = {
       ABANDONED: 'Abgebrochen',
       VOID: 'Annulliert'
     },
+    pair: (home, away) => `${home} – ${away}`
+  },
+
+  matchPage: {
     causes: {
       withdrew: team => `${team} hat zurückgezogen`,
       seasonEnded: 'Die Saison wurde vorzeitig beendet',
@@ -209,10 +213,6 @@ export const german = {
       bracketChanged:
         'Dieses Spiel gehört nicht mehr zum Pokal, weil sich ein früheres Ergebnis oder die Auslosung geändert hat.'
     },
-    pair: (home, away) => `${home} – ${away}`
-  },
-
-  matchPage: {
     playedWithoutResult: 'Dieses Spiel wurde ausgetragen. Das Ergebnis wird nicht veröffentlicht.',
     theMatch: 'das Spiel',
     none: 'Spiel nicht gefunden',

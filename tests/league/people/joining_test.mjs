@@ -220,6 +220,7 @@ test('at the rollover a joined league’s teams move in with all that they have'
 
   const publish = (league, published) =>
     asOperator('PATCH', `/v1/leagues/${league}/rules`, { disclosure: { competitions: [{ league, published }] } });
+  assert.equal((await front.run('', 'upgrade', 'finish')).status, 0);
   await publish('u16', 'FIXTURES_ONLY');
   const rollover = `${host}/seasons/2026-27/rollover`;
   const plan = await server.must('u14/admin', 'POST', rollover + '/preview', {});
