@@ -1,7 +1,6 @@
 // Where a visitor begins: the table, what was played, and what comes next.
 import { a, div, el, h2, p, section, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
-import { later } from '../shared/lazy.js';
 import { divisionHeading } from '../shared/division_heading.js';
 import { texts } from '../components/language.js';
 import { later, loadSignedInTexts } from '../shared/lazy.js';
