@@ -240,7 +240,7 @@ const ownRights = rowsOf(`
 /** They need no token: a password or an invitation is in the body. */
 const openMessages = ['account.activate', 'token.issue'];
 /** What else is open, and what is answered when there is an account and nothing is sent. */
-const withoutToken = { 'first-account.create': 400, 'first-account.get': 200, 'legal.read': 200, 'sign-in': 400 };
+const withoutToken = { 'first-account.create': 400, 'first-account.get': 200, 'legal.read': 200, 'team-link.get': 401, 'team-link.ics': 401, 'sign-in': 400 };
 const open = [...openMessages, ...Object.keys(withoutToken)];
 
 function rowsOf(text) {
