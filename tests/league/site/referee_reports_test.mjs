@@ -189,6 +189,19 @@ test("the referee's cards replace a club's, with their suspensions and fines, an
   await becomes(balance, -2500);
 });
 
+test('an erased player is gone from the scorers and cards that were overruled', async () => {
+  const x = await RefereedLeague.open({ isAppointed: false });
+  await x.byBothClubs([2, 1], { goals: ash('Cleo', 'Dara'), cards: [card('Dara Ash', 'YELLOW', 'ash-u12.4')] });
+  await x.appoint(x.u12, 1, x.rita);
+  await refereeReport(x);
+  const seen = () => x.names(x.rita, x.refereePath(), ['Dara', 'Eve Ash']);
+  assert.deepEqual(await seen(), ['Dara', 'Eve Ash']);
+  const erasure = `/v1/pyramids/${x.key}/people/ash-u12.4/erasure`;
+  await x.op('POST', erasure, { confirm: 'ash-u12.4' });
+  await becomes(async () => (await x.op('GET', erasure)).stage, 'ERASURE_COMPLETE');
+  assert.deepEqual(await seen(), ['Eve Ash']);
+});
+
 test('a referee learns that their score is disputed, and what the league decides', async () => {
   const x = await RefereedLeague.open();
   await x.byBothClubs([2, 0], { goals: ash('Ada', 'Bea') });
