@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sees, tap } from '../../support/browser/secretary.mjs';
+import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { accounts } from '../../support/demo/demo.mjs';
-import { addGoals, demo, matches, scoreOf, secretary, stored } from '../../support/demo/league.mjs';
+import { addGoals, api, demo, matches, scoreOf, secretary, stored } from '../../support/demo/league.mjs';
 import { fill, open, picture, press, read } from '../../support/demo/reader.mjs';
 
 async function myMatches() {
@@ -38,6 +39,15 @@ test('a referee reports a match with a card and a note, which the secretary read
   await task.waitFor({ state: 'detached' });
   await open(admin, 'Discipline');
   await sees(admin, '1 of 1 match left');
+
+  const sheet = async () => (await api('GET', `${match.path}/desk`)).sheets.find(x => x.number === match.number);
+  const { cards, text } = await sheet();
+  const report = { account: accounts.referee, number: match.number, score: { home: 3, away: 1 }, cards, text };
+  await api('POST', `${match.path}/match-reports`, report);
+  await page.reload();
+  await press(page.locator('.report', { hasText: 'The league will decide' }), 'Accept 2–1');
+  await eventually(async () => (await api('GET', `${match.path}/desk`)).reports.every(x => x.number !== match.number), 'the end of the dispute');
+  assert.deepEqual((await sheet()).cards, cards);
 });
 
 test('a referee accepts an appointment and then declines it, and the secretary is told', async () => {
