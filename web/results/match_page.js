@@ -16,6 +16,7 @@ import { texts as teamTexts } from '../team_page/texts/team.js';
 import { readVenue, venueLines } from '../team_page/venue.js';
 import { positionOf, tiedWith } from '../shared/table_positions.js';
 import { day, versus } from '../shared/words.js';
+import { texts as matchTexts } from '../shared/texts/match.js';
 
 const MatchAdmin = adminPart('MatchAdmin', true);
 
@@ -36,9 +37,9 @@ const goalsOf = (where, team, goals) =>
           // Whoever scored an own goal plays for the other side.
           x.player && !x.own_goal
             ? a({ href: toLeague(where, 'player', team, x.player) }, x.player)
-            : x.player || texts.matchPage.unnamed,
-          x.penalty && span({ class: 'quiet' }, ` (${texts.matchPage.penalty})`),
-          x.own_goal && span({ class: 'quiet' }, ` (${texts.matchPage.ownGoal})`)
+            : x.player || matchTexts.unnamed,
+          x.penalty && span({ class: 'quiet' }, ` (${matchTexts.penalty})`),
+          x.own_goal && span({ class: 'quiet' }, ` (${matchTexts.ownGoal})`)
         )
       )
   );
@@ -64,10 +65,7 @@ function Side({ where, team, names, table, forms }) {
     span({}, names.get(team) ?? ''),
     table &&
       row &&
-      span(
-        { class: 'quiet' },
-        texts.matchPage.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)
-      ),
+      span({ class: 'quiet' }, matchTexts.place(positionOf(table, row), row.points, tiedWith(table, row).length > 1)),
     forms.has(team) && formMarks(forms.get(team))
   );
 }
@@ -141,7 +139,7 @@ function Summary({ where, match, list, cup, names }) {
         strong({}, state),
         (match.reason || isSuperseded(match)) && span({ class: 'quiet' }, ` ${reasonOf(match, list)}`)
       ),
-    !hasResults && isPlayed(match) && p({ class: 'match-note' }, texts.matchPage.playedWithoutResult),
+    !hasResults && isPlayed(match) && p({ class: 'match-note' }, matchTexts.playedWithoutResult),
     cup && hasResults && cupNotes(cup, match)
   );
 }
@@ -166,8 +164,8 @@ function GoalsAndLineUps({ where, match }) {
   const bothSides = (title, listOf, items) =>
     card(title, div({ class: 'goals' }, listOf(where, match.home, items), listOf(where, match.away, items)));
   return [
-    goals.length > 0 && bothSides(texts.matchPage.goals, goalsOf, goals),
-    lineUps.some(x => x.players.some(y => y.name)) && bothSides(texts.matchPage.lineUps, playersOf, lineUps)
+    goals.length > 0 && bothSides(matchTexts.goals, goalsOf, goals),
+    lineUps.some(x => x.players.some(y => y.name)) && bothSides(matchTexts.lineUps, playersOf, lineUps)
   ];
 }
 
@@ -182,19 +180,19 @@ function OtherMeetings({ where, match, list, cup, names }) {
   /** @param {Api.Fixture} x */
   const noteOf = x => [x.stage > 0 && roundOf(cup, x), x.date && day(x.date)].filter(Boolean).join(' · ');
   const lines = others.map(x => matchLine(where, names, x, noteOf(x)));
-  return others.length > 0 && card(texts.matchPage.others, ul({ class: 'matches' }, ...lines));
+  return others.length > 0 && card(matchTexts.others, ul({ class: 'matches' }, ...lines));
 }
 
 export function MatchPage({ where }) {
   const words = texts.match;
   const source = read(`${leaguePath(where)}fixtures`);
-  const missing = instead(source, texts.matchPage.theMatch, 6);
+  const missing = instead(source, matchTexts.theMatch, 6);
   if (missing) return div({}, heading(words.title), missing);
   const list = source.data;
   const match = list.fixtures.find(x => String(x.number) === where.rest[0]);
   if (!match) {
     const next = linkButton(teamTexts.seeFixtures, toLeague(where, 'fixtures'));
-    return div({}, heading(words.title), empty(texts.matchPage.none, texts.matchPage.noneHelp, next));
+    return div({}, heading(words.title), empty(matchTexts.none, matchTexts.noneHelp, next));
   }
   const names = new Map(list.teams.map(x => [x.team, x.name]));
   const shown = { where, match, list, names, cup: match.stage > 0 && readCup(where).data };

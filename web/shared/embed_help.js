@@ -1,10 +1,9 @@
 // One line of HTML with which a club has the table, or its matches, on its own site.
 import { code, details, p, summary } from '../components/elements.js';
-import { texts } from '../components/language.js';
+import { texts as words } from './texts/embed.js';
 
 /** `path` is behind the league: "table", "bracket", "groups" or "fixtures?team=ash-rovers". */
 export function EmbedHelp({ where, path, title }) {
-  const words = texts.embed;
   const address = `${location.origin}/embed/${encodeURIComponent(where.league)}/${path}`;
   return details(
     { class: 'card embed-help' },

@@ -1,6 +1,6 @@
 // Why a match is void, awarded or postponed, in the language of the page.
-import { texts } from '../components/language.js';
 import { isSuperseded } from './match_rules.js';
+import { texts } from './texts/match.js';
 
 /**
  * A match with a `cause` stores an English sentence as its reason, so it is worded here instead.
@@ -9,7 +9,7 @@ import { isSuperseded } from './match_rules.js';
  * @returns {string}
  */
 export function reasonOf(match, { teams, rules }) {
-  const words = texts.matchPage.causes;
+  const words = texts.causes;
   const isCause = (/** @type {{team: string}} */ x) => x.team === match.cause_team;
   const name = teams.find(isCause)?.name;
   if (match.cause === 'TEAM_WITHDREW' && name)

@@ -7,34 +7,6 @@ import { listed, many } from './english_grammar.js';
 const { ordinal } = english;
 
 export const englishPages = {
-  embed: {
-    table: 'Show this table on your own website',
-    bracket: 'Show this bracket on your own website',
-    groups: 'Show these groups on your own website',
-    fixtures: 'Show these matches on your own website',
-    help: 'Paste this code into the HTML of your page. It updates automatically.'
-  },
-
-  matchPage: {
-    causes: {
-      withdrew: team => `${team} withdrew`,
-      seasonEnded: 'The season was ended early',
-      fewerMeetings: 'The number of meetings was reduced',
-      bracketChanged: 'This match is no longer part of the cup, because an earlier result or the draw changed.'
-    },
-    playedWithoutResult: 'This match has been played. Its result is not published.',
-    theMatch: 'the match',
-    none: 'Match not found',
-    noneHelp: 'This match is not in this season’s fixture list. It may have been deleted.',
-    lineUps: 'Line-ups',
-    goals: 'Goals',
-    penalty: 'penalty',
-    ownGoal: 'own goal',
-    unnamed: 'Goal',
-    place: (place, points, isTied) => `${isTied ? 'Joint ' : ''}${ordinal(place)}, ${many(points, 'point')}`,
-    others: 'Other meetings this season'
-  },
-
   fixtures: {
     title: 'Fixtures and results',
     theFixtures: 'the fixtures',

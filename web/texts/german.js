@@ -178,14 +178,6 @@ export const german = {
     seasons: 'Frühere Saisons'
   },
 
-  embed: {
-    table: 'Diese Tabelle auf Ihrer Website anzeigen',
-    bracket: 'Diesen Turnierbaum auf Ihrer Website anzeigen',
-    groups: 'Diese Gruppen auf Ihrer Website anzeigen',
-    fixtures: 'Diese Spiele auf Ihrer Website anzeigen',
-    help: 'Fügen Sie diesen Code in das HTML Ihrer Seite ein. Die Anzeige aktualisiert sich automatisch.'
-  },
-
   match: {
     title: 'Spiel',
     versus: '–',
@@ -203,27 +195,6 @@ export const german = {
       VOID: 'Annulliert'
     },
     pair: (home, away) => `${home} – ${away}`
-  },
-
-  matchPage: {
-    causes: {
-      withdrew: team => `${team} hat zurückgezogen`,
-      seasonEnded: 'Die Saison wurde vorzeitig beendet',
-      fewerMeetings: 'Die Zahl der Begegnungen wurde verringert',
-      bracketChanged:
-        'Dieses Spiel gehört nicht mehr zum Pokal, weil sich ein früheres Ergebnis oder die Auslosung geändert hat.'
-    },
-    playedWithoutResult: 'Dieses Spiel wurde ausgetragen. Das Ergebnis wird nicht veröffentlicht.',
-    theMatch: 'das Spiel',
-    none: 'Spiel nicht gefunden',
-    noneHelp: 'Dieses Spiel steht nicht im Spielplan dieser Saison. Vielleicht wurde es gelöscht.',
-    lineUps: 'Aufstellungen',
-    goals: 'Tore',
-    penalty: 'Elfmeter',
-    ownGoal: 'Eigentor',
-    unnamed: 'Tor',
-    place: (place, count, isTied) => `${place}. Platz${isTied ? ' (geteilt)' : ''}, ${points(count)}`,
-    others: 'Weitere Begegnungen in dieser Saison'
   },
 
   fixtures: {

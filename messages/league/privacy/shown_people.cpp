@@ -300,7 +300,8 @@ void follow_transfers(PeopleRules& rules, const player_careers* careers) {
   }
   const auto entered = rules.hidden();
   auto extend = [&rules](const HiddenPerson& person, const std::string& key, career path) {
-    path.names.insert(person.name());
+    // A name that a club typed stays in that club, or it could hide anybody at the player's last
+    // one.
     if (person.team().empty())
       path.teams = {std::string{}};
     for (const auto& team : path.teams)

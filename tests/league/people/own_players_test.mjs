@@ -179,6 +179,17 @@ for (const Kind of [RealFront, RealNode])
       assertAccepted(await league.hide({ player: 'cedar.2', name: 'Bea' }));
     });
 
+    test("a signed player's key does not hide somebody else at their old club", async () => {
+      const league = await open();
+      await league.transferred('cedar.2', 'cedar', 'ash', '2024-09-10');
+      assertAccepted(await league.hide(ann('cedar.2')));
+      const cedar = await server.must(league.ash, 'GET', `/v1/leagues/${league.first}/teams/cedar`);
+      assert.deepEqual(
+        cedar.squad.map(x => x.name),
+        ['Ann']
+      );
+    });
+
     test("a refused sale does not let a club hide a rival's player by name", async () => {
       const league = await open();
       const teams = `/v1/leagues/${league.first}/teams`;

@@ -2,7 +2,8 @@
 // a feature's texts/.
 import { home, notices, search } from './home.js';
 import { install } from './install.js';
+import { embed, match } from './match.js';
 import { parents } from './parents.js';
 import { team } from './team.js';
 
-export const sections = { home, install, notices, parents, search, team };
+export const sections = { embed, home, install, match, notices, parents, search, team };
