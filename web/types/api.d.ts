@@ -24,12 +24,22 @@ declare namespace Api {
     };
     type AccountMatches = {
         competitions: AccountMatches_Competition[];
+        suspended_offers: AccountMatches_SuspendedOffer[];
     };
     type AccountMatches_Competition = {
         goals: Goals;
         list: FixtureList;
         refereed: RefereeMatches;
+        squads: AccountMatches_Squad[];
         teams: AccountMatches_Team[];
+    };
+    type AccountMatches_Squad = {
+        players: LinedPlayer[];
+        team: string;
+    };
+    type AccountMatches_SuspendedOffer = {
+        left: number;
+        proposal: string;
     };
     type AccountMatches_Team = {
         desk: Desk;
@@ -347,6 +357,10 @@ declare namespace Api {
         id: string;
         warnings: string[];
     };
+    type CompetitionDisclosure = {
+        league: string;
+        published: "NOT_CHOSEN" | "FIXTURES_AND_RESULTS" | "FIXTURES_ONLY" | "NOT_PUBLISHED";
+    };
     type Consent = {
         agrees: boolean;
         reason: string;
@@ -509,6 +523,7 @@ declare namespace Api {
         registrations: Registration[];
         reports: ReportedMatch[];
         rules: DeskRules;
+        scorer_differences: ScorerDifference[];
         season: string;
         sheets: MatchSheet[];
         suspensions: Suspension[];
@@ -533,6 +548,7 @@ declare namespace Api {
     };
     type Disclosure = {
         audience: "BY_FRONT" | "OWN_ACCOUNTS" | "ALL_ACCOUNTS" | "EVERYBODY";
+        competitions: CompetitionDisclosure[];
         opened: ("NOT_CONFIDENTIAL" | "WAGES" | "DATES_OF_BIRTH" | "FINANCES")[];
     };
     type Division = {
@@ -630,6 +646,9 @@ declare namespace Api {
     type EarlierRejection = {
         reason: string;
         team: string;
+    };
+    type Edition = {
+        edition: string;
     };
     type EventPage = {
         complete: boolean;
@@ -1245,6 +1264,7 @@ declare namespace Api {
             former_keys: string[];
             league: string;
             name: string;
+            published: string;
             pyramid: string;
             pyramid_name: string;
             seasons: string[];
@@ -1291,9 +1311,11 @@ declare namespace Api {
         substitute: boolean;
     };
     type Link = {
+        key: string;
         league: string;
         link: string;
         name: string;
+        team: string;
     };
     type Links = {
         links: Link[];
@@ -1310,6 +1332,7 @@ declare namespace Api {
         league: string;
         link: string;
         name: string;
+        team: string;
     };
     type Mail = {
         delivered: string | number;
@@ -1340,7 +1363,7 @@ declare namespace Api {
         to_administrators: boolean;
         to_clubs: boolean;
         to_team: string;
-        topic: "TOPIC_UNSPECIFIED" | "APPOINTMENT_CHANGED" | "APPOINTMENT_DECLINED" | "REFEREE_NOTE" | "REGISTRATIONS_PENDING" | "REQUEST_OPEN" | "SCORE_UNCONFIRMED" | "SCORE_REMINDER" | "SCORE_DISPUTED" | "TRANSFER_OFFER" | "SUSPENSION" | "RESULT_REMINDER" | "NOTICE" | "REQUEST_ANSWERED" | "ERASURES_DUE" | "WEBHOOK_PAUSED";
+        topic: "TOPIC_UNSPECIFIED" | "APPOINTMENT_CHANGED" | "APPOINTMENT_DECLINED" | "REFEREE_NOTE" | "REGISTRATIONS_PENDING" | "REQUEST_OPEN" | "SCORE_UNCONFIRMED" | "SCORE_REMINDER" | "SCORE_DISPUTED" | "TRANSFER_OFFER" | "SUSPENSION" | "RESULT_REMINDER" | "NOTICE" | "REQUEST_ANSWERED" | "ERASURES_DUE" | "WEBHOOK_PAUSED" | "SCORE_DECIDED" | "SUSPENDED_SIGNING";
         webhook: string;
     };
     type MailLetter = {
@@ -1383,6 +1406,7 @@ declare namespace Api {
         cards: Card[];
         from_clubs: boolean;
         number: number;
+        overruled_cards: Card[];
         text: string;
         unread: boolean;
     };
@@ -1438,6 +1462,7 @@ declare namespace Api {
         league: string;
         name: string;
         reads: string;
+        team: string;
     };
     type NewSubscription = {
         filter: {
@@ -1538,7 +1563,53 @@ declare namespace Api {
         }[];
         exported: string;
         league: string;
+        league_name: string;
+        mentions: {
+            account: string;
+            action: string;
+            author: string;
+            author_name: string;
+            date: string;
+            id: string;
+            in_copy: string;
+            linked: boolean;
+            match: string;
+            other_person: {
+                date_of_birth: string;
+                earlier_names: string[];
+                id: string;
+                ids: string[];
+                left: string;
+                name: string;
+                roles: string[];
+                teams: {
+                    joined: string;
+                    left: string;
+                    team: string;
+                }[];
+            };
+            place: string;
+            place_phrase: string;
+            removed: string;
+            text: string;
+            without_name: string;
+        }[];
+        namesakes: {
+            date_of_birth: string;
+            earlier_names: string[];
+            id: string;
+            ids: string[];
+            left: string;
+            name: string;
+            roles: string[];
+            teams: {
+                joined: string;
+                left: string;
+                team: string;
+            }[];
+        }[];
         omitted: number;
+        omitted_mentions: number;
         person: {
             date_of_birth: string;
             earlier_names: string[];
@@ -1570,22 +1641,77 @@ declare namespace Api {
         details: string[];
         duplicates: string[];
         kept: string[];
+        kept_names: {
+            place: string;
+            place_phrase: string;
+            text: string;
+        }[];
+        listed_as_one: string[];
+        mentions: {
+            account: string;
+            action: string;
+            author: string;
+            author_name: string;
+            date: string;
+            id: string;
+            linked: boolean;
+            match: string;
+            other_person: {
+                date_of_birth: string;
+                earlier_names: string[];
+                id: string;
+                ids: string[];
+                left: string;
+                name: string;
+                roles: string[];
+                teams: {
+                    joined: string;
+                    left: string;
+                    team: string;
+                }[];
+            };
+            place: string;
+            place_phrase: string;
+            removed: string;
+            text: string;
+            without_name: string;
+        }[];
         names: string[];
+        namesakes: {
+            date_of_birth: string;
+            earlier_names: string[];
+            id: string;
+            ids: string[];
+            left: string;
+            name: string;
+            roles: string[];
+            teams: {
+                joined: string;
+                left: string;
+                team: string;
+            }[];
+        }[];
         omitted: number;
         possible_texts: string[];
         replacement: string;
         shared_accounts: string[];
         squads: string[];
+        takes_choices: boolean;
         texts: string[];
     };
     type PersonErasureRequest = {
         also: string[];
         confirm: string;
+        keep: string[];
+        remove: string[];
+        remove_name: string[];
+        with: string[];
     };
     type PersonExport = {
         details: string[];
         exported: string;
         league: string;
+        league_name: string;
         omitted: number;
         person: {
             date_of_birth: string;
@@ -1762,7 +1888,15 @@ declare namespace Api {
         appointments: Appointment[];
         cards: boolean;
         line_ups: LineUp[];
+        scorer_differences: ScorerDifference[];
+        scores: RefereeScore[];
         sheets: MatchSheet[];
+    };
+    type RefereeScore = {
+        goals: Goal[];
+        number: number;
+        outcome: "PENDING" | "SAVED" | "DISPUTED" | "UPHELD" | "OVERRULED" | "NOT_SAVED";
+        score: Score;
     };
     type Registration = {
         age: "WITHIN_LIMITS" | "TOO_OLD" | "TOO_YOUNG" | "NO_DATE_OF_BIRTH";
@@ -1792,6 +1926,7 @@ declare namespace Api {
         phrase: string;
         problem: string;
         referee: ClubReport;
+        scorer_difference: ScorerDifference;
         state: "NOT_REPORTED" | "ONE_REPORT" | "SETTLED" | "REPORTS_DIFFER" | "RESULT_DISPUTED" | "NOT_RECORDED";
     };
     type RestoredMatch = {
@@ -1887,6 +2022,12 @@ declare namespace Api {
         home: number;
         shootout_away: number;
         shootout_home: number;
+    };
+    type ScorerDifference = {
+        club: Goal[];
+        number: number;
+        referee: Goal[];
+        team: string;
     };
     type SearchResult = {
         club_name: string;
@@ -2077,6 +2218,28 @@ declare namespace Api {
     };
     type TeamDuplicates = {
         players: string[];
+    };
+    type TeamFixtures = {
+        league_name: string;
+        matches: TeamFixtures_Match[];
+        name: string;
+        season: string;
+        time_zone: string;
+    };
+    type TeamFixtures_Match = {
+        address: string;
+        at_home: boolean;
+        away_name: string;
+        competition: string;
+        cup: boolean;
+        date: string;
+        ground: string;
+        home_name: string;
+        pitch: string;
+        postponed_from: string;
+        round: string;
+        state: "SCHEDULED" | "POSTPONED" | "PLAYED" | "AWARDED" | "ABANDONED" | "VOID" | "REMOVED";
+        time: string;
     };
     type TeamNames = {
         aliases: string[];
@@ -3309,6 +3472,10 @@ declare namespace Api {
             request: Record<string, any>;
             reply: Duplicates;
         };
+        "GET /v1/pyramids/{}/edition": {
+            request: Record<string, any>;
+            reply: Edition;
+        };
         "GET /v1/pyramids/{}/grounds": {
             request: Record<string, any>;
             reply: Grounds;
@@ -3596,6 +3763,14 @@ declare namespace Api {
         "POST /v1/subscriptions/{}/replay": {
             request: SubscriptionPosition;
             reply: DurableSubscription;
+        };
+        "GET /v1/team-link": {
+            request: Record<string, any>;
+            reply: TeamFixtures;
+        };
+        "GET /v1/team-link/fixtures.ics": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
         };
         "POST /v1/tokens": {
             request: SignIn;

@@ -191,7 +191,7 @@ describe('on a single server', () => {
       for (const text of ['[…]’s lift also brings […]', 'Late: […], Zofia Nowak', texts.namesake, 'Marek, father of […]'])
         assert.notDeepEqual(tracesIn(folder, [text]), [], `${text} in ${folder}`);
     }
-    offline('backup', 'purge', backups, '--yes');
+    offline('backup', 'purge', backups);
     assert.deepEqual(tracesIn(backups, gone), []);
     assert.notDeepEqual(tracesIn(backups, ['[…]’s lift also brings […]']), []);
   });
