@@ -31,7 +31,7 @@ export class ErasurePage extends Component {
     this.state = {
       source: {},
       typed: '',
-      asked: { also: [], with: [] },
+      asked: /** @type {{also: string[], with: string[]}} */ ({ also: [], with: [] }),
       chosen: {},
       isUpdating: false,
       isSure: false,
@@ -63,7 +63,11 @@ export class ErasurePage extends Component {
     const asked = { ...this.state.asked, ...change };
     this.setState({ isUpdating: true });
     const { ok, body } = await askAboutPeople(this.path + '/erasure-preview', asked);
-    this.setState({ isUpdating: false, ...(ok ? { source: { data: body }, asked } : {}), failure: ok ? '' : body.detail });
+    this.setState({
+      isUpdating: false,
+      ...(ok ? { source: { data: body }, asked } : {}),
+      failure: ok ? '' : body.detail
+    });
   }
 
   erase() {
@@ -119,7 +123,10 @@ export class ErasurePage extends Component {
           change: value => choose(other.id, value)
         })
       ),
-      namesakeWarning(this.props.where, x.namesakes.filter(other => !isDuplicate(other)))
+      namesakeWarning(
+        this.props.where,
+        x.namesakes.filter(other => !isDuplicate(other))
+      )
     ];
   }
 
@@ -142,7 +149,9 @@ export class ErasurePage extends Component {
         note: texts.alsoHelp,
         change: value => this.setState({ typed: value })
       }),
-      buttonRow(action(texts.updatePreview, () => this.updatePreview({ also: wordsIn(typed) }), '', { disabled: isUpdating })),
+      buttonRow(
+        action(texts.updatePreview, () => this.updatePreview({ also: wordsIn(typed) }), '', { disabled: isUpdating })
+      ),
       problem(failure)
     );
   }
@@ -157,7 +166,10 @@ export class ErasurePage extends Component {
         this.namesakes(x),
         listOf(texts.names(x.replacement), x.names),
         ...['details', 'squads', 'deleted_accounts', 'shared_accounts'].map(name => listOf(texts.lists[name], x[name])),
-        listOf(texts.lists.kept, x.kept_names.map(kept => `${placeOf(kept)}: ${kept.text}`)),
+        listOf(
+          texts.lists.kept,
+          x.kept_names.map(kept => `${placeOf(kept)}: ${kept.text}`)
+        ),
         p({}, texts.resultsKept)
       ),
       this.mentions(x),

@@ -64,10 +64,16 @@ test('after her erasure nothing of hers remains, and nothing of the others is lo
   const hers = [zofia, 'in hospital', 'swore', 'inhaler'];
   const readable = await family.everythingReadable(server);
   const download = await family.downloadLeague(server);
-  assert.deepEqual(hers.filter(x => readable.includes(x)), []);
+  assert.deepEqual(
+    hers.filter(x => readable.includes(x)),
+    []
+  );
   assert.deepEqual([...tracesInBytes(download, hers), ...tracesIn(front.data, hers)], []);
   const theirs = [texts.twin, texts.initial, texts.namesake, texts.namesakeSuspension, texts.list, 'brings Zuzanna'];
-  assert.deepEqual(theirs.filter(x => !readable.includes(x) || tracesInBytes(download, [x]).length === 0), []);
+  assert.deepEqual(
+    theirs.filter(x => !readable.includes(x) || tracesInBytes(download, [x]).length === 0),
+    []
+  );
   assert.deepEqual(await others(), earlier);
   const { name, contact } = await server.must(family.father, 'GET', accountPath(family.father));
   assert.deepEqual([name, contact], ['Marek, father of […]', '07700 900555 ([…])']);

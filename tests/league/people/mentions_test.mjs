@@ -19,7 +19,9 @@ const choicesIn = found => ({ remove_name: [found[texts.both].id], remove: [foun
 
 const gone = [zofia, 'in hospital', 'swore', 'inhaler'];
 const left = [
-  ...['twin', 'initial', 'namesake', 'namesakeSuspension', 'namesakeBorn', 'namesakeLink', 'list', 'longerName'].map(x => texts[x]),
+  ...['twin', 'initial', 'namesake', 'namesakeSuspension', 'namesakeBorn', 'namesakeLink', 'list', 'longerName'].map(
+    x => texts[x]
+  ),
   '[…]’s lift also brings Zuzanna Wróblewska',
   'Marek, father of […]',
   '07700 900555 ([…])',
@@ -30,7 +32,10 @@ const left = [
 function checkFiles(folder) {
   assert.deepEqual(tracesIn(folder, gone), []);
   const found = tracesIn(folder, left).join();
-  assert.deepEqual(left.filter(x => !found.includes(x)), []);
+  assert.deepEqual(
+    left.filter(x => !found.includes(x)),
+    []
+  );
 }
 
 describe('on a single server', () => {
@@ -40,14 +45,18 @@ describe('on a single server', () => {
   const must = (...request) => server.must(admin, ...request);
   const person = (...words) => front.run('', 'person', ...words, '--league', 'vy');
   const preview = (id, body = {}) => must('POST', `${people}/${id}/erasure-preview`, body);
-  const fine = reason => must('POST', `${family.division}/teams/ash/fines`, { amount: { minor_units: 1, currency: 'GBP' }, reason });
+  const fine = reason =>
+    must('POST', `${family.division}/teams/ash/fines`, { amount: { minor_units: 1, currency: 'GBP' }, reason });
   const add = async (team, name, date_of_birth) =>
     (await must('POST', `${family.division}/teams/${team}/players`, { player: { name, date_of_birth } })).player;
   const idsOf = async name => (await must('POST', `${people}/search`, { name })).people.map(x => x.id).sort();
 
   async function erase(id, body = {}) {
     await must('POST', `${people}/${id}/erasure`, { ...body, confirm: id });
-    await eventually(async () => (await must('GET', `${people}/${id}/erasure`)).stage === 'ERASURE_COMPLETE', 'the erasure');
+    await eventually(
+      async () => (await must('GET', `${people}/${id}/erasure`)).stage === 'ERASURE_COMPLETE',
+      'the erasure'
+    );
   }
 
   before(async () => {
@@ -60,11 +69,15 @@ describe('on a single server', () => {
   after(() => front.stop());
 
   test('a copy has no text that is not linked to the person', async () => {
-    const { suspension, bareLink, ...others } = texts;
+    const { suspension } = texts;
+    const others = Object.values(texts).filter(x => x !== suspension && x !== zofia);
     for (const format of ['json', 'html']) {
       const { text } = await server.ask(admin, 'GET', `${people}/${keys.zofia}/export.${format}`);
       assert.ok(text.includes(suspension));
-      assert.deepEqual(Object.values(others).filter(x => text.includes(x)), []);
+      assert.deepEqual(
+        others.filter(x => text.includes(x)),
+        []
+      );
       assert.doesNotMatch(text, /Wroblewska|Zuzanna|allergy|Get well|lift|Marek|900555|Elm/u);
     }
     const [referee] = await idsOf('okafor');
@@ -73,7 +86,10 @@ describe('on a single server', () => {
 
   test('the administrator sees each text with its author and place, and who else it may be about', async () => {
     const { mentions, namesakes } = await must('GET', `${people}/${keys.zofia}`);
-    assert.deepEqual(namesakes.map(x => x.id), [keys.namesake]);
+    assert.deepEqual(
+      namesakes.map(x => x.id),
+      [keys.namesake]
+    );
     const found = byText(mentions);
     const facts = name => {
       const x = found[texts[name]];
@@ -99,10 +115,16 @@ describe('on a single server', () => {
       longerName: 'Name of a player or referee: Fir | op | NAME | KEEP | fir.1'
     });
     assert.equal(mentions.length, Object.keys(texts).length);
-    assert.deepEqual(mentions.filter(x => x.linked).map(x => x.text), [texts.suspension]);
+    assert.deepEqual(
+      mentions.filter(x => x.linked).map(x => x.text),
+      [texts.suspension]
+    );
     assert.equal(found[texts.hers].author_name, 'Rita Okafor');
     const previewed = await preview(keys.zofia);
-    assert.deepEqual(previewed.mentions.map(x => x.id), mentions.map(x => x.id));
+    assert.deepEqual(
+      previewed.mentions.map(x => x.id),
+      mentions.map(x => x.id)
+    );
     assert.deepEqual(previewed.kept, []);
   });
 
@@ -113,15 +135,24 @@ describe('on a single server', () => {
     const query = `?include=${id},${found[texts.hers].id}`;
     const copy = await must('GET', `${people}/${keys.zofia}/export.json${query}`);
     const expected = [texts.hers, texts.suspension, masked];
-    assert.deepEqual(copy.summary.texts.map(x => x.text), expected);
-    assert.deepEqual(copy.records.filter(x => x.kind === 'text').map(x => x.text), expected);
+    assert.deepEqual(
+      copy.summary.texts.map(x => x.text),
+      expected
+    );
+    assert.deepEqual(
+      copy.records.filter(x => x.kind === 'text').map(x => x.text),
+      expected
+    );
     assert.doesNotMatch(JSON.stringify(copy), /Okafor|vy\/ref/u);
     assert.match((await server.ask(admin, 'GET', `${people}/${keys.zofia}/export.html${query}`)).text, /in hospital/u);
 
     const shown = (await person('show', '--id', keys.zofia)).output;
     assert.match(shown, new RegExp(`same name:\\n.*elm\\.1.*${id}  ${texts.both}\\n +Fine or payment: Oak`, 'su'));
     const { output, errors } = await person('export', '--id', keys.zofia, '--include', id);
-    assert.deepEqual(JSON.parse(output).summary.texts.map(x => x.text), [texts.suspension, masked]);
+    assert.deepEqual(
+      JSON.parse(output).summary.texts.map(x => x.text),
+      [texts.suspension, masked]
+    );
     assert.match(errors, /left out: 15\..*same name: 1/su);
   });
 
@@ -147,7 +178,8 @@ describe('on a single server', () => {
     const mia = await add('ash', 'Mia Twinning', '2013-04-05');
     await add('ash', 'Mae Twinning', '2013-04-05');
     const kept = ['Mae Twinning (born 2013-04-05) is vegan', 'Mae, born 05/04/2013, wears glasses'];
-    for (const reason of [...kept, 'Mia and Mae, born 2013-04-05, quarrelled', 'The child born 2013-04-05 sulked']) await fine(reason);
+    for (const reason of [...kept, 'Mia and Mae, born 2013-04-05, quarrelled', 'The child born 2013-04-05 sulked'])
+      await fine(reason);
     await erase(mia);
     const readable = await family.everythingReadable(server);
     for (const text of kept) assert.ok(readable.includes(text), text);
@@ -156,7 +188,11 @@ describe('on a single server', () => {
 
   test('a request without choices takes the name out of a relative’s account', async () => {
     const [lia, hana] = [await add('ash', 'Lia Varga', '2013-06-07'), await add('ash', '山田花子', '2013-08-09')];
-    const details = { name: 'Tom (Lia Varga’s dad)', contact: 'Ask VARGA, Lia 今日は山田花子が休み', mail: 'lia.varga@example.org' };
+    const details = {
+      name: 'Tom (Lia Varga’s dad)',
+      contact: 'Ask VARGA, Lia 今日は山田花子が休み',
+      mail: 'lia.varga@example.org'
+    };
     await must('POST', '/v1/accounts', { account: 'vy/tom', role: 'VIEWER', ...details });
     for (const id of [lia, hana]) await erase(id);
     const { name, contact, mail } = await must('GET', accountPath('vy/tom'));
@@ -174,21 +210,38 @@ describe('on a single server', () => {
     await erase(keys.zofia, choicesIn(byText((await preview(keys.zofia)).mentions)));
     checkFiles(front.data);
     const readable = await family.everythingReadable(server);
-    assert.deepEqual(gone.filter(x => readable.includes(x)), []);
+    assert.deepEqual(
+      gone.filter(x => readable.includes(x)),
+      []
+    );
     assert.deepEqual(tracesInBytes(await family.downloadLeague(server), gone), []);
     assert.deepEqual(await must('GET', `${family.season}/table`), table);
 
     // The second erasure changes what the first one shortened, and what it kept.
     const found = byText((await preview(keys.twin)).mentions);
     const shortened = found['[…]’s lift also brings Zuzanna Wróblewska'];
-    const { status, errors } = await person('erase', '--id', keys.twin, '--yes', '--remove-name', shortened.id, '--remove-name', found[texts.list].id);
+    const { status, errors } = await person(
+      'erase',
+      '--id',
+      keys.twin,
+      '--yes',
+      '--remove-name',
+      shortened.id,
+      '--remove-name',
+      found[texts.list].id
+    );
     assert.equal(status, 0, errors);
     await backUp();
     const restored = path.join(front.folder, 'restored');
     assert.match(offline('restore', backups, '--data-dir', restored, '--at', moment.toISOString()), /Applied 2 later/u);
     for (const folder of [front.data, restored]) {
       assert.deepEqual(tracesIn(folder, [...gone, 'allergy', 'brings Zuzanna']), []);
-      for (const text of ['[…]’s lift also brings […]', 'Late: […], Zofia Nowak', texts.namesake, 'Marek, father of […]'])
+      for (const text of [
+        '[…]’s lift also brings […]',
+        'Late: […], Zofia Nowak',
+        texts.namesake,
+        'Marek, father of […]'
+      ])
         assert.notDeepEqual(tracesIn(folder, [text]), [], `${text} in ${folder}`);
     }
     offline('backup', 'purge', backups);
@@ -213,7 +266,10 @@ describe('on a single server', () => {
     const key = await add('ash', 'Noa Finch', '2012-09-10');
     await add('elm', 'Noa Finch (guest)', '');
     const { mentions } = await preview(key);
-    assert.deepEqual(mentions.map(x => [x.text, x.action]), [['Noa Finch (guest)', 'KEEP']]);
+    assert.deepEqual(
+      mentions.map(x => [x.text, x.action]),
+      [['Noa Finch (guest)', 'KEEP']]
+    );
     await erase(key, { remove_name: [mentions[0].id] });
     assert.deepEqual(tracesIn(front.data, ['Finch']), []);
   });
@@ -231,7 +287,10 @@ describe('on a single server', () => {
     const key = await add('ash', 'Ivo Brandt', '2012-10-11');
     await must('POST', '/v1/accounts', { account: 'vy/ivo-brandt-mum', role: 'VIEWER', name: 'Eva' });
     const { kept_names: kept } = await preview(key);
-    assert.deepEqual(kept.map(x => [x.text, x.place]), [['vy/ivo-brandt-mum', 'User name of an account that is not deleted']]);
+    assert.deepEqual(
+      kept.map(x => [x.text, x.place]),
+      [['vy/ivo-brandt-mum', 'User name of an account that is not deleted']]
+    );
     assert.doesNotMatch((await server.ask(admin, 'GET', `${people}/${key}/export.json`)).text, /mum/u);
   });
 });
@@ -240,9 +299,20 @@ test('before an upgrade is finished, the preview shows that other accounts are l
   const front = new RealFront('mentions-upgrade');
   t.after(() => front.stop());
   unpack('6b91ff90-demo', front.folder);
-  const { name } = JSON.parse((await front.run('', 'person', 'show', '--league', 'millbrook', '--id', 'oakwood.12', '--format', 'json')).output).person;
+  const { name } = JSON.parse(
+    (await front.run('', 'person', 'show', '--league', 'millbrook', '--id', 'oakwood.12', '--format', 'json')).output
+  ).person;
   const erase = (...more) => front.run('', 'person', 'erase', '--league', 'millbrook', '--id', 'oakwood.12', ...more);
-  const created = await front.run('', 'account', 'create', 'millbrook/dad', '--role', 'viewer', '--name', `Father of ${name}`);
+  const created = await front.run(
+    '',
+    'account',
+    'create',
+    'millbrook/dad',
+    '--role',
+    'viewer',
+    '--name',
+    `Father of ${name}`
+  );
   assert.equal(created.status, 0, created.errors);
   const listed = heading => new RegExp(`${heading}:\\n  (t-\\w+)  Father of`, 'u');
   const stopped = (await erase()).output;
@@ -276,7 +346,11 @@ describe('on three nodes', () => {
     const answer = (...request) => server.ask(admin, ...request);
     await eventually(async () => (await answer('POST', erasure, { confirm: keys.zofia })).status === 202, 'the retry');
     cluster.startNode(1);
-    await eventually(async () => (await answer('GET', erasure)).text.includes('ERASURE_COMPLETE'), 'the erasure', 120000);
+    await eventually(
+      async () => (await answer('GET', erasure)).text.includes('ERASURE_COMPLETE'),
+      'the erasure',
+      120000
+    );
     const folders = [1, 2, 3].map(id => path.join(cluster.folder, `node-${id}`));
     await eventually(() => cluster.isReady(1), 'node 1');
     await eventually(() => tracesIn(folders[0], gone).length === 0, 'the purge of node 1');

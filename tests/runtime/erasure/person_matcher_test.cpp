@@ -96,6 +96,33 @@ BOOST_AUTO_TEST_CASE(a_namesake_and_a_twin_keep_their_data) {
              == R"(team: "elm" player { name: "Zoe Miller" })");
 }
 
+BOOST_AUTO_TEST_CASE(the_edits_of_people_who_are_erased_together_are_combined) {
+  std::string text = "Zoe Miller and Zac Müller are ill";
+  EntityRedact request;
+  for (const auto& [id, begin, end] : {std::tuple{"oak-1", 0U, 10U}, {"oak-2", 15U, 26U}}) {
+    auto& subject = *request.add_subjects() = nodes::make_subject(id, {"u12", {id}}, known_people);
+    auto& edit = *subject.add_edits();
+    edit.set_hash(edit_hash(subject, {FREE_TEXT, {}, text}));
+    edit.add_cuts(begin);
+    edit.add_cuts(end);
+  }
+  BOOST_TEST(person_redactor{request}.redact(FREE_TEXT, text));
+  BOOST_TEST(text == "[…] and […] are ill");
+}
+
+BOOST_AUTO_TEST_CASE(an_account_that_no_preview_listed_loses_a_name_that_contains_the_person) {
+  auto subject = nodes::make_subject("salt", {"u12", {"oak-1"}}, known_people);
+  const auto left_of = [&subject](const char* holder) {
+    const std::string name = "Father of Zoe Miller";
+    return default_redaction(subject, {PERSON_NAME, holder, name}, hashed_words{name})
+      .value_or("unchanged");
+  };
+  BOOST_TEST(left_of("u12/al") == "unchanged");
+  subject.set_searches_accounts(true);
+  BOOST_TEST(left_of("u12/al") == "Removed person");
+  BOOST_TEST(left_of("elm-2") == "unchanged");
+}
+
 BOOST_AUTO_TEST_CASE(the_first_phase_keeps_what_leads_to_the_details) {
   const std::string own = R"(name: "Zoe Miller" date_of_birth: "2015-11-29" player: "oak-1")";
   BOOST_TEST(after_erasure<Player>(own, true) == own);

@@ -290,6 +290,22 @@ BOOST_FIXTURE_TEST_CASE(a_closed_store_is_erased_with_its_dead_letters, youth_le
   BOOST_TEST(erase_in_store(copy, {&erasure, 1}).value() == 0U);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_later_erasure_shortens_a_text_that_an_earlier_one_kept, youth_league) {
+  const std::string text = "Bo Stays thanked Wren Larkspur";
+  fine(text);
+  std::vector erasures{survey({.tenant = "u12", .ids = {"oak.2"}}).erasure, survey().erasure};
+  for (auto& x : erasures)
+    x.mutable_subject()->add_edits()->set_hash(edit_hash(x.subject(), {FREE_TEXT, {}, text}));
+  erasures.front().set_ordered_ms(1);
+  for (const uint32_t offset : {0U, 8U})
+    erasures.front().mutable_subject()->mutable_edits(0)->add_cuts(offset);
+  storage::memory_store copy;
+  copy_to(copy);
+  BOOST_TEST_REQUIRE(erase_in_store(copy, erasures).has_value());
+  BOOST_TEST(traces_of(copy, "[…] thanked Wren Larkspur") > 0U);
+  BOOST_TEST(traces_of(copy, "Bo Stays") == 0U);
+}
+
 BOOST_AUTO_TEST_CASE(replicas_agree_on_rewritten_records_despite_faults) {
   for (uint64_t seed = 1; seed <= 10; ++seed) {
     simulation cluster{league_application(), seed};

@@ -40,7 +40,10 @@ export const texts = {
 export async function fillFamilyLeague(server) {
   const op = (...request) => server.must('op', ...request);
   const squads = {
-    oak: [[zofia, born], ['Zuzanna Wróblewska', born]],
+    oak: [
+      [zofia, born],
+      ['Zuzanna Wróblewska', born]
+    ],
     elm: [['Zofia Wroblewska', '2014-02-03']],
     ash: [['Zofia Nowak', '2014-05-06']],
     fir: [[texts.longerName, '2014-07-08']]
@@ -59,7 +62,14 @@ export async function fillFamilyLeague(server) {
   await addAccount(server, admin, 'vy/ref', 'VIEWER', { name: 'Rita Okafor' });
   await addAccount(server, admin, father, 'VIEWER', { name: texts.account, contact: texts.contact });
   for (const account of ['vy/oak', 'vy/elm'])
-    await eventually(() => claimAccount(server, account).then(() => true, () => false), account);
+    await eventually(
+      () =>
+        claimAccount(server, account).then(
+          () => true,
+          () => false
+        ),
+      account
+    );
   await server.must('vy/elm', 'POST', '/v1/links', { name: texts.namesakeLink });
   for (const name of [texts.link, texts.bareLink]) await server.must('vy/oak', 'POST', '/v1/links', { name });
   const keys = { zofia: 'oak.1', twin: 'oak.2', namesake: 'elm.1' };
@@ -78,7 +88,13 @@ async function writeTexts(server, keys) {
   ];
   for (const [number, text, goal] of notes) {
     await must('PUT', `${season}/fixtures/${number}/referee`, { account: 'vy/ref', name: 'Rita Okafor' });
-    const report = { number, account: 'vy/ref', text, score: { home: goal ? 1 : 0, away: 0 }, goals: goal ? [goal] : [] };
+    const report = {
+      number,
+      account: 'vy/ref',
+      text,
+      score: { home: goal ? 1 : 0, away: 0 },
+      goals: goal ? [goal] : []
+    };
     await server.must('vy/ref', 'POST', `${season}/match-reports`, report);
   }
   for (const [team, player, name, reason] of [

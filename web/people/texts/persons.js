@@ -118,7 +118,8 @@ export const texts = translated('persons', {
       PART_OF_NAME: 'It has only part of the name.'
     },
     probablyAbout: person => `This is probably about someone else: ${person}.`,
-    namesakes: count => `${many(count, 'other person has', 'other people have')} the same name. Check who each text is about.`,
+    namesakes: count =>
+      `${many(count, 'other person has', 'other people have')} the same name. Check who each text is about.`,
     include: 'Include in the copy',
     alwaysIncluded: 'Always included, because it is part of their own record.',
     inCopy: text => `In the copy: ${text}`,

@@ -111,7 +111,8 @@ export const persons = {
   downloaded: name => `${name} wurde heruntergeladen.`,
   mentions: {
     title: 'Texte, die diese Person betreffen könnten',
-    copyHelp: 'Lesen Sie jeden Text. Kreuzen Sie ihn nur an, wenn er diese Person betrifft und sie ihn ganz sehen darf.',
+    copyHelp:
+      'Lesen Sie jeden Text. Kreuzen Sie ihn nur an, wenn er diese Person betrifft und sie ihn ganz sehen darf.',
     written: (date, author) => (author ? `Geschrieben von ${author} am ${date}.` : `Geschrieben am ${date}.`),
     matches: {
       NAME: 'Er enthält den vollen Namen.',
@@ -121,7 +122,8 @@ export const persons = {
       PART_OF_NAME: 'Er enthält nur einen Teil des Namens.'
     },
     probablyAbout: person => `Wahrscheinlich ist jemand anderes gemeint: ${person}.`,
-    namesakes: count => `${many(count, 'weitere Person hat', 'weitere Personen haben')} denselben Namen. Prüfen Sie bei jedem Text, wer gemeint ist.`,
+    namesakes: count =>
+      `${many(count, 'weitere Person hat', 'weitere Personen haben')} denselben Namen. Prüfen Sie bei jedem Text, wer gemeint ist.`,
     include: 'In die Kopie aufnehmen',
     alwaysIncluded: 'Immer enthalten, weil er zum Eintrag dieser Person gehört.',
     inCopy: text => `In der Kopie: ${text}`,
@@ -145,12 +147,15 @@ export const persons = {
       shared_accounts: 'Gemeinsame Konten, die ohne den Namen bestehen bleiben',
       kept: 'Kennungen und Namen, die den Namen enthalten und bestehen bleiben'
     },
-    duplicates: 'Ein anderer Eintrag hat denselben Namen und dasselbe Geburtsdatum. Wählen Sie ihn ab, wenn es eine andere Person ist.',
+    duplicates:
+      'Ein anderer Eintrag hat denselben Namen und dasselbe Geburtsdatum. Wählen Sie ihn ab, wenn es eine andere Person ist.',
     eraseToo: person => `Auch ${person} löschen`,
-    mentionsHelp: 'Wählen Sie für jeden Text, was geschehen soll. Auch ohne den Namen kann ein Text verraten, wer gemeint ist.',
+    mentionsHelp:
+      'Wählen Sie für jeden Text, was geschehen soll. Auch ohne den Namen kann ein Text verraten, wer gemeint ist.',
     noMentions: 'Kein Text enthält den Namen oder Angaben dieser Person.',
     upgradeFirst: 'Sie können für jeden Text wählen, sobald der Server-Administrator das Upgrade abgeschlossen hat.',
-    omitted: count => `Nicht aufgeführt: ${many(count, 'weitere Fundstelle', 'weitere Fundstellen')}. Für sie gilt die vorgeschlagene Aktion.`,
+    omitted: count =>
+      `Nicht aufgeführt: ${many(count, 'weitere Fundstelle', 'weitere Fundstellen')}. Für sie gilt die vorgeschlagene Aktion.`,
     resultsKept: 'Ergebnisse, Tabellen und Finanzen ändern sich nicht.',
     also: 'Auch Texte mit diesen Wörtern entfernen',
     alsoHelp: 'Zum Beispiel ein Vorname oder Spitzname. Trennen Sie mehrere durch Kommas.',
