@@ -684,6 +684,12 @@ async function subscribe(client: League, baseUrl: string) {
   const { links } = await done(client.GET('/v1/links', { params: { query: { league } } }));
   await done(client.DELETE('/v1/links/{link}', { params: { path: { link: made.link } } }));
   const after = (await fetch(url)).status;
+  const parents = await done(client.POST('/v1/links', { body: { name: 'Ash', league, team: 'ash' } }));
+  const params = { query: { key: parents.key } };
+  await done(client.GET('/v1/team-link', { params }));
+  await done(client.GET('/v1/team-link/fixtures.ics', { params, parseAs: 'text' }));
+  await done(client.GET('/v1/links', { params: { query: { league } } }));
+  await done(client.DELETE('/v1/links/{link}', { params: { path: { link: parents.link } } }));
   const matches = calendar.split('BEGIN:VEVENT').length - 1;
   return { matches, links: links.map(x => x.name), before, after };
 }
