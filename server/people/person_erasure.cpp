@@ -52,11 +52,15 @@ tl::expected<uint32_t, refusal> revision_for_erasure(nodes::league_access& acces
   });
 }
 
-/// Whether a queued erasure already removes all of the person's records and these words.
+/// Whether a queued erasure already removes all of the person's keys and these words. Some of the
+/// directory's ids change while the records are rewritten, so one of those is enough.
 bool covers_request(const Erasure& queued, const person& who,
                     const std::vector<std::string>& also) {
   const auto& subject = queued.subject();
-  return std::ranges::all_of(who.ids, [&](auto& id) { return has_person_id(subject, '#' + id); })
+  const auto is_covered
+    = [&](const std::string& id) { return id.starts_with('#') || has_person_id(subject, id); };
+  return std::ranges::any_of(who.ids, [&](auto& id) { return has_person_id(subject, '#' + id); })
+         && std::ranges::all_of(query_for(queued.tenant(), who, {}).ids, is_covered)
          && std::ranges::all_of(also, [&](auto& x) { return mentions(subject, hashed_words{x}); });
 }
 
