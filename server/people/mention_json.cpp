@@ -1,6 +1,6 @@
 #include "server/people/mention_json.hpp"
 
-#include "server/people/person_export.hpp"
+#include "server/people/person_json.hpp"
 
 #include <algorithm>
 #include <array>

@@ -5,7 +5,7 @@
 #include "nodes/erasure/subject.hpp"
 #include "server/people/account_holders.hpp"
 #include "server/people/mention_places.hpp"
-#include "server/people/person_erasure.hpp"
+#include "server/people/person_query.hpp"
 #include "text/words.hpp"
 
 #include <spdlog/fmt/fmt.h>

@@ -5,15 +5,12 @@
 #include "nodes/erasure/person_survey.hpp"
 #include "server/people/mention_edits.hpp"
 #include "server/people/people_directory.hpp"
+#include "server/people/person_query.hpp"
 
 #include <string>
 #include <vector>
 
 namespace touchline::people {
-
-/// How the runtime recognises the person in one tenant.
-nodes::person_query query_for(const std::string& tenant, const person& who,
-                              const std::vector<std::string>& also);
 
 /// Everything that is stored about a person in all of the league's tenants, as one survey without
 /// its `erasure`. `also` has further words for which free text is struck. It reads all of the
@@ -22,9 +19,6 @@ tl::expected<nodes::person_survey, refusal> survey(const storage::store& from,
                                                    const people_directory& directory,
                                                    const person& who,
                                                    const std::vector<std::string>& also = {});
-
-/// "Removed player" or "Removed person".
-std::string replacement_for(const person& who);
 
 struct erasure_request {
   /// Further words for which free text is struck, such as a nickname.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/people/people_directory.hpp"
+#include "server/people/person_json.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -13,12 +14,6 @@ namespace touchline::people {
 
 /// The most texts that one request can add to a copy. Their ids must fit into its address.
 inline constexpr size_t max_included_texts = 500;
-
-/// "2026-11-22" in UTC; empty for 0.
-std::string day_text(int64_t ms);
-
-/// A person as lists show them.
-nlohmann::json person_json(const person& who);
 
 /// Has `league`, `exported`, `person`, `details`, the lists of rows in `summary`, and `records`.
 /// Of the person's mentions it has those that are linked to them, and those whose ids are in

@@ -3,7 +3,7 @@ import { a, div, el, h2, label, option, p, select, unseen } from '../components/
 import { texts } from '../components/language.js';
 import { empty, instead } from '../components/pieces.js';
 import { divisionHeading } from '../shared/division_heading.js';
-import { EmbedHelp } from '../shared/embed_help.js';
+import { EmbedHelp } from '../embedding/embed_help.js';
 import { FixturesPage } from '../fixtures/fixtures_page.js';
 import { readCup } from '../shared/league_data.js';
 import { nextStep } from '../shared/next_step.js';

@@ -6,7 +6,6 @@ import { hasShootout, isByGoals } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
 import { winnerOf } from '../shared/words.js';
 import { legName, sideName, verdictMark, verdictText, whenText } from '../shared/cup_words.js';
-import { texts as matchTexts } from '../shared/texts/match.js';
 
 /**
  * A walkover has no goals to show, but a result that was overturned has.
@@ -97,7 +96,7 @@ export const matchSides = (cup, match, home, away) =>
 const withdrawalsAt = ({ cup, stage, tie }) =>
   [tie.home, tie.away]
     .filter(side => cup.withdrawn.some(x => x.team === side.team && x.stage <= stage.stage))
-    .map(side => matchTexts.causes.withdrew(side.name));
+    .map(side => texts.causes.withdrew(side.name));
 
 /**
  * @param {{cup: Api.Cup, tie: Api.CupTie, isPreview?: boolean}} given

@@ -16,7 +16,7 @@ import { texts as teamTexts } from '../team_page/texts/team.js';
 import { readVenue, venueLines } from '../team_page/venue.js';
 import { positionOf, tiedWith } from '../shared/table_positions.js';
 import { day, versus } from '../shared/words.js';
-import { texts as matchTexts } from '../shared/texts/match.js';
+import { texts as matchTexts } from './texts/match.js';
 
 const MatchAdmin = adminPart('MatchAdmin', true);
 

@@ -1,6 +1,6 @@
 // Why a match is void, awarded or postponed, in the language of the page.
+import { texts } from '../components/language.js';
 import { isSuperseded } from './match_rules.js';
-import { texts } from './texts/match.js';
 
 /**
  * A match with a `cause` stores an English sentence as its reason, so it is worded here instead.

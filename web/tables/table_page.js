@@ -15,7 +15,7 @@ import { leaguePath, toLeague } from '../shared/route.js';
 import { number } from '../components/formats.js';
 import { actualMoves } from './table_moves.js';
 
-const EmbedHelp = later(() => import('../shared/embed_help.js').then(x => x.EmbedHelp), true);
+const EmbedHelp = later(() => import('../embedding/embed_help.js').then(x => x.EmbedHelp), true);
 
 const listed = 6;
 

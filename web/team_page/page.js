@@ -8,7 +8,7 @@ import { loadStyle } from '../components/load_style.js';
 import { heading, instead, tabs, tile } from '../components/pieces.js';
 import { progressOf } from '../cups/progress.js';
 import { divisionName } from '../shared/division_heading.js';
-import { EmbedHelp } from '../shared/embed_help.js';
+import { EmbedHelp } from '../embedding/embed_help.js';
 import { readGrounds } from '../shared/grounds.js';
 import { loadedOffice } from '../shared/lazy.js';
 import { hasLaterSeason } from '../shared/later_season.js';

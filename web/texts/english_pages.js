@@ -7,6 +7,13 @@ import { listed, many } from './english_grammar.js';
 const { ordinal } = english;
 
 export const englishPages = {
+  causes: {
+    withdrew: team => `${team} withdrew`,
+    seasonEnded: 'The season was ended early',
+    fewerMeetings: 'The number of meetings was reduced',
+    bracketChanged: 'This match is no longer part of the cup, because an earlier result or the draw changed.'
+  },
+
   fixtures: {
     title: 'Fixtures and results',
     theFixtures: 'the fixtures',

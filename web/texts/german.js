@@ -197,6 +197,14 @@ export const german = {
     pair: (home, away) => `${home} – ${away}`
   },
 
+  causes: {
+    withdrew: team => `${team} hat zurückgezogen`,
+    seasonEnded: 'Die Saison wurde vorzeitig beendet',
+    fewerMeetings: 'Die Zahl der Begegnungen wurde verringert',
+    bracketChanged:
+      'Dieses Spiel gehört nicht mehr zum Pokal, weil sich ein früheres Ergebnis oder die Auslosung geändert hat.'
+  },
+
   fixtures: {
     title: 'Spielplan und Ergebnisse',
     lastPlayed: 'Letzte Spiele',

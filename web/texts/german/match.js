@@ -1,15 +1,8 @@
 // German texts of a match's page, and of the help for embedding.
 import { points } from './grammar.js';
 
-/** @type {import('./translation.js').Translation<typeof import('../../shared/texts/match.js').texts>} */
+/** @type {import('./translation.js').Translation<typeof import('../../results/texts/match.js').texts>} */
 export const match = {
-  causes: {
-    withdrew: team => `${team} hat zurückgezogen`,
-    seasonEnded: 'Die Saison wurde vorzeitig beendet',
-    fewerMeetings: 'Die Zahl der Begegnungen wurde verringert',
-    bracketChanged:
-      'Dieses Spiel gehört nicht mehr zum Pokal, weil sich ein früheres Ergebnis oder die Auslosung geändert hat.'
-  },
   playedWithoutResult: 'Dieses Spiel wurde ausgetragen. Das Ergebnis wird nicht veröffentlicht.',
   theMatch: 'das Spiel',
   none: 'Spiel nicht gefunden',
@@ -23,7 +16,7 @@ export const match = {
   others: 'Weitere Begegnungen in dieser Saison'
 };
 
-/** @type {import('./translation.js').Translation<typeof import('../../shared/texts/embed.js').texts>} */
+/** @type {import('./translation.js').Translation<typeof import('../../embedding/texts/embed.js').texts>} */
 export const embed = {
   table: 'Diese Tabelle auf Ihrer Website anzeigen',
   bracket: 'Diesen Turnierbaum auf Ihrer Website anzeigen',

@@ -1,4 +1,4 @@
-// Texts of a match's page, and the reasons why a match is off.
+// Texts of a match's page.
 import { english } from '../../texts/english.js';
 import { many } from '../../texts/english_grammar.js';
 import { section } from '../../texts/section.js';
@@ -6,12 +6,6 @@ import { section } from '../../texts/section.js';
 const { ordinal } = english;
 
 export const texts = section('match', {
-  causes: {
-    withdrew: team => `${team} withdrew`,
-    seasonEnded: 'The season was ended early',
-    fewerMeetings: 'The number of meetings was reduced',
-    bracketChanged: 'This match is no longer part of the cup, because an earlier result or the draw changed.'
-  },
   playedWithoutResult: 'This match has been played. Its result is not published.',
   theMatch: 'the match',
   none: 'Match not found',

@@ -1,0 +1,29 @@
+#include "server/people/person_query.hpp"
+
+#include "messages/league/privacy/removed_person.hpp"
+
+namespace touchline::people {
+
+nodes::person_query query_for(const std::string& tenant, const person& who,
+                              const std::vector<std::string>& also) {
+  const auto names = all_names(who);
+  nodes::person_query query{.tenant = tenant,
+                            .names = {names.begin(), names.end()},
+                            .mentions = also,
+                            .replacement = replacement_for(who)};
+  for (const auto& key : who.keys) {
+    if (key.kind == key_kind::shared_account)
+      query.shared_ids.push_back(key.id);
+    else if (key.kind == key_kind::account || key.tenant == tenant)
+      query.ids.push_back(key.id);
+  }
+  for (const auto& id : who.ids)
+    query.ids.push_back('#' + id);
+  return query;
+}
+
+std::string replacement_for(const person& who) {
+  return std::string{who.roles.contains("player") ? removed_player : removed_person};
+}
+
+} // namespace touchline::people
