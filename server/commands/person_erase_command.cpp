@@ -88,7 +88,8 @@ int print_erasure_preview(const common_options& options, const person_arguments&
   const auto directory
     = can_edit.and_then([&](bool) { return people::read_directory(**store, args.league); });
   const auto who = directory.and_then([&](const auto& x) { return person_to_erase(x, args); });
-  const auto preview = who.and_then([&](auto&) { return request_of(args); }).and_then([&](auto x) {
+  const auto request = who.and_then([&](auto&) { return request_of(args); });
+  const auto preview = request.and_then([&](const auto& x) {
     return people::preview_erasure(**store, *directory, *who, x, *can_edit);
   });
   if (!preview)

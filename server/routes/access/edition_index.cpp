@@ -111,7 +111,7 @@ bool edition_index::update_erasures() {
   erasures_.clear();
   for (const auto& [tenant, id] : applied) {
     auto& hash = erasures_[tenant];
-    hash = edition_hash(hash + id);
+    hash = edition_hash(hash.append(id));
   }
   return true;
 }

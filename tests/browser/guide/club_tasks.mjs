@@ -124,7 +124,7 @@ test('a club asks to register its players once the league requires approval', as
   await press(admin.locator('.player-decision'), 'Approve');
   await open(admin, 'Settings', 'Age limits');
   await press(admin, 'Edit');
-  await fill(admin, { 'Under (years)': '8', 'At least (years)': '', 'Cut-off date (optional)': '' });
+  await fill(admin, { 'Under (years)': '12', 'At least (years)': '', 'Cut-off date (optional)': '' });
   await press(admin, 'Save age limits');
   await open(admin, 'This week');
   await press(admin, 'Review players');

@@ -46,7 +46,10 @@ test('a referee reports a match with a card and a note, which the secretary read
   await api('POST', `${match.path}/match-reports`, report);
   await page.reload();
   await press(page.locator('.report', { hasText: 'The league will decide' }), 'Accept 2–1');
-  await eventually(async () => (await api('GET', `${match.path}/desk`)).reports.every(x => x.number !== match.number), 'the end of the dispute');
+  await eventually(
+    async () => (await api('GET', `${match.path}/desk`)).reports.every(x => x.number !== match.number),
+    'the end of the dispute'
+  );
   assert.deepEqual((await sheet()).cards, cards);
 });
 

@@ -71,7 +71,7 @@ async function state(about) {
     clubs: sorted(clubs.clubs, 'club'),
     grounds: sorted(grounds.grounds, 'ground_id'),
     calendar,
-    rules: { disclosure: { audience: 'BY_FRONT', opened: [] }, ...rules },
+    rules: { disclosure: { audience: 'BY_FRONT', opened: [], competitions: [] }, ...rules },
     site,
     hidden: people.hidden.map(x => x.name).sort(),
     account: [account.name, account.contact, account.role]

@@ -52,12 +52,21 @@ async function addZofia(x) {
   const send = (rest, body) => x.op('POST', x.path(x.first, rest), body);
   await x.setRules(x.first, { line_ups: true, cards: true, registration: true, referees: true, red_card_matches: 3 });
   for (const number of [1, 5]) await send('/line-ups', { number, team: 'ash', players: [zofia] });
-  await send('/results', { number: 1, score: { home: 1, away: 0 }, goals: [{ team: 'ash', player: player.name, minute: 12 }] });
+  await send('/results', {
+    number: 1,
+    score: { home: 1, away: 0 },
+    goals: [{ team: 'ash', player: player.name, minute: 12 }]
+  });
   const cards = [{ ...zofia, team: 'ash', kind: 'RED', minute: 80 }];
   const account = `${x.key}/referee`;
   await x.server.activate(account, await x.op('POST', '/v1/accounts', { account, name: 'Rex Hale', role: 'VIEWER' }));
   await x.op('PUT', x.path(x.first, '/fixtures/1/referee'), { account, name: 'Rex Hale' });
-  await x.server.must(account, 'POST', x.path(x.first, '/match-reports'), { number: 1, account, cards, text: 'Zofia Quill argued.' });
+  await x.server.must(account, 'POST', x.path(x.first, '/match-reports'), {
+    number: 1,
+    account,
+    cards,
+    text: 'Zofia Quill argued.'
+  });
   const registration = { team: 'ash', players: [zofia] };
   await x.server.must(await x.official('ash'), 'POST', x.path(x.first, '/registrations'), registration);
   await becomes(async () => (await x.op('GET', x.path(x.first, '/goals'))).matches.length, 1);
@@ -196,7 +205,10 @@ test("a child's HTML copy has names and words, where the JSON has keys", async (
   const include = (await x.op('GET', `/v1/pyramids/vy/people/${key}`)).mentions.map(y => y.id).join();
   const textIn = async language => {
     const { text } = await server.ask('op', 'GET', `${target}.html?language=${language}&include=${include}`);
-    return text.slice(text.indexOf('<body>')).replace(/<\/(b|li|p|h\d)>/gu, '\n').replace(/<[^>]*>/gu, '');
+    return text
+      .slice(text.indexOf('<body>'))
+      .replace(/<\/(b|li|p|h\d)>/gu, '\n')
+      .replace(/<[^>]*>/gu, '');
   };
   const english = await textIn('en');
   for (const expected of [
@@ -215,7 +227,10 @@ test("a child's HTML copy has names and words, where the JSON has keys", async (
     assert.match(english, expected);
   assert.doesNotMatch(english, /Started|Other (entries|detail)/u);
   for (const text of [english, await textIn('de')]) {
-    assert.doesNotMatch(text, /\b(vy|ash|birch|true|false)\b|[a-z][A-Z]|[a-z]\.[a-z0-9]|[_{}]|[A-Z]{4}|\d{4}-\d\d-\d\d/u);
+    assert.doesNotMatch(
+      text,
+      /\b(vy|ash|birch|true|false)\b|[a-z][A-Z]|[a-z]\.[a-z0-9]|[_{}]|[A-Z]{4}|\d{4}-\d\d-\d\d/u
+    );
     assert.ok(!text.includes(transfer));
   }
 });

@@ -28,7 +28,12 @@ class RefereedLeague extends YouthLeague {
   }
 
   byReferee = ([home, away], more = {}) =>
-    server.must(this.rita, 'POST', this.path(this.u12, 'match-reports'), { account: this.rita, number: 1, score: { home, away }, ...more });
+    server.must(this.rita, 'POST', this.path(this.u12, 'match-reports'), {
+      account: this.rita,
+      number: 1,
+      score: { home, away },
+      ...more
+    });
 
   async byAsh(score, more) {
     const reply = await this.report(this.jo, this.u12, 'ash-u12', 1, score, more);
@@ -47,7 +52,8 @@ class RefereedLeague extends YouthLeague {
     return score && [score.home, score.away];
   };
 
-  byLeague = (method, [home, away]) => this.op(method, this.path(this.u12, 'results'), { number: 1, score: { home, away } });
+  byLeague = (method, [home, away]) =>
+    this.op(method, this.path(this.u12, 'results'), { number: 1, score: { home, away } });
 
   refereePath = (who = this.rita) => this.path(this.u12, `referees/${encodeURIComponent(who)}`);
 
@@ -59,14 +65,21 @@ class RefereedLeague extends YouthLeague {
 
   /** The differences as the referee, the club and the league read them, which must be the same. */
   async differences() {
-    const sources = [await this.refereed(), await server.must(this.jo, 'GET', this.path(this.u12, 'desk?team=ash-u12')), await this.desk(this.u12)];
+    const sources = [
+      await this.refereed(),
+      await server.must(this.jo, 'GET', this.path(this.u12, 'desk?team=ash-u12')),
+      await this.desk(this.u12)
+    ];
     const names = goals => goals.map(y => y.player.split(' ')[0]).join('+');
-    const [first, ...others] = sources.map(y => y.scorer_differences.map(z => `${names(z.club)} > ${names(z.referee)}`));
+    const [first, ...others] = sources.map(y =>
+      y.scorer_differences.map(z => `${names(z.club)} > ${names(z.referee)}`)
+    );
     assert.deepEqual(others, [first, first]);
     return first;
   }
 
-  hide = (team, name, place) => this.op('POST', `/v1/leagues/${this.u12}/hidden-people`, { team, name, player: `${team}.${place}` });
+  hide = (team, name, place) =>
+    this.op('POST', `/v1/leagues/${this.u12}/hidden-people`, { team, name, player: `${team}.${place}` });
 
   /** Which of the names an answer contains. */
   async names(who, path, names) {
@@ -84,24 +97,47 @@ test('the referee sees hidden children in their own match, and nobody else does'
   await x.hide('ash-u12', 'Bea Ash', 2);
   await x.hide('ash-u12', 'Cleo Ash', 3);
   await x.hide('fir-u12', 'Bea Fir', 2);
-  const players = [{ player: 'ash-u12.1', name: 'Ada Ash' }, { player: 'ash-u12.2', name: 'Bea Ash' }];
+  const players = [
+    { player: 'ash-u12.1', name: 'Ada Ash' },
+    { player: 'ash-u12.2', name: 'Bea Ash' }
+  ];
   await x.op('POST', x.path(x.u12, 'line-ups'), { team: 'ash-u12', number: 1, players });
-  await x.op('POST', x.path(x.u12, 'line-ups'), { team: 'fir-u12', number: 3, players: [{ player: 'fir-u12.2', name: 'Bea Fir' }] });
+  await x.op('POST', x.path(x.u12, 'line-ups'), {
+    team: 'fir-u12',
+    number: 3,
+    players: [{ player: 'fir-u12.2', name: 'Bea Fir' }]
+  });
   const teamPath = `/v1/leagues/${x.u12}/teams/ash-u12`;
   await becomes(() => x.names(x.rita, teamPath, [...hidden, 'Ada Ash']), ['Ada Ash']);
 
-  assert.deepEqual((await x.refereed()).line_ups.map(y => y.players.map(z => z.name)), [['Ada Ash', 'Bea Ash']]);
+  assert.deepEqual(
+    (await x.refereed()).line_ups.map(y => y.players.map(z => z.name)),
+    [['Ada Ash', 'Bea Ash']]
+  );
   const [{ squads }] = (await server.must(x.rita, 'GET', x.matchesPath(x.rita))).competitions;
-  assert.deepEqual(squads.map(y => [y.team, y.players.length]), [['ash-u12', 6], ['elm-u12', 6]]);
+  assert.deepEqual(
+    squads.map(y => [y.team, y.players.length]),
+    [
+      ['ash-u12', 6],
+      ['elm-u12', 6]
+    ]
+  );
   const cards = [card('Cleo Ash', 'RED', 'ash-u12.3')];
-  assert.deepEqual((await x.byReferee([1, 0], { goals: ash('Bea'), cards })).cards.map(y => y.name), ['Cleo Ash']);
-  const ownGoals = async () => (await server.must(x.rita, 'GET', x.matchesPath(x.rita))).competitions[0].goals.matches[0]?.goals.map(y => y.player);
+  assert.deepEqual(
+    (await x.byReferee([1, 0], { goals: ash('Bea'), cards })).cards.map(y => y.name),
+    ['Cleo Ash']
+  );
+  const ownGoals = async () =>
+    (await server.must(x.rita, 'GET', x.matchesPath(x.rita))).competitions[0].goals.matches[0]?.goals.map(
+      y => y.player
+    );
   await becomes(ownGoals, ['Bea Ash']);
 
   assert.deepEqual(await x.names(x.rita, x.matchesPath(x.rita), hidden), ['Bea Ash', 'Cleo Ash']);
   assert.deepEqual(await x.names(sam, x.matchesPath(sam), hidden), ['Bea Fir']);
   assert.equal((await server.ask(sam, 'GET', x.refereePath())).status, 403);
-  for (const path of [x.matchesPath(eli), x.path(x.u12, 'desk?team=elm-u12')]) assert.deepEqual(await x.names(eli, path, hidden), [], path);
+  for (const path of [x.matchesPath(eli), x.path(x.u12, 'desk?team=elm-u12')])
+    assert.deepEqual(await x.names(eli, path, hidden), [], path);
   for (const path of [teamPath, ...['goals', 'stats', 'line-ups'].map(y => x.path(x.u12, y))])
     assert.deepEqual(await x.names(x.rita, path, hidden), [], path);
 });
@@ -110,11 +146,19 @@ test('hidden children go when the appointment is declined or withdrawn, and squa
   const x = await RefereedLeague.open();
   await x.hide('ash-u12', 'Bea Ash', 2);
   await x.hide('ash-u12', 'Cleo Ash', 3);
-  await x.op('POST', x.path(x.u12, 'line-ups'), { team: 'ash-u12', number: 1, players: [{ player: 'ash-u12.2', name: 'Bea Ash' }] });
+  await x.op('POST', x.path(x.u12, 'line-ups'), {
+    team: 'ash-u12',
+    number: 1,
+    players: [{ player: 'ash-u12.2', name: 'Bea Ash' }]
+  });
   const hidden = ['Bea Ash', 'Cleo Ash'];
   await becomes(() => x.names(x.rita, `/v1/leagues/${x.u12}/teams/ash-u12`, hidden), []);
-  const seen = async () => [await x.names(x.rita, x.matchesPath(x.rita), hidden), await x.names(x.rita, x.refereePath(), hidden)];
-  const answer = accepts => server.must(x.rita, 'POST', x.path(x.u12, 'fixtures/1/referee/answer'), { account: x.rita, accepts });
+  const seen = async () => [
+    await x.names(x.rita, x.matchesPath(x.rita), hidden),
+    await x.names(x.rita, x.refereePath(), hidden)
+  ];
+  const answer = accepts =>
+    server.must(x.rita, 'POST', x.path(x.u12, 'fixtures/1/referee/answer'), { account: x.rita, accepts });
   assert.deepEqual(await seen(), [hidden, ['Bea Ash']]);
   await answer(false);
   assert.deepEqual(await seen(), [[], []]);
@@ -163,7 +207,10 @@ test("a club can add to the referee's scorers, but not remove one", async () => 
   await becomes(x.goals, [penalty, ...ashScorers('Dara', 'Fay')]);
   assert.deepEqual(await x.differences(), []);
   const { scorer_difference } = await x.byAsh([3, 0], { without_goals: true });
-  assert.deepEqual(scorer_difference.referee.map(y => y.player), ['Cleo Ash']);
+  assert.deepEqual(
+    scorer_difference.referee.map(y => y.player),
+    ['Cleo Ash']
+  );
   await x.byAsh([3, 0], { goals: ash('Ada', 'Dara') });
   assert.deepEqual(await x.differences(), ['Ada+Dara > Cleo']);
   await x.byReferee([3, 0], { goals: ash('Ada', 'Dara') });
@@ -183,9 +230,11 @@ test("the referee's cards replace a club's, with their suspensions and fines, an
     const desk = await server.must(x.jo, 'GET', x.path(x.u12, 'desk?team=ash-u12'));
     const names = list => list.map(y => y.name);
     assert.deepEqual([desk.sheets[0].cards, desk.suspensions].map(names), [['Ada Ash', 'Cleo Ash'], ['Cleo Ash']]);
-    for (const { sheets } of [desk, await x.desk(x.u12), await x.refereed()]) assert.deepEqual(names(sheets[0].overruled_cards), ['Bea Ash']);
+    for (const { sheets } of [desk, await x.desk(x.u12), await x.refereed()])
+      assert.deepEqual(names(sheets[0].overruled_cards), ['Bea Ash']);
   }
-  const balance = async () => Number((await x.op('GET', `/v1/leagues/${x.u12}/teams/ash-u12`)).balances[0]?.minor_units);
+  const balance = async () =>
+    Number((await x.op('GET', `/v1/leagues/${x.u12}/teams/ash-u12`)).balances[0]?.minor_units);
   await becomes(balance, -2500);
 });
 
@@ -232,7 +281,11 @@ test('a dispute ends when the league keeps the result, or the referee accepts it
   assert.deepEqual([await x.outcome(), (await x.desk(x.u12)).reports], [['2-0 SAVED'], []]);
   const sam = await x.account('sam', 'VIEWER');
   await x.appoint(x.u12, 1, sam);
-  assert.deepEqual((await server.must(sam, 'GET', x.refereePath(sam))).scores, [], "another referee's score is not theirs");
+  assert.deepEqual(
+    (await server.must(sam, 'GET', x.refereePath(sam))).scores,
+    [],
+    "another referee's score is not theirs"
+  );
 });
 
 test("a referee's report lapses with the result", async () => {
@@ -249,9 +302,18 @@ test('an offer tells both clubs and the league of a suspension, without its reas
   const x = await RefereedLeague.open({ divisions: 2 });
   const buyer = await x.account('bo', 'TEAM_OWNER', ['elm-u13']);
   const other = await x.account('fay', 'TEAM_OWNER', ['fir-u12']);
-  await x.op('PUT', `/v1/leagues/${x.u12}/rules`, { rules: { windows: [{ name: 'Always', from: '01-01', to: '12-31' }] } });
-  await x.op('POST', x.path(x.u12, 'suspensions'), { team: 'ash-u12', player: 'ash-u12.1', name: 'Ada Ash', matches: 2, reason: 'Unpaid fine' });
-  const offer = player => server.must(x.jo, 'POST', `/v1/leagues/${x.u12}/teams/ash-u12/transfers/proposals`, { with: 'elm-u13', player });
+  await x.op('PUT', `/v1/leagues/${x.u12}/rules`, {
+    rules: { windows: [{ name: 'Always', from: '01-01', to: '12-31' }] }
+  });
+  await x.op('POST', x.path(x.u12, 'suspensions'), {
+    team: 'ash-u12',
+    player: 'ash-u12.1',
+    name: 'Ada Ash',
+    matches: 2,
+    reason: 'Unpaid fine'
+  });
+  const offer = player =>
+    server.must(x.jo, 'POST', `/v1/leagues/${x.u12}/teams/ash-u12/transfers/proposals`, { with: 'elm-u13', player });
   const { proposal } = await offer('ash-u12.1');
   await offer('ash-u12.2');
   const suspended = async who => (await server.must(who, 'GET', x.matchesPath(who))).suspended_offers;

@@ -123,8 +123,9 @@ test('what is printed otherwise is noticed', () => {
 test('every example with curl is one that is run', () => {
   const pages = ['README.md', ...filesBelow('docs')];
   assert.ok(pages.includes('docs/developer/tutorial.md'));
-  // tests/system/library/guide_test.mjs runs those of docs/developer/actors.md.
-  for (const page of pages.filter(x => x.endsWith('.md') && x !== 'docs/developer/actors.md'))
+  // tests/system/library/guide_test.mjs and tests/system/packaging/manual_test.mjs run the examples of these pages.
+  const runElsewhere = ['docs/developer/actors.md', 'docs/operator/monitoring.md'];
+  for (const page of pages.filter(x => x.endsWith('.md') && !runElsewhere.includes(x)))
     for (const { language, content } of blocksOf(readFileSync(path.join(source, page), 'utf8')))
       assert.ok(
         !/\bcurl\b/.test(content) || (language === 'console' && page === 'docs/developer/tutorial.md'),

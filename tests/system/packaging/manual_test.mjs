@@ -66,7 +66,7 @@ const addTeam = key =>
   server.run(`sudo touchline send team.create league=town.1 name=${key} --id ${key} ${config}`);
 
 step('the package is installed, and serves this machine', async () => {
-  server.make({ installed: ['curl', 'pebble'], downloaded: ['certbot'] });
+  server.make({ installed: ['curl', 'jq', 'pebble'], downloaded: ['certbot'] });
   server.write('/etc/hosts', `127.0.0.1 localhost league.example.org ${os.hostname()}\n`);
   await server.boot();
   const said = type('install', 'Install', /^(?!tools)/);
@@ -152,6 +152,19 @@ step('the shell, and accounts', () => {
   const input = `${password}\n`;
   type('accounts', 'Create an operator', /activate/, { fill: { CODE: code }, input });
   assert.ok(type('accounts', 'Recover an account', /^sudo/, { fill: { NAME: 'ada' } }).trim());
+});
+
+step('Prometheus gets a token', async () => {
+  const section = 'Metrics of private leagues';
+  const code = type('monitoring', section, /account create/).trim();
+  server.run(`sudo touchline account activate ${code} ${config}`, `${password}\n`);
+  server.write('/home/admin/login.json', JSON.stringify({ user: 'prometheus', password, lifetime_ms: 2592000000 }));
+  server.run(`sudo mkdir /etc/prometheus && sudo cp public-ca.pem /usr/local/share/ca-certificates/public.crt &&
+    sudo update-ca-certificates`);
+  await works('curl --fail https://league.example.org/readyz');
+  type('monitoring', section);
+  const header = 'Authorization: Bearer $(cat /etc/prometheus/touchline.token)';
+  assert.match(server.run(`curl --fail --header "${header}" https://league.example.org/v1/accounts/prometheus`), /prometheus/);
 });
 
 step('backups by hand, by schedule and with a key', async () => {
