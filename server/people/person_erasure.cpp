@@ -98,8 +98,6 @@ tl::expected<std::vector<Erasure>, refusal> erasures_to_order(nodes::league_acce
 
 } // namespace
 
-/// An account can act in all tenants, but a player's key means somebody else in another one. The
-/// directory's ids match no record; they let a repeated command recognise its erasure.
 tl::expected<nodes::person_survey, refusal> survey(const storage::store& from,
                                                    const people_directory& directory,
                                                    const person& who,

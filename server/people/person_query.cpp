@@ -4,6 +4,8 @@
 
 namespace touchline::people {
 
+/// An account can act in all tenants, but a player's key means somebody else in another one. The
+/// directory's ids match no record; they let a repeated command recognise its erasure.
 nodes::person_query query_for(const std::string& tenant, const person& who,
                               const std::vector<std::string>& also) {
   const auto names = all_names(who);
