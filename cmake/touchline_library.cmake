@@ -17,6 +17,11 @@ if(TOUCHLINE_SANITIZE)
   add_compile_options(-fsanitize=${TOUCHLINE_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
   add_link_options(-fsanitize=${TOUCHLINE_SANITIZE})
 endif()
+# With GCC's macro, protobuf's headers give map fields another layout than Debian's library has, and reflection on a map crashes.
+# libstdc++ derives its own macro from that one.
+if(TOUCHLINE_SANITIZE MATCHES "thread")
+  add_compile_options(-U__SANITIZE_THREAD__ -D_GLIBCXX_TSAN=1)
+endif()
 
 # What libFuzzer goes by. Only the targets in tests/system/fuzz/ are linked with its main().
 if(TOUCHLINE_FUZZ)

@@ -60,7 +60,7 @@ int64_t status_of_process(const std::string& field) {
 }
 
 bool has_own_allocator() {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+#if defined(__SANITIZE_ADDRESS__) || defined(_GLIBCXX_TSAN)
   return false;
 #else
   return true;
