@@ -14,6 +14,11 @@ const shell = '/page/shell.html';
 const signedInMark = '/signed-in';
 /** Other addresses, such as exports, calendars and embedded tables, go straight to the server. */
 const pageAddress = /^\/($|(league|team|search|notices|privacy|legal)(\/|$))/u;
+/**
+ * What an open page keeps asking for. Where the browser can, it sends these past the worker: Chrome puts
+ * a worker's replacement off for minutes if a request reaches it just then.
+ */
+const networkPaths = ['/v1/*', '/manifest/*', '/page/version.txt'];
 /** A weak signal hangs instead of failing. After this time the cached page opens. */
 const navigationTimeoutMs = 3000;
 /** Leaves some of the browser's six connections to the page. */
@@ -134,7 +139,11 @@ async function openFile(event, path, hash) {
   return reply;
 }
 
-worker.addEventListener('install', event => event.waitUntil(install()));
+worker.addEventListener('install', event => {
+  const routes = networkPaths.map(urlPattern => ({ condition: { urlPattern }, source: 'network' }));
+  event.addRoutes?.(routes).catch(() => {});
+  event.waitUntil(install());
+});
 worker.addEventListener('activate', event => event.waitUntil(activate()));
 
 worker.addEventListener('fetch', event => {

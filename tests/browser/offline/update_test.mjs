@@ -92,6 +92,20 @@ test('an open page follows upgrades and a rollback, and each version then opens 
   }
 });
 
+test('a page that never stops reading is updated all the same', async () => {
+  const league = await makeLeague();
+  const page = await openFixtures(league, await newPhone());
+  await waitUntilCached(page, [league.season + 'fixtures']);
+  await page.evaluate(() => {
+    const read = async () => (await fetch('/v1/busy', { cache: 'no-store' })).text();
+    const keepReading = () => read().then(keepReading, keepReading);
+    keepReading();
+  });
+  signal.intercept = request => (request.url === '/v1/busy' ? { status: 200, body: '{}' } : versions.next(request));
+  signal.set('good');
+  await waitForBuild(page, 'next');
+});
+
 test('an app that was closed during the upgrade opens the new version, with no old file', async () => {
   const league = await makeLeague();
   const phone = await newPhone();
