@@ -4,6 +4,7 @@ touchline_test(retention_test SOURCES retention_test.cpp LINKS touchline_install
 touchline_node_test(account_deletion_test account_deletion_test.mjs LABELS api)
 touchline_node_test(erasure_caches_test erasure_caches_test.mjs LABELS api)
 touchline_node_test(joining_test joining_test.mjs LABELS api)
+touchline_node_test(lasting_safeguards_test lasting_safeguards_test.mjs LABELS cluster)
 touchline_node_test(mentions_test mentions_test.mjs LABELS cluster)
 touchline_node_test(office_erasure_test office_erasure_test.mjs)
 touchline_node_test(people_following_test following_test.mjs LABELS cluster)

@@ -14,6 +14,7 @@ export class RealFront {
     this.folder = mkdtempSync(path.join(os.tmpdir(), `touchline-${name}-`));
     this.data = path.join(this.folder, 'data');
     this.said = '';
+    this.environment = process.env;
   }
 
   /** Begins, or begins again on the same data and the same port. */
@@ -23,7 +24,7 @@ export class RealFront {
     this.child = spawn(
       this.program,
       await this.serverWords(more),
-      { stdio: ['ignore', 'ignore', 'pipe'], cwd: this.folder }
+      { stdio: ['ignore', 'ignore', 'pipe'], cwd: this.folder, env: this.environment }
     );
     this.child.stderr.on('data', x => (this.said += x));
     await eventually(
