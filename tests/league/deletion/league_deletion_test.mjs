@@ -16,14 +16,8 @@ const table = key => `/v1/leagues/${key}/seasons/2026-27/table`;
 const statusOf = async (...request) => (await server.ask(...request)).status;
 const stageOf = async key => (await server.must('op', 'GET', deletion(key))).stage;
 
-async function run(...words) {
-  const { status, output, errors } = await front.run('', ...words);
-  assert.equal(status, 0, output + errors);
-  return output;
-}
-
 async function addresses() {
-  const { actors } = JSON.parse(await run('shell', '-c', 'actors --limit 10000', '--format', 'json'));
+  const { actors } = JSON.parse(await front.mustRun('shell', '-c', 'actors --limit 10000', '--format', 'json'));
   return actors.filter(x => x.position > 0).map(x => x.address);
 }
 
@@ -33,7 +27,7 @@ const isOfLeague = x => /^(?!league-deletion|tenant-marker|identity\/u14$)[^/]+\
 const awaitNothingLeft = () =>
   eventually(async () => !(await addresses()).some(isOfLeague), 'no entity of the league is left');
 
-const send = (...words) => run('send', ...words, '--id', randomUUID());
+const send = (...words) => front.mustRun('send', ...words, '--id', randomUUID());
 
 async function addLeague(key) {
   const teams = ['ash', 'oak'].map(team => ({ team, name: team }));
@@ -98,7 +92,7 @@ test('the league works during the grace period, and any administrator can cancel
 test('an operator deletes an account, but not an operator', async () => {
   const unconfirmed = await front.run('', 'shell', '-c', 'delete identity/u14/coach');
   assert.match(unconfirmed.errors, /--yes/);
-  await run('shell', '--yes', '-c', 'delete identity/u14/coach');
+  await front.mustRun('shell', '--yes', '-c', 'delete identity/u14/coach');
   const own = accountPath('u14/coach');
   await eventually(async () => (await statusOf('u14/coach', 'GET', own)) === 401, 'the token ends');
   assert.equal(await statusOf('op', 'GET', own), 404);
@@ -125,7 +119,7 @@ test('everything of a joined league goes, even if the server is killed halfway',
   assert.equal(await statusOf('u14/admin', 'GET', table('u14')), 401);
   const { leagues } = await server.must('op', 'GET', '/v1/leagues');
   assert.deepEqual(leagues.map(x => x.league), ['pub']);
-  await run('audit');
+  await front.mustRun('audit');
   const history = await front.run('', 'history', 'team-manager/u14');
   assert.match(history.errors, /has been deleted/);
 });
@@ -134,7 +128,7 @@ test('the email index no longer names its accounts', async () => {
   const indexes = (await addresses()).filter(x => /^email-index\/[0-9a-f]{32}$/.test(x));
   assert.ok(indexes.length > 0);
   for (const address of indexes)
-    assert.doesNotMatch(await run('send', 'emailindex.get', `digest=${address.slice(12)}`), /u14/);
+    assert.doesNotMatch(await front.mustRun('send', 'emailindex.get', `digest=${address.slice(12)}`), /u14/);
 });
 
 test('late commands and imports say that the league was deleted, and create nothing', async () => {

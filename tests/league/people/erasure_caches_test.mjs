@@ -14,12 +14,6 @@ const erased = /Marlinspike|Ada Seen|Thistledown/;
 const admin = (...request) => server.must('u12/admin', ...request);
 const history = '/v1/pyramids/u12/seasons/2024-25/history';
 
-async function run(...words) {
-  const { status, output, errors } = await front.run('', ...words);
-  assert.equal(status, 0, output + errors);
-  return output;
-}
-
 /** The addresses whose replies name one of the people. */
 async function placesFor(who) {
   const replies = await server.readEverything(who);
@@ -55,7 +49,7 @@ test('no reply and no event names them afterwards', async () => {
   const etag = (await getGoals()).headers.get('etag');
 
   for (const name of ['Wren Marlinspike', 'Ada Seen', 'Orla Thistledown'])
-    await run('person', 'erase', '--league', 'u12', '--name', name, '--yes');
+    await front.mustRun('person', 'erase', '--league', 'u12', '--name', name, '--yes');
 
   await server.activate('u12/ash', await admin('POST', accountPath('u12/ash', '/invitations'), {}));
   for (const who of readers) assert.deepEqual(await placesFor(who), [], who);
@@ -64,9 +58,9 @@ test('no reply and no event names them afterwards', async () => {
 });
 
 test('export, audit, flows and the shell read the rewritten streams', async () => {
-  await run('audit');
+  await front.mustRun('audit');
   for (const words of [['export', '-'], ['history', 'team/u12/ash'], ['flows'], ['shell', '-c', 'history team/u12/ash']])
-    assert.equal(erased.exec(await run(...words))?.[0], undefined, words.join(' '));
+    assert.equal(erased.exec(await front.mustRun(...words))?.[0], undefined, words.join(' '));
   assert.deepEqual((await server.must('op', 'GET', '/v1/cluster/flows?state=running')).flows, []);
 });
 
@@ -89,5 +83,5 @@ test('the league can be downloaded and loaded again', async () => {
   const loaded = await fetch(`${front.base}/v1/league-data?replace=true`, { method: 'POST', headers, body: file });
   assert.ok(loaded.ok, await loaded.text());
   assert.deepEqual(await placesFor('op'), []);
-  await run('audit');
+  await front.mustRun('audit');
 });

@@ -73,11 +73,6 @@ for (const Kind of [RealFront, RealNode])
     let front;
     let server;
 
-    async function run(...words) {
-      const { status, output, errors } = await front.run('', ...words);
-      assert.equal(status, 0, output + errors);
-    }
-
     const start = () => front.start('--config', path.join(front.folder, 'front.conf'));
 
     before(async () => ({ front, server } = await startServer('safeguards', Kind)));
@@ -112,10 +107,10 @@ for (const Kind of [RealFront, RealNode])
 
     test('one league is put back from its file, without a restart', async () => {
       const league = await new YouthLeague(server, 'loading').open();
-      await run('download', 'loading', 'saved.touchline');
+      await front.mustRun('download', 'loading', 'saved.touchline');
       await league.publish('FIXTURES_AND_RESULTS');
       await becomes(() => league.tableStatus(league.first), 200);
-      await run('load', 'saved.touchline', '--replace', '--yes');
+      await front.mustRun('load', 'saved.touchline', '--replace', '--yes');
       await server.signIn(league.ash);
       await league.assertScoreIsPrivate();
       assert.equal((await league.parentsView()).status, 200);
@@ -124,10 +119,10 @@ for (const Kind of [RealFront, RealNode])
 
     test('the server is restored from a backup, which ends the links', async () => {
       const league = await new YouthLeague(server, 'restoring').open();
-      await run('backup', 'backups');
+      await front.mustRun('backup', 'backups');
       await front.kill();
       renameSync(front.data, path.join(front.folder, 'lost'));
-      await run('restore', 'backups');
+      await front.mustRun('restore', 'backups');
       await start();
       for (const account of ['op', league.ash]) await server.signIn(account);
       await league.assertScoreIsPrivate();

@@ -17,12 +17,6 @@ const personal = [...names, born];
 const front = new RealFront('erasure');
 const inFolder = file => path.join(front.folder, file);
 
-async function run(...words) {
-  const { status, output, errors } = await front.run('', ...words);
-  assert.equal(status, 0, output + errors);
-  return output;
-}
-
 const person = (command, ...words) => front.run('', 'person', command, '--league', 'u12', ...words);
 
 /** Runs `read` against a server on the data directory. */
@@ -42,7 +36,7 @@ async function standings(server) {
   return { table: await get('/v1/leagues/u14/seasons/2026-27/table'), money: teams.map(x => [x.balances, x.totals]) };
 }
 
-const events = async () => (await run('export', '-', '--league', 'u12')).trim().split('\n');
+const events = async () => (await front.mustRun('export', '-', '--league', 'u12')).trim().split('\n');
 
 /** An event without the fields that can be about a person. */
 const impersonal = line =>
@@ -93,7 +87,7 @@ test('the export has everything about the child, and nothing about other childre
   assert.ok(records.some(x => x.fields?.date_of_birth === '2015-11-29'));
   assert.doesNotMatch(output, /Ashson|New Kid|2015-01-1|0171 777/u);
 
-  await run('person', 'export', '--league', 'u12', '--id', 'ash.9', 'child.html');
+  await front.mustRun('person', 'export', '--league', 'u12', '--id', 'ash.9', 'child.html');
   const page = readFileSync(inFolder('child.html'), 'utf8');
   assert.match(page, /Zofia Quillfeather.*<h2>Transfers<\/h2>/su);
   assert.doesNotMatch(page, /Ashson|<script|<link|src=/u);
@@ -129,14 +123,14 @@ test('after her erasure she is in no file', async () => {
 
   // Another child was born on the same day, and keeps that date until they are erased too.
   assert.deepEqual(eventsAfter.filter(x => x.includes(born)).map(x => x.includes('New Kid')), [true]);
-  await run('person', 'erase', '--league', 'u12', '--id', 'ash.13', '--yes');
+  await front.mustRun('person', 'erase', '--league', 'u12', '--id', 'ash.13', '--yes');
   assert.deepEqual(tracesIn(front.data, personal), []);
 
-  await run('export', 'events.jsonl');
-  await run('backup', 'new-backups');
-  await run('download', 'u12', 'u12.touchline');
+  await front.mustRun('export', 'events.jsonl');
+  await front.mustRun('backup', 'new-backups');
+  await front.mustRun('download', 'u12', 'u12.touchline');
   for (const file of ['events.jsonl', 'new-backups', 'u12.touchline']) assert.deepEqual(tracesIn(inFolder(file), personal), []);
-  assert.match(await run('audit'), /Everything adds up/u);
+  assert.match(await front.mustRun('audit'), /Everything adds up/u);
   assert.match((await person('erase', '--name', name, '--yes')).output, /already been erased/u);
 });
 

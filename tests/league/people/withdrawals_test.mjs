@@ -127,22 +127,18 @@ test('a restore brings no edition back from before an erasure, and repeats none'
   await own.signIn('op');
   const x = await new IdentityLeague(own, 'restored').create();
   const key = await addZofia(x);
-  const run = async (...words) => {
-    const { status, output, errors } = await single.run('', ...words);
-    assert.equal(status, 0, output + errors);
-  };
   const withZofia = await editionAt(own, x);
-  await run('backup', 'backups');
+  await single.mustRun('backup', 'backups');
   const moment = new Date().toISOString();
   await erase(x, key);
   const erased = await editionAt(own, x);
   await hide(x, 'Ann');
   const withoutAnn = await editionAt(own, x);
-  await run('backup', 'backups');
+  await single.mustRun('backup', 'backups');
 
   await single.kill();
   single.data = path.join(single.folder, 'restored');
-  await run('restore', 'backups', '--at', moment);
+  await single.mustRun('restore', 'backups', '--at', moment);
   await single.start('--public-reads');
   await own.signIn('op');
   assert.equal(await editionAt(own, x), erased);

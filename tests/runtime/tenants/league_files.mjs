@@ -19,10 +19,3 @@ export async function load(server, who, body, query = '') {
   const reply = await fetch(`${server.base}/v1/league-data${query}`, options);
   return { ...(await reply.json()), status: reply.status };
 }
-
-/** Runs a command on a RealFront's data directory, and returns its output. */
-export async function run(front, ...words) {
-  const { status, output, errors } = await front.run('', ...words);
-  assert.equal(status, 0, output + errors);
-  return output;
-}

@@ -9,7 +9,7 @@ import { addAccount, serveOldLeagues } from '../../support/league/old_leagues.mj
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
 import { addBusiness, createKeyedLeague, premier, seasonPath } from '../../support/league/keyed_league.mjs';
-import { download, load, requestFile, run } from './league_files.mjs';
+import { download, load, requestFile } from './league_files.mjs';
 
 const released = new RealFront('move-released');
 let source, target, file;
@@ -87,7 +87,7 @@ test('the new server shows what the old one showed', async () => {
 });
 
 test('a queued email is not sent again', async () => {
-  const mail = async x => JSON.parse(await run(x.front, 'send', 'mail.get', 'pyramid=u12'));
+  const mail = async x => JSON.parse(await x.front.mustRun('send', 'mail.get', 'pyramid=u12'));
   const [old, moved] = [await mail(source), await mail(target)];
   assert.ok(old.waiting > 0);
   assert.ok(!moved.waiting);
@@ -110,7 +110,7 @@ test('sign-in by email, command ids, undo and results carry on', async () => {
   }
   const table = x => x.must(undefined, 'GET', `${season}/table`);
   assert.deepEqual(await table(server), await table(source.server));
-  await run(target.front, 'audit');
+  await target.front.mustRun('audit');
 });
 
 test('an operator replaces a league, which ends its sessions and its deletion', async () => {
@@ -126,26 +126,26 @@ test('an operator replaces a league, which ends its sessions and its deletion', 
   assert.equal((await server.ask('op', 'GET', `${league}/teams/yew`)).status, 404);
   await server.must('op', 'POST', `${league}/teams`, { team: 'yew', name: 'Yew' });
   assert.equal((await server.must('op', 'GET', `${league}/teams/yew`)).name, 'Yew');
-  await run(source.front, 'audit');
+  await source.front.mustRun('audit');
 });
 
 test('the commands move a league with cups, and later backups keep it', async () => {
   await createKeyedLeague(source.server);
   await addBusiness(source.server);
   const [saved, backups, copy] = ['zq.touchline', 'backups', 'copy'].map(x => path.join(target.front.folder, x));
-  await run(target.front, 'backup', backups);
-  await run(source.front, 'download', premier, saved);
+  await target.front.mustRun('backup', backups);
+  await source.front.mustRun('download', premier, saved);
   assert.equal(statSync(saved).mode & 0o777, 0o600);
-  assert.match(await run(target.front, 'load', saved), /Loaded \d+ records of the league zqleague/);
+  assert.match(await target.front.mustRun('load', saved), /Loaded \d+ records of the league zqleague/);
   assert.match((await target.front.run('', 'load', saved)).errors, /already in use.*--replace/);
   assert.match((await target.front.run('', 'load', saved, '--replace')).errors, /touchline download zqleague FILE[^]*--yes/);
-  await run(target.front, 'load', saved, '--replace', '--yes');
+  await target.front.mustRun('load', saved, '--replace', '--yes');
   const table = x => x.server.must('op', 'GET', `${seasonPath(premier)}/table`);
   assert.deepEqual(await table(target), await table(source));
-  await run(target.front, 'backup', backups);
+  await target.front.mustRun('backup', backups);
   const restored = Object.assign(Object.create(target.front), { data: copy });
-  assert.match(await run(restored, 'restore', backups), /consistency check passed/);
-  const history = front => run(front, 'history', `stats-manager/${premier}/2099-00`);
+  assert.match(await restored.mustRun('restore', backups), /consistency check passed/);
+  const history = front => front.mustRun('history', `stats-manager/${premier}/2099-00`);
   assert.equal(await history(restored), await history(target.front));
   assert.ok(readFileSync(saved).length < 100000);
 });

@@ -1,4 +1,5 @@
 // A front on a data directory of its own, as somebody starts it who has never seen the program.
+import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
@@ -61,6 +62,13 @@ export class RealFront {
     return new Promise(done =>
       child.once('close', status => done({ status, output, errors: errors }))
     );
+  }
+
+  /** Runs a command that must succeed, and returns its output. */
+  async mustRun(...words) {
+    const { status, output, errors } = await this.run('', ...words);
+    assert.equal(status, 0, output + errors);
+    return output;
   }
 
   async kill() {
