@@ -87,6 +87,7 @@ for (const Kind of [RealFront, RealNode])
       });
       await becomes(async () => (await league.teams(league.second)).includes('ash'), true);
       await league.assertScoreIsPrivate();
+      assert.equal((await league.parentsView()).status, 200);
       await becomes(() => league.lineUpStatuses(['ash.1', 'birch.1', 'fir.1'], league.second), [200, 403, 403]);
     });
 
@@ -99,6 +100,7 @@ for (const Kind of [RealFront, RealNode])
           if (!score) await league.result(division, number, 1, 0);
       await league.op('POST', `/v1/pyramids/rolling/seasons/${season}/rollover`, { next_season: nextSeason });
       await league.assertScoreIsPrivate();
+      assert.equal((await league.parentsView()).status, 200);
       assert.equal(await league.tableStatus(league.first, nextSeason), 401);
       assert.equal(await league.tableStatus(league.second, nextSeason), 200);
       const players = ['ash.1', 'elm.2', 'ash.2', 'birch.1'];
