@@ -2,7 +2,7 @@
 // a word on who will read it.
 import assert from 'node:assert/strict';
 import { after, afterEach, before, test } from 'node:test';
-import { checkPage, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
+import { checkPage, RealBrowser, sizes, stopClock } from '../../support/browser/real_browser.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
 
@@ -101,7 +101,7 @@ async function typeOnWeekend(keys, { days = 0, match = 1 } = {}) {
   const league = await makeLeague({ days });
   const page = await asBoss(`/league/${league}/now/weekend`, x => x.clock.install());
   await page.focus(`#goals-${match}-home`);
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60000);
+  await stopClock(page);
   await page.keyboard.type(keys);
   await page.clock.resume();
   return { league, page };

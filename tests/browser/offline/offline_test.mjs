@@ -1,7 +1,7 @@
 // The page can be installed, and opens without a signal with what it last saw.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkPage } from '../../support/browser/real_browser.mjs';
+import { checkPage, stopClock } from '../../support/browser/real_browser.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import {
   ask,
@@ -97,8 +97,15 @@ test('a visitor opens the table without a signal, and is told how old it is', as
   assert.doesNotMatch(await page.innerText('.league-table'), /\+7/u);
   await checkPage(page, 'offline-table-phone');
 
+  // While its clock runs, the page tries again by itself, which removes the button.
+  await stopClock(page);
   signal.set('good');
-  await page.click('text=Try now');
+  signal.log = [];
+  await eventually(async () => {
+    await page.click('text=Try now');
+    return signal.log.some(x => x.url === league.season + 'table');
+  }, 'the button requests the table');
+  await page.clock.resume();
   await page.waitForSelector('.league-table >> text=+7');
   await page.waitForSelector(offlineBanner, { state: 'detached' });
 });

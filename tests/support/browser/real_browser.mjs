@@ -110,6 +110,12 @@ export async function holdReply(page, url) {
   return release;
 }
 
+/** Stops a page's installed clock, and with it the page's timers and drawing, until `clock.resume`. */
+export async function stopClock(page) {
+  // The clock can only be stopped at a time that it has not reached yet.
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60000);
+}
+
 const shoot = (page, name, whole) =>
   page.screenshot({ path: path.join(pictures, `${name}.png`), fullPage: whole });
 
