@@ -1,6 +1,6 @@
 // A match report from the referee or the league: scorers, cards and a note.
 import { action, areaField } from '../components/controls.js';
-import { button, Component, fieldset, form, legend } from '../components/elements.js';
+import { button, fieldset, form, legend } from '../components/elements.js';
 import { audienceNote } from '../signed_in/audience.js';
 import { squadOf } from '../signed_in/catalogue.js';
 import { pairOf } from '../signed_in/matches.js';
@@ -9,6 +9,7 @@ import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
 import { leaguePath } from '../shared/route.js';
 import { cardFields, cardsDraft, draftedCards } from './cards.js';
 import { awaitsLeague } from './due.js';
+import { Movable } from './movable.js';
 import { aboutMatchReport } from './own_matches.js';
 import { playersFrom } from './players.js';
 import { draftedGoals, goalsToName, scorerFields, scorersDraft } from './scorers.js';
@@ -63,25 +64,23 @@ export function acceptSavedResult(item, account) {
 /**
  * Properties: `where`, `match`, `names`, `sheet`, `hasCards` and `close()`. A referee's form also has
  * their `account`, the `lineUps`, the `squads`, the recorded `goals`, and the `score` that they are reporting.
- * @extends {Component<{where: any, match: Api.Fixture, names: Map<string, string>, account?: any, score?: Score,
+ * @extends {Movable<{where: any, match: Api.Fixture, names: Map<string, string>, account?: any, score?: Score,
  *   lineUps?: Api.LineUp[], squads?: Api.AccountMatches_Squad[], close: Function, hasCards: boolean,
  *   sheet?: Api.MatchSheet, item?: LeagueMatch}>}
  */
-export class ReportForm extends Component {
+export class ReportForm extends Movable {
   constructor(properties) {
-    super(properties);
     const { match, score } = properties;
     // What the server refused can be corrected and sent again.
     const { goals, cards, text } = refusal(aboutMatchReport(properties))?.shown ?? reportSoFar(properties);
-    /** @type {string[]} */
-    this.teamsWithScorers = goals.map(x => x.team);
-    this.state = {
+    super(properties, `report-form ${aboutMatchReport(properties)}`, {
+      teamsWithScorers: goals.map(x => x.team),
       scorers: [match.home, match.away].map(team => scorersDraft(goals, team)),
       changedTeams: /** @type {string[]} */ ([]),
       cards: cardsDraft(cards),
       text,
       isChanged: Boolean(score && !match.score && !latest(aboutMatchReport(properties)))
-    };
+    });
   }
 
   teams() {
@@ -105,12 +104,10 @@ export class ReportForm extends Component {
   /** The scorers of a recorded result are replaced only for a team whose list was changed. */
   scoreAndScorers(goals) {
     const { match, score = match.score } = this.props;
-    const { changedTeams } = this.state;
+    const { changedTeams, teamsWithScorers } = this.state;
     if (!score || (match.score && changedTeams.length === 0)) return {};
     const sent = goals.filter(x => (!match.score || changedTeams.includes(x.team)) && (x.player || x.own_goal));
-    const emptied = changedTeams.filter(
-      team => this.teamsWithScorers.includes(team) && sent.every(x => x.team !== team)
-    );
+    const emptied = changedTeams.filter(team => teamsWithScorers.includes(team) && sent.every(x => x.team !== team));
     return { score, goals: sent, ...(emptied.length > 0 && { teams_without_goals: emptied }) };
   }
 

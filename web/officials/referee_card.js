@@ -1,7 +1,7 @@
 // A match to which a referee is appointed: to accept or decline, and to report on.
 import { holder } from '../components/account.js';
 import { action, buttonRow, problem } from '../components/controls.js';
-import { Component, div, el, p, section, strong } from '../components/elements.js';
+import { div, el, p, section, strong } from '../components/elements.js';
 import { isVoid } from '../shared/match_rules.js';
 import { announce } from '../signed_in/last_change.js';
 import { pairOf, stateText } from '../signed_in/matches.js';
@@ -16,6 +16,7 @@ import { differenceNotes } from './differences.js';
 import { awaitsLeague, awaitsResult, isComing, refereeScoreOf } from './due.js';
 import { groundLine, matchHeading } from './match_heading.js';
 import { acceptSavedResult, ReportForm, reportSoFar } from './match_report.js';
+import { Movable } from './movable.js';
 import { aboutAnswer, aboutMatchReport } from './own_matches.js';
 import { outcomeSentence } from './referee_outcome.js';
 import { draftedScore, scoreDraft, scoreFields } from './score_entry.js';
@@ -62,12 +63,11 @@ function appointment(item) {
 
 /**
  * Properties: `item`, a RefereedMatch; and `task`, as in `matchHeading`.
- * @extends {Component<{item: RefereedMatch, task?: string}>}
+ * @extends {Movable<{item: RefereedMatch, task?: string}>}
  */
-export class RefereeCard extends Component {
+export class RefereeCard extends Movable {
   constructor(properties) {
-    super(properties);
-    this.state = { draft: null, isWriting: false };
+    super(properties, `referee-card ${properties.item.key}`, { draft: null, isWriting: false });
   }
 
   report() {

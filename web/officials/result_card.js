@@ -1,6 +1,6 @@
 // A match that has been played: what has been reported, and what the club can still do about it.
 import { action, buttonRow, problem } from '../components/controls.js';
-import { Component, el, p, section } from '../components/elements.js';
+import { el, p, section } from '../components/elements.js';
 import { isByGoals, isSameScore } from '../shared/match_rules.js';
 import { pairOf } from '../signed_in/matches.js';
 import { refusal } from '../signed_in/outbox.js';
@@ -10,6 +10,7 @@ import { cardsLine } from './cards.js';
 import { differenceNotes } from './differences.js';
 import { reportsOf, resultStep } from './due.js';
 import { matchHeading } from './match_heading.js';
+import { Movable } from './movable.js';
 import { aboutClubReport } from './own_matches.js';
 import { clubReportsCards, ownEntries, ResultForm } from './result_form.js';
 import { goalsToName, scorersLine } from './scorers.js';
@@ -32,13 +33,13 @@ function statusText(item) {
 
 /**
  * Properties: `item`, a TeamMatch; and `task`, as in `matchHeading`.
- * @extends {Component<{item: TeamMatch, task?: string}>}
+ * @extends {Movable<{item: TeamMatch, task?: string}>}
  */
-export class ResultCard extends Component {
+export class ResultCard extends Movable {
   constructor(properties) {
-    super(properties);
     /** @type {{open: '' | 'score' | 'details' | 'accept'}} */
-    this.state = { open: '' };
+    const state = { open: '' };
+    super(properties, `result-card ${properties.item.key}`, state);
   }
 
   /** The form that is open, or that the match needs; null if there is none. */

@@ -1,6 +1,6 @@
 // A club's report of one match: the score, its own scorers and, without a referee, its own cards.
 import { action } from '../components/controls.js';
-import { button, Component, details, form, summary } from '../components/elements.js';
+import { button, details, form, summary } from '../components/elements.js';
 import { isSameScore } from '../shared/match_rules.js';
 import { squadOf } from '../signed_in/catalogue.js';
 import { announce } from '../signed_in/last_change.js';
@@ -11,6 +11,7 @@ import { leaguePath } from '../shared/route.js';
 import { scoreText } from '../shared/words.js';
 import { cardFields, cardsDraft, draftedCards } from './cards.js';
 import { lineUpOf } from './due.js';
+import { Movable } from './movable.js';
 import { aboutClubReport } from './own_matches.js';
 import { playersFrom } from './players.js';
 import { draftedScore, scoreDraft, scoreFields } from './score_entry.js';
@@ -75,23 +76,22 @@ function sendReport(item, score, goals, cards) {
  * Properties: `item`, a TeamMatch; `score`, the score to start from; `submit(score)`, the button's
  * text; `done()`. Optional: `cancel()`; `isScoreFixed`, and then `changeScore`, the text of a button
  * that opens the score.
- * @extends {Component<{item: TeamMatch, score?: Api.Score, isScoreFixed?: boolean, changeScore?: any, submit: any,
+ * @extends {Movable<{item: TeamMatch, score?: Api.Score, isScoreFixed?: boolean, changeScore?: any, submit: any,
  *   done: Function, cancel: any}>}
  */
-export class ResultForm extends Component {
+export class ResultForm extends Movable {
   constructor(properties) {
-    super(properties);
     const { item } = properties;
     // What the server refused can be corrected and sent again.
     const refused = refusal(aboutClubReport(item))?.shown;
     const { goals, cards } = refused ?? ownEntries(item);
     const isNewScore = refused && !(properties.score && isSameScore(refused.score, properties.score));
-    this.state = {
+    super(properties, `result-form ${item.key}`, {
       score: isNewScore ? scoreDraft(refused.score) : null,
       scorers: scorersDraft(goals, item.team),
       cards: cardsDraft(cards),
       isChanged: false
-    };
+    });
   }
 
   /** @param {this['props']} properties */

@@ -325,6 +325,48 @@ test('a club adds scorers and cards afterwards, and a refused report keeps its i
   await becomes(() => x.scorers(u12, 1), []);
 });
 
+for (const place of ['due', 'referee'])
+  test(`a referee's unsent report stays when the result arrives and moves its card: ${place}`, async () => {
+    const x = await newLeague();
+    const u12 = x.division(1);
+    await x.setRules(u12, { referees: true });
+    const rita = await x.account('rita', 'VIEWER');
+    await x.appoint(u12, 1, rita);
+    const page = await x.phone(browser, rita, place === 'due' ? '/#/due' : x.page(u12, place));
+    const card = page.getByRole('region', { name: 'Refereeing Ash U12 v Elm U12' });
+    for (const name of ['Add a goal for Ash U12', 'Continue with 1–0', '3 Cleo Ash']) await button(card, name).click();
+    const note = card.getByLabel('Notes for the league');
+    await note.fill('No corner flags.');
+    const first = await card.elementHandle();
+    await x.op('POST', x.path(u12, 'results'), { number: 1, score: { home: 1, away: 0 } });
+    await page.waitForFunction(y => !y.isConnected, first);
+    assert.equal(await note.count(), 1, 'the form is still open');
+    await button(card, 'Send report').click();
+    await becomes(async () => (await x.desk(u12)).sheets.map(y => y.text), ['No corner flags.']);
+    assert.deepEqual(await x.scorers(u12, 1), ['ash-u12: Cleo Ash']);
+  });
+
+test("a club's unsent scorers stay when the opponents' report moves the card, unless it leaves the page", async () => {
+  const x = await newLeague();
+  const u12 = x.division(1);
+  const jo = await x.account('jo', 'TEAM_OWNER', ['ash-u12']);
+  await x.report(jo, u12, 'ash-u12', 1, [1, 0]);
+  const page = await x.phone(browser, jo, x.page(u12, 'club/ash-u12'));
+  const card = page.getByRole('region', { name: 'Ash U12 v Elm U12' });
+  for (const name of ['Add scorers', '5 Eve Ash']) await button(card, name).click();
+  const first = await card.elementHandle();
+  await x.report('op', u12, 'elm-u12', 1, [1, 0]);
+  await page.waitForFunction(y => !y.isConnected, first);
+  assert.equal(await button(card, 'Remove goal: Eve Ash').count(), 1, 'the form is still open');
+  await button(card, 'Save changes').click();
+  await becomes(() => x.scorers(u12, 1), ['ash-u12: Eve Ash']);
+
+  for (const name of ['Edit scorers', 'Remove goal: Eve Ash']) await button(card, name).click();
+  page.once('dialog', dialog => dialog.accept());
+  await page.locator('nav.bottom').getByText('To do').click();
+  await page.locator('.due-recent').getByText('Scorers: Eve Ash').waitFor();
+});
+
 test('an administrator lands on the list only if they also run a team or referee', async () => {
   const x = await newLeague();
   const plain = await x.phone(browser, await x.account('pat', 'LEAGUE_ADMINISTRATOR'));
