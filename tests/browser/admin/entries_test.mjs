@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, afterEach, before, test } from 'node:test';
 import { checkPage, RealBrowser, sizes, stopClock } from '../../support/browser/real_browser.mjs';
-import { eventually } from '../../support/cluster/real_cluster.mjs';
+import { eventually, longTokenMs } from '../../support/cluster/real_cluster.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
 
 const front = new RealFront('entries');
@@ -123,7 +123,7 @@ before(
         })
       ).json();
     await post('/v1/first-account', { code, account: 'erika', name: 'Erika', password });
-    boss = (await post('/v1/accounts/erika/tokens', { password, lifetime_ms: 3600000 })).token;
+    boss = (await post('/v1/accounts/erika/tokens', { password, lifetime_ms: longTokenMs })).token;
   },
   { timeout: 180000 }
 );

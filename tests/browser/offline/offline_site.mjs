@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, afterEach, before } from 'node:test';
 import { RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
-import { eventually } from '../../support/cluster/real_cluster.mjs';
+import { eventually, longTokenMs } from '../../support/cluster/real_cluster.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
 import { WeakSignal } from './weak_signal.mjs';
 
@@ -129,7 +129,7 @@ export function useOfflineSite(prepare = async () => {}) {
     await Promise.all([signal.start(), browser.start()]);
     const code = /first\/(\S+)/u.exec(await front.firstLink())[1];
     await ask('POST', '/v1/first-account', { code, account: 'erika', name: 'Erika', password });
-    ({ token } = await ask('POST', '/v1/accounts/erika/tokens', { password, lifetime_ms: 3600000 }));
+    ({ token } = await ask('POST', '/v1/accounts/erika/tokens', { password, lifetime_ms: longTokenMs }));
     await prepare();
   });
   afterEach(async () => {

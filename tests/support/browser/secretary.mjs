@@ -1,7 +1,7 @@
 // A server with one administrator, and that administrator's phone.
 import assert from 'node:assert/strict';
 import { RealBrowser } from './real_browser.mjs';
-import { eventually } from '../cluster/real_cluster.mjs';
+import { eventually, longTokenMs } from '../cluster/real_cluster.mjs';
 import { RealFront } from '../front/real_front.mjs';
 
 const password = 'a whole sentence';
@@ -34,7 +34,7 @@ export class Secretary {
 
   async tokenOf(account) {
     const path = `/v1/accounts/${encodeURIComponent(account)}/tokens`;
-    return (await this.api('POST', path, { password })).token;
+    return (await this.api('POST', path, { password, lifetime_ms: longTokenMs })).token;
   }
 
   /** Creates an administrator of one league, and returns what `phone` signs in with. */

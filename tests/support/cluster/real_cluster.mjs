@@ -18,6 +18,9 @@ export async function eventually(isTrue, what, patienceMs = 60000) {
   }
 }
 
+/** For the tokens of long tests, which on a slow machine can outlast the default of 15 minutes. */
+export const longTokenMs = 3600000;
+
 export class RealCluster {
   /**
    * `front` is what its section says beside the address; `program` is in the build folder. `edit`

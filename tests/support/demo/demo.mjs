@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { freePorts } from '../free_ports.mjs';
 import { RealBrowser } from '../browser/real_browser.mjs';
-import { eventually } from '../cluster/real_cluster.mjs';
+import { eventually, longTokenMs } from '../cluster/real_cluster.mjs';
 
 const program = path.join(process.env.TOUCHLINE_BINARY_DIR, 'touchline');
 
@@ -77,7 +77,7 @@ export class Demo {
   async tokenOf(account) {
     if (!this.tokens.has(account)) {
       const target = `/v1/accounts/${encodeURIComponent(account)}/tokens`;
-      const { token } = await this.api(null, 'POST', target, { password: this.password });
+      const { token } = await this.api(null, 'POST', target, { password: this.password, lifetime_ms: longTokenMs });
       this.tokens.set(account, token);
     }
     return this.tokens.get(account);

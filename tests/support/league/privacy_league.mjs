@@ -2,7 +2,7 @@
 // publishes. tests/data/stored/2c41290-privacy.tar.xz is this league as release 0.2.0 stored it.
 import assert from 'node:assert/strict';
 import { inflateRawSync } from 'node:zlib';
-import { eventually } from '../cluster/real_cluster.mjs';
+import { eventually, longTokenMs } from '../cluster/real_cluster.mjs';
 
 export const password = 'a whole sentence here';
 export const league = '/v1/leagues/u12';
@@ -38,7 +38,8 @@ export class Server {
   }
 
   async signIn(account) {
-    const reply = await this.must(undefined, 'POST', accountPath(account, '/tokens'), { password });
+    const body = { password, lifetime_ms: longTokenMs };
+    const reply = await this.must(undefined, 'POST', accountPath(account, '/tokens'), body);
     this.tokens[account] = reply.token;
   }
 
