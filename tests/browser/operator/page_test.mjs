@@ -186,7 +186,7 @@ test('every page can be reached and used by keyboard alone', async () => {
   const focused = () =>
     page.evaluate(() => {
       const x = document.activeElement;
-      return { tag: x.tagName, id: x.id, words: x.textContent.trim(), label: x.ariaLabel };
+      return { tag: x.tagName, id: x.id, words: x.textContent.trim(), label: x.ariaLabel, isInMatch: Boolean(x.closest('.match')) };
     });
   const tabTo = async (wanted, key = 'Tab') => {
     for (let i = 0; i < 200; ++i) {
@@ -220,9 +220,10 @@ test('every page can be reached and used by keyboard alone', async () => {
   assert.equal(await page.evaluate(() => window.hasLostFocus), false, 'no draw loses the focus');
   assert.equal((await focused()).id, 'heading', 'the heading of the new page has the focus');
   await tabTo(x => x.tag === 'SELECT' && /Matchday 1/.test(x.words));
-  await page.keyboard.press('End');
+  // The season is being played, so any matchday can be the current one.
+  await page.keyboard.press((await page.evaluate(() => document.activeElement.selectedIndex)) > 0 ? 'Home' : 'End');
   await page.waitForFunction(() => /Matchday/.test(decodeURIComponent(location.pathname)));
-  await tabTo(x => x.tag === 'A' && x.words !== 'Current round');
+  await tabTo(x => x.tag === 'A' && x.isInMatch);
   await page.keyboard.press('Enter');
   await page.waitForSelector('.match-page');
   await tabTo(x => x.tag === 'A' && /point/.test(x.words));
