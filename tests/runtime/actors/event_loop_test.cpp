@@ -11,6 +11,7 @@
 
 #include <future>
 #include <string>
+#include <thread>
 
 namespace {
 
@@ -106,6 +107,28 @@ BOOST_AUTO_TEST_CASE(a_spare_worker_takes_over_from_a_handler_that_blocks) {
   system.spawn([&] {
     system.spawn([&] { other_ran.set_value(); });
     outcome.set_value(arrives(other_ran));
+  });
+  BOOST_TEST(outcome.get_future().get());
+}
+
+BOOST_AUTO_TEST_CASE(a_spare_worker_also_takes_over_when_it_is_already_polling) {
+  std::promise<void> fired;
+  std::promise<void> other_ran;
+  std::promise<void> step_ran;
+  std::promise<bool> outcome;
+  loop_config config{2};
+  caf::actor_system system{config};
+  system.spawn([&] {
+    // The spare worker fires this timer. The pauses let it go back to polling.
+    system.clock().schedule(system.clock().now() + 1ms,
+                            caf::make_action([&] { fired.set_value(); }));
+    auto took_over = arrives(fired);
+    std::this_thread::sleep_for(50ms);
+    system.spawn([&] { other_ran.set_value(); });
+    took_over = took_over && arrives(other_ran);
+    std::this_thread::sleep_for(50ms);
+    at_end_of_turn(turn_stage::output, [&] { step_ran.set_value(); });
+    outcome.set_value(took_over && arrives(step_ran));
   });
   BOOST_TEST(outcome.get_future().get());
 }
