@@ -677,7 +677,7 @@ async function badTokens() {
   };
 }
 
-test('without a good token all is refused and nothing changes', { timeout: 120000 }, async () => {
+test('without a good token all is refused and nothing changes', async () => {
   const bad = await badTokens();
   const { own } = scopes(callers[0]);
   await refuse(async () => {
@@ -695,7 +695,7 @@ test('without a good token all is refused and nothing changes', { timeout: 12000
   });
 });
 
-test('every role is refused the rest, and nothing changes', { timeout: 120000 }, async () => {
+test('every role is refused the rest, and nothing changes', async () => {
   const cases = [...everyCase()].filter(x => !isAllowed(x.operation.name, x.caller, x.scope));
   assert.ok(cases.length > 200, `${cases.length}`);
   await refuse(async () => {
@@ -717,7 +717,7 @@ const needsMore = operation =>
 const isRepeatedScan = ({ operation, caller, what }) =>
   /\/people\/(search|{person})/.test(operation.path) && (caller.account !== 'en/admin' || what !== 'own');
 
-test('every role may do what is for it', { timeout: 120000 }, async () => {
+test('every role may do what is for it', async () => {
   // Deleting would take the callers' own accounts away. tests/league/people/account_deletion_test.mjs has it.
   const cases = [...everyCase()].filter(
     x => x.operation.name !== 'account.delete' && !isRepeatedScan(x) && isAllowed(x.operation.name, x.caller, x.scope)
