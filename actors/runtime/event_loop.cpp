@@ -245,7 +245,7 @@ void event_loop::watch() {
     const auto is_busy = jobs_run_ - std::exchange(jobs_seen, jobs_run_) > jobs_of_a_busy_loop;
     stop_requested_.wait_for(lock,
                              is_busy && num_workers() > 1 ? busy_watch_interval : watch_interval);
-    // The poller does not hear of the work that a busy worker leaves for itself.
+    // Work that a handler queues does not wake the poller, so wake it if that handler blocks.
     const auto is_held_up = busy_ > 0 && now() - turn_began_ >= 2 * time_slice;
     if (is_polled_ && is_held_up && (!ready_.empty() || has_deferred()))
       wake_worker();

@@ -97,7 +97,7 @@ test('a visitor opens the table without a signal, and is told how old it is', as
   assert.doesNotMatch(await page.innerText('.league-table'), /\+7/u);
   await checkPage(page, 'offline-table-phone');
 
-  // While its clock runs, the page tries again by itself, which removes the button.
+  // Stop the clock, or an automatic retry could remove the button before it is clicked.
   await stopClock(page);
   signal.set('good');
   signal.log = [];

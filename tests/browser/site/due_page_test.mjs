@@ -346,7 +346,7 @@ for (const place of ['due', 'referee'])
     assert.deepEqual(await x.scorers(u12, 1), ['ash-u12: Cleo Ash']);
   });
 
-test("a club's unsent scorers stay when the opponents' report moves the card, unless it leaves the page", async () => {
+test("a club's unsent scorers stay when the opponents' report moves the card, but not once discarded", async () => {
   const x = await newLeague();
   const u12 = x.division(1);
   const jo = await x.account('jo', 'TEAM_OWNER', ['ash-u12']);

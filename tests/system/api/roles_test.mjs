@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
-import { eventually, pause, RealCluster } from '../../support/cluster/real_cluster.mjs';
+import { eventually, longTokenMs, pause, RealCluster } from '../../support/cluster/real_cluster.mjs';
 import { operationsOf } from './document.mjs';
 
 const words = {
@@ -320,7 +320,7 @@ async function asBoss(method, target, body) {
 
 const accountPath = (account, rest = '') => `/v1/accounts/${encodeURIComponent(account)}${rest}`;
 
-async function logIn(account, lifetime_ms = 3600000) {
+async function logIn(account, lifetime_ms = longTokenMs) {
   const out = await ask('POST', accountPath(account, '/tokens'), {
     body: { password, lifetime_ms }
   });
