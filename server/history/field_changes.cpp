@@ -5,6 +5,7 @@
 #include "actors/league/referee_manager/referee_manager.hpp"
 #include "messages/league/amount_text.hpp"
 #include "messages/league/competitions/cup_values.hpp"
+#include "messages/league/matches/grounds.hpp"
 #include "server/history/field_labels.hpp"
 
 #include <google/protobuf/text_format.h>
@@ -31,6 +32,9 @@ std::optional<phrase> item_text(const history_fact& fact, const proto_message& v
       return phrase{money->minor_units() == 0 ? "" : amount_text(*money)};
     if (const auto* dates = dynamic_cast<const DateRange*>(&part))
       return spoken_dates(*dates);
+    if (const auto* closure = dynamic_cast<const PitchClosure*>(&part))
+      return phrase("history.pitch-closure", "{pitch} ({dates})",
+                    {{"pitch", closure->pitch()}, {"dates", spoken_dates(closure->dates())}});
     if (const auto* dates = dynamic_cast<const UnavailableDates*>(&part))
       return spoken_dates(actors::as_date_range(*dates));
     if (const auto* limits = dynamic_cast<const AgeLimits*>(&part))

@@ -35,6 +35,7 @@ phrase label_of_field(const std::string& name) {
     {"team", phrase("history.label-team", "Team")},
     {"officials", phrase("history.label-officials", "Officials")},
     {"closed", phrase("history.label-closed", "Closed dates")},
+    {"closed_pitches", phrase("history.label-closed-pitches", "Closed pitches")},
     {"cup_dates", phrase("history.label-cup-dates", "Cup dates")},
     {"start", phrase("history.label-start", "Start date")},
     {"end", phrase("history.label-end", "End date")},

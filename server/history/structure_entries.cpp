@@ -192,6 +192,7 @@ void offer_group_undo(history_entry& entry, const std::string& pyramid, const Gr
     command.set_address(before->address());
     *command.mutable_pitches() = before->pitches();
     *command.mutable_closed() = before->closed();
+    *command.mutable_closed_pitches() = before->closed_pitches();
     *command.mutable_teams() = before->teams();
     return offer(command);
   }
@@ -199,6 +200,9 @@ void offer_group_undo(history_entry& entry, const std::string& pyramid, const Gr
   *command.mutable_ground() = *before;
   for (const auto* field : {"name", "address", "pitches", "closed", "teams"})
     command.add_mask(field);
+  // During an upgrade, older nodes refuse a mask that names this field.
+  if (!before->closed_pitches().empty() || !present->closed_pitches().empty())
+    command.add_mask("closed_pitches");
   offer(command);
 }
 

@@ -187,6 +187,7 @@ std::string_view example_of(std::string_view message) {
             "league=sunday statements.0.parameter=dates statements.0.value=day"},
     example{"team.move",
             "pyramid=sunday season=2026-27 team=ash from_league=sunday.2 to_league=sunday.1"},
+    example{"team.retire", "league=saturday team=ash season=2025-26"},
     example{"team.update", "league=sunday team=ash name=\"Ash United\""},
     example{"team.withdraw", "league=sunday season=2026-27 team=oak reason=\"no players\""},
     example{"tenant.load", "loader=0 job=first batch=AAAA"},

@@ -5,6 +5,7 @@
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 
+#include <algorithm>
 #include <set>
 #include <unordered_set>
 
@@ -35,14 +36,35 @@ std::optional<phrase> check_pitches(const Ground& ground) {
   return std::nullopt;
 }
 
+std::optional<phrase> check_pitch_closure(const Ground& ground, const PitchClosure& closure) {
+  if (!find_pitch(ground, closure.pitch()))
+    return phrase("ground.closed-pitch-unknown",
+                  "{ground} has no pitch called \"{pitch}\". Choose one of its pitches, or close "
+                  "the whole ground.",
+                  {{"ground", excerpt(ground.name())}, {"pitch", excerpt(closure.pitch())}});
+  return check_date_range(closure.dates());
+}
+
+void drop_closures_of_removed_pitches(const Ground& before, Ground& after) {
+  const auto is_removed = [&](const PitchClosure& x) {
+    return !find_pitch(after, x.pitch())
+           && std::ranges::count(before.closed_pitches(), x.pitch(), &PitchClosure::pitch) > 0;
+  };
+  auto& all = *after.mutable_closed_pitches();
+  all.erase(std::remove_if(all.begin(), all.end(), is_removed), all.end());
+}
+
 std::optional<phrase> check_ground(const Ground& ground) {
   constexpr field_name address{"ground.address", "The address"};
-  if (ground.closed_size() > max_ground_closures)
+  if (ground.closed_size() + ground.closed_pitches_size() > max_ground_closures)
     return phrase("ground.too-many-closures",
                   "A ground can have at most {limit} closures. Remove some that are in the past.",
                   {{"limit", max_ground_closures}});
   for (const auto& range : ground.closed())
     if (auto wrong = check_date_range(range))
+      return wrong;
+  for (const auto& x : ground.closed_pitches())
+    if (auto wrong = check_pitch_closure(ground, x))
       return wrong;
   if (!ground.address().empty())
     if (auto wrong = check_name(address, ground.address()))
@@ -68,10 +90,29 @@ decided<event> save_ground(const GroundManagerState& present, Ground ground) {
   ground.set_address(on_one_line(ground.address()));
   if (auto wrong = check_ground(ground))
     return refuse(INVALID_ARGUMENT, *wrong);
+  for (auto& x : *ground.mutable_closed_pitches())
+    x.set_pitch(ground.pitches(find_pitch(ground, x.pitch()).value_or(0)));
   return grounds_of(present).save(std::move(ground));
 }
 
 } // namespace
+
+std::optional<int> find_pitch(const Ground& ground, const std::string& name) {
+  const auto& all = ground.pitches();
+  if (name.empty())
+    return std::nullopt;
+  auto at = std::ranges::find(all, name);
+  if (at == all.end())
+    at = std::ranges::find(all, comparable_name(name), comparable_name);
+  if (at == all.end()) {
+    const auto ends_alike = [ending = ' ' + comparable_name(name)](const std::string& x) {
+      return comparable_name(x).ends_with(ending);
+    };
+    if (std::ranges::count_if(all, ends_alike) == 1)
+      at = std::ranges::find_if(all, ends_alike);
+  }
+  return at == all.end() ? std::nullopt : std::optional{static_cast<int>(at - all.begin())};
+}
 
 decided<event> ground_manager::decide(const state& present, const GroundCreate& message,
                                       const header&) {
@@ -84,6 +125,7 @@ decided<event> ground_manager::decide(const state& present, const GroundCreate& 
   ground.set_address(message.address());
   *ground.mutable_pitches() = message.pitches();
   *ground.mutable_closed() = message.closed();
+  *ground.mutable_closed_pitches() = message.closed_pitches();
   *ground.mutable_teams() = message.teams();
   ground.set_revision(present.removed_revision());
   return save_ground(present, std::move(ground));
@@ -99,6 +141,7 @@ decided<event> ground_manager::decide(const state& present, const GroundUpdate& 
   auto ground = with_masked(*before, message.ground(), message.mask());
   if (!ground)
     return tl::unexpected{ground.error()};
+  drop_closures_of_removed_pitches(*before, *ground);
   ground->set_ground_id(before->ground_id());
   ground->set_revision(before->revision());
   return save_ground(present, std::move(*ground));

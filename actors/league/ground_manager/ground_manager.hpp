@@ -8,10 +8,14 @@
 
 namespace touchline::actors {
 
-/// Grounds of one league, and pitches and ranges of closed dates of one ground.
+/// Grounds of one league, pitches of one ground, and closures of one ground and its pitches.
 inline constexpr int max_grounds = 25'000;
 inline constexpr int max_pitches = 100;
 inline constexpr int max_ground_closures = 128;
+
+/// The index of a pitch among a ground's, whatever its case and punctuation. "3" finds "Pitch 3"
+/// if no other name ends that way.
+std::optional<int> find_pitch(const Ground& ground, const std::string& name);
 
 /// The context "ground-manager".
 struct ground_manager {
@@ -24,7 +28,7 @@ struct ground_manager {
   /// Refuses a key or a name that another ground has. Its teams leave their old grounds.
   static decided<event> decide(const state&, const GroundCreate&, const header&);
 
-  /// Teams that are added leave their old grounds.
+  /// Teams that are added leave their old grounds. A pitch that is removed loses its closures.
   static decided<event> decide(const state&, const GroundUpdate&, const header&);
 
   static decided<event> decide(const state&, const GroundRemove&, const header&);

@@ -19,6 +19,7 @@
 #include "actors/league/revisions.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
+#include "messages/league/field_names.hpp"
 #include "messages/runtime/person_matcher.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -82,6 +83,9 @@ std::optional<phrase> check_closed(const ClosedDays& x) {
     return not_a_date(is_from_wrong ? x.from() : x.to());
   if (!x.to().empty() && x.to() < x.from())
     return dates_reversed(x.from(), x.to());
+  if (auto wrong
+      = x.pitch().empty() ? std::nullopt : check_name(field_names::pitch_name, x.pitch()))
+    return wrong;
   return check_word(x.reason());
 }
 

@@ -152,6 +152,22 @@ decided<TeamManagerEvent> team_manager::decide(const state& now, const TeamAdopt
   return result;
 }
 
+decided<TeamManagerEvent> team_manager::decide(const state& now, const TeamRetire& message,
+                                               const header& head) {
+  TeamRelegate leaving;
+  leaving.set_league(message.league());
+  leaving.set_season(message.season());
+  leaving.set_team(message.team());
+  auto result = decide(now, leaving, head);
+  if (const auto* entry = find_team(now, message.team()); entry && result) {
+    TeamRef reply;
+    reply.set_team(entry->team());
+    reply.set_name(entry->name());
+    result->answer_with(reply);
+  }
+  return result;
+}
+
 decided<TeamManagerEvent> team_manager::decide(const state& now, const CarriedTeamList&,
                                                const header&) {
   CarriedTeams reply;

@@ -29,8 +29,8 @@ struct team_manager {
                    LeagueUpdate, LeagueGet, PlayerAdd, PlayerUpdate, PlayerDelete, SquadChanged,
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, InfoFixtureListGenerated,
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
-                   CarriedTeamList, TeamSurvey, DivisionConfigure, EnteredCupList, LeagueSizeGet,
-                   NeighbourList, YouthMark, YouthGet>;
+                   TeamRetire, CarriedTeamList, TeamSurvey, DivisionConfigure, EnteredCupList,
+                   LeagueSizeGet, NeighbourList, YouthMark, YouthGet>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
   /// squads, names and keys that are taken in the pyramid, and a 65th team of a league.
@@ -104,6 +104,9 @@ struct team_manager {
   /// info.teamcreated and info.teamcarried. From then on the league shows no more than the team's
   /// old league did.
   static decided<event> decide(const state&, const TeamAdopt&, const header&);
+
+  /// Makes a team a former one, as a relegation out of the league does.
+  static decided<event> decide(const state&, const TeamRetire&, const header&);
 
   static decided<event> decide(const state&, const CarriedTeamList&, const header&);
 

@@ -103,6 +103,8 @@ std::vector<example> league_commands() {
                          + "divisions { league: 'mon' name: 'Two' tier: 3 "
                            "promotion { league: 'sun.2' up: 1 down: 1 } }"},
     {"pyramid.join", "pyramid: 'mon' joined_to: 'sun'"},
+    {"team.create", "league: 'mon' team: 'yew' name: 'Yew'"},
+    {"team.retire", "league: 'mon' team: 'yew' season: '2025-26'"},
     {"account.create", "account: 'sun/secretary' name: 'Secretary' role: TEAM_OWNER "
                        "teams: 'ash'"},
     {"club.create", "pyramid: 'sun' club: 'ash' name: 'Ash' teams: 'ash'"},

@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(every_command_has_its_flow_its_rights_and_its_route) {
     "tenant.load",       "erasure.order",        "erasure.advance",    "erasure.list",
     "entity.redact",     "feed.extend",          "feed.subscribe",     "feed.unsubscribe",
     "feed.seek",         "feed.subscription",    "feed.subscriptions", "webhook.change",
-    "webhook.claim",     "webhook.report"};
+    "webhook.claim",     "webhook.report",       "team.retire"};
   // Who knows the secret may do it, or has none any more.
   const std::set<std::string> for_all{
     "account.activate", "account.challenge", "account.losepassword", "token.issue",

@@ -42,7 +42,7 @@ const std::vector<std::string>& expected_row::of(size_t role) const {
   if (role < by_role.size())
     return by_role[role];
   // Administrators use the route that checks their rights in both leagues.
-  if (message == "pyramid.join")
+  if (message == "pyramid.join" || message == "team.retire")
     return any;
   if (message == "feed.demand" || message == "webhook.paused" || message == "tenant.replaced")
     return nobody;
@@ -250,6 +250,7 @@ const std::vector<expected_row> table{
   {"rollover.confirm", {league, nobody, nobody, nobody}},
   {"team.move", {league, nobody, nobody, nobody}},
   {"pyramid.join", {}},
+  {"team.retire", {}},
   {"pyramid.survey", {}},
   {"pyramid.report", {}},
   {"team.survey", {}},
