@@ -21,3 +21,4 @@ foreach(context sponsor_manager stats_manager team_manager transfer_manager)
 endforeach()
 touchline_library(contexts HEADERS context LEVEL warm
   LINKS touchline_context_protos touchline_league_messages touchline_built_in_contexts touchline_league)
+target_link_libraries(touchline_contexts PRIVATE date::date-tz)

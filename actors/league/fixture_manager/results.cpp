@@ -1,11 +1,11 @@
 // Results: recorded, corrected and taken back.
-#include "actors/league/calendar.hpp"
 #include "actors/league/fixture_manager/cup_course.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
+#include "actors/league/local_date.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
@@ -110,22 +110,26 @@ std::optional<refusal> check_correctable(const state& now, const Fixture& fixtur
   return std::nullopt;
 }
 
+std::string today_of(const state& now, const header& head) {
+  return local_date(head.time_ms, time_zone_of(now.rules()));
+}
+
 /// Whether the date of a message is that of a replay: a match cannot be abandoned in the future.
 template <class Message>
-bool names_replay_date(const Message& message, const header& head) {
-  return message.abandoned() == TO_BE_REPLAYED && message.date() > day_of(head.time_ms);
+bool names_replay_date(const state& now, const Message& message, const header& head) {
+  return message.abandoned() == TO_BE_REPLAYED && message.date() > today_of(now, head);
 }
 
 /// Whether a message says what is recorded already, scorers apart.
 template <class Message>
-bool is_known(const Fixture& fixture, const Message& message, const header& head) {
+bool is_known(const state& now, const Fixture& fixture, const Message& message, const header& head) {
   switch (message.abandoned()) {
     case TO_BE_REPLAYED:
       if (fixture.has_score() || (!message.date().empty() && message.date() != fixture.date()))
         return false;
       return fixture.state() == ABANDONED
              || (!fixture.abandoned_on().empty() && is_scheduled(fixture)
-                 && names_replay_date(message, head));
+                 && names_replay_date(now, message, head));
     case ANNULLED:
       return !fixture.has_score() && fixture.state() == VOID;
     default:
@@ -166,13 +170,13 @@ template <class Message>
 decided<event> take_result(const state& now, const Message& message, const Fixture& fixture,
                            bool goals_kept, const header& head) {
   auto after = with_result(fixture, message);
-  if (names_replay_date(message, head) && message.date() > fixture.date()) {
+  if (names_replay_date(now, message, head) && message.date() > fixture.date()) {
     after.set_date(fixture.date().empty() ? fixture.postponed_from() : fixture.date());
     set_new_date(after, message.date());
   }
   if (after.date().empty() && after.score().award() == BY_GOALS && after.stage() > 0
       && after.has_score())
-    after.set_date(day_of(head.time_ms));
+    after.set_date(today_of(now, head));
   if (auto wrong = check_play_off_tie(now, after))
     return tl::unexpected{*wrong};
   auto is_confirmed = false;
@@ -241,7 +245,7 @@ decided<event> fixture_manager::decide(const state& now, const ResultCreate& mes
   if (!found)
     return tl::unexpected{found.error()};
   const auto& fixture = **found;
-  if (is_known(fixture, message, head))
+  if (is_known(now, fixture, message, head))
     return decision<event>{};
   if (fixture.has_score())
     return refuse(CONFLICT, already_recorded(now, fixture, message));
@@ -278,7 +282,7 @@ decided<event> fixture_manager::decide(const state& now, const ResultCorrect& me
     if (auto wrong = check_open_play_off(now, fixture, message.abandoned() == ANNULLED))
       return tl::unexpected{*wrong};
   // The scorers may be what is corrected, or the reason.
-  if (is_known(fixture, message, head) && message.goals().empty() && !message.without_goals()
+  if (is_known(now, fixture, message, head) && message.goals().empty() && !message.without_goals()
       && (message.reason().empty() || message.reason() == fixture.reason())
       && (message.date().empty() || message.date() == fixture.date()))
     return decision<event>{};

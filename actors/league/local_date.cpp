@@ -1,0 +1,35 @@
+#include "actors/league/local_date.hpp"
+
+#include "actors/league/calendar.hpp"
+
+#include <date/tz.h>
+
+#include <stdexcept>
+
+namespace touchline::actors {
+
+namespace {
+
+std::chrono::seconds offset_from_utc(std::chrono::sys_seconds time, std::string_view time_zone) {
+  if (time_zone.empty())
+    return {};
+  try {
+    return date::locate_zone(time_zone)->get_info(time).offset;
+  } catch (const std::runtime_error&) {
+    return {};
+  }
+}
+
+} // namespace
+
+std::chrono::sys_days local_day(int64_t time_ms, std::string_view time_zone) {
+  using namespace std::chrono;
+  const sys_seconds time{floor<seconds>(milliseconds{time_ms})};
+  return floor<days>(time + offset_from_utc(time, time_zone));
+}
+
+std::string local_date(int64_t time_ms, std::string_view time_zone) {
+  return to_text(std::chrono::year_month_day{local_day(time_ms, time_zone)});
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,18 @@
+// Today's date where a league plays.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace touchline::actors {
+
+/// The date at a time, in milliseconds since 1970, in an IANA time zone such as Europe/London. The
+/// date is in UTC if the zone is empty or unknown.
+std::chrono::sys_days local_day(int64_t time_ms, std::string_view time_zone);
+
+/// The same as "YYYY-MM-DD". With the time of a message's header, this is "today" for `decide`.
+std::string local_date(int64_t time_ms, std::string_view time_zone);
+
+} // namespace touchline::actors
