@@ -122,7 +122,8 @@ bool names_replay_date(const state& now, const Message& message, const header& h
 
 /// Whether a message says what is recorded already, scorers apart.
 template <class Message>
-bool is_known(const state& now, const Fixture& fixture, const Message& message, const header& head) {
+bool is_known(const state& now, const Fixture& fixture, const Message& message,
+              const header& head) {
   switch (message.abandoned()) {
     case TO_BE_REPLAYED:
       if (fixture.has_score() || (!message.date().empty() && message.date() != fixture.date()))
