@@ -79,7 +79,7 @@ tl::expected<RolloverPlan, refusal> plan_from_states(const state_source& states,
   const auto facts = reader.facts(league, request.season());
   if (reader.failure)
     return tl::unexpected{*reader.failure};
-  return actors::input_for_league(league, facts, request).and_then(actors::plan_rollover);
+  return actors::input_for_league(league, facts, request).and_then(actors::preview_plan);
 }
 
 tl::expected<RolloverPlan, refusal> preview_rollover(league_access& access,

@@ -64,10 +64,45 @@ decided<event> tell_officials(const ClubManagerState& present, const std::string
   return made;
 }
 
+/// Has the league review promotion for the teams that gain or lose a club mate.
+decided<event> review_clubs(const ClubManagerState& present, const std::string& pyramid,
+                            const header& head, decided<event> made) {
+  if (!made || !head.allows(4))
+    return made;
+  PromotionReview review;
+  review.set_pyramid(pyramid);
+  for (const auto& change : made->events) {
+    const auto& key = change.has_saved() ? change.saved().club() : change.removed().club();
+    const auto at = std::ranges::find(present.clubs(), key, &Club::club);
+    const auto& before = at == present.clubs().end() ? Club::default_instance() : *at;
+    for (const auto* club : {&before, &change.saved()})
+      if (club->teams_size() > 1 && !std::ranges::equal(before.teams(), change.saved().teams()))
+        review.mutable_teams()->MergeFrom(club->teams());
+  }
+  if (!review.teams().empty())
+    made->send(std::move(review));
+  return made;
+}
+
+PromotionReview with_clubs(const ClubManagerState& present, const PromotionFacts& facts) {
+  std::unordered_set<std::string> ids;
+  for (const auto& x : facts.seasons())
+    for (const auto& team : x.outcome().summary().teams())
+      ids.insert(team_id(facts.pyramid(), x.outcome().summary().league(), team.team()));
+  PromotionReview review;
+  review.set_pyramid(facts.pyramid());
+  *review.mutable_facts() = facts;
+  for (const auto& club : present.clubs())
+    if (std::ranges::count_if(club.teams(), [&ids](const auto& id) { return ids.contains(id); })
+        > 1)
+      *review.mutable_facts()->add_clubs()->mutable_teams() = club.teams();
+  return review;
+}
+
 } // namespace
 
 decided<event> club_manager::decide(const state& present, const ClubCreate& message,
-                                    const header&) {
+                                    const header& head) {
   const auto key = clubs_of(present).new_key(message.club(), message.name(), max_clubs);
   if (!key)
     return tl::unexpected{key.error()};
@@ -76,11 +111,13 @@ decided<event> club_manager::decide(const state& present, const ClubCreate& mess
   club.set_name(message.name());
   *club.mutable_teams() = message.teams();
   club.set_revision(present.removed_revision());
-  return tell_officials(present, message.pyramid(), clubs_of(present).save(std::move(club)));
+  return review_clubs(
+    present, message.pyramid(), head,
+    tell_officials(present, message.pyramid(), clubs_of(present).save(std::move(club))));
 }
 
 decided<event> club_manager::decide(const state& present, const ClubUpdate& message,
-                                    const header&) {
+                                    const header& head) {
   auto club = clubs_of(present).find(message.club(), message);
   if (!club)
     return tl::unexpected{club.error()};
@@ -95,12 +132,15 @@ decided<event> club_manager::decide(const state& present, const ClubUpdate& mess
   change_list(*club->mutable_officials(), message.remove_officials(), message.add_officials());
   if (auto wrong = check_officials(message, *club))
     return refuse(INVALID_ARGUMENT, *wrong);
-  return tell_officials(present, message.pyramid(), clubs_of(present).save(std::move(*club)));
+  return review_clubs(
+    present, message.pyramid(), head,
+    tell_officials(present, message.pyramid(), clubs_of(present).save(std::move(*club))));
 }
 
 decided<event> club_manager::decide(const state& present, const ClubRemove& message,
-                                    const header&) {
-  return clubs_of(present).find(message.club(), message).and_then(clubs::remove);
+                                    const header& head) {
+  return review_clubs(present, message.pyramid(), head,
+                      clubs_of(present).find(message.club(), message).and_then(clubs::remove));
 }
 
 decided<event> club_manager::decide(const state& present, const ClubList& message, const header&) {
@@ -142,6 +182,8 @@ void club_manager::apply(state& present, const event& change) {
 
 decided<event> club_manager::decide(const state& present, const ClubSurvey& message,
                                     const header&) {
+  if (message.has_facts())
+    return decision<event>{}.send(with_clubs(present, message.facts()));
   PyramidReport report;
   report.set_pyramid(message.pyramid());
   *report.mutable_clubs()->mutable_clubs() = present.clubs();

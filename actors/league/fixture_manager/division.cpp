@@ -105,6 +105,16 @@ void apply_division(const DivisionEvent& event, FixtureManagerState& state) {
     case DivisionEvent::kMovedOut:
     case DivisionEvent::kMovedIn:
       return apply_team_move(event, state);
+    case DivisionEvent::kPromotion:
+      if (event.promotion().ByteSizeLong() == 0)
+        return state.mutable_division()->clear_promotion();
+      *state.mutable_division()->mutable_promotion() = event.promotion();
+      return;
+    case DivisionEvent::kSharedPlayOff:
+      if (event.shared_play_off().ByteSizeLong() == 0)
+        return state.mutable_division()->clear_shared_play_off();
+      *state.mutable_division()->mutable_shared_play_off() = event.shared_play_off();
+      return;
     case DivisionEvent::EVENT_NOT_SET:
       return;
   }

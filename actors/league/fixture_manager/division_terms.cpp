@@ -2,6 +2,7 @@
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
+#include "actors/league/fixture_manager/promotion_places.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -74,12 +75,16 @@ void record_terms(const FixtureManagerState& state, const DivisionTerms& terms,
 
 decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
                                                      const SeasonConfigure& message,
-                                                     const header&) {
+                                                     const header& head) {
   decision<event> result;
-  if (season_exists(now) && !now.rules().cup() && now.next_season().empty())
+  const auto is_current = season_exists(now) && !now.rules().cup() && now.next_season().empty();
+  if (is_current)
     if (const auto terms = terms_after(now, message.terms());
         terms.SerializeAsString() != present_terms(now).SerializeAsString())
       record_terms(now, terms, result);
+  if (is_current && head.allows(4) && now.rules().pyramid().empty()
+      && (message.terms().described() || now.division().has_promotion()))
+    result.send(review_of(now));
   if (!message.pyramid().empty())
     result.send(table_check_for(message));
   return result;

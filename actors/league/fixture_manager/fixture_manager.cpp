@@ -4,6 +4,7 @@
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
+#include "actors/league/fixture_manager/promotion_places.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
 #include "actors/league/season_phrases.hpp"
@@ -409,6 +410,8 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGet& m
   reply.set_complete(now.completed());
   if (now.has_cup())
     *reply.mutable_cup() = now.cup();
+  if (auto marks = promotion_marks(now))
+    *reply.mutable_promotion() = std::move(*marks);
   return decision<event>{}.answer_with(reply);
 }
 

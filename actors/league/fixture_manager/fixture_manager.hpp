@@ -24,15 +24,17 @@ struct fixture_manager {
   static constexpr std::string_view kind = "fixture-manager";
   using state = FixtureManagerState;
   using event = FixtureManagerEvent;
-  using messages = message_list<
-    FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove, FixturesChange,
-    ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer, ResultCreate, ResultCorrect,
-    ResultWithdraw, TableAdjust, TeamWithdraw, TeamMerge, DecisionUndo, SeasonRestore, SeasonClose,
-    SeasonReopen, SeasonUpdate, SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed,
-    SeasonSettle, InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults,
-    SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle,
-    ScorersSettle, FairPlayUpdate, SeasonConfigure, SeasonHold, SeasonRelease, SeasonCheck,
-    SeasonMoveTeam, CupCreate, CupGet, CupUpdate, CupRoundUpdate, CupDraw, CupCancelDraw>;
+  using messages
+    = message_list<FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove,
+                   FixturesChange, ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer,
+                   ResultCreate, ResultCorrect, ResultWithdraw, TableAdjust, TeamWithdraw,
+                   TeamMerge, DecisionUndo, SeasonRestore, SeasonClose, SeasonReopen, SeasonUpdate,
+                   SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed, SeasonSettle,
+                   InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults,
+                   SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow,
+                   ResultSettle, ScorersSettle, FairPlayUpdate, SeasonSurvey, SeasonPlaces,
+                   SeasonConfigure, SeasonHold, SeasonRelease, SeasonCheck, SeasonMoveTeam,
+                   CupCreate, CupGet, CupUpdate, CupRoundUpdate, CupDraw, CupCancelDraw>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
   /// info.fixturelistgenerated for each team. For a season that exists it moves the matches that
@@ -170,6 +172,12 @@ struct fixture_manager {
 
   /// Takes over its division's name, time zone, promotion and relegation, as far as they fit.
   static decided<event> decide(const state&, const SeasonConfigure&, const header&);
+
+  /// Adds its outcome to a review of promotion places, and passes the review on.
+  static decided<event> decide(const state&, const SeasonSurvey&, const header&);
+
+  /// Takes over the outcome of that review, as far as no play-off has been played.
+  static decided<event> decide(const state&, const SeasonPlaces&, const header&);
 
   /// Reports its outcome to the league. A complete season then cannot change until it is released.
   static decided<event> decide(const state&, const SeasonHold&, const header&);

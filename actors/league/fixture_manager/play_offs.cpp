@@ -14,14 +14,6 @@ namespace {
 using state = FixtureManagerState;
 using names = google::protobuf::RepeatedPtrField<std::string>;
 
-/// Days from the last league match. Each round takes a week, so with four teams the semi-finals are
-/// on days 5 and 8, and the final on day 15.
-std::chrono::days play_off_day(size_t round, bool is_first_leg) {
-  constexpr std::chrono::days first_leg{5};
-  constexpr std::chrono::days deciding_match{8};
-  return (is_first_leg ? first_leg : deciding_match) + std::chrono::weeks{round};
-}
-
 /// The last day of a league match.
 std::string last_league_day(const state& now) {
   std::string last;
@@ -50,6 +42,12 @@ Fixture play_off_fixture(const cup_model& model, const cups::cup_match& match,
 
 } // namespace
 
+std::chrono::days play_off_day(size_t round, bool is_first_leg) {
+  constexpr std::chrono::days first_leg{5};
+  constexpr std::chrono::days deciding_match{8};
+  return (is_first_leg ? first_leg : deciding_match) + std::chrono::weeks{round};
+}
+
 bool is_play_off_size(uint32_t qualifiers) {
   return qualifiers == 0 || cups::play_off_format(qualifiers).has_value();
 }
@@ -71,6 +69,28 @@ std::optional<phrase> check_last_day(uint32_t qualifiers, std::chrono::year_mont
 
 bool has_play_offs(const state& now) {
   return !now.qualifiers().empty();
+}
+
+bool has_play_off_result(const state& now) {
+  return std::ranges::any_of(now.fixtures(), [](const Fixture& x) {
+    return x.play_off() ? x.has_score() : x.stage() > 0 && has_own_result(x);
+  });
+}
+
+names play_off_order(const state& now) {
+  names order;
+  const auto model = model_of_knockout(now);
+  if (model.bracket.winner == cups::no_team)
+    return order;
+  *order.Add() = model.key_of(model.bracket.winner);
+  for (auto round = cups::main_rounds(model.state.format); round-- > 0;) {
+    auto losers = model.bracket.rounds[round].losers;
+    std::ranges::stable_sort(losers, {}, &cups::slot::seed);
+    for (const auto& x : losers)
+      if (x.who != cups::no_team && std::ranges::count(order, model.key_of(x.who)) == 0)
+        *order.Add() = model.key_of(x.who);
+  }
+  return order;
 }
 
 cup_model model_of_knockout(const state& now) {

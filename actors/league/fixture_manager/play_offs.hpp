@@ -31,6 +31,17 @@ std::optional<phrase> check_last_day(uint32_t qualifiers, std::chrono::year_mont
 /// Whether the season has begun its play-offs.
 bool has_play_offs(const FixtureManagerState& now);
 
+/// Whether a match of a division's play-offs, or of a cup, has a result that was entered.
+bool has_play_off_result(const FixtureManagerState& now);
+
+/// The teams of decided play-offs or of a cup: the winner, the beaten finalist, and then the losers
+/// of each earlier round by seed. Empty without a winner.
+google::protobuf::RepeatedPtrField<std::string> play_off_order(const FixtureManagerState& now);
+
+/// Days from the last league match to a play-off match. Each round takes a week, so with four teams
+/// the semi-finals are on days 5 and 8, and the final on day 15.
+std::chrono::days play_off_day(size_t round, bool is_first_leg);
+
 /// What comes after the play-off matches that have results: another round, or the winner. Both are
 /// empty when the season has no play-offs.
 struct play_off_progress {

@@ -195,6 +195,11 @@ std::optional<refusal> check_match_decidable(const state& now, const Fixture& ma
                           "{match} was cancelled because an earlier result or the draw changed. "
                           "Undo that change to bring it back.",
                           {{"match", match_phrase(now.teams(), match)}})};
+  if (const auto& next = now.division().shared_play_off().next_season(); !next.empty())
+    return refusal{CONFLICT, phrase("play-off.season-started",
+                                    "The {next} season has started, so the play-off can no longer "
+                                    "be changed. Undo the start of {next} first.",
+                                    {{"next", next}})};
   return now.completed() || is_league_match(match) ? check_decidable(now) : std::nullopt;
 }
 

@@ -3,6 +3,7 @@
 #include "actors/league/fixture_manager/cup_course.hpp"
 #include "actors/league/fixture_manager/division_split.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
+#include "actors/league/fixture_manager/promotion_places.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/season_rules.hpp"
 #include "messages/league/clubs/teams.hpp"
@@ -72,16 +73,6 @@ std::vector<keys> tables_of(const state& now, const standings& table) {
   return result;
 }
 
-/// Who plays for one more place: the next ones after those who go up.
-keys qualifiers_of(const state& now, const InfoSeasonCompleted& outcome) {
-  keys result;
-  for (auto& x : outcome.table())
-    if (result.size() < static_cast<int>(now.rules().play_offs())
-        && std::ranges::find(outcome.promoted(), x.team()) == outcome.promoted().end())
-      *result.Add() = x.team();
-  return result;
-}
-
 std::vector<std::string> list_of(const state& now, const keys& teams) {
   std::vector<std::string> result;
   for (auto& x : teams)
@@ -99,7 +90,8 @@ bool is_same_outcome(const InfoSeasonCompleted& a, const InfoSeasonCompleted& b)
          && is_same(a.promoted(), b.promoted()) && is_same(a.relegated(), b.relegated());
 }
 
-/// How the league matches stand: who is where, and who goes up and down without play-offs.
+} // namespace
+
 InfoSeasonCompleted league_outcome(const state& now) {
   InfoSeasonCompleted info;
   info.set_league(now.league());
@@ -109,8 +101,7 @@ InfoSeasonCompleted league_outcome(const state& now) {
   auto table = final_table(now);
   for (auto& teams : tables_of(now, table)) {
     auto size = static_cast<uint32_t>(teams.size());
-    for (uint32_t i = 0; i < std::min(now.rules().promoted(), size); ++i)
-      info.add_promoted(teams[static_cast<int>(i)]);
+    info.mutable_promoted()->MergeFrom(promoted_directly(now, teams));
     for (auto i = size - std::min(now.rules().relegated(), size); i < size; ++i)
       info.add_relegated(teams[static_cast<int>(i)]);
   }
@@ -118,14 +109,11 @@ InfoSeasonCompleted league_outcome(const state& now) {
   return info;
 }
 
-/// A decider may change who is in the play-offs, or their seeding, until one has been played.
-decided<event> follow_deciders(const state& now, decision<event> result) {
-  if (std::ranges::none_of(now.fixtures(), &Fixture::decider))
-    return result;
+decided<event> follow_qualifiers(const state& now, decision<event> result) {
   auto qualifiers = qualifiers_of(now, league_outcome(now));
   if (is_same(qualifiers, now.qualifiers()))
     return result;
-  if (std::ranges::any_of(now.fixtures(), [](auto& x) { return x.play_off() && x.has_score(); }))
+  if (has_play_off_result(now))
     return refuse(CONFLICT, phrase("play-off.would-change",
                                    "This would change the play-offs between {teams, list}, which "
                                    "have already started. Remove the play-off results first.",
@@ -139,8 +127,6 @@ decided<event> follow_deciders(const state& now, decision<event> result) {
   *fact.mutable_play_off_round()->mutable_qualifiers() = std::move(qualifiers);
   return std::move(result.record(std::move(fact)));
 }
-
-} // namespace
 
 InfoSeasonCompleted outcome_of(const state& now) {
   auto result = league_outcome(now);
@@ -242,7 +228,9 @@ decided<event> go_on(const state& now, decision<event> result, bool is_confirmed
     return now.completed() ? put_right(now, next, std::move(result))
                            : decided<event>{std::move(result)};
   if (has_play_offs(next))
-    return follow_deciders(next, std::move(result));
+    return std::ranges::any_of(next.fixtures(), &Fixture::decider)
+             ? follow_qualifiers(next, std::move(result))
+             : decided<event>{std::move(result)};
   if (next.results() == 0 || next.results() != next.needed())
     return result;
   return conclude(next, std::move(result));

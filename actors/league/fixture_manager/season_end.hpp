@@ -8,6 +8,14 @@
 
 namespace touchline::actors {
 
+/// How the league matches stand: who is where, and who goes up and down without play-offs.
+InfoSeasonCompleted league_outcome(const FixtureManagerState& now);
+
+/// Draws the play-offs again if a decider or a bar has changed their teams or seeding. Refuses that
+/// once a play-off has been played.
+decided<FixtureManagerEvent> follow_qualifiers(const FixtureManagerState& now,
+                                               decision<FixtureManagerEvent> result);
+
 /// How a season ended, or stands: who is where, and who goes up and down.
 InfoSeasonCompleted outcome_of(const FixtureManagerState& now);
 

@@ -1,5 +1,6 @@
 #include "actors/league/fixture_manager/stored_fixture_manager.hpp"
 
+#include "actors/league/fixture_manager/promotion_places.hpp"
 #include "actors/league/old_records.hpp"
 
 #include <algorithm>
@@ -26,6 +27,8 @@ std::optional<FixtureManagerState> stored_fixture_manager::converted_copy(const 
 void stored_fixture_manager::prepare_for_storage(const state& now, bool is_converted,
                                                  const header& head, decision<event>& made) {
   fixture_manager::add_consequences(now, head, made);
+  if (head.allows(4))
+    ask_for_review(now, made);
   if (head.allows(3)) {
     // On the first event, because the handler saw the whole decision against a converted state.
     if (!is_converted && std::ranges::any_of(made.events, can_carry_cause))

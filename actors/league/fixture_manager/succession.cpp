@@ -3,6 +3,7 @@
 #include "actors/league/calendar.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/promotion_places.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
 #include "actors/league/pyramid/rollover_input.hpp"
@@ -247,6 +248,7 @@ DivisionOutcome division_outcome(const state& now, const std::string& league,
   outcome.set_season(season);
   auto& summary = *outcome.mutable_summary();
   summary.set_league(league);
+  add_play_offs(now, outcome);
   if (!season_exists(now) || now.rules().cup())
     return outcome;
   const auto end = outcome_of(now);
@@ -271,7 +273,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonHold& messa
   *settle.mutable_report()->mutable_outcome()
     = division_outcome(now, message.league(), message.season());
   decision<event> result;
-  if (now.completed() && now.next_season().empty())
+  if (now.completed() && now.next_season().empty() && !now.rules().cup())
     result.record(hold_changed(true));
   return std::move(result.send(std::move(settle)));
 }

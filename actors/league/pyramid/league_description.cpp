@@ -213,8 +213,11 @@ std::map<std::string, DivisionTerms> terms_by_key(const League& league) {
 division_keys::division_keys(const League& league, const TeamDirectory& known)
   : pyramid_{league.pyramid()},
     cups_{known.cups().begin(), known.cups().end()} {
-  for (const auto& x : league.divisions())
+  for (const auto& x : league.divisions()) {
     skip(x.league());
+    if (const auto& cup = x.promotion().shared_cup(); !cup.empty())
+      cups_.push_back(cup);
+  }
   for (const auto& x : known.divisions())
     skip(x.league());
   for (const auto& x : known.teams())

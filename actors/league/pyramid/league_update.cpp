@@ -3,6 +3,7 @@
 #include "actors/league/pyramid/league_facts.hpp"
 #include "actors/league/pyramid/league_phrases.hpp"
 #include "actors/league/pyramid/league_task.hpp"
+#include "actors/league/pyramid/parallel_divisions.hpp"
 #include "actors/league/pyramid/pyramid.hpp"
 #include "messages/league/administration/mail.hpp"
 #include "messages/league/field_mask.hpp"
@@ -60,6 +61,7 @@ tl::expected<League, refusal> updated_league(const League& before, const Pyramid
       if (division.promotion().ByteSizeLong() == 0)
         division.clear_promotion();
     }
+    complete_parallel_paths(before, known, league);
   }
   if (before.automatic_rollover()
       && !std::ranges::equal(league.divisions(), before.divisions(), is_same_message))
@@ -68,8 +70,9 @@ tl::expected<League, refusal> updated_league(const League& before, const Pyramid
       phrase("league.automatic-divisions",
              "{league} starts each season automatically, so its divisions cannot be changed.",
              {{"league", before.settings().name()}}));
-  if (auto wrong = check_league(league))
-    return refuse(INVALID_ARGUMENT, *wrong);
+  for (const auto& wrong : {check_league(league), check_parallel_paths(league)})
+    if (wrong)
+      return refuse(INVALID_ARGUMENT, *wrong);
   return league;
 }
 
@@ -137,6 +140,22 @@ DivisionTerms terms_under_key(const League& league,
   return terms;
 }
 
+/// The divisions whose promotion places must be reviewed, even if their terms are the same.
+std::set<std::string> keys_to_review(const League& before, const League& after) {
+  const auto has_new_bar
+    = before.settings().separate_club_teams() != after.settings().separate_club_teams();
+  const division_finder find_before{before};
+  std::set<std::string> keys;
+  for (const auto& x : after.divisions()) {
+    const auto* old = find_before(x.league());
+    if (old
+        && (!is_same_message(old->promotion(), x.promotion())
+            || (has_new_bar && x.has_promotion())))
+      keys.insert(x.league());
+  }
+  return keys;
+}
+
 void configure_changed_divisions(const League& before, const TeamDirectory& known,
                                  league_task& work) {
   std::set<std::string> keys;
@@ -147,12 +166,14 @@ void configure_changed_divisions(const League& before, const TeamDirectory& know
     keys.insert(x.league());
   const auto old_terms = terms_by_key(before);
   const auto new_terms = terms_by_key(work.league());
+  const auto reviewed = keys_to_review(before, work.league());
   for (const auto& key : keys) {
     DivisionConfigure message;
     message.set_league(key);
     message.set_pyramid(before.pyramid());
     *message.mutable_terms() = terms_under_key(work.league(), new_terms, key);
-    if (!is_same_message(message.terms(), terms_under_key(before, old_terms, key)))
+    if (reviewed.contains(key)
+        || !is_same_message(message.terms(), terms_under_key(before, old_terms, key)))
       work.ask(std::move(message));
   }
 }

@@ -39,9 +39,13 @@ struct rollover_draft {
   }
 
   void add_issue(RolloverIssueKind kind, size_t division, bool blocks, const phrase& text) {
+    add_issue(kind, input.divisions[division].division.league(), blocks, text);
+  }
+
+  void add_issue(RolloverIssueKind kind, const std::string& key, bool blocks, const phrase& text) {
     auto& issue = *plan.add_issues();
     issue.set_kind(kind);
-    issue.set_league(input.divisions[division].division.league());
+    issue.set_league(key);
     issue.set_blocks(blocks);
     issue.set_text(text);
     issue.set_phrase(text.json());

@@ -29,10 +29,10 @@ struct pyramid {
   using state = PyramidState;
   using event = PyramidEvent;
   using messages
-    = message_list<PyramidUpdate, PyramidDescribe, PyramidJoin, PyramidSurvey, ScheduleDivisions,
-                   RolloverConfirm, RolloverStart, TeamMove, PyramidReport, InfoTeamCarried,
-                   PyramidCreate, PyramidGet, SponsorDistribute, SeasonSettled, InfoTeamRelegated,
-                   InfoTeamPromoted, PyramidDelete>;
+    = message_list<PyramidUpdate, PyramidDescribe, PyramidJoin, PyramidSurvey, PromotionReview,
+                   ScheduleDivisions, RolloverConfirm, RolloverStart, TeamMove, PyramidReport,
+                   InfoTeamCarried, PyramidCreate, PyramidGet, SponsorDistribute, SeasonSettled,
+                   InfoTeamRelegated, InfoTeamPromoted, PyramidDelete>;
 
   /// Changes settings and divisions, and passes names, time zone and promotion paths on to the
   /// seasons. Refuses what `check_league` does, an outdated revision, and dropping a division that
@@ -51,6 +51,9 @@ struct pyramid {
   static decided<event> decide(const state&, const PyramidDelete&, const header&);
 
   static decided<event> decide(const state&, const PyramidSurvey&, const header&);
+
+  /// Works out who is barred from promotion and who enters a shared play-off. It needs no task.
+  static decided<event> decide(const state&, const PromotionReview&, const header&);
 
   /// Tells a season's calendar which divisions it may change.
   static decided<event> decide(const state&, const ScheduleDivisions&, const header&);

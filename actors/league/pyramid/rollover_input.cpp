@@ -3,6 +3,7 @@
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/league/pyramid/league_facts.hpp"
 #include "actors/league/pyramid/league_phrases.hpp"
+#include "actors/league/pyramid/parallel_divisions.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -119,6 +120,11 @@ bool has_played(const rollover_division& division) {
   return !division.outcome.summary().teams().empty();
 }
 
+const DivisionOutcome& shared_play_off_in(const rollover_input& input, const std::string& cup) {
+  const auto* outcome = find_outcome(input.facts, cup, input.request.season());
+  return outcome ? *outcome : DivisionOutcome::default_instance();
+}
+
 const rollover_division& model_for(const rollover_input& input, size_t division) {
   const auto& own = input.divisions[division];
   const auto fit = [&own](const rollover_division& x) {
@@ -154,6 +160,9 @@ std::vector<season_address> missing_outcomes(const League& league, const std::st
   for (auto& key : undescribed_keys(league, facts))
     if (!find_outcome(facts, key, season))
       missing.push_back({std::move(key), season});
+  for (const auto& key : shared_cups(league))
+    if (!find_outcome(facts, key, season))
+      missing.push_back({key, season});
   return missing;
 }
 

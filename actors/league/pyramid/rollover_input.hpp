@@ -28,13 +28,16 @@ struct rollover_input {
   /// The divisions that `league` lists need not be all of `divisions`.
   League league;
   std::vector<rollover_division> divisions;
-  /// Only directories and clubs are read. Both may be missing.
+  /// Only directories, clubs and the outcomes of shared play-offs are read. All may be missing.
   LeagueFacts facts;
   RolloverRequest request;
 };
 
 /// Whether a division played the season that is over.
 bool has_played(const rollover_division& division);
+
+/// The outcome of the shared play-off with this key. Empty if it has not been created.
+const DivisionOutcome& shared_play_off_in(const rollover_input& input, const std::string& cup);
 
 /// The division whose rules and dates one of them takes: itself, or if it did not play the season,
 /// the lowest that did, of its own age group if possible.

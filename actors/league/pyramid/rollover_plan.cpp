@@ -358,6 +358,58 @@ void check_unlisted(rollover_draft& draft, size_t division,
                             {"division", draft.name_of(division)}}));
 }
 
+/// A division's exchange of teams with those below it.
+struct exchange {
+  /// What the promotion paths provide for.
+  int64_t places_up = 0;
+  int64_t places_down = 0;
+  /// What the plan has.
+  int64_t come_up = 0;
+  int64_t go_down = 0;
+  /// False while a table is unfinished, and after a void season.
+  bool is_known = true;
+};
+
+std::map<std::string, exchange> exchanges_of(const rollover_input& input,
+                                             const RolloverPlan& plan) {
+  std::map<std::string, exchange> all;
+  std::map<std::string, uint32_t> tiers;
+  std::set<std::string> sharing;
+  for (const auto& x : input.divisions) {
+    const auto& path = x.division.promotion();
+    tiers[x.division.league()] = x.division.tier();
+    auto& upper = all[path.league()];
+    const auto shares = path.shared_play_off() > 0 && sharing.insert(path.league()).second;
+    upper.places_up += path.up() + (path.play_offs() > 0 || shares ? 1 : 0);
+    upper.places_down += path.down();
+    if (!x.is_described || !x.outcome.complete() || x.outcome.ranking().empty())
+      upper.is_known = all[x.division.league()].is_known = false;
+  }
+  for (const auto& entry : plan.divisions())
+    for (const auto& team : entry.teams()) {
+      const auto tier = tiers[entry.from_league()];
+      if (team.move() == JOINS || tiers[team.from_league()] > tier)
+        ++all[entry.from_league()].come_up;
+      else if (tiers[team.from_league()] < tier)
+        ++all[team.from_league()].go_down;
+    }
+  return all;
+}
+
+/// Each relegation opens a place, and a team that is spared relegation fills one.
+void check_places_filled(rollover_draft& draft, size_t division, const exchange& x) {
+  const auto spared = std::max<int64_t>(x.places_down - x.go_down, 0);
+  const auto places = std::max(x.places_up - spared, std::min(x.go_down, x.places_down));
+  if (x.is_known && places > x.come_up)
+    draft.add_issue(
+      PROMOTION_PLACE_UNFILLED, division, false,
+      phrase("rollover.place-unfilled",
+             "{division} has {count, plural, one {# promotion place that is} other {# promotion "
+             "places that are}} not filled. Move a team up, keep a relegated team, or go on with a "
+             "smaller division.",
+             {{"division", draft.name_of(division)}, {"count", places - x.come_up}}));
+}
+
 } // namespace
 
 tl::expected<RolloverPlan, refusal> plan_rollover(const rollover_input& input) {
@@ -400,12 +452,24 @@ tl::expected<RolloverPlan, refusal> plan_rollover(const rollover_input& input) {
   return std::move(draft.plan);
 }
 
+tl::expected<RolloverPlan, refusal> preview_plan(const rollover_input& input) {
+  auto plan = plan_rollover(input);
+  if (!plan || std::ranges::count(plan->issues(), PLAY_OFF_UNDECIDED, &RolloverIssue::kind) > 0)
+    return plan;
+  auto exchanges = exchanges_of(input, *plan);
+  rollover_draft draft{input, {}, std::move(*plan)};
+  for (size_t i = 0; i < input.divisions.size(); ++i)
+    check_places_filled(draft, i, exchanges[input.divisions[i].division.league()]);
+  return std::move(draft.plan);
+}
+
 std::optional<refusal> check_plan(const RolloverPlan& plan) {
   const auto issue = std::ranges::find_if(plan.issues(), &RolloverIssue::blocks);
   if (issue == plan.issues().end())
     return std::nullopt;
   const auto kind = issue->kind();
-  const auto is_conflict = kind == SEASON_NOT_OVER || kind == CLUB_TWICE_IN_DIVISION;
+  const auto is_conflict
+    = kind == SEASON_NOT_OVER || kind == PLAY_OFF_UNDECIDED || kind == CLUB_TWICE_IN_DIVISION;
   return refusal{kind == ALREADY_STARTED ? ALREADY_EXISTS
                  : is_conflict           ? CONFLICT
                                          : INVALID_ARGUMENT,

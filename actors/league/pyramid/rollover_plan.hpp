@@ -21,6 +21,9 @@ inline constexpr int max_placements = 4'096;
 /// whose key is not valid or cannot be told.
 tl::expected<RolloverPlan, refusal> plan_rollover(const rollover_input& input);
 
+/// The same plan, with an issue for each division that has an unfilled promotion place.
+tl::expected<RolloverPlan, refusal> preview_plan(const rollover_input& input);
+
 /// The refusal of a plan that has a blocking issue.
 std::optional<refusal> check_plan(const RolloverPlan& plan);
 

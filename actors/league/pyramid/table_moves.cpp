@@ -1,17 +1,21 @@
 // Promotion and relegation.
 #include "actors/league/pyramid/league_phrases.hpp"
 #include "actors/league/pyramid/next_teams.hpp"
+#include "actors/league/pyramid/parallel_divisions.hpp"
 
 #include <algorithm>
 #include <map>
 #include <numeric>
 #include <set>
+#include <tuple>
 
 namespace touchline::actors {
 
 namespace {
 
 using team_pointers = std::vector<next_team*>;
+/// The free places for relegated teams, by division.
+using places_below = std::map<size_t, int64_t>;
 
 class table_moves {
 public:
@@ -33,9 +37,9 @@ public:
     for (const auto division : order) {
       if (!upper_of(division))
         promote(division, std::nullopt);
-      relegate(division);
-      for (const auto lower : lower_of(division))
-        promote(lower, division);
+      const auto relegated = take_relegated(division);
+      promote_into(division);
+      relegate(division, relegated);
     }
   }
 
@@ -90,9 +94,22 @@ private:
     return all;
   }
 
+  /// After play-offs, a place that becomes free goes to the team that got furthest in them, and the
+  /// teams that they passed over stay out. Without play-offs the rollover applies the bar itself.
   team_pointers best_first(size_t division) const {
     const auto& outcome = outcome_in(division);
-    return candidates(division, outcome.summary().promoted(), outcome.ranking());
+    const auto& skipped = outcome.promotion().skipped();
+    if (outcome.qualifiers().empty())
+      return candidates(division,
+                        skipped.empty() ? outcome.summary().promoted() : outcome.ranking(),
+                        outcome.ranking());
+    auto named = outcome.summary().promoted();
+    named.MergeFrom(outcome.play_off_order());
+    auto all = candidates(division, named, outcome.ranking());
+    std::erase_if(all, [&skipped](const next_team* x) {
+      return std::ranges::count(skipped, x->planned.from_team()) > 0;
+    });
+    return all;
   }
 
   team_pointers worst_first(size_t division) const {
@@ -111,8 +128,19 @@ private:
     return at == mates.end() ? nullptr : *at;
   }
 
+  /// Whether the secretary has chosen another division in the direction that the team has earned.
+  bool is_redirected(const next_team& team, MoveKind kind) const {
+    if (!team.placement || !team.from || !team.to)
+      return false;
+    const auto from = divisions_[*team.from].division.tier();
+    const auto to = divisions_[*team.to].division.tier();
+    return kind == PROMOTED ? to < from : to > from;
+  }
+
   void move(next_team& team, std::optional<size_t> to, MoveKind kind, size_t order) {
     moved_.insert(&team);
+    if (is_redirected(team, kind))
+      to = team.to;
     if ((team.placement || team.has_withdrawn) && team.to != to)
       return;
     if (!to && !team.placement && !team.has_withdrawn)
@@ -129,64 +157,193 @@ private:
     team.planned.set_move(to ? kind : LEAVES);
   }
 
-  void promote(size_t division, std::optional<size_t> upper) {
+  void note_bar(const next_team& team, const next_team& mate, size_t division, size_t upper) {
+    if (barred_.insert(&team).second)
+      draft_.add_issue(
+        PROMOTION_PASSED_ON, division, false,
+        phrase("rollover.promotion-passed-on",
+               "{team} cannot be promoted, because {other}, from the same club, will play in "
+               "{division}. The place goes to the next eligible team.",
+               {{"team", team.planned.name()},
+                {"other", mate.planned.name()},
+                {"division", draft_.name_of(upper)}}));
+  }
+
+  /// Explains why teams above the last qualifier were in neither a promotion place nor the
+  /// play-offs.
+  void note_skipped(size_t division, size_t upper) {
+    const auto& outcome = outcome_in(division);
+    auto left = outcome.qualifiers_size();
+    for (const auto* team : candidates(division, outcome.ranking(), {})) {
+      const auto& key = team->planned.from_team();
+      left -= static_cast<int>(std::ranges::count(outcome.qualifiers(), key));
+      if (left == 0)
+        return;
+      if (std::ranges::count(outcome.promotion().skipped(), key) == 0 || team->placement
+          || team->has_withdrawn)
+        continue;
+      if (const auto* mate = club_mate(*team, upper))
+        note_bar(*team, *mate, division, upper);
+      else if (barred_.insert(team).second)
+        draft_.add_issue(
+          PROMOTION_PASSED_ON, division, false,
+          phrase("rollover.bar-lifted",
+                 "{team} were passed over, because their club had a team in "
+                 "{division} when the play-offs were drawn. That no longer applies. "
+                 "To promote them as well, change their division.",
+                 {{"team", team->planned.name()}, {"division", draft_.name_of(upper)}}));
+    }
+  }
+
+  /// Promotes a team unless it has withdrawn or is barred.
+  bool try_to_promote(next_team& team, size_t division, std::optional<size_t> upper, size_t order) {
+    if (team.has_withdrawn)
+      return false;
+    if (const auto* mate = club_mate(team, is_redirected(team, PROMOTED) ? team.to : upper);
+        mate && mate->to) {
+      note_bar(team, *mate, division, *mate->to);
+      return false;
+    }
+    move(team, upper, PROMOTED, order);
+    return true;
+  }
+
+  /// Returns the number of places that stay free. They always do if a decided shared play-off has
+  /// the substitutes.
+  size_t promote(size_t division, std::optional<size_t> upper, bool takes_substitutes = true) {
     const auto places = places_up(division);
     auto zone = worst_first(division);
     zone.resize(std::min(zone.size(), places_down(division)));
+    if (upper)
+      note_skipped(division, *upper);
     team_pointers chosen;
     size_t seen = 0;
     for (auto* team : best_first(division)) {
       const auto is_substitute = seen++ >= places;
-      if (chosen.size() == places || (is_substitute && std::ranges::count(zone, team) > 0))
+      if (chosen.size() == places
+          || (is_substitute && (!takes_substitutes || std::ranges::count(zone, team) > 0)))
         break;
-      if (team->has_withdrawn)
-        continue;
-      if (const auto* mate = club_mate(*team, upper)) {
-        draft_.add_issue(
-          PROMOTION_PASSED_ON, division, false,
-          phrase("rollover.promotion-passed-on",
-                 "{team} cannot be promoted, because {other}, from the same club, will play in "
-                 "{division}. The place goes to the next eligible team.",
-                 {{"team", team->planned.name()},
-                  {"other", mate->planned.name()},
-                  {"division", draft_.name_of(*upper)}}));
-        barred_.insert(team);
-        continue;
-      }
-      move(*team, upper, PROMOTED, chosen.size());
-      chosen.push_back(team);
+      if (try_to_promote(*team, division, upper, chosen.size()))
+        chosen.push_back(team);
     }
     if (outcome_in(division).summary().rules().play_offs() == 0)
       note_tie(division, chosen, PROMOTED);
+    return places - chosen.size();
   }
 
-  void relegate(size_t division) {
+  void promote_into(size_t upper) {
+    const auto cup = shared_cup_of(draft_.input.league, divisions_[upper].division.league());
+    const auto& play_off = shared_play_off_in(draft_.input, cup);
+    std::vector<size_t> sharing;
+    size_t places = 1;
+    for (const auto lower : lower_of(upper)) {
+      if (cup.empty() || path_of(lower).shared_play_off() == 0) {
+        promote(lower, upper);
+        continue;
+      }
+      sharing.push_back(lower);
+      places += promote(lower, upper, play_off.play_off_order().empty());
+    }
+    if (sharing.empty())
+      return;
+    check_shared_play_off(upper, sharing, cup);
+    for (const auto& key : play_off.play_off_order())
+      for (const auto lower : sharing)
+        if (const auto at = by_key_.find({lower, key});
+            places > 0 && at != by_key_.end() && !moved_.contains(at->second)
+            && try_to_promote(*at->second, lower, upper,
+                              divisions_[lower].division.promotion().up() + 1))
+          --places;
+  }
+
+  void check_shared_play_off(size_t upper, const std::vector<size_t>& sharing,
+                             const std::string& cup) {
+    std::set<std::string> qualifiers;
+    size_t entering = 0;
+    for (const auto lower : sharing) {
+      const auto& outcome = outcome_in(lower);
+      if (has_played(divisions_[lower]) && !outcome.complete())
+        return;
+      qualifiers.insert(outcome.qualifiers().begin(), outcome.qualifiers().end());
+      // A season that has not heard of the play-off yet will name its qualifiers in a moment.
+      if (!outcome.qualifiers().empty()
+          || (!outcome.ranking().empty() && outcome.promotion().shared_cup() != cup))
+        ++entering;
+    }
+    const auto& play_off = shared_play_off_in(draft_.input, cup);
+    const auto& name = draft_.name_of(upper);
+    if (!play_off.complete() && entering > 1)
+      draft_.add_issue(PLAY_OFF_UNDECIDED, cup, true,
+                       phrase("rollover.play-off-undecided",
+                              "The play-off for a place in {division} has not been decided. Enter "
+                              "its result, or remove the play-off in the divisions' settings.",
+                              {{"division", name}}));
+    else if (play_off.complete()
+             && qualifiers
+                  != std::set<std::string>{play_off.qualifiers().begin(),
+                                           play_off.qualifiers().end()})
+      draft_.add_issue(PLAY_OFF_OUT_OF_DATE, cup, false,
+                       phrase("rollover.play-off-out-of-date",
+                              "A table has changed since the play-off for a place in {division} "
+                              "was played, and other teams would now qualify. Its result stands. "
+                              "To play it again with those teams, remove its results.",
+                              {{"division", name}}));
+  }
+
+  /// Takes the relegated teams out of a division, best first. Where they go is decided after the
+  /// promotions, which it depends on.
+  team_pointers take_relegated(size_t division) {
     auto chosen = worst_first(division);
     chosen.resize(std::min(chosen.size(), places_down(division)));
     std::ranges::reverse(chosen);
-    // One entry for each place below.
-    std::vector<size_t> places;
+    for (auto* team : chosen) {
+      moved_.insert(team);
+      if (!team->placement)
+        team->to.reset();
+    }
+    return chosen;
+  }
+
+  void relegate(size_t division, const team_pointers& chosen) {
+    const auto& own = divisions_[division];
+    const auto is_total = own.division.relegated_total() > 0;
+    places_below places;
     for (const auto lower : lower_of(division))
-      places.insert(places.end(),
-                    divisions_[division].is_described ? path_of(lower).down() : chosen.size(),
-                    lower);
-    for (size_t i = 0; i < chosen.size(); ++i)
-      move(*chosen[i], take_place(*chosen[i], places), RELEGATED, i);
+      places[lower] = is_total           ? promoted_from(lower)
+                      : own.is_described ? path_of(lower).down()
+                                         : std::ssize(chosen);
+    for (const auto* team : chosen)
+      if (team->placement && team->to && places.contains(*team->to))
+        --places[*team->to];
+    for (size_t i = 0; i < chosen.size(); ++i) {
+      auto& team = *chosen[i];
+      move(team,
+           team.placement || team.has_withdrawn ? std::nullopt : take_place(team, places, is_total),
+           RELEGATED, i);
+    }
     note_tie(division, chosen, RELEGATED);
   }
 
-  /// The division that the secretary chose, else the first without another team of its club.
-  std::optional<size_t> take_place(const next_team& team, std::vector<size_t>& places) const {
-    if (places.empty())
+  int64_t promoted_from(size_t division) const {
+    return std::ranges::count_if(by_division_[division],
+                                 [](const next_team* x) { return x->planned.move() == PROMOTED; });
+  }
+
+  /// With one total, any division below may take a team: the one that has lost most teams does, or
+  /// else the smallest. Otherwise the first with a free place does. Either way, a division without
+  /// a team of the same club comes first.
+  std::optional<size_t> take_place(const next_team& team, places_below& places,
+                                   bool is_total) const {
+    const auto best = std::ranges::max_element(places, {}, [&](const auto& x) {
+      const auto& [lower, free] = x;
+      const auto size = std::ssize(by_division_[lower]);
+      return std::tuple{is_total ? size > 0 : free > 0, !club_mate(team, lower),
+                        is_total ? free : 0, is_total ? -size : 0};
+    });
+    if (best == places.end())
       return std::nullopt;
-    auto at = team.placement ? std::ranges::find(places, team.to) : places.end();
-    if (at == places.end())
-      at = std::ranges::find_if(places, [&](size_t x) { return !club_mate(team, x); });
-    if (at == places.end())
-      at = places.begin();
-    const auto place = *at;
-    places.erase(at);
-    return place;
+    --best->second;
+    return best->first;
   }
 
   uint32_t place_of(const next_team& team) const {

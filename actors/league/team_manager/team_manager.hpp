@@ -29,8 +29,8 @@ struct team_manager {
                    LeagueUpdate, LeagueGet, PlayerAdd, PlayerUpdate, PlayerDelete, SquadChanged,
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, InfoFixtureListGenerated,
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
-                   TeamRetire, CarriedTeamList, TeamSurvey, DivisionConfigure, EnteredCupList,
-                   LeagueSizeGet, NeighbourList, YouthMark, YouthGet>;
+                   TeamRetire, CarriedTeamList, TeamSurvey, DivisionConfigure, DivisionRecheck,
+                   EnteredCupList, LeagueSizeGet, NeighbourList, YouthMark, YouthGet>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
   /// squads, names and keys that are taken in the pyramid, and a 65th team of a league.
@@ -115,6 +115,9 @@ struct team_manager {
 
   /// Keeps a division's terms, and passes them on to its present season and to each later one.
   static decided<event> decide(const state&, const DivisionConfigure&, const header&);
+
+  /// Sends the terms of the teams' divisions again, upon which their seasons ask for a review.
+  static decided<event> decide(const state&, const DivisionRecheck&, const header&);
 
   static decided<event> decide(const state&, const YouthMark&, const header&);
   static decided<event> decide(const state&, const YouthGet&, const header&);

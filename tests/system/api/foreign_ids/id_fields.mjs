@@ -5,7 +5,7 @@ const words = text => text.trim().split(/\s+/);
 
 /** Text fields by the kind of ID that they hold. two_leagues.mjs has foreign IDs of each kind. */
 const textIds = {
-  division: words('league from_league to_league lower former_keys joining into'),
+  division: words('league from_league to_league lower former_keys shared_cup joining into'),
   league: words('pyramid tenant joined'),
   account: words('account add_officials remove_officials'),
   person: words('person other ids also'),
