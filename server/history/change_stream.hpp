@@ -76,6 +76,11 @@ public:
   void overtake(const thing& changed) { latest_.erase(changed); }
 
 protected:
+  /// Lets an entry that the stream adds itself be undone, or undo an earlier one.
+  void track(history_entry& entry, touched_subject touched) {
+    entry.mark = tracker_.note(entry.id, {std::move(touched)});
+  }
+
   /// Moves on to the next event, which belongs to `record`.
   void begin_event(const Record& record);
 

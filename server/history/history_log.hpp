@@ -107,6 +107,9 @@ struct schedule_part {
 /// The parts of a change, or of its undo, in the order of the query's divisions.
 std::vector<schedule_part> schedule_parts_of(history_log& log, uint32_t change, bool is_undo);
 
+/// Whether a match of a division's season has a result.
+bool has_results(history_log& log, const std::string& division, const std::string& season);
+
 /// The present names of a tenant's teams, by key.
 std::shared_ptr<const history_names> team_names_of(history_log& log, const std::string& tenant);
 

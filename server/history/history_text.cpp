@@ -584,6 +584,9 @@ phrase change_sentence(const history_fact& fact, const League& league) {
       return team_move_sentence(fact, history_as<TeamMove>(value), league);
     case HistoryEntry::ROLLOVER:
       return season_start_sentence(history_as<RolloverPlan>(value).next_season());
+    case HistoryEntry::ROLLOVER_UNDONE:
+      return phrase("history.season-start-undone",
+                    "The start of the season after {season} was undone", {{"season", fact.key}});
     case HistoryEntry::LEAGUE_JOINED:
       return phrase("history.league-joined", "{name} joined the league as a division",
                     {{"name", fact.key}});

@@ -148,6 +148,8 @@ public:
       out.push_back({entries().unpack(at->second), tracker_.is_current(*at->second.mark)});
   }
 
+  bool has_results() const { return std::ranges::any_of(season().fixtures(), &Fixture::has_score); }
+
 private:
   std::size_t state_bytes() const override { return season().SpaceUsedLong() + tracker_.bytes(); }
 
@@ -449,6 +451,10 @@ std::string season_stream_address(const history_log& log, const std::string& div
 
 void include_season_history(history_log& log, const std::string& division) {
   log.include<season_stream>(season_stream_address(log, division));
+}
+
+bool has_results(history_log& log, const std::string& division, const std::string& season) {
+  return log.open<season_stream>("fixture-manager/" + division + '/' + season)->has_results();
 }
 
 std::vector<schedule_part> schedule_parts_of(history_log& log, uint32_t change, bool is_undo) {

@@ -4,6 +4,7 @@
 #include "actors/league/ground_manager/ground_manager.hpp"
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/league/season_calendar/season_calendar.hpp"
+#include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/pyramid.hpp"
 #include "server/history/change_stream.hpp"
@@ -35,6 +36,8 @@ uint32_t command_of_task(const actors::PyramidTask& task) {
     return number_of<PyramidUpdate>;
   if (task.has_move())
     return number_of<TeamMove>;
+  if (task.has_undo())
+    return number_of<RolloverUndo>;
   return task.has_next() ? number_of<SeasonNext> : number_of<RolloverConfirm>;
 }
 
@@ -61,6 +64,33 @@ void note_description(change_stream& stream, const history_value& before, const 
               }));
 }
 
+/// Divisions whose results are read to decide whether a rollover's undo is offered. The command
+/// itself checks all of them.
+constexpr int max_checked_divisions = 16;
+
+void offer_rollover_undo(history_entry& entry, const history_fact& fact, history_log& log) {
+  const auto& plan = history_as<RolloverPlan>(fact.after);
+  const auto& divisions = plan.divisions();
+  if (std::ranges::any_of(divisions, [](const auto& x) { return x.league() != x.from_league(); })) {
+    entry.obstacle = phrase("history.rollover-joined",
+                            "This cannot be undone, because it brought in another league's teams.");
+    return;
+  }
+  for (int i = 0; i < std::min(divisions.size(), max_checked_divisions); ++i)
+    if (has_results(log, divisions[i].league(), plan.next_season()))
+      return note_overtaken(entry, phrase("history.rollover-played",
+                                          "This cannot be undone, because {season} has results.",
+                                          {{"season", plan.next_season()}}));
+  RolloverUndo command;
+  command.set_pyramid(log.query.pyramid);
+  command.set_season(fact.key);
+  offer_undo(entry, command);
+  confirm_undo_with(entry, phrase("history.confirm-rollover-undo",
+                                  "Undo the start of {season} in the whole league? Its fixtures, "
+                                  "cups, appointments and registrations will be discarded.",
+                                  {{"season", plan.next_season()}}));
+}
+
 class league_stream final : public change_stream_of<actors::PyramidEvent> {
 public:
   using change_stream_of::change_stream_of;
@@ -81,19 +111,39 @@ private:
       add_to_season({HistoryEntry::TEAM_MOVE, nullptr, history_copy(move), move.team(),
                      team_id(owner(), move.from_league(), move.team()), move.reason()},
                     {move.from_league(), move.to_league()}, move.season());
-    if (!event.has_rolled_over())
-      return;
-    const auto& plan = event.rolled_over();
-    std::vector<std::string> divisions;
-    for (const auto& division : plan.divisions())
-      divisions.push_back(division.league());
-    const auto& ended = task_.has_next() ? task_.next().season() : task_.rollover().season();
-    for (const auto& season : std::set{ended, plan.next_season()})
-      if (!season.empty())
-        add_to_season({HistoryEntry::ROLLOVER, nullptr, history_copy(plan)}, divisions, season);
+    if (event.has_rolled_over())
+      add_rollover(event.rolled_over());
+    if (event.has_rollover_undone())
+      add_undone_rollover(event.rollover_undone());
   }
 
-  void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
+  void add_rollover(const RolloverPlan& plan) {
+    const auto& ended = task_.has_next() ? task_.next().season() : task_.rollover().season();
+    auto entry = new_entry();
+    entry.facts.push_back({HistoryEntry::ROLLOVER, nullptr, history_copy(plan), {}, ended});
+    for (const auto& division : plan.divisions())
+      entry.leagues.push_back(division.league());
+    track(entry, {"rollover/" + ended, 0, 1});
+    keep_in_seasons(entry, {ended, plan.next_season()});
+  }
+
+  void add_undone_rollover(const RolloverUndone& undone) {
+    auto entry = new_entry();
+    entry.facts.push_back({HistoryEntry::ROLLOVER_UNDONE,
+                           nullptr,
+                           history_copy(undone),
+                           {},
+                           undone.season(),
+                           task_.undo().reason()});
+    track(entry, {"rollover/" + undone.season(), 1, 0});
+    keep_in_seasons(entry, {undone.season(), undone.next_season()});
+  }
+
+  void offer(history_entry& entry, const history_fact& fact, history_log& log) const override {
+    if (fact.kind == HistoryEntry::ROLLOVER)
+      return offer_rollover_undo(entry, fact, log);
+    if (fact.kind == HistoryEntry::ROLLOVER_UNDONE)
+      return;
     const auto& before = history_as<League>(fact.before);
     const auto& present = history_as<League>(league_);
     // Adding or dropping a division depends on its teams, and Settings does that.
@@ -118,9 +168,16 @@ private:
     auto entry = new_entry();
     entry.facts.push_back(std::move(fact));
     entry.leagues = std::move(divisions);
+    keep_in_seasons(entry, {season});
+  }
+
+  void keep_in_seasons(const history_entry& entry, const std::set<std::string>& seasons) {
     auto group = group_of_entry(entry);
-    group.season = season;
-    keep(entry, group);
+    for (const auto& season : seasons) {
+      group.season = season;
+      if (!season.empty())
+        keep(entry, group);
+    }
   }
 
   std::size_t own_bytes() const override { return history_as<League>(league_).SpaceUsedLong(); }

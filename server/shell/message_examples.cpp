@@ -144,6 +144,7 @@ std::string_view example_of(std::string_view message) {
     example{"retention.get", "pyramid=sunday"},
     example{"retention.set", "pyramid=sunday months=36"},
     example{"rollover.confirm", "pyramid=sunday season=2026-27"},
+    example{"rollover.undo", "pyramid=sunday season=2026-27 preview=true"},
     example{"schedule.change",
             "pyramid=sunday season=2026-27 divisions.0.league=sunday.1 "
             "divisions.0.matches.0.number=3 divisions.0.matches.0.postpone=true"},

@@ -102,6 +102,10 @@ void apply_division(const DivisionEvent& event, FixtureManagerState& state) {
     case DivisionEvent::kHandedOver:
       *state.mutable_division()->mutable_succession() = event.handed_over();
       return;
+    case DivisionEvent::kUndoing:
+      return state.mutable_division()->set_undoing(event.undoing());
+    case DivisionEvent::kHandOverUndone:
+      return state.mutable_division()->clear_succession();
     case DivisionEvent::kMovedOut:
     case DivisionEvent::kMovedIn:
       return apply_team_move(event, state);

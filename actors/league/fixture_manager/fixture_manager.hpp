@@ -9,6 +9,7 @@
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/competitions/divisions.hpp"
+#include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/calendars.hpp"
@@ -24,17 +25,16 @@ struct fixture_manager {
   static constexpr std::string_view kind = "fixture-manager";
   using state = FixtureManagerState;
   using event = FixtureManagerEvent;
-  using messages
-    = message_list<FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove,
-                   FixturesChange, ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer,
-                   ResultCreate, ResultCorrect, ResultWithdraw, TableAdjust, TeamWithdraw,
-                   TeamMerge, DecisionUndo, SeasonRestore, SeasonClose, SeasonReopen, SeasonUpdate,
-                   SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed, SeasonSettle,
-                   InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults,
-                   SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow,
-                   ResultSettle, ScorersSettle, FairPlayUpdate, SeasonSurvey, SeasonPlaces,
-                   SeasonConfigure, SeasonHold, SeasonRelease, SeasonCheck, SeasonMoveTeam,
-                   CupCreate, CupGet, CupUpdate, CupRoundUpdate, CupDraw, CupCancelDraw>;
+  using messages = message_list<
+    FixtureListGenerate, FixtureListGet, FixtureUpdate, FixtureAdd, FixtureRemove, FixturesChange,
+    ScheduleStep, FixtureRequestCreate, FixtureRequestAnswer, ResultCreate, ResultCorrect,
+    ResultWithdraw, TableAdjust, TeamWithdraw, TeamMerge, DecisionUndo, SeasonRestore, SeasonClose,
+    SeasonReopen, SeasonUpdate, SeasonRemove, SeasonNext, SeasonFollow, SeasonFollowed,
+    SeasonSettle, InfoSeasonSucceeded, InfoFixtureCompleted, LeagueTableUpdateResults,
+    SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle,
+    ScorersSettle, FairPlayUpdate, SeasonSurvey, SeasonPlaces, SeasonConfigure, SeasonHold,
+    SeasonRelease, SeasonUndoStep, SeasonCheck, SeasonMoveTeam, CupCreate, CupGet, CupUpdate,
+    CupRoundUpdate, CupDraw, CupCancelDraw>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
   /// info.fixturelistgenerated for each team. For a season that exists it moves the matches that
@@ -133,7 +133,8 @@ struct fixture_manager {
   /// goes on.
   static decided<event> decide(const state&, const SeasonSettle&, const header&);
 
-  /// The league plays another season: decisions about this one are over.
+  /// The division plays another season: decisions about this one are over. They count again when
+  /// that season is removed, but after a rollover only when no other division has it any more.
   static decided<event> decide(const state&, const InfoSeasonSucceeded&, const header&);
 
   /// A fixture was completed: asks for the league table to be updated.
@@ -182,6 +183,9 @@ struct fixture_manager {
   /// Reports its outcome to the league. A complete season then cannot change until it is released.
   static decided<event> decide(const state&, const SeasonHold&, const header&);
   static decided<event> decide(const state&, const SeasonRelease&, const header&);
+
+  /// Carries out one step of rollover.undo, and passes it on to the match desk.
+  static decided<event> decide(const state&, const SeasonUndoStep&, const header&);
 
   /// Has the team manager and the table confirm that they know its latest changes.
   static decided<event> decide(const state&, const SeasonCheck&, const header&);

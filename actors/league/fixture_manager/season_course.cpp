@@ -171,10 +171,13 @@ std::optional<refusal> check_decidable(const state& now) {
                           "{league, league} uses the final table for promotion and relegation.",
                           {{"season", now.season()}, {"league", now.rules().pyramid()}})};
   if (!now.next_season().empty())
-    return refusal{CONFLICT,
-                   phrase("season.succeeded",
-                          "The {next} season has started, so {season} can no longer be changed.",
-                          {{"next", now.next_season()}, {"season", now.season()}})};
+    return refusal{
+      CONFLICT,
+      phrase(
+        "season.succeeded",
+        "The {next} season has started, so {season} can no longer be changed. "
+        "If no match has been played yet, undo the start of {next} first{hint, api}.",
+        {{"hint", " (rollover.undo)"}, {"next", now.next_season()}, {"season", now.season()}})};
   if (!now.decidable())
     return refusal{
       CONFLICT, phrase("season.recorded-complete",

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/undo_refusal.hpp"
 
 #include <concepts>
 #include <optional>
@@ -27,6 +28,8 @@ struct stored_fixture_manager {
     const auto converted = converted_copy(stored);
     const auto& now = converted ? *converted : stored;
     auto made = fixture_manager::decide(now, message, head);
+    if (made && now.division().undoing() && head.from_outside() && !made->events.empty())
+      return tl::unexpected{season_being_undone()};
     if (made)
       prepare_for_storage(now, stored.typed_causes(), head, *made);
     return made;

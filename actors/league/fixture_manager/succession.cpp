@@ -128,6 +128,14 @@ void record_next_season(const state& now, const std::string& next, decision<even
     result.record(succeeded_by(next));
 }
 
+/// Whether a rollover has used the final table for other divisions' seasons.
+bool has_fed_other_divisions(const state& now) {
+  const auto& moves = now.division().succession().teams();
+  return now.division().has_succession()
+         && (now.division().described()
+             || std::ranges::any_of(moves, [](const auto& x) { return !x.to_league().empty(); }));
+}
+
 // -- season.next ----------------------------------------------------------------------------------
 
 /// Why no season can follow this one, if so.
@@ -373,6 +381,11 @@ decided<event> fixture_manager::decide(const state& now, const InfoSeasonSucceed
   // An earlier season may be recorded later.
   auto is_earlier = !message.next_season().empty() && message.next_season() < message.season();
   if (now.fixtures_size() == 0 || is_earlier || now.next_season() == message.next_season())
+    return result;
+  if (!message.removed_season().empty() && message.removed_season() != now.next_season())
+    return result;
+  // A correction could no longer change which teams were promoted.
+  if (message.others_remain() && has_fed_other_divisions(now))
     return result;
   return std::move(result.record(succeeded_by(message.next_season())));
 }

@@ -8,6 +8,7 @@
 #include "actors/league/match_desk/desk_line_ups.hpp"
 #include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/desk_undo.hpp"
 #include "actors/league/match_desk/eligibility.hpp"
 #include "actors/league/match_desk/fair_play.hpp"
 #include "actors/league/match_desk/later_scorers.hpp"
@@ -435,9 +436,11 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
 }
 
 void match_desk::add_consequences(const state& before, const header& head, decision<event>& made) {
+  refuse_during_undo(before, head, made);
   const auto matters = [&before](const event& x) {
     return may_change_fair_play(before, x) || may_change_age_watches(before, x) || x.has_linked()
-           || x.has_people_linked() || (may_share(before) && may_change_shared_record(x));
+           || x.has_cleared() || x.has_people_linked()
+           || (may_share(before) && may_change_shared_record(x));
   };
   const bool is_shared = std::ranges::any_of(made.events, matters);
   const bool may_follow
@@ -464,6 +467,12 @@ void match_desk::apply(state& now, const event& fact) {
   switch (fact.event_case()) {
     case event::kAsked:
       now.set_asked(fact.asked());
+      break;
+    case event::kUndoing:
+      now.set_undoing(fact.undoing());
+      break;
+    case event::kCleared:
+      clear_desk(now);
       break;
     case event::kWaits:
       *now.add_waiting() = fact.waits();

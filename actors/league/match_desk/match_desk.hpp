@@ -8,6 +8,7 @@
 #include "messages/league/clubs/squad_checks.hpp"
 #include "messages/league/competitions/ages.hpp"
 #include "messages/league/competitions/cup_links.hpp"
+#include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/matches/match_sheets.hpp"
 #include "messages/runtime/operations.hpp"
@@ -49,7 +50,7 @@ struct match_desk {
     = message_list<ResultReport, ReportDrop, FixtureConsent, GroundClose, DeskUpdate, LineUpReport,
                    MatchReport, RefereeAppoint, PlayerSuspend, PlayerRegister, PlayerApprove,
                    RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeadlinePassed,
-                   DeskLink, DeskShare, AgeChecked, DeskPeople, SquadChecked>;
+                   DeskLink, DeskShare, DeskUndoStep, AgeChecked, DeskPeople, SquadChecked>;
 
   /// Takes the report of one club in the place of what it said before. When the other one has said
   /// the same, that is the result. Refuses a match that is another's, has no day, or is not due. A
@@ -111,6 +112,9 @@ struct match_desk {
 
   /// Stores the league's merges and transfers.
   static decided<event> decide(const state&, const DeskPeople&, const header&);
+
+  /// Carries out one step of rollover.undo, and replies to the league.
+  static decided<event> decide(const state&, const DeskUndoStep&, const header&);
 
   /// One report has become enough.
   static decided<event> decide(const state&, const DeadlinePassed&, const header&);

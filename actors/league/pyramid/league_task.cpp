@@ -18,6 +18,8 @@ decision<PyramidEvent> run_ready_stages(league_task& work) {
       continue_update(work);
     else if (work.task().has_move())
       continue_team_move(work);
+    else if (work.task().has_undo())
+      continue_undo(work);
     else
       continue_rollover(work);
   }
@@ -43,11 +45,11 @@ decided<PyramidEvent> take_report(const PyramidState& state, const PyramidReport
 league_task::league_task(PyramidState state, const std::string& pyramid, const header& head)
   : state_{std::move(state)},
     league_{league_of(state_, pyramid)},
-    flow_{head.correlation},
-    time_ms_{head.time_ms} {}
+    head_{head} {}
 
 void league_task::start(PyramidTask task) {
-  const auto needs_clubs = !task.has_update() && league_.settings().separate_club_teams();
+  const auto needs_clubs
+    = !task.has_update() && !task.has_undo() && league_.settings().separate_club_teams();
   TeamSurvey own;
   own.set_league(league_.pyramid());
   own.set_pyramid(league_.pyramid());
@@ -107,9 +109,9 @@ void league_task::enter(PyramidTask::Stage stage) {
   auto& step = *event.mutable_task_advanced();
   step.set_stage(stage);
   step.set_awaited(std::exchange(awaited_, 0));
-  step.set_flow(flow_);
+  step.set_flow(head_.correlation);
   if (step.awaited() > 0)
-    made_.start_timer(task_timer, time_ms_ + max_task_wait_ms);
+    made_.start_timer(task_timer, head_.time_ms + max_task_wait_ms);
   record(std::move(event));
 }
 
@@ -181,8 +183,11 @@ decided<PyramidEvent> pyramid::decide(const state& now, const timer_fired&, cons
   const auto stage = now.task().step().stage();
   const refusal why{UNAVAILABLE, phrase("league.timed-out",
                                         "The change timed out, and nothing was saved. Try again.")};
-  if (stage != PyramidTask::GATHERING && stage != PyramidTask::CHECKING)
+  if (stage != PyramidTask::GATHERING && stage != PyramidTask::INSPECTING
+      && stage != PyramidTask::CHECKING)
     work.enter(stage);
+  else if (now.task().has_undo())
+    refuse_undo(work, why);
   else if (now.task().has_rollover() || now.task().has_next())
     refuse_rollover(work, why);
   else

@@ -23,9 +23,13 @@ class league_task {
 public:
   league_task(PyramidState state, const std::string& pyramid, const header& head);
 
-  /// These two are as of the last event.
+  /// These three are as of the last event.
+  const RolloverTrace& trace() const { return state_.trace(); }
   const PyramidTask& task() const { return state_.task(); }
   const League& league() const { return league_; }
+
+  /// Whether the cluster uses this revision yet.
+  bool allows(uint32_t revision) const { return head_.allows(revision); }
 
   /// Records a new task, and asks for the league's teams and clubs.
   void start(PyramidTask task);
@@ -78,8 +82,7 @@ public:
 private:
   PyramidState state_;
   League league_;
-  std::string flow_;
-  int64_t time_ms_;
+  header head_;
   decision<PyramidEvent> made_;
   uint32_t awaited_ = 0;
 };
@@ -99,8 +102,12 @@ decision<PyramidEvent> start_task(const PyramidState& state, const std::string& 
 void continue_update(league_task& work);
 void continue_rollover(league_task& work);
 void continue_team_move(league_task& work);
+void continue_undo(league_task& work);
 
 /// Refuses a rollover that has not been planned yet, and releases the seasons that it holds.
 void refuse_rollover(league_task& work, const refusal& why);
+
+/// Refuses an undo that has not changed anything yet, and releases the seasons that it holds.
+void refuse_undo(league_task& work, const refusal& why);
 
 } // namespace touchline::actors

@@ -55,6 +55,8 @@ void apply_report(const PyramidReport& report, PyramidTask& task) {
     *facts.add_outcomes() = report.outcome();
   if (report.has_moved())
     *task.add_moves() = report.moved();
+  if (report.has_contents())
+    *task.add_contents() = report.contents();
 }
 
 } // namespace
@@ -103,6 +105,12 @@ void pyramid::apply(state& now, const event& fact) {
     case event::kRolloverPlanned:
       *now.mutable_task()->mutable_plan() = fact.rollover_planned().plan();
       *now.mutable_task()->mutable_lists() = fact.rollover_planned().lists();
+      break;
+    case event::kRolloverTraced:
+      *now.mutable_trace() = fact.rollover_traced();
+      break;
+    case event::kRolloverUndone:
+      now.clear_trace();
       break;
     case event::kTaskEnded:
       now.clear_task();

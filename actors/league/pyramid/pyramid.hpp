@@ -9,6 +9,7 @@
 #include "messages/league/clubs/sponsors.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/competitions/divisions.hpp"
+#include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/matches/calendars.hpp"
 #include "messages/league/matches/fixtures.hpp"
@@ -18,8 +19,9 @@ namespace touchline::actors {
 
 /// A league, the second kind of entity of the context "fixture-manager".
 ///
-/// pyramid.update, rollover.confirm, season.next and team.move need other entities. The league
-/// carries them out one at a time (league_task.hpp), and answers when their effects can be read.
+/// pyramid.update, rollover.confirm, rollover.undo, season.next and team.move need other entities.
+/// The league carries them out one at a time (league_task.hpp), and answers when their effects can
+/// be read.
 ///
 /// A league that pyramid.create made rolls over automatically when all its divisions have completed
 /// their season, until the year 9999. It knows a team by the name that it was created with, or had
@@ -30,9 +32,9 @@ struct pyramid {
   using event = PyramidEvent;
   using messages
     = message_list<PyramidUpdate, PyramidDescribe, PyramidJoin, PyramidSurvey, PromotionReview,
-                   ScheduleDivisions, RolloverConfirm, RolloverStart, TeamMove, PyramidReport,
-                   InfoTeamCarried, PyramidCreate, PyramidGet, SponsorDistribute, SeasonSettled,
-                   InfoTeamRelegated, InfoTeamPromoted, PyramidDelete>;
+                   ScheduleDivisions, RolloverConfirm, RolloverStart, RolloverUndo, TeamMove,
+                   PyramidReport, InfoTeamCarried, PyramidCreate, PyramidGet, SponsorDistribute,
+                   SeasonSettled, InfoTeamRelegated, InfoTeamPromoted, PyramidDelete>;
 
   /// Changes settings and divisions, and passes names, time zone and promotion paths on to the
   /// seasons. Refuses what `check_league` does, an outdated revision, and dropping a division that
@@ -64,6 +66,10 @@ struct pyramid {
 
   /// The same for season.next: all divisions of a described league, else those that it names.
   static decided<event> decide(const state&, const RolloverStart&, const header&);
+
+  /// Removes the next season from all competitions, or from none, and puts the teams back. Refuses
+  /// what `undo_plan` does, and a league that rolls over automatically.
+  static decided<event> decide(const state&, const RolloverUndo&, const header&);
 
   /// Moves a team to another division, or gives a registered team matches in its own.
   static decided<event> decide(const state&, const TeamMove&, const header&);

@@ -6,6 +6,7 @@
 #include "actors/league/pyramid/pyramid.hpp"
 #include "actors/league/pyramid/rollover_input.hpp"
 #include "actors/league/pyramid/rollover_messages.hpp"
+#include "actors/league/pyramid/undo_plan.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
@@ -139,6 +140,11 @@ void move_teams(const rollover_input& input, const RolloverPlan& plan,
   for (auto& list : lists)
     *event.mutable_rollover_planned()->add_lists() = std::move(list);
   work.record(std::move(event));
+  if (work.allows(4)) {
+    PyramidEvent traced;
+    *traced.mutable_rollover_traced() = trace_rollover(input, plan, work.trace());
+    work.record(std::move(traced));
+  }
   hand_over_seasons(input, plan, work);
   give_joined_divisions_keys(plan, work);
   for (const auto& move : registration_moves(input, plan))

@@ -70,6 +70,11 @@ TeamDirectory team_directory(const TeamManagerState& state, const std::string& p
   }
   const auto cups = cup_keys(state);
   directory.mutable_cups()->Add(cups.begin(), cups.end());
+  for (const auto* x : current_cups(state)) {
+    auto& cup = *directory.add_current_cups();
+    cup.set_league(x->league());
+    cup.set_season(x->season());
+  }
   // A Protobuf map has a different order in every process.
   const std::map<std::string, std::string> seasons{state.seasons().begin(), state.seasons().end()};
   for (const auto& [key, season] : seasons) {

@@ -150,6 +150,11 @@ void link_desks(const TeamManagerState& state, const std::string& season,
 void link_cup(const TeamManagerState& state, const EnteredCup& cup,
               decision<TeamManagerEvent>& result) {
   link_competitions_of(state, cup, result);
+  link_previous_cup(state, cup, result);
+}
+
+void link_previous_cup(const TeamManagerState& state, const EnteredCup& cup,
+                       decision<TeamManagerEvent>& result) {
   const auto& all = state.cups();
   const auto previous = std::find_if(all.rbegin(), all.rend(), [&cup](const EnteredCup& x) {
     return x.league() == cup.league() && x.season() < cup.season();

@@ -36,4 +36,8 @@ void link_team(const TeamManagerState& state, const std::string& division,
 void unlink_desk(const TeamManagerState& state, const EnteredCup& removed,
                  decision<TeamManagerEvent>& result);
 
+/// Tells the desk of a cup's previous season which season follows it now, if any.
+void link_previous_cup(const TeamManagerState& state, const EnteredCup& cup,
+                       decision<TeamManagerEvent>& result);
+
 } // namespace touchline::actors

@@ -18,6 +18,7 @@
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 namespace touchline::actors {
@@ -348,6 +349,29 @@ InfoSeasonSucceeded succeeded_by(const std::string& league, const std::string& s
   return result;
 }
 
+/// Tells a division's previous season that the next one has been removed. When it was the last to
+/// have that season, the other divisions' previous seasons stop waiting for it.
+void announce_removal(const state& now, const std::string& league, const std::string& removed,
+                      const header& head, decision<event>& result) {
+  // A Protobuf map has a different order in every process.
+  std::map<std::string, std::string> others{now.seasons().begin(), now.seasons().end()};
+  others.erase(league);
+  const auto others_remain
+    = std::ranges::any_of(others, [&removed](const auto& x) { return x.second == removed; });
+  if (const auto own = now.earlier_seasons().find(league); own != now.earlier_seasons().end()) {
+    auto info = succeeded_by(league, own->second, {});
+    info.set_others_remain(others_remain && head.allows(4));
+    result.send(std::move(info));
+  }
+  if (others_remain || !head.allows(4))
+    return;
+  for (const auto& [key, season] : others) {
+    auto info = succeeded_by(key, season, {});
+    info.set_removed_season(removed);
+    result.send(std::move(info));
+  }
+}
+
 state state_after(state now, const decision<event>& made) {
   for (const auto& fact : made.events)
     team_manager::apply(now, fact);
@@ -422,6 +446,7 @@ decision<event> remove_cup(const state& now, const EnteredCup& cup) {
   const auto after = state_after(now, result);
   release_guests(after, cup.league(), cup.season(), result);
   unlink_desk(after, cup, result);
+  link_previous_cup(after, cup, result);
   return result;
 }
 
@@ -564,7 +589,7 @@ decided<event> team_manager::decide(const state& now, const InfoFixtureListGener
 }
 
 decided<event> team_manager::decide(const state& now, const InfoSeasonChanged& message,
-                                    const header&) {
+                                    const header& head) {
   decision<event> result;
   const auto& league = message.removed_from();
   if (league.empty())
@@ -583,8 +608,8 @@ decided<event> team_manager::decide(const state& now, const InfoSeasonChanged& m
   event fact;
   fact.mutable_season_removed()->set_league(league);
   fact.mutable_season_removed()->set_season(message.season());
-  if (is_played && has_earlier)
-    result.send(succeeded_by(league, before->second, {}));
+  if (is_played)
+    announce_removal(now, league, message.season(), head, result);
   result.record(std::move(fact));
   if (std::ranges::count(now.cups(), message.season(), &EnteredCup::season) > 0) {
     EnteredCup removed;

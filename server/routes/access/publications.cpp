@@ -1,8 +1,10 @@
 #include "server/routes/access/publications.hpp"
 
 #include "messages/league/administration/imports.hpp"
+#include "messages/league/administration/leagues.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/competitions/cups.hpp"
+#include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
@@ -183,9 +185,11 @@ void publications::find_handed_on(const std::string& account, const std::string&
 void publications::note_command(const message_info& info, const google::protobuf::Message& body) {
   if (info.number == number_of<SiteUpdate>)
     earlier_choices_.forget([](bool has_chosen) { return has_chosen; });
-  if (info.number == number_of<SeasonRemove>)
+  if (info.number == number_of<SeasonRemove> || info.number == number_of<RolloverUndo>)
     standings_.forget([](const nodes::entity_standing&) { return true; });
-  else if (info.number == number_of<FixtureListGenerate> || info.number == number_of<CupCreate>)
+  else if (
+    info.number
+      == number_of<FixtureListGenerate> || info.number == number_of<CupCreate> || info.number == number_of<RolloverConfirm> || info.number == number_of<SeasonNext>)
     standings_.forget([](const nodes::entity_standing& x) { return x.is_removed; });
   if (info.receivers.front().context == "site" || sets_audience(info) || may_change_youth(info))
     shown_.forget(subject_of(info, body).pyramid);

@@ -141,6 +141,10 @@ std::vector<example> league_commands() {
                           "goals { team: 'ivy' player: 'Ivo' } "
                           "cards { team: 'ivy' name: 'Ivo' kind: YELLOW }"},
     {"rollover.confirm", sunday_text},
+    short_season("redo", {"fir", "yew"}),
+    {"season.close", "league: 'redo' season: '2026-27' how: WITHOUT_RESULT"},
+    {"rollover.confirm", "pyramid: 'redo' season: '2026-27'"},
+    {"rollover.undo", "pyramid: 'redo' season: '2026-27'"},
     {"retention.set", "pyramid: 'sun' months: 12"},
     {"retention.review", "pyramid: 'sun' months: 12 people { ids: 'ash.1' left_ms: 1000 }"},
     {"retention.extend", "pyramid: 'sun' person: 'ash.1' months: 6"},

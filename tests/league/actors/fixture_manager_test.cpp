@@ -767,8 +767,10 @@ BOOST_AUTO_TEST_CASE(the_results_of_a_complete_season_stand_when_the_next_one_ha
   next.set_season("2022-23");
   next.set_next_season("2023-24");
   season.take(next);
-  BOOST_TEST(season.refusal_of(result_correct("team-1", "team-2", 0, 4))
-             == "conflict: The 2023-24 season has started, so 2022-23 can no longer be changed.");
+  BOOST_TEST(
+    season.refusal_of(result_correct("team-1", "team-2", 0, 4))
+    == "conflict: The 2023-24 season has started, so 2022-23 can no longer be changed. "
+       "If no match has been played yet, undo the start of 2023-24 first (rollover.undo).");
   BOOST_TEST(season.changes_nothing(result_create("team-1", "team-2", 0, 3)));
 }
 

@@ -157,8 +157,10 @@ BOOST_AUTO_TEST_CASE(when_the_next_season_has_begun_everything_stands) {
   league.take(adjustment("ash", -1));
   next.set_next_season("2023-24");
   league.take(next);
-  BOOST_TEST(league.refusal_of(adjustment("ash", -1))
-             == "conflict: The 2023-24 season has started, so 2022-23 can no longer be changed.");
+  BOOST_TEST(
+    league.refusal_of(adjustment("ash", -1))
+    == "conflict: The 2023-24 season has started, so 2022-23 can no longer be changed. "
+       "If no match has been played yet, undo the start of 2023-24 first (rollover.undo).");
   BOOST_TEST(league.refusal_of(SeasonReopen{})
              == "conflict: The 2023-24 season has started, so 2022-23 cannot be reopened.");
   next.clear_next_season();

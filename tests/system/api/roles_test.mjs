@@ -117,6 +117,7 @@ const rights = rowsOf(`
   retention.get        pyramid  -        -         -        all
   retention.set        pyramid  -        -         -        all
   rollover.confirm     pyramid  -        -         -        all
+  rollover.undo        pyramid  -        -         -        all
   schedule.change      pyramid  -        -         -        all
   schedule.undo        pyramid  -        -         -        all
   season.close         pyramid  -        -         -        all
@@ -210,6 +211,7 @@ const ownRights = rowsOf(`
   team.duplicates      pyramid  teams    -         -        all
   positions.get        all      all      all       all      all
   results.csv          all      all      all       all      all
+  rollover.choices     pyramid  -        -         -        all
   rollover.preview     pyramid  -        -         -        all
   schedule.draft       pyramid  -        -         -        all
   schedule.rearrange   pyramid  -        -         -        all

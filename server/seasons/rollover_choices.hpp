@@ -1,0 +1,16 @@
+// The choices of a league's earlier rollover, for the next attempt after it was undone.
+#pragma once
+
+#include "messages/league/administration/leagues.hpp"
+#include "messages/league/competitions/rollover_undo.hpp"
+#include "nodes/access/league_access.hpp"
+
+namespace touchline::nodes {
+
+/// The latest rollover.confirm that followed the season, without its fingerprint and its matches.
+/// Empty if there was none. It is read from the league's records, so it is the same for rollovers
+/// of earlier releases.
+tl::expected<RolloverConfirm, refusal> read_rollover_choices(league_access& access,
+                                                             const RolloverChoicesRequest& request);
+
+} // namespace touchline::nodes
