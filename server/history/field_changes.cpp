@@ -6,6 +6,7 @@
 #include "messages/league/amount_text.hpp"
 #include "messages/league/competitions/cup_values.hpp"
 #include "messages/league/matches/grounds.hpp"
+#include "messages/league/matches/match_desk.hpp"
 #include "server/history/field_labels.hpp"
 
 #include <google/protobuf/text_format.h>
@@ -20,6 +21,17 @@ namespace {
 
 using proto_field = google::protobuf::FieldDescriptor;
 using proto_message = google::protobuf::Message;
+
+phrase steps_text(const YellowCardSteps& steps) {
+  std::vector<phrase> items;
+  for (const auto& x : steps.steps())
+    items.push_back(phrase("history.yellow-card-step",
+                           "{matches, plural, one {# match} other {# matches}} at {cards, plural, "
+                           "one {# card} other {# cards}}",
+                           {{"matches", x.matches()}, {"cards", x.cards()}}));
+  return items.empty() ? phrase{}
+                       : phrase("history.yellow-card-steps", "{steps}", {{"steps", items}});
+}
 
 /// `index` is -1 for a field that is not repeated. Nothing for a value without a short text.
 std::optional<phrase> item_text(const history_fact& fact, const proto_message& value,
@@ -39,6 +51,10 @@ std::optional<phrase> item_text(const history_fact& fact, const proto_message& v
       return spoken_dates(actors::as_date_range(*dates));
     if (const auto* limits = dynamic_cast<const AgeLimits*>(&part))
       return actors::age_limits_phrase(*limits);
+    if (const auto* steps = dynamic_cast<const YellowCardSteps*>(&part))
+      return steps_text(*steps);
+    if (const auto* reset = dynamic_cast<const YellowCardReset*>(&part))
+      return phrase{reset->round()};
     return std::nullopt;
   }
   if (field.cpp_type() == proto_field::CPPTYPE_STRING) {

@@ -610,7 +610,19 @@ DeskRules comparable_desk_rules(DeskRules rules) {
     if (fine->minor_units() == 0)
       fine->Clear();
   rules.set_suspension_scope(rules.suspension_scope());
+  rules.set_conceded_walkovers_serve(rules.conceded_walkovers_serve());
+  rules.mutable_yellow_card_steps();
   return rules;
+}
+
+/// A rule that is absent from a request stays as it is, so an undo must name the ones it removes.
+void restore_absent_card_rules(const DeskRules& present, DeskRules& earlier) {
+  if (present.has_conceded_walkovers_serve())
+    earlier.set_conceded_walkovers_serve(earlier.conceded_walkovers_serve());
+  if (present.has_yellow_card_steps())
+    earlier.mutable_yellow_card_steps();
+  if (present.has_yellow_card_reset())
+    earlier.mutable_yellow_card_reset();
 }
 
 uint64_t suspension_value(const history_value& value) {
@@ -662,6 +674,7 @@ private:
         rules.mutable_age_limits();
       if (actors::rules_of(state_).has_suspension_scope())
         rules.set_suspension_scope(rules.suspension_scope());
+      restore_absent_card_rules(actors::rules_of(state_), rules);
       return offer_at(entry, command, content_revision(actors::rules_of(state_)));
     }
     const auto& after = history_as<Suspension>(fact.after);

@@ -16,7 +16,7 @@ const order = words(`
   to_team new_shirt_number score shootout_home shootout_away award abandoned win draw loss points tie_breaks matches number
   amount amount_per_season fee date time start end from to stadium squad_min squad_max windows
   time_zone one_report_hours referees line_ups registration refuse_barred cards yellow_cards
-  red_card_matches suspension_scope yellow_card_fine red_card_fine
+  red_card_matches suspension_scope conceded_walkovers_serve yellow_card_fine red_card_fine
   teams contact mail promoted play_offs relegated`);
 
 const placeOf = ({ name }) => (order.includes(name) ? order.indexOf(name) : order.length + Number(name === 'reason'));
@@ -64,7 +64,7 @@ export const partnerOf = path => partners[path.join('.')]?.split('.') ?? null;
 
 /** @type {Record<string, Hints>} */
 const hints = {
-  'desk.update': { unasked: 'rules.age_limits' },
+  'desk.update': { unasked: 'rules.age_limits rules.yellow_card_steps rules.yellow_card_reset' },
   'table.adjust': { needs: 'team points' },
   'team.withdraw': { needs: 'team' },
   'team.merge': { needs: 'team duplicate' },
@@ -90,7 +90,7 @@ const hints = {
   },
   'player.suspend': {
     needs: 'team player',
-    unasked: 'name',
+    unasked: 'name time_zone',
     fromSquad: 'player',
     adds: (said, { squad }) => ({ name: squad.find(x => x.player === said.player)?.name })
   },

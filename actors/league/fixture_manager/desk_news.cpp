@@ -1,6 +1,8 @@
 // What the match desk of a season hears of it, and what it asks for. Seasons without a desk have
 // none of this.
 #include "actors/league/cups/cup_model.hpp"
+#include "actors/league/cups/cup_schedule.hpp"
+#include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/scorers.hpp"
@@ -9,6 +11,9 @@
 #include "messages/league/matches/match_rules.hpp"
 
 #include <algorithm>
+#include <set>
+#include <string_view>
+#include <utility>
 
 namespace touchline::actors {
 
@@ -17,10 +22,28 @@ namespace {
 using event = FixtureManagerEvent;
 using state = FixtureManagerState;
 
+/// Adds what decides whether a match counts towards a suspension or a tally of yellow cards. The
+/// match of a merged duplicate does not, because it is listed for the real team too.
+void add_discipline_facts(const SeasonRules& rules, const Fixture& match, Fixture& out) {
+  if (match.stage() == 0)
+    out.set_round(match.round());
+  if (!match.has_score())
+    return;
+  if (match.cause() == TEAM_WITHDREW)
+    out.set_cause(TEAM_WITHDREW);
+  const auto is_duplicate = [&match](const Merger& x) {
+    return x.duplicate() == match.home() || x.duplicate() == match.away();
+  };
+  if (is_struck(rules, match) && std::ranges::none_of(rules.mergers(), is_duplicate))
+    *out.mutable_former_score() = match.score();
+}
+
 /// Where and when a match is played, and how it ended: all that reports hang on.
-Fixture match_for_desk(const state& now, int place) {
+Fixture match_for_desk(const state& now, int place, const header& head) {
   const auto told = as_told(now.fixtures(place));
   Fixture result;
+  if (head.allows(4))
+    add_discipline_facts(now.rules(), told, result);
   result.set_number(told.number());
   result.set_home(told.home());
   result.set_away(told.away());
@@ -70,15 +93,52 @@ DeskNews no_season(const std::string& league, const std::string& season) {
   return result;
 }
 
-DeskNews news_between(const state& before, const state& after) {
+RoundNames round_names(const state& now) {
+  RoundNames rounds;
+  if (now.rules().cup()) {
+    const auto cup = parts_of_cup(now);
+    const auto model = model_of_cup(cup);
+    for (size_t i = 0; std::cmp_less(i, now.cup().format().rounds_size()); ++i)
+      rounds.add_names(name_of_round(cup, model, i));
+    return rounds;
+  }
+  std::set<std::string_view> seen;
+  for (const auto& x : now.fixtures())
+    if (!x.round().empty() && seen.insert(x.round()).second)
+      rounds.add_names(x.round());
+  return rounds;
+}
+
+bool may_have_other_rounds(const state& before, const state& after) {
+  if (after.rules().cup())
+    return before.teams_size() != after.teams_size()
+           || !is_same(before.cup().format(), after.cup().format());
+  return !std::ranges::equal(before.fixtures(), after.fixtures(), {}, &Fixture::round,
+                             &Fixture::round);
+}
+
+bool says_anything(const DeskNews& x) {
+  return x.code() != OK || !x.fixtures().empty() || !x.requests().empty()
+         || !x.next_season().empty() || x.has_shootouts() || x.has_fair_play()
+         || !x.tie_rules().empty() || x.has_rounds();
+}
+
+/// All news has the time zone, so that a desk from an earlier release learns it too.
+void add_calendar(const state& before, const state& after, DeskNews& news) {
+  news.set_time_zone(std::string{season_time_zone(after)});
+  if (!season_exists(before) || may_have_other_rounds(before, after))
+    *news.mutable_rounds() = round_names(after);
+}
+
+DeskNews news_between(const state& before, const state& after, const header& head) {
   if (!season_exists(after))
     return no_season(before.league(), before.season());
   DeskNews result;
   result.set_league(after.league());
   result.set_season(after.season());
   for (int i = 0; i < after.fixtures_size(); ++i)
-    if (auto match = match_for_desk(after, i);
-        i >= before.fixtures_size() || !is_same(match, match_for_desk(before, i)))
+    if (auto match = match_for_desk(after, i, head);
+        i >= before.fixtures_size() || !is_same(match, match_for_desk(before, i, head)))
       *result.add_fixtures() = std::move(match);
   if (has_league_shoot_outs(before.rules()) != has_league_shoot_outs(after.rules()))
     result.set_shootouts(has_league_shoot_outs(after.rules()));
@@ -95,22 +155,19 @@ DeskNews news_between(const state& before, const state& after) {
     result.set_next_season(after.next_season());
   if (!result.next_season().empty() && after.division().has_succession())
     *result.mutable_succession() = after.division().succession();
+  if (head.allows(4))
+    add_calendar(before, after, result);
   return result;
-}
-
-bool says_anything(const DeskNews& x) {
-  return x.code() != OK || !x.fixtures().empty() || !x.requests().empty()
-         || !x.next_season().empty() || x.has_shootouts() || x.has_fair_play()
-         || !x.tie_rules().empty();
 }
 
 } // namespace
 
-decided<event> fixture_manager::decide(const state& now, const DeskFollow& message, const header&) {
+decided<event> fixture_manager::decide(const state& now, const DeskFollow& message,
+                                       const header& head) {
   decision<event> result;
   if (!season_exists(now))
     return std::move(result.send(no_season(message.league(), message.season())));
-  result.send(news_between({}, now));
+  result.send(news_between({}, now, head));
   if (now.followed())
     return result;
   event fact;
@@ -144,7 +201,7 @@ decided<event> fixture_manager::decide(const state& now, const ResultSettle& mes
 }
 
 decided<event> fixture_manager::decide(const state& now, const ScorersSettle& message,
-                                       const header&) {
+                                       const header& head) {
   const auto found = fixture_of_any_state(now, message.number());
   if (!found || !(*found)->has_score() || !is_same_score((*found)->score(), message.score())
       || check_scorers(**found, message.score(), message.goals()))
@@ -152,19 +209,21 @@ decided<event> fixture_manager::decide(const state& now, const ScorersSettle& me
   ScorersUpdate update;
   update.set_league(message.league());
   update.set_season(message.season());
-  *update.mutable_fixture() = match_for_desk(now, static_cast<int>(message.number()) - 1);
+  *update.mutable_fixture() = match_for_desk(now, static_cast<int>(message.number()) - 1, head);
   *update.mutable_teams() = message.teams();
   *update.mutable_goals() = message.goals();
   return decision<event>{}.send(std::move(update));
 }
 
-void fixture_manager::add_consequences(const state& before, const header&, decision<event>& made) {
+void fixture_manager::add_consequences(const state& before, const header& head,
+                                       decision<event>& made) {
   if (!before.followed() || made.events.empty())
     return;
   auto after = before;
   for (auto& fact : made.events)
     apply(after, fact);
-  if (auto news = news_between(before, after); says_anything(news))
+  auto news = news_between(before, after, head);
+  if (says_anything(news) || (head.allows(4) && news.time_zone() != season_time_zone(before)))
     made.send(std::move(news));
 }
 

@@ -1,5 +1,7 @@
 #include "actors/league/fixture_manager/division.hpp"
 
+#include "actors/league/season_rules.hpp"
+
 #include <algorithm>
 
 namespace touchline::actors {
@@ -60,6 +62,12 @@ DivisionTerms present_terms(const FixtureManagerState& state) {
   return terms;
 }
 
+std::string_view season_time_zone(const FixtureManagerState& state) {
+  const auto& of_league = state.division().time_zone();
+  return state.rules().time_zone().empty() && !of_league.empty() ? of_league
+                                                                 : time_zone_of(state.rules());
+}
+
 uint32_t parallel_tables(const SeasonRules& rules) {
   return rules.has_split() ? 1U : std::max(static_cast<uint32_t>(rules.groups_size()), 1U);
 }
@@ -106,6 +114,8 @@ void apply_division(const DivisionEvent& event, FixtureManagerState& state) {
       return state.mutable_division()->set_undoing(event.undoing());
     case DivisionEvent::kHandOverUndone:
       return state.mutable_division()->clear_succession();
+    case DivisionEvent::kTimeZone:
+      return state.mutable_division()->set_time_zone(event.time_zone());
     case DivisionEvent::kMovedOut:
     case DivisionEvent::kMovedIn:
       return apply_team_move(event, state);

@@ -18,6 +18,9 @@ inline constexpr uint32_t latest_move_percent = 50;
 /// A season's name, time zone, promotion and relegation.
 DivisionTerms present_terms(const FixtureManagerState& state);
 
+/// The season's own time zone, or else its league's, or else that of its rule set's country.
+std::string_view season_time_zone(const FixtureManagerState& state);
+
 /// How many tables promote and relegate: groups that stand side by side each do, else one does.
 uint32_t parallel_tables(const SeasonRules& rules);
 

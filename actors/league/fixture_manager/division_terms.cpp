@@ -85,6 +85,9 @@ decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
   if (is_current && head.allows(4) && now.rules().pyramid().empty()
       && (message.terms().described() || now.division().has_promotion()))
     result.send(review_of(now));
+  if (const auto& zone = message.terms().time_zone();
+      head.allows(4) && now.rules().cup() && !zone.empty() && zone != now.division().time_zone())
+    result.events.emplace_back().mutable_division()->set_time_zone(zone);
   if (!message.pyramid().empty())
     result.send(table_check_for(message));
   return result;

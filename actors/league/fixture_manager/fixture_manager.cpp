@@ -405,7 +405,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGet& m
         told.set_state(VOID);
     }
   *reply.mutable_rules() = now.rules();
-  reply.mutable_rules()->set_time_zone(std::string{time_zone_of(now.rules())});
+  reply.mutable_rules()->set_time_zone(std::string{season_time_zone(now)});
   *reply.mutable_requests() = now.requests();
   reply.set_complete(now.completed());
   if (now.has_cup())

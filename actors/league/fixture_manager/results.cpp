@@ -1,5 +1,6 @@
 // Results: recorded, corrected and taken back.
 #include "actors/league/fixture_manager/cup_course.hpp"
+#include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
@@ -111,7 +112,7 @@ std::optional<refusal> check_correctable(const state& now, const Fixture& fixtur
 }
 
 std::string today_of(const state& now, const header& head) {
-  return local_date(head.time_ms, time_zone_of(now.rules()));
+  return local_date(head.time_ms, season_time_zone(now));
 }
 
 /// Whether the date of a message is that of a replay: a match cannot be abandoned in the future.

@@ -19,6 +19,10 @@ void ask_for_season(const MatchDeskState& now, const std::string& league, const 
 decided<MatchDeskEvent> wait_for_season(const MatchDeskState& now, const std::string& league,
                                         const std::string& season, const WaitingCommand& command);
 
+/// Keeps a command, and asks for all of a season that the desk already follows.
+decided<MatchDeskEvent> wait_for_whole_season(const MatchDeskState& now,
+                                              const WaitingCommand& command);
+
 WaitingCommand waiting_command(uint32_t number, const google::protobuf::Message& body,
                                const header& head);
 

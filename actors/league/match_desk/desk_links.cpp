@@ -1,6 +1,8 @@
 #include "actors/league/match_desk/desk_links.hpp"
 
 #include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/served_matches.hpp"
+#include "actors/league/match_desk/yellow_cards.hpp"
 #include "actors/league/people/person_index.hpp"
 
 #include <algorithm>
@@ -21,7 +23,7 @@ const EnteredCup* linked_cup(const DeskLink& link, const std::string& key) {
   return at == link.cups().end() ? nullptr : &*at;
 }
 
-/// The competitions with teams in common. Two divisions have none.
+/// The competitions that a cup connects with this one.
 std::set<std::string> linked_keys(const MatchDeskState& desk) {
   std::set<std::string> keys;
   if (!desk.known())
@@ -38,18 +40,33 @@ uint32_t shared_number(const SharedRecord::Match& match) {
   return match.fixture().number();
 }
 
-/// A corrected score changes nothing here, so it is not sent on.
-Fixture shared_fixture(const Fixture& match) {
-  Fixture out;
-  out.set_number(match.number());
-  out.set_home(match.home());
-  out.set_away(match.away());
-  out.set_date(match.date());
-  out.set_time(match.time());
-  out.set_state(match.state());
-  if (match.has_score())
-    out.mutable_score();
-  return out;
+/// The parts of a desk that decide the suspensions of the teams that pass the filter.
+template <class Filter>
+SharedRecord record_of_teams(const MatchDeskState& desk, const Filter& is_wanted) {
+  SharedRecord record;
+  record.set_league(desk.league());
+  record.set_cup(own_cup(desk) != nullptr);
+  *record.mutable_rules() = rules_of(desk);
+  // Age limits, dispensations and rounds belong to one competition.
+  record.mutable_rules()->clear_age_limits();
+  record.mutable_rules()->clear_yellow_card_reset();
+  record.set_configured(desk.has_rules());
+  record.set_separate_yellow_cards(counts_yellow_cards_separately(desk));
+  const reset_phases phases{desk};
+  for (const auto& match : desk.matches()) {
+    if (!is_wanted(match.fixture().home()) && !is_wanted(match.fixture().away()))
+      continue;
+    auto& shared = *record.add_matches() = match_for_suspensions(match);
+    shared.set_phase(phases.of(match.fixture()));
+    for (const auto& card : match.sheet().cards())
+      if (is_wanted(card.team()))
+        *shared.add_cards() = card;
+  }
+  auto& decided = *record.mutable_decided();
+  for (const auto& x : desk.suspensions())
+    if (is_wanted(x.team()))
+      *decided.add_suspensions() = x;
+  return record;
 }
 
 /// The teams whose matches can decide a suspension of a player who was transferred or merged.
@@ -92,6 +109,9 @@ struct shared_view {
         && (std::ranges::any_of(desk.matches(), is_followed)
             || std::ranges::any_of(desk.registrations(), is_linked)))
       receivers.insert(desk.people().leagues().begin(), desk.people().leagues().end());
+    if (desk.known())
+      for (const auto& moved : desk.link().moved_teams())
+        receivers.insert(moved.divisions().begin(), moved.divisions().end());
     receivers.erase(desk.league());
   }
 
@@ -103,35 +123,20 @@ struct shared_view {
 };
 
 /// A cup gets what concerns its teams. A division gets all of a cup, because teams can move into it
-/// during the season. Every receiver gets what concerns transferred and merged players.
+/// during the season. Every receiver gets what concerns transferred and merged players, and the
+/// teams that have moved to or from it.
 SharedRecord record_for(const shared_view& view, const std::string& receiver) {
   const auto& desk = view.desk;
   const auto* cup = linked_cup(desk.link(), receiver);
   auto teams = view.followed_teams;
   if (cup)
     teams.insert(cup->teams().begin(), cup->teams().end());
+  for (const auto& moved : desk.link().moved_teams())
+    if (std::ranges::count(moved.divisions(), receiver) > 0)
+      teams.insert(moved.team());
   const bool wants_all = !cup && view.linked.contains(receiver);
   const auto is_wanted = [&](const std::string& team) { return wants_all || teams.contains(team); };
-  SharedRecord record;
-  record.set_league(desk.league());
-  record.set_cup(own_cup(desk) != nullptr);
-  *record.mutable_rules() = rules_of(desk);
-  // Age limits and dispensations belong to one competition.
-  record.mutable_rules()->clear_age_limits();
-  record.set_configured(desk.has_rules());
-  for (const auto& match : desk.matches()) {
-    if (!is_wanted(match.fixture().home()) && !is_wanted(match.fixture().away()))
-      continue;
-    auto& shared = *record.add_matches();
-    *shared.mutable_fixture() = shared_fixture(match.fixture());
-    for (const auto& card : match.sheet().cards())
-      if (is_wanted(card.team()))
-        *shared.add_cards() = card;
-  }
-  auto& decided = *record.mutable_decided();
-  for (const auto& x : desk.suspensions())
-    if (is_wanted(x.team()))
-      *decided.add_suspensions() = x;
+  auto record = record_of_teams(desk, is_wanted);
   auto& registered = *record.mutable_registered();
   for (const auto& x : desk.registrations())
     if (!record.cup() && (is_wanted(x.team()) || view.people.is_linked(x.player()))) {
@@ -168,6 +173,7 @@ void merge_changes(const SharedRecord& changes, SharedRecord& record) {
   record.set_cup(changes.cup());
   *record.mutable_rules() = changes.rules();
   record.set_configured(changes.configured());
+  record.set_separate_yellow_cards(changes.separate_yellow_cards());
   if (changes.has_decided())
     *record.mutable_decided() = changes.decided();
   if (changes.has_registered())
@@ -186,6 +192,20 @@ void merge_changes(const SharedRecord& changes, SharedRecord& record) {
 }
 
 } // namespace
+
+bool has_links(const DeskLink& link) {
+  return !link.cups().empty() || !link.moved_teams().empty();
+}
+
+const std::string* division_after_move(const MatchDeskState& desk, const std::string& team) {
+  const auto& all = desk.link().moved_teams();
+  const auto at = std::ranges::find(all, team, &MovedTeam::team);
+  return at == all.end() || at->divisions().empty() ? nullptr : &*at->divisions().rbegin();
+}
+
+SharedRecord discipline_record(const MatchDeskState& desk) {
+  return record_of_teams(desk, [](const std::string&) { return true; });
+}
 
 const EnteredCup* own_cup(const MatchDeskState& desk) {
   return linked_cup(desk.link(), desk.link().league());
@@ -216,7 +236,8 @@ void follow_people(const MatchDeskState& desk, decision<MatchDeskEvent>& result)
   if (!desk.known() || desk.has_people())
     return;
   const auto rules = rules_of(desk);
-  if (!rules.cards() && !rules.line_ups() && !rules.registration() && desk.suspensions().empty())
+  if (!rules.cards() && !rules.line_ups() && !rules.registration() && desk.suspensions().empty()
+      && desk.link().moved_teams().empty())
     return;
   PeopleFollow follow;
   follow.set_league(desk.league());

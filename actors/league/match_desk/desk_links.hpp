@@ -1,6 +1,7 @@
 // A cup's match desk is linked to the desks of its season's divisions and other cups. Each desk
 // owns its own records, and sends the others a copy of the parts that concern their teams. Any two
-// desks of a season also share the records of players who have been transferred or merged.
+// desks of a season also share the records of players who have been transferred or merged,
+// and the divisions that a team has moved between share that team's records.
 #pragma once
 
 #include "actors/league/match_desk/match_desk.pb.h"
@@ -12,12 +13,22 @@
 
 namespace touchline::actors {
 
+/// Whether a desk.link links its receiver to anything.
+bool has_links(const DeskLink& link);
+
+/// The key of the division that a team is in now, if it has moved to or from the desk's division
+/// during the season. Otherwise null.
+const std::string* division_after_move(const MatchDeskState& desk, const std::string& team);
+
 /// The cup that a desk belongs to. Null for a division's desk.
 const EnteredCup* own_cup(const MatchDeskState& desk);
 
 /// The division's settings that a cup follows. Null if the desk is a division's, or no division has
 /// any.
 const DeskRules* followed_rules(const MatchDeskState& desk);
+
+/// A desk's own rules, matches, cards and suspensions, in the form in which it shares them.
+SharedRecord discipline_record(const MatchDeskState& desk);
 
 /// Subscribes to the league's merges and transfers, once the desk deals with players.
 void follow_people(const MatchDeskState& desk, decision<MatchDeskEvent>& result);

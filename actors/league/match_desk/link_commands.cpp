@@ -1,5 +1,6 @@
 // The messages that link a match desk to the other desks of its season.
 #include "actors/league/match_desk/desk_commands.hpp"
+#include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
 #include "actors/league/match_desk/next_season.hpp"
 
@@ -8,13 +9,14 @@ namespace touchline::actors {
 decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskLink& message,
                                            const header&) {
   decision<event> result;
-  if (message.cups().empty() ? !now.has_link()
-                             : now.link().SerializeAsString() == message.SerializeAsString())
+  // A team can move to a division before that has a season, which is then linked again.
+  if (has_links(message) && !now.shared().empty())
+    ask_for_season(now, message.league(), message.season(), result);
+  if (has_links(message) ? now.link().SerializeAsString() == message.SerializeAsString()
+                         : !now.has_link())
     return result;
   event linked;
   *linked.mutable_linked() = message;
-  if (!message.cups().empty() && !now.shared().empty())
-    ask_for_season(now, message.league(), message.season(), result);
   if (!message.next_season().empty() && message.next_season() != now.link().next_season())
     carry_over_cup(now, message.next_season(), result);
   return std::move(result.record(std::move(linked)));

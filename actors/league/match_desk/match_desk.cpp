@@ -2,6 +2,7 @@
 
 #include "actors/league/age_limits.hpp"
 #include "actors/league/calendar.hpp"
+#include "actors/league/local_date.hpp"
 #include "actors/league/match_desk/age_checks.hpp"
 #include "actors/league/match_desk/desk_alerts.hpp"
 #include "actors/league/match_desk/desk_commands.hpp"
@@ -15,6 +16,8 @@
 #include "actors/league/match_desk/next_season.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/registrations.hpp"
+#include "actors/league/match_desk/served_matches.hpp"
+#include "actors/league/match_desk/yellow_cards.hpp"
 #include "actors/league/match_values.hpp"
 #include "actors/league/people/person_index.hpp"
 #include "actors/league/revisions.hpp"
@@ -121,9 +124,15 @@ void take_news(const DeskNews& x, state& now) {
     now.clear_shootouts();
     now.clear_fair_play();
     now.clear_tie_rules();
+    now.clear_rounds();
     return;
   }
   now.set_known(true);
+  now.set_time_zone(x.time_zone());
+  // An earlier release did not tell the matches' rounds, so a desk from then needs all matches
+  // again.
+  if (x.has_rounds() && (now.has_rounds() || x.fixtures_size() >= now.matches_size()))
+    *now.mutable_rounds() = x.rounds();
   if (x.has_shootouts())
     now.set_shootouts(x.shootouts());
   if (x.has_fair_play())
@@ -133,7 +142,8 @@ void take_news(const DeskNews& x, state& now) {
   for (auto& fixture : x.fixtures()) {
     while (now.matches_size() < static_cast<int>(fixture.number()))
       now.add_matches();
-    apply_fixture(fixture, *now.mutable_matches(static_cast<int>(fixture.number()) - 1));
+    apply_fixture(fixture, now.time_zone(),
+                  *now.mutable_matches(static_cast<int>(fixture.number()) - 1));
   }
   if (!x.next_season().empty())
     now.set_next_season(x.next_season());
@@ -167,8 +177,11 @@ void take_consent(const Consent& x, state& now) {
 
 /// A cup stores only the settings that differ from its division's, so that it follows the others.
 DeskRules rules_to_store(const state& now, DeskRules rules) {
-  if (!own_cup(now))
+  if (!own_cup(now)) {
+    if (rules.yellow_card_steps().steps().empty())
+      rules.clear_yellow_card_steps();
     return rules;
+  }
   const auto followed = default_rules(now);
   const auto* fields = DeskRules::descriptor();
   google::protobuf::util::MessageDifferencer differencer;
@@ -197,6 +210,8 @@ std::optional<phrase> check_rules(const DeskRules& rules) {
       && rules.yellow_card_fine().currency() != rules.red_card_fine().currency())
     return phrase("sheet.fine-currencies",
                   "The fines for yellow and red cards must be in the same currency.");
+  if (auto wrong = check_yellow_card_steps(rules.yellow_card_steps()))
+    return wrong;
   return check_age_limits(rules.age_limits());
 }
 
@@ -302,6 +317,22 @@ void take_registration(const Registration& x, state& now) {
     *at = x;
 }
 
+/// Records what suspensions need to know about new results. `next` is the state after the news.
+void note_results(const state& before, const DeskNews& news, const header& head, state& next,
+                  decision<event>& result) {
+  const auto today = local_date(head.time_ms, news.time_zone());
+  for (const auto& fixture : news.fixtures())
+    if (auto note = note_for_result(before, fixture, today)) {
+      *result.events.emplace_back().mutable_result_noted() = std::move(*note);
+      match_desk::apply(next, result.events.back());
+    }
+}
+
+/// Whether news repeats a finished season to a desk that asked for its rounds.
+bool is_told_again(const state& now, const DeskNews& news) {
+  return now.known() && news.has_rounds() && news.next_season() == now.next_season();
+}
+
 void take_players(const event::Lined& x, DeskMatch& match) {
   *(x.away() ? match.mutable_away_players() : match.mutable_home_players()) = x.players();
   if (match.fixture().stage() > 0 && match.fixture().has_score())
@@ -351,8 +382,13 @@ decided<event> match_desk::decide(const state& now, const GroundClose& message,
 
 decided<event> match_desk::decide(const state& now, const DeskUpdate& message, const header& head) {
   const auto is_inherited = !head.from_outside();
+  const auto& reset = message.rules().yellow_card_reset();
+  const auto has_new_reset = !is_inherited && !reset.round().empty()
+                             && reset.round() != now.rules().yellow_card_reset().round();
   if (!now.known() && !is_inherited)
     return wait_for_season(now, message, head);
+  if (has_new_reset && !now.has_rounds())
+    return wait_for_whole_season(now, waiting_command(number_of<DeskUpdate>, message, head));
   static constexpr field_name desk_options{"report.options",
                                            "An option for match reports, cards and referees"};
   if (auto stale = check_seen_revision(
@@ -363,9 +399,11 @@ decided<event> match_desk::decide(const state& now, const DeskUpdate& message, c
     return result;
   auto rules = changed_rules(rules_of(now), message.rules());
   if (rules.has_age_limits() && rules.age_limits().cut_off().empty())
-    rules.mutable_age_limits()->set_cut_off(
-      default_cut_off(message.season(), first_match_date(now, day_of(head.time_ms))));
+    rules.mutable_age_limits()->set_cut_off(default_cut_off(
+      message.season(), first_match_date(now, local_date(head.time_ms, now.time_zone()))));
   if (auto wrong = check_rules(rules))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  if (auto wrong = has_new_reset ? check_yellow_card_reset(now, reset) : std::nullopt)
     return refuse(INVALID_ARGUMENT, *wrong);
   result.answer_with(rules);
   // A new cup may not know yet that it is one, and must go on following its divisions.
@@ -416,7 +454,9 @@ decided<event> match_desk::decide(const state& now, const DeskNews& message, con
                           no_such_season(message.league(), message.season()));
     return result;
   }
-  if (!message.next_season().empty() && next.tie_rules().empty())
+  if (head.allows(4))
+    note_results(now, message, head, next, result);
+  if (!message.next_season().empty() && next.tie_rules().empty() && !is_told_again(now, message))
     carry_over_division(next, message, result);
   // Both clubs may have said the same of a match that has changed a little since.
   for (auto& fixture : message.fixtures()) {
@@ -481,6 +521,9 @@ void match_desk::apply(state& now, const event& fact) {
       take_news(fact.told(), now);
       drop_outdated_exemptions(now);
       break;
+    case event::kResultNoted:
+      *match(fact.result_noted().number()).mutable_result_note() = fact.result_noted();
+      break;
     case event::kReported:
       apply_report(fact.reported(), match(fact.reported().number()));
       break;
@@ -531,7 +574,7 @@ void match_desk::apply(state& now, const event& fact) {
       take_registration(fact.registered(), now);
       break;
     case event::kLinked:
-      if (fact.linked().cups().empty())
+      if (!has_links(fact.linked()))
         now.clear_link();
       else
         *now.mutable_link() = fact.linked();

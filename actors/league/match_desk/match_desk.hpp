@@ -30,6 +30,8 @@ inline constexpr int max_lined_players = 40;
 inline constexpr int max_match_cards = 80;
 inline constexpr int max_suspensions = 1'024;
 inline constexpr int max_registrations = 4'096;
+/// The longest suspension, in matches.
+inline constexpr uint32_t max_suspended_matches = 100;
 /// Referees who are remembered as having declined one match. Beyond that, the first is forgotten.
 inline constexpr int max_declined_referees = 32;
 /// So many yellow cards are a match missed, and so many matches a red one, unless the league says

@@ -1,6 +1,7 @@
 #include "actors/league/match_desk/next_season.hpp"
 
 #include "actors/league/age_limits.hpp"
+#include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/suspensions.hpp"
 #include "actors/league/team_manager/squad.hpp"
@@ -19,7 +20,9 @@ namespace {
 /// A player's unserved suspensions become one, which applies as widely as the widest of them.
 class carried_suspensions {
 public:
-  explicit carried_suspensions(std::string season) : season_{std::move(season)} {}
+  carried_suspensions(std::string season, std::string time_zone)
+    : season_{std::move(season)},
+      time_zone_{std::move(time_zone)} {}
 
   /// Returns the player's message, addressed to the same team in `league`.
   PlayerSuspend& add(const Suspension& x, const std::string& league, bool is_confined) {
@@ -27,6 +30,7 @@ public:
     auto& message = at->second;
     message.set_league(league);
     message.set_season(season_);
+    message.set_time_zone(time_zone_);
     message.set_team(x.team());
     message.set_player(x.player());
     message.set_name(x.name());
@@ -43,6 +47,7 @@ public:
 
 private:
   std::string season_;
+  std::string time_zone_;
   std::map<std::pair<std::string, std::string>, PlayerSuspend> by_player_;
 };
 
@@ -52,11 +57,20 @@ void carry_age_limits(const MatchDeskState& desk, DeskUpdate& next) {
       = advanced_limits(desk.rules().age_limits(), desk.season(), next.season());
 }
 
+/// The division that a team has moved to, if that has no season and so cannot pass anything on.
+const std::string* division_without_season(const MatchDeskState& desk, const std::string& team) {
+  const auto* division = division_after_move(desk, team);
+  return division && *division != desk.league()
+             && std::ranges::count(desk.shared(), *division, &SharedRecord::league) == 0
+           ? division
+           : nullptr;
+}
+
 } // namespace
 
 void carry_over_division(const MatchDeskState& desk, const DeskNews& news,
                          decision<MatchDeskEvent>& result) {
-  if (!desk.has_rules() && !desk.has_link())
+  if (!desk.has_rules() && !desk.has_link() && desk.suspensions().empty())
     return;
   DeskUpdate lasting;
   lasting.set_league(news.has_succession() ? news.succession().next_league() : news.league());
@@ -66,15 +80,17 @@ void carry_over_division(const MatchDeskState& desk, const DeskNews& news,
   if (desk.has_rules() && !lasting.league().empty())
     result.send(std::move(lasting));
   const auto counts_yellows_apart = rules_of(desk).suspension_scope() == RED_CARDS_IN_ALL;
-  carried_suspensions carried{news.next_season()};
+  carried_suspensions carried{news.next_season(), desk.time_zone()};
   const discipline record{desk};
   for (const auto& ban : record.bans()) {
     const auto& x = ban.suspension;
     // A suspension follows its team into another division.
     const auto& moves = news.succession().teams();
     const auto move = std::ranges::find(moves, x.team(), &Succession::Team::team);
-    const auto& league = move == moves.end() ? news.league() : move->to_league();
-    if (!is_outstanding(x) || league.empty() || record.has_left(ban))
+    const auto* waiting = division_without_season(desk, x.team());
+    const auto& present = waiting ? *waiting : news.league();
+    const auto& league = move == moves.end() ? present : move->to_league();
+    if (!is_outstanding(x) || league.empty() || (record.has_left(ban) && !waiting))
       continue;
     auto& message = carried.add(
       x, league, x.this_competition_only() || (ban.is_for_yellow_cards && counts_yellows_apart));
@@ -92,10 +108,12 @@ void carry_over_cup(const MatchDeskState& desk, const std::string& next_season,
   DeskUpdate lasting;
   lasting.set_league(desk.link().league());
   lasting.set_season(next_season);
+  if (desk.rules().ByteSizeLong() > 0)
+    *lasting.mutable_rules() = desk.rules();
   carry_age_limits(desk, lasting);
   if (lasting.has_rules() && !lasting.league().empty())
     result.send(std::move(lasting));
-  carried_suspensions carried{next_season};
+  carried_suspensions carried{next_season, desk.time_zone()};
   const discipline record{desk};
   for (const auto& ban : record.bans())
     if (const auto& x = ban.suspension;

@@ -13,7 +13,7 @@ namespace touchline::actors {
 void carry_over_division(const MatchDeskState& desk, const DeskNews& news,
                          decision<MatchDeskEvent>& result);
 
-/// A cup passes on its age limits, and the unserved suspensions that no division does.
+/// A cup passes on its own settings, and the unserved suspensions that no division does.
 void carry_over_cup(const MatchDeskState& desk, const std::string& next_season,
                     decision<MatchDeskEvent>& result);
 

@@ -12,6 +12,7 @@
 #include "actors/league/match_desk/match_desk.hpp"
 #include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
+#include "actors/league/match_desk/served_matches.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_rules.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -32,7 +33,7 @@ using state = MatchDeskState;
 constexpr int64_t hour_ms = 3'600'000;
 
 /// Why nobody can say how a match ended, if so.
-std::optional<phrase> check_due(const Fixture& x, int64_t time_ms) {
+std::optional<phrase> check_due(const Fixture& x, const std::string& today) {
   if (x.has_score())
     return std::nullopt;
   if (x.state() == VOID)
@@ -52,7 +53,7 @@ std::optional<phrase> check_due(const Fixture& x, int64_t time_ms) {
     return phrase("report.match-abandoned",
                   "{match} was abandoned. The league will decide what happens next.",
                   {{"match", match_phrase(x)}});
-  if (x.date() > latest_day(time_ms))
+  if (x.date() > today)
     return phrase("report.match-in-future",
                   "{match} is not until {date, date}. Report the result after the match.",
                   {{"match", match_phrase(x)}, {"date", x.date()}});
@@ -232,7 +233,13 @@ DeskRules changed_rules(DeskRules rules, const DeskRules& changes) {
     rules.clear_red_card_fine();
   if (changes.has_age_limits())
     rules.clear_age_limits();
+  if (changes.has_yellow_card_steps())
+    rules.clear_yellow_card_steps();
+  if (changes.has_yellow_card_reset())
+    rules.clear_yellow_card_reset();
   rules.MergeFrom(changes);
+  if (rules.yellow_card_reset().round().empty())
+    rules.clear_yellow_card_reset();
   if (!limits_age(rules.age_limits()))
     rules.clear_age_limits();
   return rules;
@@ -324,7 +331,7 @@ void apply_report(const event::Reported& fact, DeskMatch& match) {
     match.clear_home();
 }
 
-void apply_fixture(const Fixture& now, DeskMatch& match) {
+void apply_fixture(const Fixture& now, const std::string& time_zone, DeskMatch& match) {
   const auto before = match.fixture();
   const auto was_settling = match.settling();
   auto holds = [&](const KeptReport& x) {
@@ -334,11 +341,13 @@ void apply_fixture(const Fixture& now, DeskMatch& match) {
              && (before.has_score() ? is_same_score(before.score(), now.score())
                                     : was_settling && x.disputes());
     return !before.has_score() && now.state() == before.state() && !now.date().empty()
-           && now.date() <= latest_day(x.report().reported_ms());
+           && now.date() <= latest_day(x.report().reported_ms(), time_zone);
   };
   if (now.home() == before.away() && now.away() == before.home())
     reverse_sides(match);
   *match.mutable_fixture() = now;
+  if (!has_any_result(now))
+    match.clear_result_note();
   if (now.stage() > 0)
     match.set_took_place(has_taken_place(now, match.took_place()));
   match.clear_settling();
@@ -364,7 +373,7 @@ std::optional<refusal> check_said(const MatchDeskState& now, const Fixture& fixt
                                   const Score& score,
                                   const google::protobuf::RepeatedPtrField<Goal>& goals,
                                   int64_t time_ms) {
-  if (auto wrong = check_due(fixture, time_ms))
+  if (auto wrong = check_due(fixture, latest_day(time_ms, now.time_zone())))
     return refusal{CONFLICT, *wrong};
   if (auto wrong = check_shoot_out(fixture, score, now.shootouts(), {}))
     return refusal{INVALID_ARGUMENT, *wrong};

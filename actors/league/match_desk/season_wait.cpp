@@ -84,6 +84,16 @@ decided<event> wait_for_season(const state& now, const std::string& league,
   return std::move(result.defer());
 }
 
+decided<event> wait_for_whole_season(const state& now, const WaitingCommand& command) {
+  auto result = wait_for_season(now, now.league(), now.season(), command);
+  DeskFollow question;
+  question.set_league(now.league());
+  question.set_season(now.season());
+  if (result)
+    result->send(std::move(question));
+  return result;
+}
+
 void answer_waiting(const state& before, state now, uint32_t revision, decision<event>& result) {
   for (auto& x : before.waiting()) {
     auto made = decide_any(match_desk::commands{}, now, x, revision);

@@ -1,6 +1,6 @@
 // What leagues keep of a match besides its result, if they want to: who played, and cards with
 // what follows from them.
-#include "actors/league/calendar.hpp"
+#include "actors/league/local_date.hpp"
 #include "actors/league/match_desk/age_checks.hpp"
 #include "actors/league/match_desk/club_cards.hpp"
 #include "actors/league/match_desk/desk_commands.hpp"
@@ -33,8 +33,6 @@ using state = MatchDeskState;
 constexpr size_t max_text_code_points = 4'000;
 constexpr uint32_t max_minute = 150;
 constexpr uint32_t max_lined_shirt = 999;
-/// The longest that anybody is suspended for.
-constexpr uint32_t max_suspended_matches = 100;
 
 std::optional<phrase> check_person(const std::string& player, const std::string& name) {
   if (auto wrong = player.empty() ? std::nullopt : check_key(field_names::player_key, player))
@@ -366,13 +364,17 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
   made.set_left(message.matches());
   made.set_reason(message.reason());
   made.set_this_competition_only(message.this_competition_only());
+  const auto& zone = now.time_zone().empty() ? message.time_zone() : now.time_zone();
   made.set_date(message.number() > 0
                   ? now.matches(static_cast<int>(message.number()) - 1).fixture().date()
-                  : day_of(head.time_ms));
+                  : local_date(head.time_ms, zone));
   // During an upgrade a command that needs the exemption is refused, instead of recorded wrongly.
   if (message.number() == 0 && (head.allows(3) || !is_inherited))
     discipline{now}.exempt_played_matches(made);
   decision<event> result;
+  // Only a desk that follows its season can pass the suspension on.
+  if (is_inherited)
+    ask_for_season(now, message.league(), message.season(), result);
   // The player's earlier suspension from a date ends, also if it names their former team.
   for (const auto& x : now.suspensions())
     if (message.number() == 0 && x.number() == 0 && !x.player().empty()

@@ -1,7 +1,10 @@
 #include "actors/league/match_desk/suspensions.hpp"
 
+#include "actors/league/calendar.hpp"
 #include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/served_matches.hpp"
+#include "actors/league/match_desk/yellow_cards.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/league/privacy/shown_people.hpp"
@@ -15,16 +18,41 @@ namespace touchline::actors {
 
 namespace {
 
+bool is_match_for(const Fixture& x, const std::string& team) {
+  return x.home() == team || x.away() == team;
+}
+
 /// Whether a suspended player misses this match: it was played, or is going to be.
-bool is_counted(const Fixture& x, const std::string& team) {
-  return (x.home() == team || x.away() == team) && !x.date().empty()
-         && (x.has_score() || is_scheduled(x));
+bool is_counted(const SharedRecord::Match& match, const std::string& team) {
+  const auto& x = match.fixture();
+  return is_match_for(x, team) && !x.date().empty() && (x.has_score() || is_scheduled(x))
+         && std::ranges::count(match.unserved_by(), team) == 0;
+}
+
+bool has_team(const SharedRecord& competition, const std::string& team) {
+  return std::ranges::any_of(competition.matches(),
+                             [&team](const auto& x) { return is_match_for(x.fixture(), team); });
+}
+
+/// Null if the competition has no such match.
+const Fixture* match_numbered(const SharedRecord& competition, uint32_t number) {
+  const auto& all = competition.matches();
+  const auto at
+    = std::ranges::lower_bound(all, number, {}, [](const auto& x) { return x.fixture().number(); });
+  return at == all.end() || at->fixture().number() != number ? nullptr : &at->fixture();
 }
 
 /// Whether this kind of suspension counts beyond the competition that has these rules.
 bool is_in_scope(const DeskRules& rules, bool for_yellow_cards) {
   return rules.suspension_scope() == ALL_COMPETITIONS
          || (rules.suspension_scope() == RED_CARDS_IN_ALL && !for_yellow_cards);
+}
+
+/// Whether it is one of the competitions across which this kind of suspension counts.
+bool is_pooled(const SharedRecord& competition, bool for_yellow_cards) {
+  return !competition.cup()
+         || (is_in_scope(competition.rules(), for_yellow_cards)
+             && !(for_yellow_cards && competition.separate_yellow_cards()));
 }
 
 Suspension suspension_after(const Fixture& match, const Card& card, uint32_t matches,
@@ -51,9 +79,10 @@ Suspension suspension_for_sending_off(const Fixture& match, const Card& card,
     match, card, 1, phrase("sheet.sent-off", "sent off on {date, date}", {{"date", match.date()}}));
 }
 
-Suspension suspension_for_yellow_cards(const Fixture& match, const Card& card, uint32_t count) {
+Suspension suspension_for_yellow_cards(const Fixture& match, const Card& card, uint32_t count,
+                                       uint32_t matches) {
   return suspension_after(
-    match, card, 1,
+    match, card, matches,
     phrase("sheet.yellow-cards",
            "reached {count, plural, one {# yellow card} other {# yellow cards}} on {date, date}",
            {{"count", count}, {"date", match.date()}}));
@@ -81,22 +110,33 @@ public:
     return first_keys_.try_emplace({place, person}, key).first->second;
   }
 
-  /// Returns how many the person now has. `id` is empty for a player without a key.
-  uint32_t add(std::string_view pool, std::string_view id, const Card& card) {
-    return ++counts_[{pool,
-                      id.empty() ? card.team() + '/' + folded_name(card.name()) : std::string{id}}];
+  /// Returns how many the person now has. `id` is empty for a player without a key. The first card
+  /// after a reset starts a new count.
+  uint32_t add(std::string_view pool, std::string_view id, const Card& card, bool is_after_reset) {
+    auto& tally = tallies_[{pool, id.empty() ? card.team() + '/' + folded_name(card.name())
+                                             : std::string{id}}];
+    if (is_after_reset && !tally.was_reset)
+      tally = {0, true};
+    return ++tally.cards;
   }
 
 private:
+  struct card_tally {
+    uint32_t cards = 0;
+    bool was_reset = false;
+  };
+
   std::map<std::pair<std::string_view, std::string>, std::string_view> keys_;
   std::map<std::pair<size_t, std::string_view>, std::string_view> first_keys_;
-  std::map<std::pair<std::string_view, std::string>, uint32_t> counts_;
+  std::map<std::pair<std::string_view, std::string>, card_tally> tallies_;
 };
 
 std::set<std::string> teams_at(const MatchDeskState& desk) {
   std::set<std::string> teams;
   if (const auto* cup = own_cup(desk))
     teams.insert(cup->teams().begin(), cup->teams().end());
+  for (const auto& x : desk.link().moved_teams())
+    teams.insert(x.team());
   for (const auto& x : desk.matches())
     teams.insert({x.fixture().home(), x.fixture().away()});
   return teams;
@@ -104,11 +144,7 @@ std::set<std::string> teams_at(const MatchDeskState& desk) {
 
 const Fixture* find_shared_match(const MatchDeskState& desk, const Suspension::OtherMatch& x) {
   const auto record = std::ranges::find(desk.shared(), x.league(), &SharedRecord::league);
-  if (record == desk.shared().end())
-    return nullptr;
-  const auto at = std::ranges::find(record->matches(), x.number(),
-                                    [](const auto& match) { return match.fixture().number(); });
-  return at == record->matches().end() ? nullptr : &at->fixture();
+  return record == desk.shared().end() ? nullptr : match_numbered(*record, x.number());
 }
 
 } // namespace
@@ -122,47 +158,39 @@ const std::string& discipline::ban::team_on(const std::string& date) const {
   return *team;
 }
 
-bool discipline::competition::has_team(const std::string& team) const {
-  return std::ranges::any_of(matches, [&team](const match_record& x) {
-    return x.fixture->home() == team || x.fixture->away() == team;
-  });
-}
-
-bool discipline::competition::is_pooled(bool for_yellow_cards) const {
-  return !is_cup || is_in_scope(rules, for_yellow_cards);
-}
-
 discipline::moment discipline::when(size_t place, const Fixture& match) const {
-  return {match.date(), match.time(), competitions_[place].key, match.number()};
+  return {match.date(), match.time(), competitions_[place]->league(), match.number()};
 }
 
 /// After its match, or before all matches of its date.
 discipline::moment discipline::begin_of(const ban& x) const {
-  const auto& all = competitions_[x.origin].matches;
-  const auto number = x.suspension.number();
-  const auto at = std::ranges::lower_bound(
-    all, number, {}, [](const match_record& match) { return match.fixture->number(); });
-  if (at == all.end() || at->fixture->number() != number)
-    return {x.suspension.date(), {}, {}, 0};
-  return when(x.origin, *at->fixture);
+  const auto* match = match_numbered(*competitions_[x.origin], x.suspension.number());
+  return match ? when(x.origin, *match) : moment{x.suspension.date(), {}, {}, 0};
+}
+
+/// Whether its team has moved between divisions that this desk knows, and so is in several.
+bool discipline::has_moved(const ban& x) const {
+  return division_after_move(desk_, x.suspension.team()) != nullptr;
 }
 
 bool discipline::applies_in(const ban& x, size_t place) const {
-  const auto& origin = competitions_[x.origin];
+  const auto& origin = *competitions_[x.origin];
+  const auto& other = *competitions_[place];
   if (place == x.origin)
     return true;
-  if (!origin.is_cup && !competitions_[place].is_cup)
-    return !x.suspension.this_competition_only() || people_.is_linked(x.suspension.player());
-  return !x.suspension.this_competition_only() && origin.is_pooled(x.is_for_yellow_cards)
-         && competitions_[place].is_pooled(x.is_for_yellow_cards);
+  if (!origin.cup() && !other.cup())
+    return !x.suspension.this_competition_only() || people_.is_linked(x.suspension.player())
+           || has_moved(x);
+  return !x.suspension.this_competition_only() && is_pooled(origin, x.is_for_yellow_cards)
+         && is_pooled(other, x.is_for_yellow_cards);
 }
 
 /// Between two divisions, the scope of the one in which it was incurred decides.
 bool discipline::reaches_other_teams(const ban& x) const {
-  const auto& origin = competitions_[x.origin];
-  return x.origin == own_ || origin.is_cup || competitions_[own_].is_cup
+  const auto& origin = *competitions_[x.origin];
+  return x.origin == own_ || origin.cup() || own_record_->cup()
          || (!x.suspension.this_competition_only()
-             && is_in_scope(origin.rules, x.is_for_yellow_cards));
+             && is_in_scope(origin.rules(), x.is_for_yellow_cards));
 }
 
 /// Without a key, a name identifies a player only within a team that they have played for.
@@ -180,7 +208,7 @@ bool discipline::is_after_begin(const ban& x, size_t place, const Fixture& match
   if (place == x.origin)
     return std::ranges::count(x.suspension.already_played(), match.number()) == 0;
   return std::ranges::none_of(x.suspension.played_elsewhere(), [&](const auto& played) {
-    return played.league() == competitions_[place].key && played.number() == match.number();
+    return played.league() == competitions_[place]->league() && played.number() == match.number();
   });
 }
 
@@ -189,85 +217,105 @@ uint32_t discipline::count_matches(const ban& x, const Filter& is_meant) const {
   uint32_t count = 0;
   for (size_t place = 0; place < competitions_.size(); ++place)
     if (applies_in(x, place))
-      for (const auto& match : competitions_[place].matches) {
-        const auto& fixture = *match.fixture;
+      for (const auto& match : competitions_[place]->matches()) {
+        const auto& fixture = match.fixture();
         const auto& team = x.team_on(fixture.date());
         // A new team's match on the day of the offence was not missed because of it.
         const bool is_too_soon
           = !x.moves.empty() && team != x.first_team && fixture.date() <= x.suspension.date();
-        if (is_counted(fixture, team) && !is_too_soon && is_after_begin(x, place, fixture)
+        if (is_counted(match, team) && !is_too_soon && is_after_begin(x, place, fixture)
             && is_meant(place, fixture))
           ++count;
       }
   return count;
 }
 
-/// Cards that add up across competitions have the limit of the team's division.
-uint32_t discipline::yellow_card_limit(size_t place, const std::string& team) const {
-  if (competitions_[place].is_pooled(true))
-    for (size_t first = 0; first < place; ++first)
-      if (const auto& x = competitions_[first];
-          x.is_pooled(true) && x.rules.cards() && x.has_team(team))
-        return x.rules.yellow_cards();
-  return competitions_[place].rules.yellow_cards();
+/// Null if the team had no result in the competition by then.
+const discipline::match_record* discipline::last_played(size_t place, const std::string& team,
+                                                        const moment& before) const {
+  const match_record* last = nullptr;
+  for (const auto& match : competitions_[place]->matches())
+    if (const auto& x = match.fixture();
+        x.has_score() && is_match_for(x, team) && when(place, x) < before
+        && (!last || when(place, last->fixture()) < when(place, x)))
+      last = &match;
+  return last;
 }
 
-void discipline::add_competitions(const MatchDeskState& desk) {
-  competition own{desk.league(), own_cup(desk) != nullptr, rules_of(desk), {}, &desk.suspensions()};
-  for (const auto& x : desk.matches())
-    own.matches.push_back({&x.fixture(), &x.sheet().cards()});
-  competitions_.push_back(std::move(own));
-  for (const auto& record : desk.shared()) {
-    competition other{
-      record.league(), record.cup(), record.rules(), {}, &record.decided().suspensions()};
-    for (const auto& x : record.matches())
-      other.matches.push_back({&x.fixture(), &x.cards()});
-    competitions_.push_back(std::move(other));
+/// A cup's cards that add up across competitions have the rules of the division in which the team
+/// played last. If it has none that records cards, those of its first cup apply.
+discipline::card_rules discipline::rules_for_card(size_t place, const match_record& match,
+                                                  const std::string& team) const {
+  card_rules found{place, match.phase() == SharedRecord::AFTER_RESET};
+  if (!competitions_[place]->cup() || !is_pooled(*competitions_[place], true))
+    return found;
+  moment latest;
+  for (size_t other = 0; other < place; ++other) {
+    const auto& x = *competitions_[other];
+    if (!is_pooled(x, true) || !x.rules().cards() || !has_team(x, team))
+      continue;
+    const auto* last = x.cup() ? nullptr : last_played(other, team, when(place, match.fixture()));
+    if (last && when(other, last->fixture()) > latest) {
+      latest = when(other, last->fixture());
+      found = {other, last->phase() != SharedRecord::BEFORE_RESET};
+    } else if (found.place == place) {
+      found = {other, false};
+    }
   }
-  std::ranges::sort(competitions_, {}, [](const competition& x) {
-    return std::pair{x.is_cup, x.key};
+  return found;
+}
+
+void discipline::add_competitions() {
+  competitions_.push_back(own_record_.get());
+  for (const auto& record : desk_.shared())
+    competitions_.push_back(&record);
+  std::ranges::sort(competitions_, {}, [](const SharedRecord* x) {
+    return std::pair{x->cup(), std::string_view{x->league()}};
   });
-  own_ = static_cast<size_t>(
-    std::ranges::find(competitions_, &desk.suspensions(), &competition::decided)
-    - competitions_.begin());
+  own_ = static_cast<size_t>(std::ranges::find(competitions_, own_record_.get())
+                             - competitions_.begin());
 }
 
 void discipline::add_bans_for_cards() {
-  std::vector<std::pair<size_t, match_record>> with_cards;
+  std::vector<std::pair<size_t, const match_record*>> with_cards;
   for (size_t place = 0; place < competitions_.size(); ++place)
-    if (competitions_[place].rules.cards())
-      for (const auto& x : competitions_[place].matches)
-        if (!x.cards->empty() && x.fixture->state() != REMOVED)
-          with_cards.emplace_back(place, x);
+    if (competitions_[place]->rules().cards())
+      for (const auto& x : competitions_[place]->matches())
+        if (!x.cards().empty() && x.fixture().state() != REMOVED)
+          with_cards.emplace_back(place, &x);
   std::ranges::sort(with_cards, {},
-                    [this](const auto& x) { return when(x.first, *x.second.fixture); });
+                    [this](const auto& x) { return when(x.first, x.second->fixture()); });
   yellow_cards yellow;
   for (const auto& [place, match] : with_cards)
-    for (const auto& card : *match.cards)
+    for (const auto& card : match->cards())
       yellow.note_key(card);
   for (const auto& [place, match] : with_cards) {
-    const auto& here = competitions_[place];
+    const auto& here = *competitions_[place];
     // The pooled competitions share the empty key.
-    const auto pool = here.is_pooled(true) ? std::string_view{} : here.key;
-    for (const auto& card : *match.cards) {
+    const auto pool = is_pooled(here, true) ? std::string_view{} : here.league();
+    for (const auto& card : match->cards()) {
       if (card.kind() != YELLOW) {
-        bans_.push_back({suspension_for_sending_off(*match.fixture, card, here.rules), place});
+        bans_.push_back({suspension_for_sending_off(match->fixture(), card, here.rules()), place});
         continue;
       }
       const auto key = yellow.key_of(card);
       if (key.empty() && is_removed_name(card.name()))
         continue;
       const auto person = people_.person_of(key);
-      const auto count = yellow.add(
-        pool, is_in_scope(here.rules, true) ? person : yellow.first_key(place, person, key), card);
-      if (const auto limit = yellow_card_limit(place, card.team()); limit > 0 && count % limit == 0)
-        bans_.push_back({suspension_for_yellow_cards(*match.fixture, card, count), place, true});
+      const auto id
+        = is_in_scope(here.rules(), true) ? person : yellow.first_key(place, person, key);
+      const auto judged = rules_for_card(place, *match, card.team());
+      const auto count = yellow.add(pool, id, card, judged.is_after_reset);
+      if (const auto matches
+          = matches_for_yellow_cards(competitions_[judged.place]->rules(), count))
+        bans_.push_back(
+          {suspension_for_yellow_cards(match->fixture(), card, count, matches), place, true});
     }
   }
 }
 
 void discipline::add_decided_bans(size_t place) {
-  for (const auto& decided : *competitions_[place].decided) {
+  for (const auto& decided : competitions_[place]->decided().suspensions()) {
     if (decided.number() > 0)
       std::erase_if(bans_, [&](const ban& x) {
         return x.origin == place && x.suspension.number() == decided.number()
@@ -287,7 +335,7 @@ void discipline::follow_transfers(ban& x) const {
       first = at + 1;
   for (auto at = first; at != moves.end(); ++at)
     for (size_t place = 0; place < competitions_.size(); ++place)
-      if (applies_in(x, place) && competitions_[place].has_team((*at)->to_team())) {
+      if (applies_in(x, place) && has_team(*competitions_[place], (*at)->to_team())) {
         x.moves.push_back(*at);
         break;
       }
@@ -298,9 +346,11 @@ void discipline::follow_transfers(ban& x) const {
 }
 
 discipline::discipline(const MatchDeskState& desk)
-  : people_{desk.people()},
-    own_teams_{teams_at(desk)} {
-  add_competitions(desk);
+  : desk_{desk},
+    people_{desk.people()},
+    own_teams_{teams_at(desk)},
+    own_record_{std::make_unique<SharedRecord>(discipline_record(desk))} {
+  add_competitions();
   add_bans_for_cards();
   for (size_t place = 0; place < competitions_.size(); ++place)
     add_decided_bans(place);
@@ -316,15 +366,20 @@ discipline::discipline(const MatchDeskState& desk)
       = count_matches(x, [](size_t, const Fixture& match) { return match.has_score(); });
     x.suspension.set_left(x.suspension.matches() - std::min(x.suspension.matches(), served));
     if (x.origin != own_)
-      x.suspension.set_league(std::string{competitions_[x.origin].key});
+      x.suspension.set_league(competitions_[x.origin]->league());
   }
   std::ranges::stable_sort(bans_, {}, [this](const ban& x) { return begin_of(x); });
 }
 
-const Suspension* discipline::against(const Fixture& match, const std::string& team,
+const Suspension* discipline::against(const Fixture& listed, const std::string& team,
                                       const LinedPlayer& player) const {
-  if (player.player().empty() && is_removed_name(player.name()))
+  const auto* own = match_numbered(*own_record_, listed.number());
+  if (!own || (player.player().empty() && is_removed_name(player.name())))
     return nullptr;
+  auto match = *own;
+  // A match that is waiting for a date comes after all that have one.
+  if (match.date().empty() && is_open(match))
+    match.set_date(std::to_string(max_year));
   for (const auto& x : bans_) {
     if (!is_same_person(x.suspension, team, player.player(), player.name())
         || (x.suspension.player().empty() && is_removed_name(player.name())))
@@ -352,7 +407,7 @@ std::vector<Suspension> discipline::running(const std::string& team) const {
     const auto& x = ban.suspension;
     if (!is_outstanding(x))
       continue;
-    if (team.empty() ? ban.origin == own_ || own_teams_.contains(x.team()) : x.team() == team)
+    if (team.empty() ? ban.origin == own_ || !has_left(ban) : x.team() == team)
       all.push_back(x);
     if (team.empty() || !people_.is_linked(x.player()))
       continue;
@@ -368,13 +423,15 @@ std::vector<Suspension> discipline::running(const std::string& team) const {
 }
 
 bool discipline::has_left(const ban& x) const {
+  if (const auto* division = division_after_move(desk_, x.suspension.team()))
+    return *division != desk_.league();
   return !own_teams_.contains(x.suspension.team()) && (x.origin != own_ || !x.moves.empty());
 }
 
 bool discipline::applies_in_a_division(const ban& x) const {
   for (size_t place = 0; place < competitions_.size(); ++place)
-    if (!competitions_[place].is_cup && applies_in(x, place)
-        && competitions_[place].has_team(x.suspension.team()))
+    if (!competitions_[place]->cup() && applies_in(x, place)
+        && has_team(*competitions_[place], x.suspension.team()))
       return true;
   return false;
 }
@@ -382,16 +439,16 @@ bool discipline::applies_in_a_division(const ban& x) const {
 void discipline::exempt_played_matches(Suspension& suspension) const {
   const ban begun{suspension, own_};
   for (size_t place = 0; place < competitions_.size(); ++place)
-    for (const auto& match : competitions_[place].matches) {
-      const auto& x = *match.fixture;
-      if (!x.has_score() || !is_counted(x, suspension.team()) || !is_after_begin(begun, place, x))
+    for (const auto& match : competitions_[place]->matches()) {
+      const auto& x = match.fixture();
+      if (!x.has_score() || !is_match_for(x, suspension.team()) || !is_after_begin(begun, place, x))
         continue;
       if (place == own_) {
         suspension.add_already_played(x.number());
         continue;
       }
       auto& other = *suspension.add_played_elsewhere();
-      other.set_league(std::string{competitions_[place].key});
+      other.set_league(competitions_[place]->league());
       other.set_number(x.number());
     }
 }
@@ -399,7 +456,7 @@ void discipline::exempt_played_matches(Suspension& suspension) const {
 void drop_outdated_exemptions(MatchDeskState& desk) {
   for (auto& suspension : *desk.mutable_suspensions()) {
     const auto is_outdated = [&suspension](const Fixture* match) {
-      return !match || (!match->has_score() && match->date() > suspension.date());
+      return !match || (!has_any_result(*match) && match->date() > suspension.date());
     };
     const auto is_own_outdated = [&](uint32_t number) {
       const auto found = find_match(desk, number);

@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -28,7 +29,8 @@ bool is_outstanding(const Suspension& x);
 /// The suspensions that apply in a desk's competition, including those incurred in linked ones.
 /// Linked desks reach the same answer for a team, because they apply the same rules to the same
 /// matches. A suspension is served by the matches of one team, which a transfer changes, and keeps
-/// the person out of all their teams until then. The desk must outlive this.
+/// the person out of all their teams until then. If that team changes division, its matches in both
+/// count. The desk must outlive this.
 class discipline {
 public:
   struct ban {
@@ -53,14 +55,14 @@ public:
   const std::vector<ban>& bans() const { return bans_; }
 
   /// The suspension that keeps a player out of one of the desk's matches. Null if there is none.
-  const Suspension* against(const Fixture& match, const std::string& team,
+  const Suspension* against(const Fixture& listed, const std::string& team,
                             const LinedPlayer& player) const;
 
   /// The suspensions with matches left that affect a team, under its keys for the players. With an
   /// empty `team`, those that affect any of the desk's teams or were incurred here.
   std::vector<Suspension> running(const std::string& team) const;
 
-  /// Whether a transfer has taken it to a team that does not play in the desk's competition.
+  /// Whether a transfer or a team's move has taken it out of the desk's competition.
   bool has_left(const ban& x) const;
 
   /// Whether the team has a division in which the suspension can be served.
@@ -70,23 +72,13 @@ public:
   void exempt_played_matches(Suspension& suspension) const;
 
 private:
-  struct match_record {
-    const Fixture* fixture = nullptr;
-    const google::protobuf::RepeatedPtrField<Card>* cards = nullptr;
-  };
+  using match_record = SharedRecord::Match;
 
-  struct competition {
-    std::string_view key;
-    bool is_cup = false;
-    DeskRules rules;
-    /// Sorted by number.
-    std::vector<match_record> matches;
-    const google::protobuf::RepeatedPtrField<Suspension>* decided = nullptr;
-
-    bool has_team(const std::string& team) const;
-
-    /// Whether it is one of the competitions across which this kind of suspension counts.
-    bool is_pooled(bool for_yellow_cards) const;
+  /// The competition whose rules apply to a yellow card.
+  struct card_rules {
+    size_t place = 0;
+    /// Whether that competition has cleared its yellow cards by then.
+    bool is_after_reset = false;
   };
 
   /// The order in which matches are played: date, time, competition and number.
@@ -99,21 +91,27 @@ private:
   bool reaches_other_teams(const ban& x) const;
   bool is_same_person(const Suspension& x, const std::string& team, const std::string& key,
                       const std::string& name) const;
-  uint32_t yellow_card_limit(size_t place, const std::string& team) const;
+  card_rules rules_for_card(size_t place, const match_record& match, const std::string& team) const;
+  const match_record* last_played(size_t place, const std::string& team,
+                                  const moment& before) const;
+  bool has_moved(const ban& x) const;
 
   /// The team's matches that count towards a suspension and pass the filter.
   template <class Filter>
   uint32_t count_matches(const ban& x, const Filter& is_meant) const;
 
-  void add_competitions(const MatchDeskState& desk);
+  void add_competitions();
   void add_bans_for_cards();
   void add_decided_bans(size_t place);
   void follow_transfers(ban& x) const;
 
+  const MatchDeskState& desk_;
   person_index people_;
+  /// Includes the teams that have moved away.
   std::set<std::string> own_teams_;
+  std::unique_ptr<const SharedRecord> own_record_;
   /// Divisions first, then cups, each by key.
-  std::vector<competition> competitions_;
+  std::vector<const SharedRecord*> competitions_;
   size_t own_ = 0;
   std::vector<ban> bans_;
 };

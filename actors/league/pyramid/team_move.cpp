@@ -8,6 +8,7 @@
 #include "actors/league/pyramid/rollover_messages.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "league/rules/fixture_list.hpp"
+#include "messages/league/competitions/cup_links.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
@@ -196,6 +197,16 @@ private:
     return listed ? listed->tier() : tier_in_key(division);
   }
 
+  /// Suspensions follow the team.
+  void link_desks() {
+    TeamMoveLink link;
+    link.set_league(request_.from_league());
+    link.set_season(request_.season());
+    link.set_team(request_.team());
+    link.set_to_league(request_.to_league());
+    work_.send(std::move(link));
+  }
+
   void register_team() {
     // The season has changed since it was checked.
     if (refusal_of(request_.to_league())) {
@@ -207,6 +218,8 @@ private:
       send_move({request_.team(), request_.from_league(), request_.to_league(), 0,
                  tier_of(request_.to_league()) > tier_of(request_.from_league())},
                 request_.season(), {}, work_);
+    if (changes_division() && !registered_->guest() && work_.allows(4))
+      link_desks();
     if (changes_division() || result_in(request_.to_league()).changes().changed() > 0) {
       PyramidEvent event;
       *event.mutable_team_moved() = request_;

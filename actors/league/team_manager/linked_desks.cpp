@@ -21,6 +21,10 @@ key_set divisions_in(const TeamManagerState& state, const std::string& season) {
   return divisions;
 }
 
+bool has_been_in(const MovedTeam& team, const std::string& division, const std::string& season) {
+  return team.season() == season && std::ranges::count(team.divisions(), division) > 0;
+}
+
 /// Makes the links of one season.
 class season_links {
 public:
@@ -63,6 +67,9 @@ public:
     DeskLink link;
     link.set_league(key);
     link.set_season(season_);
+    for (const auto& moved : state_.moved_teams())
+      if (has_been_in(moved, key, season_))
+        *link.add_moved_teams() = moved;
     if (is_small()) {
       link.mutable_divisions()->Add(divisions_.begin(), divisions_.end());
       for (const auto* cup : cups_)
@@ -87,6 +94,9 @@ private:
       else if (const auto* team = find_team(state_, key);
                team && divisions_.contains(team->league()))
         keys.insert(team->league());
+    for (const auto& moved : state_.moved_teams())
+      if (moved.season() == season_ && teams.contains(moved.team()))
+        keys.insert(moved.divisions().begin(), moved.divisions().end());
     return keys;
   }
 
@@ -104,6 +114,8 @@ private:
         teams.insert(team->team());
       if (link.league() == arrival_.first)
         teams.insert(arrival_.second);
+      for (const auto& moved : link.moved_teams())
+        teams.insert(moved.team());
     }
     for (const auto* cup : cups_) {
       EnteredCup shared;
@@ -174,6 +186,47 @@ void link_team(const TeamManagerState& state, const std::string& division,
   links.add_team(division, team);
   if (!links.is_small())
     links.send_to_teams({team}, result);
+}
+
+MovedTeam moved_team_after(const TeamManagerState& state, const TeamMoveLink& move) {
+  MovedTeam moved;
+  moved.set_season(move.season());
+  moved.set_team(move.team());
+  for (const auto& known : state.moved_teams())
+    if (known.season() == move.season() && known.team() == move.team())
+      for (const auto& key : known.divisions())
+        if (key != move.league() && key != move.to_league())
+          moved.add_divisions(key);
+  moved.add_divisions(move.league());
+  moved.add_divisions(move.to_league());
+  return moved;
+}
+
+void store_moved_team(const MovedTeam& moved, TeamManagerState& state) {
+  auto& all = *state.mutable_moved_teams();
+  const auto is_replaced = [&moved](const MovedTeam& x) {
+    return x.season() == moved.season() && x.team() == moved.team();
+  };
+  all.erase(std::remove_if(all.begin(), all.end(), is_replaced), all.end());
+  *all.Add() = moved;
+  if (all.size() > max_moved_teams)
+    all.erase(all.begin());
+}
+
+bool has_moved_teams(const TeamManagerState& state, const std::string& division,
+                     const std::string& season) {
+  return std::ranges::any_of(state.moved_teams(),
+                             [&](const MovedTeam& x) { return has_been_in(x, division, season); });
+}
+
+void link_division(const TeamManagerState& state, const std::string& division,
+                   const std::string& season, decision<TeamManagerEvent>& result) {
+  result.send(season_links{state, season}.link_for(division));
+}
+
+void link_moved_team(const TeamManagerState& state, const MovedTeam& moved,
+                     decision<TeamManagerEvent>& result) {
+  season_links{state, moved.season()}.send_to_teams({moved.team()}, result);
 }
 
 void unlink_desk(const TeamManagerState& state, const EnteredCup& removed,

@@ -107,7 +107,7 @@ private:
   static void store_age_watch(state& now, const AgeWatch& watch);
 
   /// Adds the date to an event with which a player leaves, and stores it for the last who left.
-  static void date_departure(event& change, const header& head);
+  static void date_departure(event& change, const std::string& time_zone, const header& head);
   static void store_departure(state& now, const std::string& date);
 
   /// If the team was carried to another league, sends on the balance that `result` leaves here.

@@ -4,6 +4,7 @@
 #include "actors/league/team_manager/divisions.hpp"
 #include "actors/league/team_manager/entered_cups.hpp"
 #include "actors/league/team_manager/league_reservations.hpp"
+#include "actors/league/team_manager/league_time_zone.hpp"
 #include "actors/league/team_manager/linked_desks.hpp"
 #include "actors/league/team_manager/team_index.hpp"
 #include "actors/league/team_manager/team_phrases.hpp"
@@ -434,6 +435,9 @@ decision<event> enter_cup(const state& now, const InfoFixtureListGenerated& mess
     return result;
   const auto after = state_after(now, result);
   link_cup(after, *find_cup(after, message.league(), message.season()), result);
+  if (head.allows(4) && message.rules().time_zone().empty())
+    send_time_zone(league_time_zone(now), *find_cup(after, message.league(), message.season()),
+                   result);
   return result;
 }
 
@@ -578,13 +582,25 @@ decided<event> team_manager::decide(const state& now, const InfoFixtureListGener
     if (!before.empty() && head.allows(2))
       result.send(succeeded_by(message.league(), before, message.season()));
     configure_new_season(now, message.league(), message.season(), result);
+    if (head.allows(4) && league_time_zone(now).empty())
+      adopt_time_zone(now, message.league(), message.rules().time_zone(), result);
     result.record(std::move(fact));
     if (is_fully_linked(now, message.season()))
       link_desks(state_after(now, result), message.season(), result);
+    else if (has_moved_teams(now, message.league(), message.season()))
+      link_division(state_after(now, result), message.league(), message.season(), result);
   }
   if (auto entry = listed_team(now, message, head))
     enter_team(std::move(*entry), result);
   link_team(now, message.league(), message.season(), message.team(), result);
+  return result;
+}
+
+decided<event> team_manager::decide(const state& now, const TeamMoveLink& message, const header&) {
+  decision<event> result;
+  const auto moved = moved_team_after(now, message);
+  *result.events.emplace_back().mutable_move_linked() = moved;
+  link_moved_team(state_after(now, result), moved, result);
   return result;
 }
 
@@ -700,6 +716,8 @@ decided<event> team_manager::decide(const state& now, const PlayerDelete& messag
   auto request = squad_request<SquadRemove>(message, head);
   request.set_shirt_number(message.shirt_number());
   request.set_squad_min(now.rules().squad_min());
+  if (head.allows(4))
+    request.set_time_zone(league_time_zone(now));
   return ask_squad(std::move(request));
 }
 
@@ -812,6 +830,12 @@ void team_manager::apply(state& now, const event& fact) {
     }
     case event::kDivisionConfigured:
       store_division(fact.division_configured(), now);
+      break;
+    case event::kMoveLinked:
+      store_moved_team(fact.move_linked(), now);
+      break;
+    case event::kTimeZone:
+      now.set_time_zone(fact.time_zone());
       break;
     case event::kYouthMarked:
       store_youth_mark(fact.youth_marked(), now);

@@ -30,7 +30,7 @@ struct team_manager {
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, InfoFixtureListGenerated,
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
                    TeamRetire, CarriedTeamList, TeamSurvey, DivisionConfigure, DivisionRecheck,
-                   EnteredCupList, LeagueSizeGet, NeighbourList, YouthMark, YouthGet>;
+                   EnteredCupList, LeagueSizeGet, NeighbourList, YouthMark, YouthGet, TeamMoveLink>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
   /// squads, names and keys that are taken in the pyramid, and a 65th team of a league.
@@ -121,6 +121,12 @@ struct team_manager {
 
   static decided<event> decide(const state&, const YouthMark&, const header&);
   static decided<event> decide(const state&, const YouthGet&, const header&);
+
+  /// Remembers a team's move during a season, and links the match desks of its divisions.
+  static decided<event> decide(const state&, const TeamMoveLink&, const header&);
+
+  /// Passes the league's time zone on to its transfer manager and its cups, if it is new.
+  static void add_consequences(const state& before, const header&, decision<event>& made);
 
   static void apply(state&, const event&);
 };

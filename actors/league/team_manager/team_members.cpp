@@ -77,10 +77,9 @@ decided<TeamEvent> team::decide(const state& now, const HideCheck& message, cons
   return std::move(decision<event>{}.send(std::move(reply)));
 }
 
-void team::date_departure(event& change, const header& head) {
-  // The league's time zone is not known here, so this is the date where the day begins first.
+void team::date_departure(event& change, const std::string& time_zone, const header& head) {
   if (head.allows(4))
-    change.set_date(latest_day(head.time_ms));
+    change.set_date(latest_day(head.time_ms, time_zone));
 }
 
 void team::store_departure(state& now, const std::string& date) {

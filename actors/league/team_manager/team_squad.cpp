@@ -163,7 +163,7 @@ decided<event> team::decide(const state& now, const SquadRemove& message, const 
     return answer_no(message, {CONFLICT, team_phrases::squad_at_minimum(details)});
   event fact;
   fact.set_player_removed(message.shirt_number());
-  date_departure(fact, head);
+  date_departure(fact, message.time_zone(), head);
   return answer_yes(message, -1, **player, fact);
 }
 

@@ -191,7 +191,7 @@ decided<event> team::decide(const state& now, const TransferPay& message, const 
     fee.set_minor_units(-fee.minor_units());
   } else {
     *fact.mutable_transferred()->mutable_player() = kept->player();
-    date_departure(fact, head);
+    date_departure(fact, message.time_zone(), head);
   }
   return forward_balance(now, std::move(result.record(std::move(fact))));
 }

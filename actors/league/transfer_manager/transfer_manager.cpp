@@ -1,6 +1,7 @@
 #include "actors/league/transfer_manager/transfer_manager.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/local_date.hpp"
 #include "actors/league/mail_alerts.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
 #include "actors/league/transfer_manager/transfer_saga.hpp"
@@ -149,7 +150,7 @@ complaint check_moving(const Player& x) {
 
 /// What both commands say.
 template <class Message>
-OpenTransfer transfer_of(const Message& message, const header& head) {
+OpenTransfer transfer_of(const state& now, const Message& message, const header& head) {
   OpenTransfer x;
   auto& details = *x.mutable_details();
   details.set_transfer(head.message_id());
@@ -157,7 +158,9 @@ OpenTransfer transfer_of(const Message& message, const header& head) {
   details.set_league(message.league());
   if (message.has_fee())
     *details.mutable_fee() = message.fee();
-  details.set_date(message.date().empty() ? day_of(head.time_ms) : message.date());
+  x.set_time_zone(now.time_zone());
+  details.set_date(message.date().empty() ? local_date(head.time_ms, now.time_zone())
+                                          : message.date());
   // Deadlines pass by the time that has certainly been reached.
   const auto deadline_ms
     = head.deadline_ms != 0 ? head.deadline_ms : head.time_ms + default_transfer_ms;
@@ -371,7 +374,7 @@ decided<event> transfer_manager::decide(const state& now, const TransferIn& mess
   if (auto stale = check_seen_revision(
         message, [&] { return transfers_revision(now); }, transfers_subject))
     return tl::unexpected{*stale};
-  auto x = transfer_of(message, head);
+  auto x = transfer_of(now, message, head);
   x.mutable_details()->set_to_team(message.team());
   x.mutable_details()->set_from_team(message.from_team());
   x.set_wanted_shirt_number(player.shirt_number());
@@ -395,7 +398,7 @@ decided<event> transfer_manager::decide(const state& now, const TransferOut& mes
   if (auto stale = check_seen_revision(
         message, [&] { return transfers_revision(now); }, transfers_subject))
     return tl::unexpected{*stale};
-  auto x = transfer_of(message, head);
+  auto x = transfer_of(now, message, head);
   x.mutable_details()->set_from_team(message.team());
   x.mutable_details()->set_to_team(message.to_team());
   x.set_wanted_shirt_number(message.new_shirt_number());
@@ -461,7 +464,7 @@ decided<event> transfer_manager::decide(const state& now, const TransferAccept& 
   const auto& terms = **known;
   if (auto wrong = check_word(terms, message, head))
     return tl::unexpected{*wrong};
-  auto x = transfer_of(terms, head);
+  auto x = transfer_of(now, terms, head);
   auto& details = *x.mutable_details();
   details.set_to_team(terms.buys() ? terms.team() : terms.with());
   details.set_from_team(terms.buys() ? terms.with() : terms.team());
@@ -519,6 +522,12 @@ decided<event> transfer_manager::decide(const state& now, const InfoLeagueConfig
     return decision<event>{};
   event fact;
   *fact.mutable_configured() = message.rules();
+  return decision<event>{}.record(std::move(fact));
+}
+
+decided<event> transfer_manager::decide(const state&, const TransferZone& message, const header&) {
+  event fact;
+  fact.set_time_zone(message.time_zone());
   return decision<event>{}.record(std::move(fact));
 }
 
@@ -593,6 +602,9 @@ void transfer_manager::apply(state& now, const event& fact) {
     case event::kCalledOff:
       change(now, fact.called_off().transfer(),
              [&fact](OpenTransfer& x) { call_off(x, fact.called_off()); });
+      break;
+    case event::kTimeZone:
+      now.set_time_zone(fact.time_zone());
       break;
     case event::kFollowed:
       now.set_followed(true);

@@ -29,9 +29,10 @@ struct transfer_manager {
   static constexpr std::string_view kind = "transfer-manager";
   using state = TransferManagerState;
   using event = TransferManagerEvent;
-  using messages = message_list<TransferIn, TransferOut, TransferPropose, TransferAccept,
-                                TransferDecline, TransferConfirm, InfoLeagueConfigured,
-                                DeadlinePassed, TransferGet, TransferList, TransferFollow>;
+  using messages
+    = message_list<TransferIn, TransferOut, TransferPropose, TransferAccept, TransferDecline,
+                   TransferConfirm, InfoLeagueConfigured, DeadlinePassed, TransferGet, TransferList,
+                   TransferFollow, TransferZone>;
 
   /// Begins a transfer to a team, from another one or from outside the league; the answer comes
   /// when it has ended. Refuses bad keys, players and fees, a team that buys from itself, a day
@@ -70,6 +71,9 @@ struct transfer_manager {
 
   /// Reports the completed transfers that it still has, and each later one.
   static decided<event> decide(const state&, const TransferFollow&, const header&);
+
+  /// Stores the league's time zone, in which a transfer without a date is dated.
+  static decided<event> decide(const state&, const TransferZone&, const header&);
 
   static void apply(state&, const event&);
 

@@ -153,8 +153,10 @@ TransferSign sign_of(const OpenTransfer& x) {
   return result;
 }
 
-TransferPay pay_of(const TransferDetails& details) {
+TransferPay pay_of(const OpenTransfer& x) {
+  const auto& details = x.details();
   TransferPay result;
+  result.set_time_zone(x.time_zone());
   result.set_league(details.league());
   result.set_from_team(details.from_team());
   result.set_to_team(details.to_team());
@@ -293,7 +295,7 @@ void send_steps(const OpenTransfer& before, const OpenTransfer& after, const Lea
       out.send(sign_of(after));
       break;
     case PAYING:
-      out.send(pay_of(details));
+      out.send(pay_of(after));
       break;
     case COMPLETED:
       publish(after, out);

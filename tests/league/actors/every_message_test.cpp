@@ -88,8 +88,9 @@ std::vector<example> league_commands() {
   const std::string one_text = "league: 'sun.2' season: '2026-27' ";
   const std::string two_text = "league: 'mon' season: '2026-27' ";
   return {
-    {"pyramid.update",
-     "pyramid: 'sun' settings { name: 'Sunday League' separate_club_teams: true } " + divisions},
+    {"pyramid.update", "pyramid: 'sun' settings { name: 'Sunday League' separate_club_teams: true "
+                       "time_zone: 'Europe/London' } "
+                         + divisions},
     {"team.create", "league: 'mon' team: 'ivy' name: 'ivy'"},
     {"team.create", "league: 'sun.1' team: 'ash' name: 'ash' "
                     "squad { name: 'A' position: 'GK' shirt_number: 1 }"},

@@ -265,6 +265,8 @@ const std::vector<expected_row> table{
   {"division.configure", {}},
   {"desk.link", {}},
   {"desk.share", {}},
+  {"team.linkmove", {}},
+  {"transfer.timezone", {}},
   {"team.cups", {}},
   {"league.size", {}},
   {"league.neighbours", {}},

@@ -510,6 +510,7 @@ export const texts = translated('office', {
     red_card_fine: 'Fine for a red card',
     red_card_matches: 'Suspension for a red card, in matches',
     referees: 'The league appoints referees',
+    conceded_walkovers_serve: 'A conceded walkover counts towards the team’s suspensions',
     suspension_scope: 'Suspensions apply',
     refuse_barred: 'Reject line-ups that include an ineligible player',
     registration: 'The league must approve players before they play',

@@ -519,6 +519,7 @@ export const office = {
     red_card_fine: 'Geldstrafe für eine Rote Karte',
     red_card_matches: 'Sperre nach einer Roten Karte, in Spielen',
     referees: 'Die Liga setzt Schiedsrichter an',
+    conceded_walkovers_serve: 'Tritt eine Mannschaft nicht an, zählt das Spiel für ihre Sperren',
     suspension_scope: 'Sperren gelten',
     refuse_barred: 'Aufstellungen mit nicht spielberechtigten Spielern ablehnen',
     registration: 'Die Liga muss Spieler vor ihrem Einsatz freigeben',

@@ -1,0 +1,82 @@
+#include "actors/league/match_desk/served_matches.hpp"
+
+#include "actors/league/match_desk/desk_reports.hpp"
+
+namespace touchline::actors {
+
+namespace {
+
+Award award_of(const Fixture& match) {
+  return (match.has_score() ? match.score() : match.former_score()).award();
+}
+
+/// `before` is the match before it was awarded.
+ResultNote::Unserved unserved_in(const MatchDeskState& desk, const DeskMatch& before,
+                                 const Fixture& told) {
+  const auto was_played
+    = before.took_place() || before.fixture().state() == ABANDONED || is_in_question(before);
+  if (award_of(told) == BY_GOALS || was_played)
+    return ResultNote::NEITHER_TEAM;
+  // A withdrawal awards all remaining matches at once, however far ahead they are.
+  if (told.cause() == TEAM_WITHDREW)
+    return ResultNote::BOTH_TEAMS;
+  return rules_of(desk).conceded_walkovers_serve() ? ResultNote::NEITHER_TEAM
+                                                   : ResultNote::CONCEDING_TEAM;
+}
+
+/// Cards show that a match was played before it was awarded.
+void add_unserved_teams(const DeskMatch& match, SharedRecord::Match& out) {
+  const auto& fixture = match.fixture();
+  const auto award = award_of(fixture);
+  const auto unserved = match.result_note().unserved();
+  if (award == BY_GOALS || unserved == ResultNote::NEITHER_TEAM || !match.sheet().cards().empty())
+    return;
+  // The league may have replaced a withdrawal's walkover with its own decision.
+  const auto is_both = unserved == ResultNote::BOTH_TEAMS && fixture.cause() == TEAM_WITHDREW;
+  if (is_both || award != TO_HOME)
+    out.add_unserved_by(fixture.home());
+  if (is_both || award != TO_AWAY)
+    out.add_unserved_by(fixture.away());
+}
+
+} // namespace
+
+bool has_any_result(const Fixture& match) {
+  return match.has_score() || match.has_former_score();
+}
+
+std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Fixture& told,
+                                          const std::string& today) {
+  const auto place = static_cast<int>(told.number()) - 1;
+  const auto& before
+    = place < desk.matches_size() ? desk.matches(place) : DeskMatch::default_instance();
+  if (!has_any_result(told) || has_any_result(before.fixture()))
+    return std::nullopt;
+  ResultNote note;
+  note.set_unserved(unserved_in(desk, before, told));
+  // A desk that is only now learning its season cannot tell when the result was entered.
+  if (told.date().empty() && desk.known())
+    note.set_date(today);
+  if (note.ByteSizeLong() == 0)
+    return std::nullopt;
+  note.set_number(told.number());
+  return note;
+}
+
+SharedRecord::Match match_for_suspensions(const DeskMatch& match) {
+  const auto& fixture = match.fixture();
+  SharedRecord::Match result;
+  auto& out = *result.mutable_fixture();
+  out.set_number(fixture.number());
+  out.set_home(fixture.home());
+  out.set_away(fixture.away());
+  out.set_date(fixture.date().empty() ? match.result_note().date() : fixture.date());
+  out.set_time(fixture.time());
+  out.set_state(fixture.state());
+  if (has_any_result(fixture))
+    out.mutable_score();
+  add_unserved_teams(match, result);
+  return result;
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,25 @@
+// The team manager passes the league's time zone on to those who have none of their own: the
+// transfer manager, the teams and the cups.
+#pragma once
+
+#include "actors/league/team_manager/team_manager.pb.h"
+#include "touchline/entity.hpp"
+
+#include <string>
+
+namespace touchline::actors {
+
+/// The time zone in the league's settings, or else that of its first season that named one. Empty
+/// if there is none.
+std::string league_time_zone(const TeamManagerState& state);
+
+/// Stores a time zone and passes it on, unless it is empty or already stored. `division` is the key
+/// of one of the league's divisions.
+void adopt_time_zone(const TeamManagerState& state, const std::string& division,
+                     const std::string& time_zone, decision<TeamManagerEvent>& result);
+
+/// Gives a cup the time zone that applies if it has none of its own.
+void send_time_zone(const std::string& time_zone, const EnteredCup& cup,
+                    decision<TeamManagerEvent>& result);
+
+} // namespace touchline::actors
