@@ -1,6 +1,7 @@
 #include "league/scheduling/cup_priority.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 namespace touchline::scheduling {
 
@@ -49,10 +50,45 @@ std::vector<open_match> displaced_matches(const league_plan& plan, const open_ma
   return out;
 }
 
-} // namespace
+/// The cup matches that cannot stay only because a pitch was closed or removed.
+std::vector<open_match> ties_without_pitch(const league_plan& plan, const open_matches& open) {
+  const match_diary diary{plan};
+  const auto has_lost_pitch = [&](const open_match& x) {
+    const auto& now = plan.matches[x.number];
+    if (x.must_move || !now.day || now.ground == none)
+      return false;
+    const auto has = [found = diary.obstacles(x.number, now)](obstacle_kind kind) {
+      return std::ranges::count(found, kind, &obstacle::kind) > 0;
+    };
+    const auto& site = plan.grounds[now.ground];
+    const auto is_crowded_out = now.pitch == none && site.open_pitches(*now.day) < site.pitches
+                                && has(obstacle_kind::ground_busy);
+    return (has(obstacle_kind::pitch_closed) || is_crowded_out) && !has(obstacle_kind::team_busy)
+           && !has(obstacle_kind::referee_busy) && !has(obstacle_kind::date_closed);
+  };
+  std::vector<open_match> out;
+  std::ranges::copy_if(open.cup, std::back_inserter(out), has_lost_pitch);
+  return out;
+}
 
-std::optional<rearrangement> rearrange_around_cups(league_plan plan, open_matches open, date today,
-                                                   date earliest) {
+bool holds_up_cup(const open_match& tie, const league_plan& plan, const rearrangement& found) {
+  const auto before = tie.cup ? tie.cup->before : std::nullopt;
+  const auto is_late = [&](const std::pair<index, match>& x) {
+    return x.first == tie.number && x.second.day != plan.matches[tie.number].day && before
+           && x.second.day >= before;
+  };
+  return std::ranges::count(found.unplaced, tie.number, &unplaced_match::number) > 0
+         || std::ranges::any_of(found.moved, is_late);
+}
+
+/// The cup matches in `with_league` have no priority.
+std::optional<rearrangement> rearrange_cups_first(league_plan plan, open_matches open,
+                                                  const std::vector<open_match>& with_league,
+                                                  date today, date earliest) {
+  std::erase_if(open.cup, [&with_league](const open_match& x) {
+    return std::ranges::count(with_league, x.number, &open_match::number) > 0;
+  });
+  open.league.insert(open.league.begin(), with_league.begin(), with_league.end());
   const auto cups = rearrange_cup_matches(plan, open, today, earliest);
   if (!cups)
     return std::nullopt;
@@ -70,6 +106,19 @@ std::optional<rearrangement> rearrange_around_cups(league_plan plan, open_matche
   out->broken.insert(out->broken.end(), cups->broken.begin(), cups->broken.end());
   std::ranges::sort(out->moved, {}, [](const auto& x) { return x.first; });
   return out;
+}
+
+} // namespace
+
+std::optional<rearrangement> rearrange_around_cups(const league_plan& plan,
+                                                   const open_matches& open, date today,
+                                                   date earliest) {
+  auto ties = ties_without_pitch(plan, open);
+  auto found = rearrange_cups_first(plan, open, ties, today, earliest);
+  const auto is_late = [&](const open_match& x) { return found && holds_up_cup(x, plan, *found); };
+  if (std::erase_if(ties, is_late) == 0)
+    return found;
+  return rearrange_cups_first(plan, open, ties, today, earliest);
 }
 
 } // namespace touchline::scheduling

@@ -40,7 +40,7 @@ private:
       ++sum.conflicts;
     if (at_home
         && (includes(own.ground_closed, day)
-            || (own.ground != none && includes(plan_.grounds[own.ground].closed, day))))
+            || (own.ground != none && plan_.grounds[own.ground].is_closed(day))))
       ++sum.conflicts;
     return sum;
   }
@@ -135,8 +135,12 @@ private:
     const std::vector<kick_off> moments{distinct.begin(), distinct.end()};
     const auto count = static_cast<index>(moments.size());
     const auto first = static_cast<index>(tables_.pitches.size());
-    tables_.pitches.resize(first + std::size_t{tables_.days} * count,
-                           static_cast<std::int16_t>(plan_.grounds[number].pitches));
+    const auto& site = plan_.grounds[number];
+    for (auto day = plan_.start; count > 0 && day <= plan_.end; day += std::chrono::days{1}) {
+      // A match at a closed ground is counted as a conflict already.
+      const auto room = site.is_closed(day) ? site.pitches : site.open_pitches(day);
+      tables_.pitches.insert(tables_.pitches.end(), count, static_cast<std::int16_t>(room));
+    }
     for (const auto at : at_ground_[number]) {
       auto& x = tables_.times[at];
       const auto from = std::ranges::find(moments, x.time);

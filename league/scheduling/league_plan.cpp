@@ -8,6 +8,41 @@ bool includes(const date_ranges& ranges, date day) {
   return std::ranges::any_of(ranges, [day](auto& x) { return x.first <= day && day <= x.last; });
 }
 
+bool ground::is_pitch_closed(index pitch, date day) const {
+  const auto found = closed_pitches.find(pitch);
+  return found != closed_pitches.end() && includes(found->second, day);
+}
+
+bool ground::offers(index pitch, date day) const {
+  return pitch != missing_pitch && !is_pitch_closed(pitch, day);
+}
+
+std::uint32_t ground::open_pitches(date day) const {
+  if (includes(closed, day))
+    return 0;
+  const auto is_out = [day](const auto& x) { return includes(x.second, day); };
+  return pitches - static_cast<std::uint32_t>(std::ranges::count_if(closed_pitches, is_out));
+}
+
+date_ranges ground::closed_dates() const {
+  auto out = closed;
+  if (closed_pitches.size() < pitches)
+    return out;
+  // Such a period starts with one pitch's closure, and ends with the first closure that runs out.
+  for (const auto& [pitch, ranges] : closed_pitches)
+    for (auto period : ranges) {
+      for (const auto& [other, others] : closed_pitches) {
+        auto reach = period.first - std::chrono::days{1};
+        for (const auto& x : others)
+          reach = x.first <= period.first ? std::max(reach, x.last) : reach;
+        period.last = std::min(period.last, reach);
+      }
+      if (period.first <= period.last)
+        out.push_back(period);
+    }
+  return out;
+}
+
 bool league_plan::is_open(date day) const {
   return start <= day && day <= end && !includes(closed, day);
 }
@@ -45,6 +80,15 @@ bool forbids(const constraint& rule, bool at_home, date day) {
       break;
   }
   return false;
+}
+
+bool is_usual_day(const league_plan& plan, index home, const std::vector<index>& rules, date day) {
+  const auto is_home_day = [&](index rule) {
+    const auto& x = plan.constraints[rule];
+    return x.kind == constraint_kind::home_day && !forbids(x, true, day);
+  };
+  return std::ranges::any_of(rules, is_home_day)
+         || find_match_day(plan.divisions[plan.teams[home].division].days, day) != nullptr;
 }
 
 std::vector<kick_off> kick_offs_for(const league_plan& plan, index home,

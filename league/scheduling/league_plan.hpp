@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -14,6 +15,9 @@ using index = std::uint32_t;
 
 /// The index of nothing.
 inline constexpr index none = 0xffff'ffff;
+
+/// The pitch of a match that names one which its ground does not have.
+inline constexpr index missing_pitch = none - 1;
 
 /// Minutes after midnight. A match without a kick-off time occupies the whole date.
 using kick_off = std::optional<std::uint32_t>;
@@ -43,7 +47,25 @@ struct match_day {
 
 struct ground {
   std::uint32_t pitches = 1;
+  /// When all of it is closed.
   date_ranges closed;
+  /// When single pitches are closed, by their index.
+  std::map<index, date_ranges> closed_pitches{};
+
+  /// Whether a pitch is closed by a closure of its own.
+  [[nodiscard]] bool is_pitch_closed(index pitch, date day) const;
+
+  /// Whether a pitch exists and has no closure of its own. True for `none`, which is any pitch.
+  [[nodiscard]] bool offers(index pitch, date day) const;
+
+  /// How many matches it takes at once.
+  [[nodiscard]] std::uint32_t open_pitches(date day) const;
+
+  /// Whether no pitch is open.
+  [[nodiscard]] bool is_closed(date day) const { return open_pitches(day) == 0; }
+
+  /// The dates on which no pitch is open.
+  [[nodiscard]] date_ranges closed_dates() const;
 };
 
 struct team {
@@ -89,7 +111,7 @@ struct match {
   std::optional<date> day;
   kick_off time;
   index ground = none;
-  /// From 0; `none` for any pitch.
+  /// From 0; `none` for any pitch. May be `missing_pitch`.
   index pitch = none;
   index referee = none;
   /// From 1, in a draft.
@@ -128,6 +150,10 @@ const match_day* find_match_day(const std::vector<match_day>& days, date day);
 /// Whether a constraint forbids a team that it names to play at home, or away, on a date. False for
 /// the kinds that depend on other matches.
 bool forbids(const constraint& rule, bool at_home, date day);
+
+/// Whether a date is a usual day of a team's division, or the team's own home day. `rules` are the
+/// constraints that name the team.
+bool is_usual_day(const league_plan& plan, index home, const std::vector<index>& rules, date day);
 
 /// The kick-off times for a team's home match on a date, the usual one first: those of its own home
 /// day, of its division's day or of the midweek day, or else of its division's first day. Never

@@ -43,7 +43,9 @@ bool match_diary::plays_on(index member, date day, index except) const {
 
 std::vector<const match*> match_diary::at_same_ground(index number, const match& wanted) const {
   return others(*wanted.day, number, [&](const match& x) {
-    return x.ground == wanted.ground && plan_.overlap(x.time, wanted.time);
+    // A match on a closed pitch has to move, so it takes no room from the others.
+    return x.ground == wanted.ground && plan_.overlap(x.time, wanted.time)
+           && !plan_.grounds[x.ground].is_pitch_closed(x.pitch, *wanted.day);
   });
 }
 
@@ -53,20 +55,34 @@ bool match_diary::is_ground_busy(index number, const match& wanted) const {
     return true;
   // The ground is fullest at one of the kick-offs.
   there.push_back(&wanted);
+  const auto room = plan_.grounds[wanted.ground].open_pitches(*wanted.day);
   return std::ranges::any_of(there, [&](const match* starting) {
     const auto is_running = [&](const match* x) {
       return x->time <= starting->time && plan_.overlap(x->time, starting->time);
     };
-    return std::ranges::count_if(there, is_running) > plan_.grounds[wanted.ground].pitches;
+    return std::ranges::count_if(there, is_running) > room;
   });
+}
+
+std::optional<obstacle_kind> match_diary::ground_obstacle(index number, const match& wanted) const {
+  if (wanted.ground == none || !wanted.day)
+    return std::nullopt;
+  const auto& site = plan_.grounds[wanted.ground];
+  if (site.is_closed(*wanted.day))
+    return obstacle_kind::ground_closed;
+  if (!site.offers(wanted.pitch, *wanted.day))
+    return obstacle_kind::pitch_closed;
+  return is_ground_busy(number, wanted) ? std::optional{obstacle_kind::ground_busy} : std::nullopt;
 }
 
 index match_diary::free_pitch(index number, const match& wanted) const {
   if (wanted.ground == none || plan_.grounds[wanted.ground].pitches < 2)
     return none;
   const auto there = at_same_ground(number, wanted);
-  const auto is_free
-    = [&](index pitch) { return std::ranges::count(there, pitch, &match::pitch) == 0; };
+  const auto is_free = [&](index pitch) {
+    return plan_.grounds[wanted.ground].offers(pitch, *wanted.day)
+           && std::ranges::count(there, pitch, &match::pitch) == 0;
+  };
   if (wanted.pitch != none && is_free(wanted.pitch))
     return wanted.pitch;
   for (index pitch = 0; pitch < plan_.grounds[wanted.ground].pitches; ++pitch)
@@ -101,10 +117,8 @@ std::vector<obstacle> match_diary::obstacles(index number, const match& wanted) 
   if (const auto& home = plan_.teams[wanted.home];
       home.ground == wanted.ground && includes(home.ground_closed, day))
     found.push_back({obstacle_kind::club_ground_closed, wanted.home});
-  if (wanted.ground != none && includes(plan_.grounds[wanted.ground].closed, day))
-    found.push_back({obstacle_kind::ground_closed, wanted.ground});
-  else if (wanted.ground != none && is_ground_busy(number, wanted))
-    found.push_back({obstacle_kind::ground_busy, wanted.ground});
+  if (const auto kind = ground_obstacle(number, wanted))
+    found.push_back({*kind, wanted.ground});
   const auto needs_referee = [&](const match& x) {
     return x.referee == wanted.referee && plan_.overlap(x.time, wanted.time);
   };

@@ -17,6 +17,8 @@ enum class obstacle_kind : std::uint8_t {
   club_ground_closed,
   /// The subject is the ground.
   ground_closed,
+  /// The match's pitch is closed or does not exist, but the ground is open.
+  pitch_closed,
   ground_busy,
   /// The subject is the referee.
   referee_busy,
@@ -58,7 +60,7 @@ public:
   /// Whether an obstacle is only a preference.
   [[nodiscard]] bool is_preference(obstacle found) const;
 
-  /// A pitch that no overlapping match names, `wanted.pitch` if possible. `none` when there is no
+  /// An open pitch that no overlapping match names, `wanted.pitch` if possible. `none` when there is no
   /// such pitch, or when the ground has only one.
   [[nodiscard]] index free_pitch(index number, const match& wanted) const;
 
@@ -74,6 +76,7 @@ private:
 
   [[nodiscard]] std::vector<const match*> at_same_ground(index number, const match& wanted) const;
   [[nodiscard]] bool is_ground_busy(index number, const match& wanted) const;
+  [[nodiscard]] std::optional<obstacle_kind> ground_obstacle(index number, const match& wanted) const;
   [[nodiscard]] bool breaks(index number, const match& wanted, const constraint& rule,
                             bool at_home) const;
 

@@ -1,6 +1,7 @@
 #include "league/scheduling/rearrangement.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 namespace touchline::scheduling {
@@ -29,7 +30,7 @@ public:
 
   std::optional<rearrangement> run(const std::vector<open_match>& open) {
     select(open);
-    if (movers_.size() > max_rearranged_matches)
+    if (movers_.size() + same_date_.size() > max_rearranged_matches)
       return std::nullopt;
     for (auto& x : movers_)
       x.choices = search(x).choices;
@@ -44,6 +45,7 @@ public:
     for (auto& x : movers_)
       if (!x.is_placed && !place(x))
         place_by_exchange(x);
+    movers_.insert(movers_.end(), same_date_.begin(), same_date_.end());
     return result();
   }
 
@@ -69,10 +71,10 @@ private:
 
   // -- which matches move -------------------------------------------------------------------------
 
-  [[nodiscard]] bool can_stay(const open_match& x) const {
-    const auto& now = plan_.matches[x.number];
-    return std::ranges::all_of(diary_.obstacles(x.number, now), [&](obstacle found) {
-      if (*now.day < today_)
+  /// Whether a match can keep its date, at the time and on the pitch of `now`.
+  [[nodiscard]] bool can_stay(index number, const match& now) const {
+    return std::ranges::all_of(diary_.obstacles(number, now), [&](obstacle found) {
+      if (now.day < today_)
         return found.kind != obstacle_kind::date_closed;
       // A date outside the season, or on another day than the home day, was agreed by hand.
       return diary_.is_preference(found) || found.kind == obstacle_kind::outside_season
@@ -81,23 +83,63 @@ private:
     });
   }
 
-  void select(const std::vector<open_match>& open) {
+  void select(std::vector<open_match> open) {
+    std::ranges::stable_partition(open, [this](const open_match& x) {
+      const auto& now = plan_.matches[x.number];
+      return now.pitch != none || now.ground == none || plan_.grounds[now.ground].pitches < 2;
+    });
     for (const auto& x : open) {
       auto lifted = plan_.matches[x.number];
       lifted.day.reset();
       diary_.replace(x.number, lifted);
     }
     for (const auto& x : open)
-      if (x.must_move || !plan_.matches[x.number].day || !can_stay(x))
+      if (const auto& now = plan_.matches[x.number];
+          x.must_move || !now.day || !can_stay(x.number, now))
         movers_.push_back({x});
       else
-        diary_.replace(x.number, plan_.matches[x.number]);
+        diary_.replace(x.number, now);
+    keep_dates();
     for (index rule = 0; rule < plan_.constraints.size(); ++rule)
       if (plan_.constraints[rule].kind == constraint_kind::match_on)
         select_for_rule(rule, open);
+    std::ranges::copy_if(movers_, std::back_inserter(same_date_), &mover::is_placed);
+    std::erase_if(movers_, [](const mover& x) { return x.is_placed; });
     // A match keeps its old booking until it has a new one, since it may find none.
     for (const auto& x : movers_)
       diary_.replace(x.number, plan_.matches[x.number]);
+  }
+
+  /// Every change of pitch comes before the first change of time, which could take that pitch.
+  void keep_dates() {
+    for (auto& x : movers_)
+      keep_date(x, plan_.matches[x.number].time);
+    for (auto& x : movers_)
+      for (const auto time : other_kick_offs(plan_.matches[x.number]))
+        keep_date(x, time);
+  }
+
+  /// None for a date that was agreed by hand, since the calendar has no times for it.
+  [[nodiscard]] std::vector<kick_off> other_kick_offs(const match& now) const {
+    if (!now.day || (now.day <= today_ && now.day < earliest_))
+      return {};
+    const auto& rules = diary_.constraints_of(now.home);
+    if (!is_usual_day(plan_, now.home, rules, *now.day) && !find_match_day(plan_.midweek, *now.day))
+      return {};
+    auto times = kick_offs_for(plan_, now.home, rules, *now.day);
+    std::erase(times, kick_off{});
+    return times;
+  }
+
+  void keep_date(mover& x, kick_off time) {
+    auto wanted = plan_.matches[x.number];
+    if (x.is_placed || x.must_move || wanted.day < today_)
+      return;
+    wanted.time = time;
+    wanted.pitch = diary_.free_pitch(x.number, wanted);
+    x.is_placed = can_stay(x.number, wanted);
+    if (x.is_placed)
+      diary_.replace(x.number, wanted);
   }
 
   void select_for_rule(index rule, const std::vector<open_match>& open) {
@@ -111,6 +153,7 @@ private:
       return;
     if (const auto moving = std::ranges::find_if(movers_, is_pair); moving != movers_.end()) {
       moving->fixed_by = rule;
+      moving->is_placed = false;
       return;
     }
     const auto staying = std::ranges::find_if(
@@ -150,11 +193,7 @@ private:
       return distance + days_for_fixed_date;
     if (x.only_for_rule)
       return std::nullopt;
-    const auto is_home_day = std::ranges::any_of(diary_.constraints_of(now.home), [&](index rule) {
-      const auto& own = plan_.constraints[rule];
-      return own.kind == constraint_kind::home_day && !forbids(own, true, day);
-    });
-    if (is_home_day || find_match_day(plan_.divisions[plan_.teams[now.home].division].days, day))
+    if (is_usual_day(plan_, now.home, diary_.constraints_of(now.home), day))
       return distance;
     if (find_match_day(plan_.midweek, day))
       return distance + days_for_midweek;
@@ -267,7 +306,7 @@ private:
         continue;
       out.moved.emplace_back(x.number, now);
       for (const auto found : diary_.obstacles(x.number, now))
-        if (diary_.is_preference(found))
+        if (diary_.is_preference(found) && now.day != old.day)
           out.broken.emplace_back(found.subject, x.number);
       if (x.fixed_by != none && !diary_.has_match_for(plan_.constraints[x.fixed_by]))
         out.broken.emplace_back(x.fixed_by, x.number);
@@ -280,6 +319,8 @@ private:
   date today_;
   date earliest_;
   std::vector<mover> movers_;
+  /// Those that only needed another pitch or kick-off time.
+  std::vector<mover> same_date_;
   std::size_t exchanges_ = 0;
 };
 

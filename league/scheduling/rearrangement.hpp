@@ -1,4 +1,4 @@
-// New dates for some of a league's matches. All other matches stay where they are.
+// New pitches, kick-off times or dates for some of a league's matches. All others stay as they are.
 #pragma once
 
 #include <optional>
@@ -26,8 +26,8 @@ struct open_match {
   /// In `league_plan::matches`.
   index number = 0;
   /// It needs another date whatever the calendar says. Otherwise it moves only if it has no date,
-  /// is double-booked, is on a closed date, or breaks a constraint that is neither a preference nor
-  /// a `home_day`.
+  /// is double-booked, is on a closed date or pitch, or breaks a constraint that is neither a
+  /// preference nor a `home_day`.
   bool must_move = false;
   /// The date that it was postponed from or abandoned on, which it never gets again.
   std::optional<date> postponed_from;
@@ -54,8 +54,10 @@ struct rearrangement {
   std::vector<std::pair<index, index>> broken;
 };
 
-/// Finds dates from `earliest` on, as near to the old ones as possible, and usual days before
-/// midweek ones. Of matches that are double-booked with each other, the first in `open` stays.
+/// Gives a match another pitch if that is enough, else another kick-off time of its match day, else
+/// a date from `earliest` on: as near to the old one as possible, and usual days before midweek
+/// ones. Of matches that are double-booked with each other, the first in `open` stays, but one that
+/// could use any of several pitches gives way to those that name theirs.
 /// Matches before `today` may just be waiting for their results: only a closed date moves them.
 /// Gives nothing when more than `max_rearranged_matches` need a date.
 std::optional<rearrangement> rearrange(const league_plan& plan, const std::vector<open_match>& open,

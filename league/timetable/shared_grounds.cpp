@@ -116,6 +116,9 @@ void add_known_grounds(const known_grounds& known, season_wishes& wishes) {
   for (const auto& booking : known.bookings)
     if (auto* ground = find_ground(wishes, booking.ground))
       ground->bookings.push_back(booking);
+  for (const auto& [name, closures] : known.closed_pitches)
+    if (auto* ground = find_ground(wishes, name))
+      ground->closed_pitches = closures;
   for (auto& one : wishes.wishes)
     if (one.kind == wish_kind::ground && one.line == 0)
       size_unnamed_ground(known, one);
@@ -152,11 +155,14 @@ void close_full_grounds(season_wishes& wishes) {
 
 std::uint32_t room_on(const season_wishes& wishes, const wish& ground, calendar_day day) {
   const auto booked = std::ranges::count(ground.bookings, day, &ground_booking::day);
+  const auto closed = std::ranges::count_if(ground.closed_pitches, [day](const auto& ranges) {
+    return std::ranges::any_of(ranges, [day](const day_range& x) { return x.contains(day); });
+  });
   const auto played = std::ranges::count_if(wishes.wishes, [&](const wish& one) {
     return one.kind == wish_kind::played && one.days.front().contains(day)
            && ground_of(wishes, one.match, day) == &ground;
   });
-  return static_cast<std::uint32_t>(std::max(std::ptrdiff_t{ground.number} - booked, played));
+  return static_cast<std::uint32_t>(std::max(std::ptrdiff_t{ground.number} - booked - closed, played));
 }
 
 std::uint32_t free_kick_off(const season_wishes& wishes, const wish& ground, calendar_day day,

@@ -89,6 +89,8 @@ struct known_grounds {
   std::map<std::string, std::uint32_t> pitches = {};
   /// When a team's ground is closed, by the team's name.
   std::map<std::string, std::vector<day_range>> closed = {};
+  /// By a ground's name: when each of its pitches that has closures is closed.
+  std::map<std::string, std::vector<std::vector<day_range>>> closed_pitches = {};
 };
 
 /// What a wish is about.
@@ -140,6 +142,8 @@ struct wish {
   bool has_pitches = false;
   /// Of a ground: what other divisions play there.
   std::vector<ground_booking> bookings;
+  /// Of a ground: when each of its pitches that has closures is closed.
+  std::vector<std::vector<day_range>> closed_pitches;
   /// Of a match, when it was given.
   std::optional<std::uint32_t> kick_off;
 };

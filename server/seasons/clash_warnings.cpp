@@ -41,29 +41,6 @@ void put_moved_team(LeagueSeason& season, const std::string& team, const std::st
 
 using match_numbers = std::set<std::pair<std::string, uint32_t>>;
 
-/// A mistyped pitch would hide a double booking of the pitch that was meant.
-void add_unknown_pitches(const LeagueSeason& season, const match_numbers& numbers,
-                         std::vector<Clash>& warnings) {
-  for (const auto& entry : season.divisions())
-    for (const auto& x : entry.list().fixtures()) {
-      if (x.pitch().empty() || !is_scheduled(x)
-          || !numbers.contains({entry.division().league(), x.number()}))
-        continue;
-      if (const auto* tournament = tournament_of(entry.list());
-          tournament && std::ranges::count(tournament->pitches(), x.pitch()) > 0)
-        continue;
-      const auto* ground = ground_of(season, entry, x);
-      if (ground == nullptr || ground->pitches().empty() || find_pitch(*ground, x.pitch()))
-        continue;
-      set_sentence(warnings.emplace_back(),
-                   phrase("clash.unknown-pitch",
-                          "{ground} has no pitch called \"{pitch}\". Check the pitch for {match}.",
-                          {{"ground", ground->name()},
-                           {"pitch", x.pitch()},
-                           {"match", match_title(entry.list().teams(), x)}}));
-    }
-}
-
 void add_to_answer(const message_info& info, const std::vector<Clash>& warnings,
                    std::string& reply) {
   const std::unique_ptr<google::protobuf::Message> added{
@@ -101,7 +78,6 @@ std::vector<Clash> clashes_after(LeagueSeason season, const changed_matches& cha
            || std::ranges::count(changed.divisions, x.league()) > 0;
   };
   std::erase_if(out, [&](const Clash& x) { return std::ranges::none_of(x.matches(), is_changed); });
-  add_unknown_pitches(season, numbers, out);
   if (const auto all = out.size(); all > max_clash_warnings) {
     out.resize(max_clash_warnings);
     set_sentence(out.emplace_back(),

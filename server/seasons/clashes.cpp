@@ -7,6 +7,7 @@
 #include "league/names/team_names.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
+#include "server/seasons/closures.hpp"
 #include "server/seasons/schedule_phrases.hpp"
 
 #include <algorithm>
@@ -105,7 +106,7 @@ booked_matches over_capacity(booked_matches all, size_t capacity) {
 
 class clash_finder {
 public:
-  explicit clash_finder(const LeagueSeason& season) : season_{season} {
+  explicit clash_finder(const LeagueSeason& season) : season_{season}, closures_{season} {
     for (const auto& division : season.divisions()) {
       const auto* tournament = tournament_of(division.list());
       const auto minutes
@@ -117,15 +118,14 @@ public:
       for (const auto& x : division.referees())
         if (!x.account().empty() && x.state() != REFUSED)
           referees_[{&division, x.number()}] = &x;
-      for (const auto& x : division.closed())
-        add_closures(division, x);
     }
   }
 
   std::vector<Clash> find() && {
     for (const auto& [date, matches] : by_date_) {
       check_teams(matches);
-      check_grounds(date, matches);
+      if (const auto day = actors::parse_date(date))
+        check_grounds(*day, matches);
       check_referees(date, matches);
       check_calendar(date, matches);
     }
@@ -160,24 +160,8 @@ private:
     return accounts;
   }
 
-  /// A ground by its id, or the unnamed ground of a team.
-  std::string site_of(const LeagueSeason::Entry& division, const std::string& team,
-                      const std::string& ground_id) const {
-    return ground_id.empty() ? "team " + id_of(division, team) : ground_id;
-  }
-
   std::string id_of(const LeagueSeason::Entry& division, const std::string& team) const {
     return team_id(season_.league().pyramid(), division.division().league(), team);
-  }
-
-  void add_closures(const LeagueSeason::Entry& division, const ClosedGround& closed) {
-    const auto home = division.home_grounds().find(closed.team());
-    const auto id = home == division.home_grounds().end() ? std::string{} : home->second;
-    for (const auto& days : closed.days()) {
-      auto& range = closed_by_clubs_[site_of(division, closed.team(), id)].emplace_back();
-      range.set_start(days.from());
-      range.set_end(days.to());
-    }
   }
 
   static bool any_covers(const auto& ranges, const std::string& date) {
@@ -229,46 +213,91 @@ private:
     }
   }
 
-  void check_pitches(const Ground& ground, const booked_matches& matches) {
-    auto pitches = std::max(ground.pitches_size(), 1);
-    // A tournament may mark out more, smaller pitches than the ground usually has.
+  static scheduling::index pitch_of(const booked_match& x) {
+    return pitch_at(*x.ground, x.division->list(), *x.match);
+  }
+
+  static std::string pitch_title(const Ground& ground, const std::string& pitch) {
+    return std::string{ground.name()}.append(", ").append(pitch);
+  }
+
+  /// The name of a match's pitch as its ground or tournament has it; empty for any or a missing one.
+  static std::string pitch_name(const booked_match& x) {
+    const auto pitch = pitch_of(x);
+    if (pitch < scheduling::missing_pitch)
+      return x.ground->pitches(static_cast<int>(pitch));
+    return x.tournament ? x.match->pitch() : std::string{};
+  }
+
+  void check_missing_pitch(const booked_match& x) {
+    if (x.match->has_score() || pitch_of(x) != scheduling::missing_pitch)
+      return;
+    add(GROUND_CLOSED, pitch_title(*x.ground, x.match->pitch()), {&x});
+    set_sentence(found_.back(),
+                 phrase("clash.unknown-pitch",
+                        "{ground} has no pitch called \"{pitch}\". Check the pitch for {match}.",
+                        {{"ground", x.ground->name()},
+                         {"pitch", x.match->pitch()},
+                         {"match", match_title(x.division->list().teams(), *x.match)}}));
+  }
+
+  /// Reports the matches on closed pitches of an open ground, and returns the others.
+  booked_matches check_closed_pitches(const Ground& ground, scheduling::date day,
+                                      const booked_matches& matches) {
+    booked_matches others;
+    std::map<std::string, booked_matches> closed;
     for (const auto* x : matches)
-      if (x->tournament)
-        pitches = std::max(pitches, x->tournament->pitches_size());
-    const auto crowded = over_capacity(matches, static_cast<size_t>(pitches));
-    add(PITCH_CLASH, ground.name(), crowded);
+      (closures_.of(ground).is_pitch_closed(pitch_of(*x), day) ? closed[pitch_name(*x)] : others)
+        .push_back(x);
+    for (const auto& [pitch, own] : closed)
+      add(GROUND_CLOSED, pitch_title(ground, pitch), without_results(own));
+    return others;
+  }
+
+  void check_pitches(const Ground& ground, size_t pitches, const booked_matches& matches) {
     std::map<std::string, booked_matches> by_pitch;
-    for (const auto* x : matches)
-      if (const auto pitch = find_pitch(ground, x->match->pitch()))
-        by_pitch[ground.pitches(*pitch)].push_back(x);
-      else if (x->tournament && !x->match->pitch().empty())
-        by_pitch[x->match->pitch()].push_back(x);
+    for (const auto* x : matches) {
+      // A tournament may mark out more, smaller pitches than the ground usually has.
+      if (x->tournament)
+        pitches = std::max(pitches, static_cast<size_t>(x->tournament->pitches_size()));
+      if (const auto name = pitch_name(*x); !name.empty())
+        by_pitch[name].push_back(x);
+      check_missing_pitch(*x);
+    }
+    const auto crowded = over_capacity(matches, pitches);
+    add(PITCH_CLASH, ground.name(), crowded);
     const std::set<const booked_match*> reported{crowded.begin(), crowded.end()};
     for (const auto& [pitch, own] : by_pitch)
       if (const auto both = over_capacity(own, 1);
           !std::ranges::all_of(both, [&reported](const auto* x) { return reported.contains(x); }))
-        add(PITCH_CLASH, std::string{ground.name()}.append(", ").append(pitch), both);
+        add(PITCH_CLASH, pitch_title(ground, pitch), both);
   }
 
-  void check_grounds(const std::string& date, const std::vector<booked_match>& matches) {
-    std::map<std::string, booked_matches> by_site;
+  void check_ground(const Ground& ground, scheduling::date day, const booked_matches& matches) {
+    const auto& site = closures_.of(ground);
+    if (!site.is_closed(day))
+      return check_pitches(ground, site.open_pitches(day),
+                           check_closed_pitches(ground, day, matches));
+    check_pitches(ground, site.pitches, matches);
+    add(GROUND_CLOSED, ground.name(), without_results(matches));
+  }
+
+  void check_grounds(scheduling::date day, const std::vector<booked_match>& matches) {
+    std::map<std::string, booked_matches> by_ground;
+    std::map<std::string, booked_matches> by_home_team;
     for (const auto& x : matches)
-      if (x.ground || (x.match->ground().empty() && !x.tournament))
-        by_site[site_of(*x.division, x.match->home(), x.ground ? x.ground->ground_id() : "")]
-          .push_back(&x);
-    for (const auto& [site, own] : by_site) {
+      if (x.ground)
+        by_ground[x.ground->ground_id()].push_back(&x);
+      else if (x.match->ground().empty() && !x.tournament
+               && closures_.at_home(*x.division, x.match->home()).is_closed(day))
+        by_home_team[id_of(*x.division, x.match->home())].push_back(&x);
+    for (const auto& [id, own] : by_ground)
+      check_ground(*own.front()->ground, day, own);
+    for (const auto& [id, own] : by_home_team) {
       const auto& first = *own.front();
-      if (first.ground)
-        check_pitches(*first.ground, own);
-      const auto by_club = closed_by_clubs_.find(site);
-      if ((first.ground && any_covers(first.ground->closed(), date))
-          || (by_club != closed_by_clubs_.end() && any_covers(by_club->second, date)))
-        add(
-          GROUND_CLOSED,
-          first.ground
-            ? phrase{first.ground->name()}
-            : phrase("clash.ground-of", "The ground of {team}",
-                     {{"team", team_name_in(first.division->list().teams(), first.match->home())}}),
+      add(GROUND_CLOSED,
+          phrase("clash.ground-of", "The ground of {team}",
+                 {{"team", team_name_in(first.division->list().teams(), first.match->home())}}),
           without_results(own));
     }
   }
@@ -302,9 +331,9 @@ private:
   }
 
   const LeagueSeason& season_;
+  ground_closures closures_;
   std::map<std::string, std::vector<booked_match>> by_date_;
   std::map<std::pair<const LeagueSeason::Entry*, uint32_t>, const Appointment*> referees_;
-  std::map<std::string, std::vector<DateRange>> closed_by_clubs_;
   std::vector<Clash> found_;
 };
 
@@ -365,14 +394,6 @@ const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& d
   const bool has_home = home != division.home_grounds().end();
   return ground_of(season.grounds(), division.list(), match,
                    has_home ? ground_with_id(season.grounds(), home->second) : nullptr);
-}
-
-std::optional<int> find_pitch(const Ground& ground, const std::string& name) {
-  const auto& all = ground.pitches();
-  auto at = std::ranges::find(all, name);
-  if (at == all.end() && !name.empty())
-    at = std::ranges::find(all, actors::comparable_name(name), actors::comparable_name);
-  return at == all.end() ? std::nullopt : std::optional{static_cast<int>(at - all.begin())};
 }
 
 std::vector<Clash> find_clashes(const LeagueSeason& season) {

@@ -31,12 +31,8 @@ const Ground* ground_of(const ground_list& grounds, const FixtureList& list, con
 const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& division,
                         const Fixture& match);
 
-/// The place of a pitch among a ground's, whatever its case and punctuation. A match whose pitch is
-/// not found can be played on any of them.
-std::optional<int> find_pitch(const Ground& ground, const std::string& name);
-
-/// All double bookings and matches on closed dates, by date. A team plays once on a date, and a
-/// match without a kick-off time takes the whole date. In a one-day tournament, a team's matches
+/// All double bookings and matches on closed dates or on closed or missing pitches, by date. A team
+/// plays once on a date, and a match without a kick-off time takes the whole date. In a one-day tournament, a team's matches
 /// clash only if they overlap. Matches that have all been played do not clash.
 std::vector<Clash> find_clashes(const LeagueSeason& season);
 

@@ -1,6 +1,7 @@
 #include "server/seasons/league_grounds.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/league_values.hpp"
 #include "league/names/team_names.hpp"
 #include "league/timetable/spoken_dates.hpp"
 #include "messages/league/clubs/teams.hpp"
@@ -8,6 +9,7 @@
 #include "messages/league/pyramid.hpp"
 #include "server/seasons/calendar_proposal.hpp"
 #include "server/seasons/clashes.hpp"
+#include "server/seasons/closures.hpp"
 #include "server/seasons/cup_dates.hpp"
 #include "server/seasons/league_season.hpp"
 #include "server/seasons/optional_reads.hpp"
@@ -65,27 +67,23 @@ void read_new_division(optional_reads& reads, LeagueSeason& season, const std::s
   }
 }
 
-/// The dates on which a team's home ground is closed, by the league or by any of its clubs.
-std::vector<timetable::day_range> closed_at_home(const LeagueSeason& season,
-                                                 const LeagueSeason::Entry& own,
-                                                 const std::string& team, const Ground* ground) {
+std::vector<timetable::day_range> day_ranges(const scheduling::date_ranges& ranges) {
   std::vector<timetable::day_range> out;
-  if (ground)
-    for (const auto& x : ground->closed())
-      add_day_range(x.start(), x.end(), out);
-  for (const auto& entry : season.divisions())
-    for (const auto& x : entry.closed()) {
-      const auto home = entry.home_grounds().find(x.team());
-      if (ground ? home != entry.home_grounds().end() && home->second == ground->ground_id()
-                 : &entry == &own && x.team() == team)
-        for (const auto& days : x.days())
-          add_day_range(days.from(), days.to(), out);
-    }
+  for (const auto& x : ranges)
+    out.push_back({x.first, x.last});
   return out;
 }
 
+void add_pitches(const std::string& name, const scheduling::ground& site,
+                 timetable::known_grounds& to) {
+  if (site.pitches > 1)
+    to.pitches[name] = site.pitches;
+  for (const auto& [pitch, dates] : site.closed_pitches)
+    to.closed_pitches[name].push_back(day_ranges(dates));
+}
+
 void add_own_division(const LeagueSeason& season, const LeagueSeason::Entry& entry,
-                      wished_season& out) {
+                      const ground_closures& closures, wished_season& out) {
   const auto& list = entry.list();
   if (!list.fixtures().empty())
     out.now = list;
@@ -96,7 +94,7 @@ void add_own_division(const LeagueSeason& season, const LeagueSeason::Entry& ent
     out.teams.push_back(x.name());
     out.keys[x.name()] = x.team();
     out.grounds.of_team[x.name()] = ground ? ground->name() : std::string{};
-    out.grounds.closed[x.name()] = closed_at_home(season, entry, x.team(), ground);
+    out.grounds.closed[x.name()] = day_ranges(closures.at_home(entry, x.team()).closed_dates());
   }
   for (const auto& x : list.fixtures()) {
     const auto day = plan_date(x.date().empty() ? x.postponed_from() : x.date());
@@ -137,14 +135,14 @@ tl::expected<wished_season, refusal> read_wished_season(league_access& access,
       return tl::unexpected{*failure};
   }
   wished_season out{league, season, {}, {}, {}, {}, {}};
+  const ground_closures closures{*whole};
   for (const auto& entry : whole->divisions())
     if (is_own(entry))
-      add_own_division(*whole, entry, out);
+      add_own_division(*whole, entry, closures, out);
     else
       add_other_division(*whole, entry, out.grounds);
   for (const auto& x : whole->grounds())
-    if (x.pitches_size() > 1)
-      out.grounds.pitches[x.name()] = static_cast<uint32_t>(x.pitches_size());
+    add_pitches(x.name(), closures.of(x), out.grounds);
   // Breaks are inferred only for a list that is mended: a new one has its own in its wishes.
   const auto calendar = out.now ? working_calendar(*whole) : whole->calendar();
   for (const auto& x : calendar.closed())

@@ -123,7 +123,8 @@ std::vector<ScheduleProblem> unknown_team_problems(const LeagueSeason& season,
 
 planned_league::planned_league(const LeagueSeason& season,
                                const std::map<int, drafted_division>& drafted)
-  : season_{season} {
+  : season_{season},
+    closures_{season} {
   add_calendar();
   for (int place = 0; place < season.divisions_size(); ++place) {
     const auto own = drafted.find(place);
@@ -149,8 +150,7 @@ void planned_league::add_calendar() {
   plan_.match_minutes = match_minutes(calendar);
   for (const auto& x : season_.grounds()) {
     ground_by_id_.emplace(x.ground_id(), plan_.grounds.size());
-    plan_.grounds.push_back(
-      {static_cast<uint32_t>(std::max(x.pitches_size(), 1)), plan_ranges(x.closed())});
+    plan_.grounds.push_back(closures_.of(x));
   }
 }
 
@@ -183,20 +183,10 @@ std::vector<scheduling::index> planned_league::add_teams(int place,
     added.division = static_cast<scheduling::index>(place);
     if (const auto home = entry.home_grounds().find(x.team()); home != entry.home_grounds().end())
       added.ground = index_in(ground_by_id_, home->second);
+    if (added.ground == scheduling::none)
+      added.ground_closed = closures_.at_home(entry, x.team()).closed;
   }
-  for (const auto member : members)
-    add_club_closures(entry, member);
   return members;
-}
-
-void planned_league::add_club_closures(const LeagueSeason::Entry& entry, scheduling::index member) {
-  auto& own = plan_.teams[member];
-  auto& closed
-    = own.ground == scheduling::none ? own.ground_closed : plan_.grounds[own.ground].closed;
-  for (const auto& by_club : entry.closed())
-    if (by_club.team() == teams_[member]->team())
-      for (const auto& days : by_club.days())
-        add_plan_range(days.from(), days.to(), closed);
 }
 
 void planned_league::close_cup_dates() {
@@ -261,8 +251,7 @@ void planned_league::add_matches(const LeagueSeason::Entry& entry,
     if (!ground)
       continue;
     added.ground = index_in(ground_by_id_, ground->ground_id());
-    if (const auto pitch = find_pitch(*ground, x.pitch()))
-      added.pitch = static_cast<scheduling::index>(*pitch);
+    added.pitch = pitch_at(*ground, entry.list(), x);
   }
 }
 
@@ -291,7 +280,7 @@ std::string planned_league::title_of(const scheduling::match& x) const {
 }
 
 std::string planned_league::pitch_of(const scheduling::match& x) const {
-  if (x.pitch == scheduling::none)
+  if (x.pitch == scheduling::none || x.pitch == scheduling::missing_pitch)
     return {};
   return season_.grounds(static_cast<int>(x.ground)).pitches(static_cast<int>(x.pitch));
 }
@@ -336,6 +325,7 @@ phrase planned_league::subject_of(scheduling::obstacle found) const {
       return phrase("schedule.ground-of", "the ground of {team}",
                     {{"team", team(found.subject).name()}});
     case scheduling::obstacle_kind::ground_closed:
+    case scheduling::obstacle_kind::pitch_closed:
     case scheduling::obstacle_kind::ground_busy:
       return season_.grounds(place).name();
     case scheduling::obstacle_kind::referee_busy:

@@ -3,6 +3,7 @@
 
 #include "league/scheduling/match_diary.hpp"
 #include "messages/league/matches/schedules.hpp"
+#include "server/seasons/closures.hpp"
 #include "touchline/phrase.hpp"
 
 #include <map>
@@ -75,7 +76,6 @@ public:
 private:
   void add_calendar();
   std::vector<scheduling::index> add_teams(int place, const drafted_division* drafted);
-  void add_club_closures(const LeagueSeason::Entry& entry, scheduling::index member);
   void add_matches(const LeagueSeason::Entry& entry, const std::vector<scheduling::index>& members);
   void close_cup_dates();
   void reserve_cup_dates();
@@ -83,6 +83,7 @@ private:
   phrase rule_text(scheduling::index constraint) const;
 
   const LeagueSeason& season_;
+  ground_closures closures_;
   scheduling::league_plan plan_;
   std::vector<const TeamRef*> teams_;
   std::vector<const Fixture*> fixtures_;

@@ -134,6 +134,8 @@ std::optional<phrase> check_draft_grounds(const DraftRequest& asked) {
                               actors::check_periods(x.closed()), actors::check_team_ids(x.teams())})
       if (wrong)
         return wrong;
+    if (auto wrong = actors::check_closures(x))
+      return wrong;
     if (x.pitches_size() > actors::max_pitches)
       return phrase("schedule.too-many-pitches", "A ground can have at most {most} pitches.",
                     {{"most", actors::max_pitches}});

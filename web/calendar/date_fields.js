@@ -10,9 +10,10 @@ export const noDates = { start: '', end: '', reason: '' };
 /**
  * A list of DateRange. A range that was added has to be filled in or removed.
  * @param {{name: string, ranges: Api.DateRange[], change: (ranges: Api.DateRange[]) => void, add: string,
- *   hasReason?: boolean, fewest?: number}} properties `add` is the text of the button.
+ *   hasReason?: boolean, fewest?: number, above?: (range: any, set: (range: any) => void, name: string) => any}} properties
+ *   `add` is the text of the button. `above` gives a further field for each range.
  */
-export function dateRanges({ name, ranges, change, add, hasReason = false, fewest = 0 }) {
+export function dateRanges({ name, ranges, change, add, hasReason = false, fewest = 0, above }) {
   /** @param {Api.DateRange} range */
   const row = (range, i) => {
     const field = (part, more) =>
@@ -25,6 +26,7 @@ export function dateRanges({ name, ranges, change, add, hasReason = false, fewes
     return removable(
       range.reason || texts.theseDates,
       ranges.length > fewest && (() => change(without(ranges, i))),
+      above?.(range, x => change(replaced(ranges, i, x)), `${name}-${i}`),
       pair(
         field('start', { label: texts.from, type: 'date', required: true }),
         field('end', { label: texts.to, type: 'date', min: range.start })

@@ -1,37 +1,22 @@
 // Joins a separate league to this one as a division, and separates it again.
-import { action, confirmation, numberField, pair, problem, selectField, textField } from '../components/controls.js';
-import { Component, div, el, fieldset, h2, legend, li, p, section, strong, ul } from '../components/elements.js';
+import { action, confirmation, problem, selectField, textField } from '../components/controls.js';
+import { Component, div, el, h2, li, p, section, strong, ul } from '../components/elements.js';
 import { postSecret } from '../components/account.js';
 import { heading, instead } from '../components/pieces.js';
-import { refreshLeague, refreshLeagueList } from '../shared/league_data.js';
-import { isOfficial, me, pyramidOf, pyramidOfAccount, refreshAccounts } from '../signed_in/catalogue.js';
+import { isOfficial, me, pyramidOf, pyramidOfAccount } from '../signed_in/catalogue.js';
 import { ownEntries } from '../signed_in/league_key.js';
-import { ask } from '../signed_in/outbox.js';
 import { failureText } from '../signed_in/failure.js';
 import { Form } from '../signed_in/forms.js';
 import { accountPath, sendAboutAccounts } from '../accounts/invitations.js';
-import { divisionsOf, readLeagueSeason } from '../signed_in/league_season.js';
+import { readLeagueSeason } from '../signed_in/league_season.js';
+import { joinedPath, JoinForm, nameOf, namesOf } from './join_form.js';
 import { PublicSwitch } from './public_switch.js';
 import { texts } from './texts/joining.js';
 
-/**
- * A league that may be joined.
- * @typedef {object} Candidate
- * @property {string} pyramid
- * @property {Api.LeagueEntry[]} divisions Its entries in /v1/leagues.
- * @property {string} [token] Of its administrator, if that is another account.
- */
+/** @import { Candidate } from './join_form.js' */
 
 /** Long enough to fill in the form. The token is not stored. */
 const secondTokenMs = 15 * 60 * 1000;
-const usualTeamsMoving = 2;
-
-/** @param {Api.League} league */
-const joinedPath = league => /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(league.pyramid)}/joined-leagues`);
-/** @param {Api.League} league */
-const nameOf = league => league.settings?.name || league.divisions[0]?.name || league.pyramid;
-/** @param {Api.LeagueEntry[]} divisions */
-const namesOf = divisions => divisions.map(x => x.name || x.league).join(', ');
 
 /** @returns {Candidate[]} */
 function candidatesIn(entries, own) {
@@ -116,100 +101,6 @@ class SecondSignIn extends Component {
   }
 }
 
-/**
- * Properties: `season` (a LeagueSeason), `candidate`, `done(text)`, `cancel()`.
- * @extends {Component<{season: Api.LeagueSeason, candidate: Candidate, done: Function, cancel: Function}>}
- */
-class JoinForm extends Component {
-  constructor(properties) {
-    super(properties);
-    const { season, candidate } = properties;
-    const lowest = divisionsOf(season).reduce((x, y) => (y.entry.division.tier >= x.entry.division.tier ? y : x));
-    const moving = String(lowest.entry.list?.rules?.relegated || usualTeamsMoving);
-    this.state = {
-      rows: candidate.divisions.map((x, i, all) => ({
-        league: x.league,
-        name: x.name || x.league,
-        upper: all[i - 1]?.league ?? lowest.entry.division.league,
-        up: moving,
-        down: moving,
-        tier: '1',
-        age_group: ''
-      }))
-    };
-  }
-
-  /** The rows as Divisions. One that is promoted into another takes its tier and age group from it. */
-  divisions() {
-    /** @type {(Pick<Api.Division, 'league' | 'tier'> & Api.Given<Api.Division>)[]} */
-    const all = [...this.props.season.league.divisions];
-    for (const { league, name, upper, up, down, tier, age_group: ageGroup } of this.state.rows) {
-      const above = all.find(x => x.league === upper);
-      all.push({
-        league,
-        name: name.trim(),
-        tier: above ? above.tier + 1 : Number(tier),
-        age_group: above ? above.age_group : ageGroup.trim(),
-        ...(above ? { promotion: { league: upper, up: Number(up), down: Number(down) } } : {})
-      });
-    }
-    return all.slice(-this.state.rows.length);
-  }
-
-  /** Not through the outbox, which would store the token. */
-  async save() {
-    const { season, candidate } = this.props;
-    const body = {
-      joining: candidate.pyramid,
-      token: candidate.token,
-      divisions: this.divisions()
-    };
-    const outcome = await ask({ method: 'POST', path: joinedPath(season.league), body });
-    refreshLeagueList();
-    refreshAccounts();
-    refreshLeague();
-    return outcome;
-  }
-
-  fields(row, index) {
-    const { rows } = this.state;
-    const field = name => ({
-      label: texts[name],
-      name: `${name}-${index}`,
-      value: row[name],
-      change: value => this.setState({ rows: rows.map(x => (x === row ? { ...x, [name]: value } : x)) })
-    });
-    const above = [...this.props.season.league.divisions, ...rows.slice(0, index)];
-    return fieldset(
-      { class: 'group', key: row.league },
-      legend({}, namesOf([this.props.candidate.divisions[index]])),
-      textField({ ...field('name'), required: true, maxlength: 100 }),
-      selectField({
-        ...field('upper'),
-        options: [...above.map(x => [x.league, texts.below(x.name)]), ['', texts.noPromotion]]
-      }),
-      row.upper
-        ? pair(numberField({ ...field('up'), required: true }), numberField({ ...field('down'), required: true }))
-        : pair(numberField({ ...field('tier'), required: true }), textField({ ...field('age_group'), maxlength: 20 }))
-    );
-  }
-
-  /** @param {this['props']} properties */
-  render({ done, cancel }, { rows }) {
-    return el(
-      Form,
-      {
-        save: () => this.save(),
-        done: league => done(texts.joined(namesOf(rows), nameOf(league))),
-        submit: texts.join,
-        cancel
-      },
-      ...rows.map((row, i) => this.fields(row, i)),
-      ul({ class: 'plain' }, ...texts.consequences.map(x => li({}, x)))
-    );
-  }
-}
-
 /** Properties: `where`. */
 export class JoinPage extends Component {
   constructor(properties) {
@@ -281,6 +172,7 @@ export class JoinPage extends Component {
       candidate
         ? el(JoinForm, {
             key: candidate.pyramid,
+            where: this.props.where,
             season,
             candidate,
             done: close,

@@ -1,12 +1,13 @@
 // The dates on which a team's ground is closed.
 import { Form } from '../signed_in/forms.js';
-import { pair, problem, row, rowList, textField } from '../components/controls.js';
+import { pair, problem, row, rowList, selectField, textField } from '../components/controls.js';
 import { Component, el, p } from '../components/elements.js';
 import { card } from '../components/pieces.js';
 import { audienceNote } from '../signed_in/audience.js';
 import { latest, refusal, send } from '../signed_in/outbox.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { today } from '../signed_in/weeks.js';
+import { readGrounds } from '../shared/grounds.js';
 import { leaguePath } from '../shared/route.js';
 import { day } from '../shared/words.js';
 import { removeButton } from './remove_button.js';
@@ -14,7 +15,7 @@ import { texts } from './texts/club.js';
 
 /** @import { Team } from './own_matches.js' */
 
-const blank = { from: '', to: '', reason: '' };
+const blank = { from: '', to: '', pitch: '', reason: '' };
 
 /**
  * Properties: `own`, a Team.
@@ -31,6 +32,7 @@ export class ClosuresCard extends Component {
     const words = texts.closures;
     const path = /** @type {const} */ (`${leaguePath(where)}teams/${encodeURIComponent(team)}/closed-days`);
     const days = latest(path)?.shown ?? desk.closed.find(x => x.team === team)?.days ?? [];
+    const pitches = readGrounds(where)({ home: team })?.pitches ?? [];
     const save = all => send({ method: 'PUT', path, body: { days: all }, about: path, label: words.title, shown: all });
     const add = () => {
       save([...days, { ...state, reason: state.reason.trim() }]);
@@ -40,7 +42,7 @@ export class ClosuresCard extends Component {
       textField({ name, label, value: state[name], change: x => this.setState({ [name]: x }), ...more });
     const closureRow = x =>
       row(
-        { title: x.to && x.to !== x.from ? `${day(x.from)} – ${day(x.to)}` : day(x.from), detail: x.reason },
+        { title: x.to && x.to !== x.from ? `${day(x.from)} – ${day(x.to)}` : day(x.from), detail: [x.pitch, x.reason].filter(Boolean).join(' · ') },
         removeButton(words.remove(day(x.from)), () => save(days.filter(y => y !== x)))
       );
     return card(
@@ -50,6 +52,14 @@ export class ClosuresCard extends Component {
       el(
         Form,
         { save: add, done: () => this.setState(blank), submit: words.add },
+        pitches.length > 1 &&
+          selectField({
+            label: words.part,
+            name: 'pitch',
+            value: state.pitch,
+            options: [['', words.wholeGround], ...pitches.map(x => [x, x])],
+            change: pitch => this.setState({ pitch })
+          }),
         pair(
           field('from', words.from, { type: 'date', required: true, min: today() }),
           field('to', words.to, { type: 'date', min: state.from })

@@ -26,7 +26,7 @@ export const playing = plan => plan.divisions.filter(x => x.teams.length > 0);
 export const plannedTeams = plan => plan.divisions.flatMap(x => x.teams.map(({ team, name }) => ({ id: team, name })));
 
 /**
- * Dates on which clubs have said that their grounds will be closed, as rules.
+ * Dates on which clubs have said that their whole grounds will be closed, as rules.
  * @param {Api.LeagueSeason} season
  */
 const closureRules = (season, since) =>
@@ -35,10 +35,29 @@ const closureRules = (season, since) =>
       entry.closed.map(({ team, days }) => ({
         kind: 'NOT_AT_HOME',
         teams: [teamId(season.league.pyramid, where.league, team)],
-        dates: days.filter(x => (x.to || x.from) >= since).map(x => ({ start: x.from, end: x.to }))
+        dates: days.filter(x => !x.pitch && (x.to || x.from) >= since).map(x => ({ start: x.from, end: x.to }))
       }))
     )
     .filter(x => x.dates.length > 0);
+
+/**
+ * The grounds that gain closures when those that clubs have entered for single pitches are added.
+ * A club's closures belong to one season, but a ground's also apply in the next.
+ * @param {Api.LeagueSeason} season The LeagueSeason that is over.
+ * @param {string} since The first date of the next season.
+ */
+export const groundsWithClubClosures = (season, since) =>
+  season.grounds.flatMap(ground => {
+    /** @param {Api.ClosedDays} x */
+    const isKnown = x =>
+      ground.closed_pitches.some(y => y.pitch === x.pitch && y.dates?.start === x.from && y.dates.end === x.to);
+    const added = season.divisions
+      .flatMap(entry => entry.closed.filter(x => entry.home_grounds[x.team] === ground.ground_id))
+      .flatMap(x => x.days)
+      .filter(x => ground.pitches.includes(x.pitch) && (x.to || x.from) >= since && !isKnown(x))
+      .map(x => ({ pitch: x.pitch, dates: { start: x.from, end: x.to, reason: '' } }));
+    return added.length ? [{ ...ground, closed_pitches: [...ground.closed_pitches, ...added] }] : [];
+  });
 
 /**
  * The server's proposal with the keys that teams and divisions will have, and without the rules
@@ -70,19 +89,20 @@ export function proposedCalendar(season, proposal, plan) {
 export const fitted = (calendar, plan) => withKnownTeams(calendar, plannedTeams(plan), plan.divisions);
 
 /**
- * @param {string} pyramid
+ * @param {Api.LeagueSeason} season The LeagueSeason that is over.
  * @param {Api.RolloverPlan} plan
  */
-export const draftNextSeason = (pyramid, plan, calendar) =>
-  requestDraft(pyramid, plan.next_season, {
+export const draftNextSeason = (season, plan, calendar) =>
+  requestDraft(season.league.pyramid, plan.next_season, {
     calendar: fitted(calendar, plan),
+    grounds: groundsWithClubClosures(season, calendar.start),
     divisions: playing(plan).map(({ league, name, teams, rules }) => ({
       league,
       name,
       teams: teams.map(x => ({ team: x.team, name: x.name })),
       meetings: rules?.meetings ?? 0,
       present_ids: Object.fromEntries(
-        teams.map(x => [x.team, presentId(pyramid, x)]).filter(([key, id]) => id && id !== key)
+        teams.map(x => [x.team, presentId(season.league.pyramid, x)]).filter(([key, id]) => id && id !== key)
       )
     }))
   });

@@ -17,7 +17,9 @@ import { Form } from '../signed_in/forms.js';
 import { PartNotice } from '../signed_in/large_league.js';
 import { cupsOf, readLeagueSeason, seasonPath } from '../signed_in/league_season.js';
 import { laterSeason } from '../signed_in/league_teams.js';
-import { draftNextSeason, fitted, plannedTeams, playing, proposedCalendar } from './rollover_calendar.js';
+import { today } from '../signed_in/weeks.js';
+import { saveGround } from '../teams/team_commands.js';
+import { draftNextSeason, fitted, groundsWithClubClosures, plannedTeams, playing, proposedCalendar } from './rollover_calendar.js';
 import { mostIssues, RolloverTeams } from './rollover_teams.js';
 import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
 import { Editing, inTurn, page, refused, showFromTop } from '../signed_in/setup_pieces.js';
@@ -106,7 +108,7 @@ class Rollover extends Component {
   }
 
   draft() {
-    return draftNextSeason(this.props.season.league.pyramid, this.planned(), this.calendar());
+    return draftNextSeason(this.props.season, this.planned(), this.calendar());
   }
 
   async draftAgain() {
@@ -144,6 +146,9 @@ class Rollover extends Component {
         const path = /** @type {const} */ (`${seasonPath({ ...where, season: next_season })}/calendar`);
         return !calendar ? undefined : send({ method: 'PUT', path, body: { calendar }, label });
       },
+      ...groundsWithClubClosures(this.props.season, calendar?.start ?? today()).map(
+        x => () => saveGround(where, x, { closed_pitches: x.closed_pitches })
+      ),
       () => {
         const body = { ...request, next_season, fingerprint, fixtures };
         const path = /** @type {const} */ (`${seasonPath(where)}/rollover`);

@@ -1,5 +1,5 @@
 // The forms of one club and of one ground. One with revision 0 is created when it is saved.
-import { action, buttonRow, problem, textField } from '../components/controls.js';
+import { action, buttonRow, problem, selectField, textField } from '../components/controls.js';
 import { Component, div, el, fieldset, legend } from '../components/elements.js';
 import { dateRanges } from '../calendar/date_fields.js';
 import { Form } from '../signed_in/forms.js';
@@ -79,11 +79,61 @@ export function ClubForm({ where, teams, club, close, done }) {
   );
 }
 
+/**
+ * A ground's closures as one list. An empty `pitch` is the whole ground.
+ * @param {Api.Ground} ground
+ */
+const closuresOf = ground => [...ground.closed, ...ground.closed_pitches.map(x => ({ ...x.dates, pitch: x.pitch }))];
+
+/**
+ * The same list as the fields of a ground. `closed_pitches` is left out while it stays empty,
+ * because a server refuses it until its upgrade is finished.
+ * @param {Api.Ground} before
+ */
+function closureFields(closures, before) {
+  const datesOf = ({ start, end, reason }) => ({ start, end, reason });
+  const ofPitches = closures.filter(x => x.pitch).map(x => ({ pitch: x.pitch, dates: datesOf(x) }));
+  return {
+    closed: closures.filter(x => !x.pitch).map(datesOf),
+    ...(ofPitches.length + before.closed_pitches.length > 0 ? { closed_pitches: ofPitches } : {})
+  };
+}
+
+/** Without those of pitches that the form has removed. */
+const shownClosures = ({ closures, pitches }) => closures.filter(x => !x.pitch || pitches.includes(x.pitch));
+
+function closuresField(values, change) {
+  const { pitches } = values;
+  const pitchField = (closure, set, name) =>
+    (pitches.length > 1 || closure.pitch) &&
+    selectField({
+      label: texts.closedPart,
+      name: `${name}-pitch`,
+      value: closure.pitch ?? '',
+      options: [['', texts.wholeGround], ...pitches.map(x => [x, x])],
+      change: pitch => set({ ...closure, pitch })
+    });
+  return fieldset(
+    {},
+    legend({}, texts.closed),
+    dateRanges({
+      name: 'closed',
+      ranges: shownClosures(values),
+      add: texts.addClosed,
+      hasReason: true,
+      above: pitchField,
+      change: closures => change({ closures })
+    })
+  );
+}
+
 /** @param {Context & {ground: Api.Ground}} properties */
 export function GroundForm({ where, teams, ground, close, done }) {
-  const save = ({ before, name, address, pitches, closed, teams: chosen }) => {
+  const save = values => {
+    const { before, name, address, pitches, teams: chosen } = values;
+    const closures = closureFields(shownClosures(values), before);
     const left = teams.filter(x => before.teams.includes(x.id) && !chosen.includes(x.id));
-    const fields = { name: name.trim(), address: address.trim(), pitches, closed, teams: chosen };
+    const fields = { name: name.trim(), address: address.trim(), pitches, ...closures, teams: chosen };
     return inTurn([() => saveGround(where, before, fields), () => clearStadiums(left)]);
   };
   const draw = (values, change) =>
@@ -103,21 +153,11 @@ export function GroundForm({ where, teams, ground, close, done }) {
         change({ pitches: pitchNames(count, values.before.pitches) })
       ),
       teamsField(values.name || setupTexts.groups.newGround, teams, values, change),
-      fieldset(
-        {},
-        legend({}, texts.closed),
-        dateRanges({
-          name: 'closed',
-          ranges: values.closed,
-          add: texts.addClosed,
-          hasReason: true,
-          change: closed => change({ closed })
-        })
-      )
+      closuresField(values, change)
     );
   return div(
     { class: 'stack' },
-    el(Editing, { initial: { ...ground, before: ground }, draw }),
+    el(Editing, { initial: { ...ground, closures: closuresOf(ground), before: ground }, draw }),
     ground.name &&
       el(RemoveButton, {
         words: texts.removeGround,

@@ -42,12 +42,12 @@ async function createOrJoin(path, list, body, where, join) {
  * @param {object} fields Those of a Ground that change.
  */
 export function saveGround(where, ground, fields) {
-  const { ground_id, revision, name, address, pitches, closed, teams } = { ...ground, ...fields };
+  const { ground_id, revision, name, address, pitches, closed, closed_pitches, teams } = { ...ground, ...fields };
   if (!revision)
     return createOrJoin(
       groundsPath(where),
       'grounds',
-      { ground_id, name, address, pitches, closed, teams },
+      { ground_id, name, address, pitches, closed, closed_pitches, teams },
       where,
       (x, joined) => saveGround(where, x, joined)
     );

@@ -20,7 +20,7 @@ import { texts } from './texts/teams.js';
 /** @import { LeagueTeam } from '../signed_in/league_teams.js' */
 
 const noClub = { name: '', teams: [], revision: 0 };
-const noGround = { ...noClub, ground_id: '', address: '', pitches: [], closed: [] };
+const noGround = { ...noClub, ground_id: '', address: '', pitches: [], closed: [], closed_pitches: [] };
 /**
  * @param {Api.Club | Api.Ground} x
  * @param {Api.Club | Api.Ground} y
@@ -64,9 +64,7 @@ class Tab extends Component {
   /**
    * The form of this name, while it is open.
    * @param {string} name
-   * @param {{team?: LeagueTeam, moved?: Function, division?: DivisionView, club?: any, ground?: {address: string,
-   *   closed: Api.DateRange[], ground_id: string, name: string, pitches: string[], revision: number,
-   *   teams: string[]}}} properties
+   * @param {{team?: LeagueTeam, moved?: Function, division?: DivisionView, club?: any, ground?: Partial<Api.Ground>}} properties
    */
   form(name, component, properties) {
     return this.state.form === name && el(InlineEditor, {}, el(component, { ...this.formContext(), ...properties }));
@@ -162,11 +160,12 @@ class Tab extends Component {
     const { season, teams } = this.props;
     /** @param {Api.Ground} ground */
     const listItem = ground => {
+      const closures = ground.closed.length + ground.closed_pitches.length;
       const details = [
         namesOf(ground.teams, teams),
         texts.pitches(ground.pitches.length || 1),
         ground.address,
-        ground.closed.length > 0 && texts.closures(ground.closed.length)
+        closures > 0 && texts.closures(closures)
       ];
       const name = `ground ${ground.ground_id}`;
       return li(

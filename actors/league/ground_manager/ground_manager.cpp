@@ -56,16 +56,8 @@ void drop_closures_of_removed_pitches(const Ground& before, Ground& after) {
 
 std::optional<phrase> check_ground(const Ground& ground) {
   constexpr field_name address{"ground.address", "The address"};
-  if (ground.closed_size() + ground.closed_pitches_size() > max_ground_closures)
-    return phrase("ground.too-many-closures",
-                  "A ground can have at most {limit} closures. Remove some that are in the past.",
-                  {{"limit", max_ground_closures}});
-  for (const auto& range : ground.closed())
-    if (auto wrong = check_date_range(range))
-      return wrong;
-  for (const auto& x : ground.closed_pitches())
-    if (auto wrong = check_pitch_closure(ground, x))
-      return wrong;
+  if (auto wrong = check_closures(ground))
+    return wrong;
   if (!ground.address().empty())
     if (auto wrong = check_name(address, ground.address()))
       return wrong;
@@ -96,6 +88,20 @@ decided<event> save_ground(const GroundManagerState& present, Ground ground) {
 }
 
 } // namespace
+
+std::optional<phrase> check_closures(const Ground& ground) {
+  if (ground.closed_size() + ground.closed_pitches_size() > max_ground_closures)
+    return phrase("ground.too-many-closures",
+                  "A ground can have at most {limit} closures. Remove some that are in the past.",
+                  {{"limit", max_ground_closures}});
+  for (const auto& range : ground.closed())
+    if (auto wrong = check_date_range(range))
+      return wrong;
+  for (const auto& x : ground.closed_pitches())
+    if (auto wrong = check_pitch_closure(ground, x))
+      return wrong;
+  return std::nullopt;
+}
 
 std::optional<int> find_pitch(const Ground& ground, const std::string& name) {
   const auto& all = ground.pitches();

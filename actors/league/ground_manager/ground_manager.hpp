@@ -13,6 +13,9 @@ inline constexpr int max_grounds = 25'000;
 inline constexpr int max_pitches = 100;
 inline constexpr int max_ground_closures = 128;
 
+/// What is wrong with the closures of a ground and its pitches.
+std::optional<phrase> check_closures(const Ground& ground);
+
 /// The index of a pitch among a ground's, whatever its case and punctuation. "3" finds "Pitch 3"
 /// if no other name ends that way.
 std::optional<int> find_pitch(const Ground& ground, const std::string& name);

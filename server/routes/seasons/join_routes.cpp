@@ -1,7 +1,9 @@
 // Routes that join a separate league to another as its divisions, and separate it again.
 #include "server/routes/route_groups.hpp"
 
+#include "actors/league/ground_manager/ground_manager.hpp"
 #include "actors/league/league_values.hpp"
+#include "league/files/season_label.hpp"
 #include "messages/league/administration/joining.hpp"
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/clubs/clubs.hpp"
@@ -11,10 +13,12 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/api/message_body.hpp"
 #include "server/seasons/league_season.hpp"
+#include "server/seasons/old_registrations.hpp"
 #include "server/seasons/optional_reads.hpp"
 #include "touchline/entity.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 
 namespace touchline::front {
@@ -29,6 +33,31 @@ std::string display_name_of(const League& league) {
   if (!league.settings().name().empty())
     return league.settings().name();
   return league.divisions().empty() ? league.pyramid() : league.divisions(0).name();
+}
+
+/// "Vale League" for "Vale League 2026/27". A single year goes only if it is one of `seasons`,
+/// because it may be a year of birth.
+std::string lasting_name(const std::string& name, const std::set<std::string>& seasons) {
+  const auto [rest, season] = league::split_league_name(name);
+  return season && (season->text.find('-') != std::string::npos || seasons.contains(season->text))
+           ? std::string{rest}
+           : name;
+}
+
+/// A separate league was named after its season, but a described one keeps its names for ever.
+void name_joined_league(const JoinRequest& request, const std::set<std::string>& seasons,
+                        PyramidUpdate& update) {
+  std::set<std::string> taken;
+  for (const auto& x : update.divisions())
+    taken.insert(x.name());
+  for (auto& x : *update.mutable_divisions())
+    if (auto name = lasting_name(x.name(), seasons); taken.insert(name).second)
+      x.set_name(std::move(name));
+  auto& settings = *update.mutable_settings();
+  settings.set_name(request.name().empty() ? lasting_name(settings.name(), seasons)
+                                           : request.name());
+  if (request.has_separate_club_teams())
+    settings.set_separate_club_teams(request.separate_club_teams());
 }
 
 /// The ids that the teams of a joining league's club or ground get in the host, except those that
@@ -53,6 +82,10 @@ const Item* find_namesake(const Item& item, const google::protobuf::RepeatedPtrF
   return at == items.end() ? nullptr : &*at;
 }
 
+bool are_same_dates(const DateRange& a, const DateRange& b) {
+  return a.start() == b.start() && a.end() == b.end();
+}
+
 /// Both leagues describe the same place, so the host's address and pitches win.
 GroundUpdate merged_ground(const Ground& ours, const Ground& theirs) {
   GroundUpdate command;
@@ -64,10 +97,20 @@ GroundUpdate merged_ground(const Ground& ours, const Ground& theirs) {
   if (ours.pitches().empty())
     *ground.mutable_pitches() = theirs.pitches();
   for (const auto& range : theirs.closed())
-    if (std::ranges::none_of(ours.closed(), [&range](const DateRange& x) {
-          return x.start() == range.start() && x.end() == range.end();
-        }))
+    if (std::ranges::none_of(ours.closed(), std::bind_front(are_same_dates, range)))
       *ground.add_closed() = range;
+  for (const auto& closure : theirs.closed_pitches()) {
+    const auto pitch = actors::find_pitch(ground, closure.pitch());
+    const auto is_same = [&](const PitchClosure& x) {
+      return actors::find_pitch(ground, x.pitch()) == pitch
+             && are_same_dates(x.dates(), closure.dates());
+    };
+    if (pitch && std::ranges::none_of(ours.closed_pitches(), is_same))
+      *ground.add_closed_pitches() = closure;
+  }
+  // During an upgrade, older nodes refuse a mask that names this field.
+  if (!ground.closed_pitches().empty())
+    command.add_mask("closed_pitches");
   for (const auto* field : {"address", "pitches", "closed", "teams"})
     command.add_mask(field);
   return command;
@@ -82,8 +125,8 @@ public:
       client_{services.client_for(x.sender())} {}
 
   league_outcome join(const std::string& pyramid, const JoinRequest& request) {
-    if (auto why = check_key(other_league_key, request.joining()))
-      return refuse(INVALID_ARGUMENT, *why);
+    if (auto wrong = check_key(other_league_key, request.joining()))
+      return refuse(INVALID_ARGUMENT, *wrong);
     const std::string key{pyramid_of(request.joining())};
     if (!administers(key, request.token()))
       return refuse(FORBIDDEN, phrase("route.join-needs-both",
@@ -93,17 +136,22 @@ public:
     auto joining = host ? read_existing(key) : host;
     if (!joining)
       return joining;
-    if (auto why = check_joinable(*host, *joining, key))
+    const auto seasons = current_seasons(*host);
+    if (auto why = check_joinable(*host, *joining, key, seasons))
       return tl::unexpected{*why};
     auto update = update_of(*host);
     if (auto why = add_divisions(*joining, request, update))
       return tl::unexpected{*why};
+    name_joined_league(request, seasons, update);
     // The league agrees first: a division that is only listed gives nobody any rights.
     auto joined = send(update);
     if (!joined)
       return joined;
     const auto marked = set_joined_to(key, host->pyramid());
-    if (const auto why = marked ? copy_grounds_and_clubs(key, host->pyramid()) : marked.error()) {
+    auto why = marked ? copy_grounds_and_clubs(key, host->pyramid()) : marked.error();
+    if (!why)
+      why = end_old_registrations(*joined);
+    if (why) {
       auto restore = update_of(*host);
       restore.set_revision(joined->revision());
       // The first refusal is the one to report. If this fails too, the league can be separated.
@@ -189,7 +237,7 @@ private:
   }
 
   std::optional<refusal> check_joinable(const League& host, const League& joining,
-                                        const std::string& key) {
+                                        const std::string& key, const std::set<std::string>& ours) {
     if (joining.pyramid() == host.pyramid() || joining.pyramid() != key)
       return refusal{CONFLICT,
                      phrase("route.already-joined", "That league is already part of {league}.",
@@ -200,7 +248,6 @@ private:
                                       "Other leagues have joined {league}. Separate them first, or "
                                       "have your league join {league} instead.",
                                       {{"league", display_name_of(joining)}})};
-    const auto ours = current_seasons(host);
     const auto theirs = current_seasons(joining);
     if (!ours.empty() && !theirs.empty() && !ours.contains(*theirs.rbegin()))
       return refusal{CONFLICT, phrase("route.join-seasons-differ",
@@ -219,10 +266,11 @@ private:
     out.set_pyramid(league.pyramid());
     out.set_revision(league.revision());
     *out.mutable_divisions() = league.divisions();
-    if (league.revision() == 0) {
-      *out.mutable_settings() = league.settings();
-      out.mutable_settings()->set_name(display_name_of(league));
-    }
+    *out.mutable_settings() = league.settings();
+    out.mutable_settings()->set_name(display_name_of(league));
+    if (league.revision() > 0)
+      for (const auto* field : {"name", "separate_club_teams"})
+        out.add_mask(field);
     return out;
   }
 
@@ -249,6 +297,19 @@ private:
       }
       all.Add(std::move(division));
     }
+    return std::nullopt;
+  }
+
+  /// Does nothing until an upgrade from a release without team.retire is finished.
+  std::optional<refusal> end_old_registrations(const League& joined) {
+    nodes::optional_reads reads{services_.access};
+    const auto commands = nodes::find_old_registrations(reads, joined);
+    if (reads.failure())
+      return reads.failure();
+    for (const auto& command : commands)
+      if (const auto reply = client_->ask(nodes::random_hex(id_bytes), command);
+          !reply.ok() && reply.code != UNSUPPORTED)
+        return refusal{reply.code, reply.text};
     return std::nullopt;
   }
 
@@ -289,6 +350,7 @@ private:
     command.set_address(ground.address());
     *command.mutable_pitches() = ground.pitches();
     *command.mutable_closed() = ground.closed();
+    *command.mutable_closed_pitches() = ground.closed_pitches();
     *command.mutable_teams() = teams;
     return send_to(host, std::move(command));
   }
@@ -375,7 +437,7 @@ void add_join_routes(route_list& routes, league_services& services) {
     = on_worker(services.league_reader, std::bind_front(serve_joined_leagues, std::ref(services)));
   routes.add({"POST", "/v1/pyramids/{pyramid}/joined-leagues", "league.join", permission::signed_in,
               serve,
-              route_description{.summary = "Join another league to this one, adding its divisions",
+              route_description{.summary = "Add another league's divisions to this league",
                                 .parameters = {pyramid_in_path},
                                 .request = {"JoinRequest"},
                                 .response = {"League"},

@@ -1,5 +1,6 @@
 #include "server/routes/site/page_reader.hpp"
 
+#include "actors/league/pyramid/league_description.hpp"
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/pyramid.hpp"
@@ -53,6 +54,7 @@ public:
   found_page legal(const pages::page_address& where) const;
   found_page team(pages::page_address where) const;
   found_page competition(pages::page_address where) const;
+  found_page competition_under_any_key(pages::page_address where) const;
 
 private:
   /// 0 if the parameter is missing or not a number.
@@ -199,6 +201,25 @@ found_page page_reader::competition(pages::page_address where) const {
   return page ? found_page{std::move(*page)} : tl::unexpected{removed_league()};
 }
 
+/// A division of a joined league has its earlier and its later seasons under different keys.
+found_page page_reader::competition_under_any_key(pages::page_address where) const {
+  auto page = competition(where);
+  if (page || page.error().code != NOT_FOUND || where.season.empty())
+    return page;
+  auto league = reads_.ask<League>(about_league<PyramidDescribe>(std::string{pyramid_of(where.key)})).get();
+  if (league && !league->joined_to().empty())
+    league = reads_.ask<League>(about_league<PyramidDescribe>(league->joined_to())).get();
+  if (!league)
+    return page;
+  const auto division = std::ranges::find_if(
+    league->divisions(), [&where](const Division& x) { return actors::has_key(x, where.key); });
+  if (division == league->divisions().end() || division->former_keys().empty())
+    return page;
+  where.key = where.key == division->league() ? division->former_keys(0) : division->league();
+  auto other = competition(std::move(where));
+  return other ? other : page;
+}
+
 } // namespace
 
 pages::page_league read_page_league(const visitor_reads& reads, const std::string& key) {
@@ -236,7 +257,7 @@ tl::expected<pages::page, problem> read_page(const visitor_reads& reads,
     case pages::page_area::team:
       return reader.team(where);
     case pages::page_area::competition:
-      return reader.competition(where);
+      return reader.competition_under_any_key(where);
     case pages::page_area::signed_in:
       return pages::page{.title = "Touchline"};
     case pages::page_area::unknown:

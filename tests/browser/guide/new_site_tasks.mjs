@@ -68,9 +68,10 @@ test('the first account sets up two leagues, joins and separates them, and moves
   await createLeague(page);
   await sees(await visitor(`${front.base}/league/millbrook-sunday-league.2`), 'Red Lion Reserves');
 
-  await open(page, 'Settings', 'Join another league');
+  await open(page, 'Settings', 'Add another league');
   await fill(page, {
     League: { index: 1 },
+    'Name of the combined league': 'Millbrook Sunday League',
     'Division name': 'Division Three',
     'Position in the league': 'Below Division Two'
   });

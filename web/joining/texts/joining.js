@@ -8,6 +8,7 @@ export const texts = translated('joining', {
     `If another league was set up separately, you can make it a division of ${name}. Its results and web addresses stay the same.`,
   consequences: [
     'The administrators of each league can work in both.',
+    'A team that has already moved from one league to the other loses its old registration.',
     'When the next season starts, its teams move across with their squads, money and accounts.',
     'From then on, the stricter of the two leagues’ privacy settings applies to all divisions.',
     'You can separate the leagues again until the next season starts.'
@@ -22,6 +23,10 @@ export const texts = translated('joining', {
   password: 'Password',
   next: 'Continue',
   noOtherLeague: 'This account does not administer another league.',
+  leagueName: 'Name of the combined league',
+  leagueOf: place => `${place} League`,
+  clubs: 'Clubs with several teams',
+  clubsNotSaved: 'Some clubs could not be saved. Add them under Teams, Clubs.',
   name: 'Division name',
   upper: 'Position in the league',
   below: name => `Below ${name}`,

@@ -184,6 +184,8 @@ export const texts = translated('club', {
     help: 'Add the dates when your ground is unavailable. The league will see them when it schedules or rearranges matches.',
     from: 'From',
     to: 'Until (optional)',
+    part: 'What is closed',
+    wholeGround: 'Whole ground',
     add: 'Add closure',
     remove: date => `Remove the closure on ${date}`
   }

@@ -19,7 +19,7 @@ export const texts = translated('settings', {
     divisions: ['Divisions', 'Names, age groups, promotion and relegation'],
     site: ['Public pages', 'What visitors see, colours and crest'],
     import: ['Import', 'Fixtures and results from a file or a message'],
-    join: ['Join another league', 'Bring separate leagues together as divisions'],
+    join: ['Add another league', 'Make a separate league a division of this one'],
     new: ['New league', 'Set up a separate league'],
     webhooks: ['Webhooks', 'Send results and other changes to a website'],
     retention: ['Data retention', 'Erase people automatically after they leave'],

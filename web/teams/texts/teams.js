@@ -54,6 +54,8 @@ export const texts = translated('teams', {
   groundsHelp: 'Add the grounds that teams share, so that their home matches do not clash.',
   address: 'Address (optional)',
   closed: 'Closed dates',
+  closedPart: 'What is closed',
+  wholeGround: 'Whole ground',
   addClosed: 'Add closed dates',
   pitches: count => many(count, 'pitch', 'pitches'),
   closures: count => many(count, 'closure'),

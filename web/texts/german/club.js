@@ -189,6 +189,8 @@ export const club = {
     help: 'Tragen Sie ein, wann Ihr Sportplatz nicht zur Verfügung steht. Die Liga sieht diese Tage, wenn sie Spiele ansetzt oder verlegt.',
     from: 'Von',
     to: 'Bis (optional)',
+    part: 'Gesperrt ist',
+    wholeGround: 'Ganzer Sportplatz',
     add: 'Platzsperre hinzufügen',
     remove: date => `Platzsperre am ${date} entfernen`
   }

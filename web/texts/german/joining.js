@@ -10,6 +10,7 @@ export const joining = {
     `Wurde eine andere Liga getrennt angelegt, können Sie sie zu einer Staffel von ${name} machen. Ihre Ergebnisse und Webadressen bleiben erhalten.`,
   consequences: [
     'Die Administratoren jeder Liga können in beiden Ligen arbeiten.',
+    'Ist eine Mannschaft bereits von der einen Liga in die andere gewechselt, endet ihre alte Meldung.',
     'Zum Start der nächsten Saison werden die Mannschaften samt Kadern, Finanzen und Konten übernommen.',
     'Von da an gelten für alle Staffeln die strengeren Datenschutzeinstellungen der beiden Ligen.',
     'Bis zum Start der nächsten Saison können Sie die Ligen wieder trennen.'
@@ -24,6 +25,10 @@ export const joining = {
   password: 'Passwort',
   next: 'Weiter',
   noOtherLeague: 'Dieses Konto verwaltet keine andere Liga.',
+  leagueName: 'Name der gemeinsamen Liga',
+  leagueOf: place => `Liga ${place}`,
+  clubs: 'Vereine mit mehreren Mannschaften',
+  clubsNotSaved: 'Einige Vereine konnten nicht gespeichert werden. Legen Sie sie unter Mannschaften, Vereine an.',
   name: 'Name der Staffel',
   upper: 'Einordnung in der Liga',
   below: name => `Unter ${name}`,

@@ -224,7 +224,7 @@ export const matches = {
 
   rearrange: {
     title: 'Neue Termine finden',
-    help: 'Sucht Termine für Spiele, die keinen Termin haben, doppelt belegt sind, auf einen gesperrten Tag fallen oder gegen eine Spielplanregel verstoßen. Andere Spiele werden nicht verlegt, auch wenn Sie sie außerhalb der Saison oder an einem unüblichen Tag angesetzt haben.',
+    help: 'Sucht Termine für Spiele, die keinen Termin haben, doppelt belegt sind, auf einen gesperrten Tag oder ein gesperrtes Spielfeld fallen oder gegen eine Spielplanregel verstoßen. Ein Spiel behält seinen Tag, wenn ein anderes Spielfeld oder eine andere Anstoßzeit frei ist. Andere Spiele werden nicht verlegt, auch wenn Sie sie außerhalb der Saison oder an einem unüblichen Tag angesetzt haben.',
     helpSelected: count =>
       `Sucht anhand des Rahmenterminplans und seiner Spielplanregeln Termine für ${count === 1 ? 'das ausgewählte Spiel' : `die ${count} ausgewählten Spiele`}.`,
     start: 'Frühester Termin',

@@ -21,7 +21,7 @@ export const settings = {
     divisions: ['Staffeln', 'Namen, Altersklassen, Auf- und Abstieg'],
     site: ['Öffentliche Seiten', 'Was Besucher sehen, Farben und Wappen'],
     import: ['Import', 'Spielplan und Ergebnisse aus einer Datei oder Nachricht'],
-    join: ['Mit anderer Liga verbinden', 'Getrennte Ligen als Staffeln zusammenführen'],
+    join: ['Andere Liga aufnehmen', 'Eine getrennte Liga zur Staffel dieser Liga machen'],
     new: ['Neue Liga', 'Eine weitere, eigenständige Liga anlegen'],
     webhooks: ['Webhooks', 'Ergebnisse und andere Änderungen an eine Website senden'],
     retention: ['Aufbewahrungsfrist', 'Personen nach ihrem Austritt automatisch löschen'],

@@ -57,6 +57,8 @@ export const teams = {
     'Tragen Sie die Sportplätze ein, die sich Mannschaften teilen, damit sich ihre Heimspiele nicht überschneiden.',
   address: 'Adresse (optional)',
   closed: 'Platzsperren',
+  closedPart: 'Gesperrt ist',
+  wholeGround: 'Ganzer Sportplatz',
   addClosed: 'Platzsperre hinzufügen',
   pitches: count => many(count, 'Spielfeld', 'Spielfelder'),
   closures: count => many(count, 'Platzsperre', 'Platzsperren'),

@@ -1,0 +1,16 @@
+// Registrations that teams left behind when they moved between leagues that were then separate.
+#pragma once
+
+#include "messages/league/administration/joining.hpp"
+#include "messages/league/administration/leagues.hpp"
+#include "server/seasons/optional_reads.hpp"
+
+#include <vector>
+
+namespace touchline::nodes {
+
+/// A command for each team that played an earlier season in a division and is still registered
+/// there, but now plays under the same name and age group in a division from another league.
+std::vector<TeamRetire> find_old_registrations(optional_reads& reads, const League& joined);
+
+} // namespace touchline::nodes
