@@ -23,7 +23,8 @@ struct open_matches {
 /// As `rearrange`. Cup matches get their dates first, as if no league match that can move were in
 /// their way, though they prefer a free date nearby. A cup match that has lost its pitch displaces
 /// nothing, unless it would otherwise find no date or hold up its next round.
-std::optional<rearrangement> rearrange_around_cups(const league_plan& plan, const open_matches& open, date today,
+std::optional<rearrangement> rearrange_around_cups(const league_plan& plan,
+                                                   const open_matches& open, date today,
                                                    date earliest);
 
 } // namespace touchline::scheduling

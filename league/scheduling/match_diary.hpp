@@ -60,8 +60,8 @@ public:
   /// Whether an obstacle is only a preference.
   [[nodiscard]] bool is_preference(obstacle found) const;
 
-  /// An open pitch that no overlapping match names, `wanted.pitch` if possible. `none` when there is no
-  /// such pitch, or when the ground has only one.
+  /// An open pitch that no overlapping match names, `wanted.pitch` if possible. `none` when there
+  /// is no such pitch, or when the ground has only one.
   [[nodiscard]] index free_pitch(index number, const match& wanted) const;
 
   /// Whether a team has another match than this one on a date.
@@ -76,7 +76,8 @@ private:
 
   [[nodiscard]] std::vector<const match*> at_same_ground(index number, const match& wanted) const;
   [[nodiscard]] bool is_ground_busy(index number, const match& wanted) const;
-  [[nodiscard]] std::optional<obstacle_kind> ground_obstacle(index number, const match& wanted) const;
+  [[nodiscard]] std::optional<obstacle_kind> ground_obstacle(index number,
+                                                             const match& wanted) const;
   [[nodiscard]] bool breaks(index number, const match& wanted, const constraint& rule,
                             bool at_home) const;
 

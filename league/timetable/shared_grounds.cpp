@@ -162,7 +162,8 @@ std::uint32_t room_on(const season_wishes& wishes, const wish& ground, calendar_
     return one.kind == wish_kind::played && one.days.front().contains(day)
            && ground_of(wishes, one.match, day) == &ground;
   });
-  return static_cast<std::uint32_t>(std::max(std::ptrdiff_t{ground.number} - booked - closed, played));
+  return static_cast<std::uint32_t>(
+    std::max(std::ptrdiff_t{ground.number} - booked - closed, played));
 }
 
 std::uint32_t free_kick_off(const season_wishes& wishes, const wish& ground, calendar_day day,

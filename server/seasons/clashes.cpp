@@ -221,7 +221,8 @@ private:
     return std::string{ground.name()}.append(", ").append(pitch);
   }
 
-  /// The name of a match's pitch as its ground or tournament has it; empty for any or a missing one.
+  /// The name of a match's pitch as its ground or tournament has it; empty for any or a missing
+  /// one.
   static std::string pitch_name(const booked_match& x) {
     const auto pitch = pitch_of(x);
     if (pitch < scheduling::missing_pitch)

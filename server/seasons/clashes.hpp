@@ -32,8 +32,9 @@ const Ground* ground_of(const LeagueSeason& season, const LeagueSeason::Entry& d
                         const Fixture& match);
 
 /// All double bookings and matches on closed dates or on closed or missing pitches, by date. A team
-/// plays once on a date, and a match without a kick-off time takes the whole date. In a one-day tournament, a team's matches
-/// clash only if they overlap. Matches that have all been played do not clash.
+/// plays once on a date, and a match without a kick-off time takes the whole date. In a one-day
+/// tournament, a team's matches clash only if they overlap. Matches that have all been played do
+/// not clash.
 std::vector<Clash> find_clashes(const LeagueSeason& season);
 
 /// The matches on a date, which of them one referee cannot both take, and who is unavailable.

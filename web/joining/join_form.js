@@ -28,7 +28,8 @@ import { texts } from './texts/joining.js';
 const usualTeamsMoving = 2;
 
 /** @param {Api.League} league */
-export const joinedPath = league => /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(league.pyramid)}/joined-leagues`);
+export const joinedPath = league =>
+  /** @type {const} */ (`/v1/pyramids/${encodeURIComponent(league.pyramid)}/joined-leagues`);
 /** @param {Api.League} league */
 export const nameOf = league => league.settings?.name || league.divisions[0]?.name || league.pyramid;
 /** @param {Api.LeagueEntry[]} divisions */
@@ -195,7 +196,12 @@ export class JoinForm extends Component {
       Form,
       {
         save: () => this.save(),
-        done: league => done([texts.joined(namesOf(rows), nameOf(league)), this.lacksClubs && texts.clubsNotSaved].filter(Boolean).join(' ')),
+        done: league =>
+          done(
+            [texts.joined(namesOf(rows), nameOf(league)), this.lacksClubs && texts.clubsNotSaved]
+              .filter(Boolean)
+              .join(' ')
+          ),
         submit: texts.join,
         cancel
       },

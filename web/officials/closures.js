@@ -42,7 +42,10 @@ export class ClosuresCard extends Component {
       textField({ name, label, value: state[name], change: x => this.setState({ [name]: x }), ...more });
     const closureRow = x =>
       row(
-        { title: x.to && x.to !== x.from ? `${day(x.from)} – ${day(x.to)}` : day(x.from), detail: [x.pitch, x.reason].filter(Boolean).join(' · ') },
+        {
+          title: x.to && x.to !== x.from ? `${day(x.from)} – ${day(x.to)}` : day(x.from),
+          detail: [x.pitch, x.reason].filter(Boolean).join(' · ')
+        },
         removeButton(words.remove(day(x.from)), () => save(days.filter(y => y !== x)))
       );
     return card(

@@ -19,7 +19,14 @@ import { cupsOf, readLeagueSeason, seasonPath } from '../signed_in/league_season
 import { laterSeason } from '../signed_in/league_teams.js';
 import { today } from '../signed_in/weeks.js';
 import { saveGround } from '../teams/team_commands.js';
-import { draftNextSeason, fitted, groundsWithClubClosures, plannedTeams, playing, proposedCalendar } from './rollover_calendar.js';
+import {
+  draftNextSeason,
+  fitted,
+  groundsWithClubClosures,
+  plannedTeams,
+  playing,
+  proposedCalendar
+} from './rollover_calendar.js';
 import { mostIssues, RolloverTeams } from './rollover_teams.js';
 import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
 import { Editing, inTurn, page, refused, showFromTop } from '../signed_in/setup_pieces.js';

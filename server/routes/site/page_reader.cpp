@@ -206,7 +206,8 @@ found_page page_reader::competition_under_any_key(pages::page_address where) con
   auto page = competition(where);
   if (page || page.error().code != NOT_FOUND || where.season.empty())
     return page;
-  auto league = reads_.ask<League>(about_league<PyramidDescribe>(std::string{pyramid_of(where.key)})).get();
+  auto league
+    = reads_.ask<League>(about_league<PyramidDescribe>(std::string{pyramid_of(where.key)})).get();
   if (league && !league->joined_to().empty())
     league = reads_.ask<League>(about_league<PyramidDescribe>(league->joined_to())).get();
   if (!league)
