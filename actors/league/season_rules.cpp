@@ -391,6 +391,14 @@ std::optional<phrase> check_shoot_out(const Fixture& match, const Score& score,
   const auto is_drawn = score.award() == BY_GOALS && score.home() == score.away();
   if (score.extra_time() && is_league_match(match))
     return extra_time_not_played(match_phrase(teams, match));
+  if (!Score::Ruling_IsValid(score.ruling()))
+    return "`ruling` must be DISQUALIFIED or LATER_RESULT_STANDS.";
+  if (score.ruling() != Score::NO_RULING
+      && (match.tie() == 0 || (score.award() != TO_HOME && score.award() != TO_AWAY)))
+    return phrase("result.ruling-needs-award",
+                  "{match}: a team can be disqualified only when a cup tie is awarded to its "
+                  "opponents. Award the tie, or leave out the ruling.",
+                  {{"match", match_phrase(teams, match)}});
   if (!has_shoot_out(score)) {
     if (match.decider() && (is_drawn || score.award() == TO_NOBODY))
       return phrase("result.decider-needs-winner",

@@ -6,11 +6,15 @@
 #include <algorithm>
 #include <limits>
 #include <map>
+#include <span>
 #include <tuple>
 
 namespace touchline::cups {
 
 namespace {
+
+/// The seed of a lucky loser, and of a slot that no team can take.
+constexpr int last_seed = std::numeric_limits<int>::max();
 
 class bracket_builder {
 public:
@@ -25,6 +29,8 @@ public:
       if (is_last_round(cup_.format, number))
         take_honours(cup_.format.rounds[number].section, out_.rounds.back());
     }
+    for (const auto& band : cup_.format.final_places)
+      out_.positions.push_back(finisher(out_.rounds[band.round], band.are_losers, band.first));
     out_.is_complete = std::ranges::all_of(out_.rounds, &cup_round::is_complete);
     return std::move(out_);
   }
@@ -37,21 +43,108 @@ private:
     return {x.round, x.tie, x.leg, std::min(x.home, x.away), std::max(x.home, x.away)};
   }
 
+  /// The team that ends the cup as one of a round's losers or survivors. A team that has withdrawn
+  /// keeps the place that it lost its last tie for.
+  static team finisher(const cup_round& round, bool is_loser, std::size_t index) {
+    const auto& place = (is_loser ? round.losers : round.survivors)[index];
+    if (place.source != slot_source::loser || place.who != no_team)
+      return place.is_disqualified ? no_team : place.who;
+    const auto& tie = round.ties[index];
+    return tie.verdict.ruling == tie_ruling::none && !is_disqualified_in(round, tie, tie.loser)
+             ? tie.loser
+             : no_team;
+  }
+
+  static bool is_disqualified_in(const cup_round& round, const cup_tie& tie, team who) {
+    return round.slots[round.slots[tie.home].who == who ? tie.home : tie.away].is_disqualified;
+  }
+
   void take_honours(cup_section section, const cup_round& last) {
-    const auto winner = last.survivors.front().who;
+    const auto winner = finisher(last, false, 0);
     if (section == cup_section::third_place) {
       out_.third = winner;
     } else if (section == cup_section::plate) {
       out_.plate_winner = winner;
-    } else {
+    } else if (section == cup_section::main) {
       out_.winner = winner;
-      out_.runner_up = last.ties.empty() ? last.losers.front().who : last.ties.front().loser;
+      out_.runner_up = finisher(last, true, 0);
     }
+  }
+
+  /// A slot for each tie that has a team in its first match. It is vacant if the other team loses.
+  static std::vector<slot> first_match_losers(const cup_round& round, std::size_t count) {
+    if (!round.is_drawn)
+      return std::vector(count, round.losers.front());
+    std::vector<slot> slots;
+    for (std::size_t i = 0; i < round.ties.size(); ++i) {
+      std::vector<team> fresh;
+      auto has_fresh_side = false;
+      for (const auto side : {round.ties[i].home, round.ties[i].away})
+        if (round.slots[side].source == slot_source::entrant) {
+          has_fresh_side = true;
+          std::ranges::copy(round.slots[side].candidates, std::back_inserter(fresh));
+        }
+      if (!has_fresh_side)
+        continue;
+      auto& place = slots.emplace_back(round.losers[i]);
+      std::erase_if(place.candidates, [&](team x) { return std::ranges::count(fresh, x) == 0; });
+      if (place.candidates.empty())
+        place.who = no_team;
+    }
+    slots.resize(count, {.is_known = true, .seed = last_seed});
+    return slots;
+  }
+
+  std::vector<slot> slots_of_bands(const round_plan& plan) const {
+    std::vector<slot> slots;
+    for (const auto& band : plan.bands) {
+      const auto& from = out_.rounds[band.round];
+      const std::span all{band.are_losers ? from.losers : from.survivors};
+      std::ranges::copy(all.subspan(band.first, band.teams), std::back_inserter(slots));
+    }
+    return slots;
+  }
+
+  /// The teams that could take a slot before any tie was played.
+  std::vector<team> teams_behind(const slot& place) const {
+    std::vector<team> teams;
+    for (std::vector open{&place}; !open.empty();) {
+      const auto& x = *open.back();
+      open.pop_back();
+      if (x.source == slot_source::entrant && x.seed != last_seed)
+        teams.push_back(x.who);
+      if (x.source != slot_source::winner && x.source != slot_source::loser)
+        continue;
+      const auto& from = out_.rounds[x.from_round];
+      for (const auto side : {from.ties[x.from].home, from.ties[x.from].away})
+        if (from.slots[side].source == slot_source::entrant
+            || !filters_plate_entry(cup_.format, x.from_round))
+          open.push_back(&from.slots[side]);
+    }
+    return teams;
+  }
+
+  /// The plate of a drawn bracket has no draw of its own. To keep clubs apart, it is arranged by
+  /// the teams that can enter each slot, so that no result changes it.
+  std::optional<round_draw> undrawn_pairings(std::size_t number,
+                                             std::span<const slot> slots) const {
+    const auto& format = cup_.format;
+    const auto starts_plate = format.rounds[number].section == cup_section::plate
+                              && format.rounds[number - 1].section != cup_section::plate;
+    if (!starts_plate || format.draw != draw_method::drawn_bracket || format.keep_apart.empty()
+        || format.keep_apart_until == 0 || std::ranges::any_of(slots, is_from_group))
+      return fixed_draw(format, number, slots);
+    std::vector<slot> at_start{slots.begin(), slots.end()};
+    for (auto& x : at_start)
+      x.candidates = teams_behind(x);
+    return random_draw(format, number, at_start, 0);
   }
 
   std::vector<slot> arriving_slots(std::size_t number) const {
     const auto& format = cup_.format;
     const auto section = format.rounds[number].section;
+    if (section == cup_section::places)
+      return slots_of_bands(format.rounds[number]);
     std::vector<slot> slots;
     for (const auto source : source_rounds(format, number)) {
       const auto& from = out_.rounds[source];
@@ -60,7 +153,11 @@ private:
       const auto split = from.losers.begin() + (feeds_third_place(format, source) ? 2 : 0);
       if (section == cup_section::third_place)
         return {from.losers.begin(), split};
-      slots.insert(slots.end(), split, from.losers.end());
+      if (filters_plate_entry(format, source))
+        std::ranges::move(first_match_losers(from, plate_slots_from(format, source)),
+                          std::back_inserter(slots));
+      else
+        slots.insert(slots.end(), split, from.losers.end());
     }
     return slots;
   }
@@ -75,8 +172,7 @@ private:
       // A team cannot return while it is still in the cup.
       const auto other = slot_of_team(slots, who);
       const auto is_undrawn = std::ranges::count(slots, slot_source::undrawn, &slot::source) > 0;
-      slot place{.is_known = !is_undrawn && (!other || slots[*other].is_known),
-                 .seed = std::numeric_limits<int>::max()};
+      slot place{.is_known = !is_undrawn && (!other || slots[*other].is_known), .seed = last_seed};
       if (!other && !is_undrawn) {
         place.who = who;
         place.candidates = {who};
@@ -133,11 +229,14 @@ private:
       std::ranges::copy(away.candidates, std::back_inserter(place.candidates));
       return place;
     }
-    place.who = is_winner ? tie.winner : tie.loser;
-    if (!is_winner && has_left_by(cup_, place.who, number))
-      place.who = no_team;
-    if (place.who == no_team)
+    const auto ruling = tie.verdict.ruling;
+    const auto who
+      = is_winner == (ruling == tie_ruling::later_result_stands) ? tie.loser : tie.winner;
+    const auto is_barred = ruling == tie_ruling::disqualified || has_left_by(cup_, who, number);
+    if (who == no_team || is_disqualified_in(round, tie, who) || (!is_winner && is_barred))
       return place;
+    place.who = who;
+    place.is_disqualified = is_winner && ruling == tie_ruling::later_result_stands;
     place.candidates = {place.who};
     if (cup_.format.draw == draw_method::reseeded)
       place.seed = (place.who == home.who ? home : away).seed;
@@ -173,10 +272,7 @@ private:
 
   /// A knock-out round can be drawn while earlier ties are undecided, but not from open groups.
   bool can_be_drawn(std::size_t number, const cup_round& round) const {
-    const auto is_open_group = [](const slot& x) {
-      return !x.is_known
-             && (x.source == slot_source::group_position || x.source == slot_source::best_placed);
-    };
+    const auto is_open_group = [](const slot& x) { return !x.is_known && is_from_group(x); };
     return cup_.format.rounds[number].has_groups()
              ? std::ranges::all_of(round.slots, &slot::is_known)
              : std::ranges::none_of(round.slots, is_open_group);
@@ -192,7 +288,7 @@ private:
       else if (needs_draw(cup_.format, number))
         round.is_ready_to_draw = can_be_drawn(number, round);
       else
-        draw = fixed_draw(cup_.format, number, round.slots);
+        draw = undrawn_pairings(number, round.slots);
     }
     round.is_drawn = draw.has_value();
     if (!draw) {
@@ -216,6 +312,22 @@ private:
 
 bracket resolve_bracket(const cup_state& cup) {
   return bracket_builder{cup}.build();
+}
+
+std::vector<const cup_tie*> ties_without_later_result(const bracket& now) {
+  std::set<team> beaten;
+  for (const auto& round : now.rounds)
+    for (const auto& tie : round.ties)
+      for (const auto side : {tie.home, tie.away})
+        if (round.slots[side].is_disqualified && tie.is_decided()
+            && tie.winner != round.slots[side].who)
+          beaten.insert(round.slots[side].who);
+  std::vector<const cup_tie*> ties;
+  for (const auto& round : now.rounds)
+    for (const auto& tie : round.ties)
+      if (tie.verdict.ruling == tie_ruling::later_result_stands && !beaten.contains(tie.loser))
+        ties.push_back(&tie);
+  return ties;
 }
 
 bool fits_round(const round_draw& draw, const round_plan& plan) {

@@ -1,9 +1,11 @@
 #include "league/cups/cup_format.hpp"
 
+#include "league/cups/places.hpp"
 #include "league/rules/fixture_list.hpp"
 
 #include <algorithm>
 #include <bit>
+#include <set>
 #include <span>
 #include <string>
 
@@ -113,8 +115,21 @@ bool can_have_third_place(const round_list& main) {
 std::size_t plate_teams(const cup_format& format) {
   std::size_t teams = 0;
   for (const auto source : plate_sources(format))
-    teams += losers_of(format.rounds[source]) - (feeds_third_place(format, source) ? 2 : 0);
+    teams += plate_slots_from(format, source);
   return teams;
+}
+
+std::optional<phrase> check_every_place(const cup_format& format) {
+  if (format.has_every_place && format.has_plate)
+    return phrase("cup.places-and-plate",
+                  "A cup cannot have both a plate and matches for every place. Turn one of them "
+                  "off.");
+  const auto has_lucky_losers = [](const round_plan& x) { return !x.reinstated.empty(); };
+  if (format.has_every_place && std::ranges::any_of(format.rounds, has_lucky_losers))
+    return phrase("cup.places-and-lucky-losers",
+                  "A team that has gone out cannot return to a cup that plays for every place. "
+                  "Remove the lucky losers, or turn those matches off.");
+  return std::nullopt;
 }
 
 } // namespace
@@ -134,8 +149,12 @@ tl::expected<cup_format, phrase> plan_rounds(cup_format format) {
   auto main = rounds_of_section(format, cup_section::main);
   auto third = rounds_of_section(format, cup_section::third_place);
   auto plate = rounds_of_section(format, cup_section::plate);
+  const auto places = rounds_of_section(format, cup_section::places);
+  format.has_every_place = format.has_every_place || !places.empty();
   format.has_third_place = format.has_third_place || !third.empty();
   format.has_plate = format.has_plate || !plate.empty();
+  if (auto wrong = check_every_place(format))
+    return tl::unexpected{*wrong};
   if (auto wrong = plan_section(main, cup_section::main, 0, 0))
     return tl::unexpected{*wrong};
   if (format.has_third_place && !can_have_third_place(main))
@@ -158,6 +177,8 @@ tl::expected<cup_format, phrase> plan_rounds(cup_format format) {
   if (auto wrong
       = add_section(plate, cup_section::plate, format.has_plate ? plate_teams(format) : 0))
     return tl::unexpected{*wrong};
+  if (format.has_every_place)
+    plan_places(format, places);
   if (format.rounds.size() > max_cup_rounds)
     return tl::unexpected{too_many_rounds()};
   return format;
@@ -182,6 +203,17 @@ std::vector<std::size_t> plate_sources(const cup_format& format) {
   return main_rounds(format) > 1 ? std::vector<std::size_t>{0} : std::vector<std::size_t>{};
 }
 
+bool filters_plate_entry(const cup_format& format, std::size_t round) {
+  return format.is_plate_first_match_only && round == 1 && !format.rounds[1].has_groups();
+}
+
+std::size_t plate_slots_from(const cup_format& format, std::size_t round) {
+  const auto& plan = format.rounds[round];
+  const auto losers = losers_of(plan) - (feeds_third_place(format, round) ? 2 : 0);
+  return filters_plate_entry(format, round) ? std::min(losers, plan.teams - format.rounds[0].ties)
+                                            : losers;
+}
+
 bool feeds_third_place(const cup_format& format, std::size_t round) {
   return format.has_third_place && round + 2 == main_rounds(format);
 }
@@ -190,6 +222,12 @@ std::vector<std::size_t> source_rounds(const cup_format& format, std::size_t rou
   if (round == 0)
     return {};
   const auto section = format.rounds[round].section;
+  if (section == cup_section::places) {
+    std::set<std::size_t> sources;
+    for (const auto& band : format.rounds[round].bands)
+      sources.insert(band.round);
+    return {sources.begin(), sources.end()};
+  }
   if (section == format.rounds[round - 1].section)
     return {round - 1};
   if (section == cup_section::third_place)
@@ -207,8 +245,17 @@ bool needs_draw(const cup_format& format, std::size_t round) {
   if (format.draw == draw_method::drawn_bracket)
     return newcomers(plan) > 0;
   // Two teams on neutral ground leave nothing to draw.
-  return format.draw == draw_method::each_round
+  return format.draw == draw_method::each_round && plan.section != cup_section::places
          && (round == 0 || plan.teams > 2 || !plan.rules.is_neutral);
+}
+
+bool continues_bracket(const cup_format& format, std::size_t round) {
+  if (round == 0)
+    return false;
+  const auto& plan = format.rounds[round];
+  const auto& before = format.rounds[round - 1];
+  return before.section == plan.section && !before.has_groups()
+         && before.survivors() == 2 * plan.ties && plan.teams == 2 * plan.ties;
 }
 
 phrase round_name(const cup_format& format, std::size_t round) {
@@ -228,6 +275,8 @@ phrase round_name(const cup_format& format, std::size_t round) {
     group_stages += i <= round && other.has_groups() ? 1U : 0U;
     is_last_knock_out_stretch = is_last_knock_out_stretch && !(i > round && other.has_groups());
   }
+  if (plan.section == cup_section::places)
+    return places_round_name(plan, number);
   if (plan.has_groups())
     return phrase("cup.round-groups", "{stage, plural, one {Group stage} other {Group stage #}}",
                   {{"stage", group_stages}});

@@ -83,7 +83,14 @@ struct slot {
   bool had_bye = false;
   /// The teams that can still take this place, except those that would come as best-placed teams.
   std::vector<team> candidates{};
+  /// The team holds this place only so that the result of its next tie stands, and goes no further.
+  bool is_disqualified = false;
 };
+
+/// Whether a place is taken by a team from a group stage.
+inline bool is_from_group(const slot& x) {
+  return x.source == slot_source::group_position || x.source == slot_source::best_placed;
+}
 
 /// A match that the bracket needs.
 struct needed_match {
@@ -157,6 +164,9 @@ struct bracket {
   team third = no_team;
   team plate_winner = no_team;
   bool is_complete = false;
+  /// If the cup plays for every place: the teams from first to last. `no_team` for a place that is
+  /// undecided or vacant.
+  std::vector<team> positions{};
 };
 
 /// The matches of a round whose teams are known, by day and then by tie or group.

@@ -1,11 +1,13 @@
 #include "league/cups/draw.hpp"
 
 #include "league/cups/groups.hpp"
+#include "league/cups/places.hpp"
+#include "league/cups/separation.hpp"
 #include "league/simulation/counter_draw.hpp"
 
 #include <algorithm>
 #include <bit>
-#include <bitset>
+#include <limits>
 #include <numeric>
 
 namespace touchline::cups {
@@ -18,10 +20,9 @@ using entry_list = std::vector<draw_entry>;
 /// A draw is repeated so often before it is repaired. Repeating keeps all valid draws equally
 /// likely.
 constexpr uint64_t max_draw_attempts = 64;
-
-bool is_from_group(const slot& x) {
-  return x.source == slot_source::group_position || x.source == slot_source::best_placed;
-}
+/// How many brackets are repaired to find the best, and how many swaps are tried in all of them.
+constexpr uint64_t max_bracket_repairs = 16;
+constexpr std::size_t max_draw_swaps = 10'000;
 
 /// Teams are drawn from pots by their position in their group. All others share the last pot.
 std::size_t pot_of(const slot& x) {
@@ -95,43 +96,91 @@ void improve_by_swaps(entry_list& entries, Cost cost, CanSwap can_swap) {
   }
 }
 
-/// Knows which slots of a round should not meet.
-class separation {
+/// Improves a draw with swaps that `can_swap` allows, and counts those that it tries.
+template <class CanSwap>
+void separate_by_swaps(const separation& apart, entry_list& entries, std::size_t& tries_left,
+                       CanSwap can_swap) {
+  improve_by_swaps(
+    entries, [&](std::size_t entry, std::size_t x) { return apart.cost(entries, entry, x); },
+    [&](std::size_t from, std::size_t a, std::size_t to, std::size_t b) {
+      if (tries_left == 0 || !can_swap(from, a, to, b))
+        return false;
+      --tries_left;
+      return true;
+    });
+}
+
+class random_drawer {
 public:
-  separation(const cup_format& format, std::span<const slot> slots)
-    : slots_{slots},
-      sets_(slots.size()) {
-    std::vector<set_mask> of_team(max_cup_teams);
-    for (std::size_t set = 0; set < format.keep_apart.size(); ++set)
-      for (const auto who : format.keep_apart[set])
-        of_team[static_cast<std::size_t>(who)].set(set);
-    for (std::size_t i = 0; i < slots.size(); ++i)
-      for (const auto who : slots[i].candidates)
-        sets_[i] |= of_team[static_cast<std::size_t>(who)];
-  }
+  random_drawer(const cup_format& format, std::size_t round, std::span<const slot> slots,
+                std::uint64_t seed)
+    : plan_{format.rounds[round]},
+      slots_{slots},
+      apart_{format, round, slots},
+      hat_{league::counter_draw{seed, league::draw_purpose::cup_draw}.stream(round)} {}
 
-  /// With how many others of its entry a slot should not be.
-  std::size_t conflicts(const draw_entry& entry, std::size_t a) const {
-    return static_cast<std::size_t>(std::ranges::count_if(entry, [&](std::size_t b) {
-      const auto shared_group = is_from_group(slots_[a]) && is_from_group(slots_[b])
-                                && slots_[a].group >= 0 && slots_[a].group == slots_[b].group;
-      return a != b && (shared_group || (sets_[a] & sets_[b]).any());
-    }));
-  }
-
-  std::size_t conflicts(const entry_list& entries) const {
-    std::size_t twice = 0;
-    for (const auto& entry : entries)
-      for (const auto a : entry)
-        twice += conflicts(entry, a);
-    return twice / 2;
+  entry_list draw() {
+    entry_list entries;
+    for (uint64_t attempt = 0; attempt < max_draw_attempts; ++attempt) {
+      entries = unchecked_draw(attempt);
+      if (apart_.is_kept(entries))
+        return entries;
+    }
+    if (apart_.rounds() > 1)
+      return best_bracket();
+    // Each swap removes a meeting, so a single round needs no limit.
+    tries_left_ = std::numeric_limits<std::size_t>::max();
+    repair(entries);
+    return entries;
   }
 
 private:
-  using set_mask = std::bitset<max_keep_apart_sets>;
+  entry_list unchecked_draw(uint64_t attempt) const {
+    const auto shuffled = hat_.stream(attempt).shuffled(static_cast<uint32_t>(slots_.size()));
+    slot_order order{shuffled.begin(), shuffled.end()};
+    std::ranges::stable_sort(order, {}, [this](std::size_t x) { return pot_of(slots_[x]); });
+    return plan_.has_groups()
+             ? dealt_into_groups(order, plan_.groups.count)
+             : in_bracket_order(first_against_last(std::move(order), slots_, plan_.ties));
+  }
 
+  void repair(entry_list& entries) {
+    const auto may_take = [&](std::size_t entry, std::size_t x) {
+      return entries[entry].size() > 1 || !slots_[x].had_bye;
+    };
+    separate_by_swaps(apart_, entries, tries_left_,
+                      [&](std::size_t from, std::size_t a, std::size_t to, std::size_t b) {
+                        return pot_of(slots_[a]) == pot_of(slots_[b]) && may_take(to, a)
+                               && may_take(from, b);
+                      });
+  }
+
+  entry_list best_bracket() {
+    const auto has_byes = plan_.teams > 2 * plan_.ties;
+    const auto can_go_anywhere = std::ranges::none_of(
+      slots_, [has_byes](const slot& x) { return is_from_group(x) || (has_byes && x.had_bye); });
+    entry_list best;
+    auto lowest = std::numeric_limits<uint64_t>::max();
+    for (uint64_t attempt = 0; attempt < max_bracket_repairs && lowest > 0; ++attempt) {
+      auto entries = unchecked_draw(attempt);
+      if (can_go_anywhere)
+        apart_.deal(entries, hat_.stream("deal").stream(attempt));
+      if (can_go_anywhere && !apart_.has_overlaps())
+        return entries;
+      repair(entries);
+      if (const auto cost = apart_.cost(entries); cost < lowest) {
+        lowest = cost;
+        best = std::move(entries);
+      }
+    }
+    return best;
+  }
+
+  const round_plan& plan_;
   std::span<const slot> slots_;
-  std::vector<set_mask> sets_;
+  separation apart_;
+  league::counter_draw hat_;
+  std::size_t tries_left_ = max_draw_swaps;
 };
 
 /// Lets teams from one group meet again as late as possible. Group winners keep their places. The
@@ -163,27 +212,7 @@ void spread_groups(std::span<const slot> slots, entry_list& entries) {
 round_draw random_draw(const cup_format& format, std::size_t round, std::span<const slot> slots,
                        std::uint64_t seed) {
   const auto& plan = format.rounds[round];
-  const separation apart{format, slots};
-  const auto hat = league::counter_draw{seed, league::draw_purpose::cup_draw}.stream(round);
-  entry_list entries;
-  for (uint64_t attempt = 0; attempt < max_draw_attempts; ++attempt) {
-    const auto shuffled = hat.stream(attempt).shuffled(static_cast<uint32_t>(slots.size()));
-    slot_order order{shuffled.begin(), shuffled.end()};
-    std::ranges::stable_sort(order, {}, [&](std::size_t x) { return pot_of(slots[x]); });
-    entries = plan.has_groups()
-                ? dealt_into_groups(order, plan.groups.count)
-                : in_bracket_order(first_against_last(std::move(order), slots, plan.ties));
-    if (apart.conflicts(entries) == 0)
-      break;
-  }
-  const auto may_have_bye = [&](std::size_t entry, std::size_t x) {
-    return entries[entry].size() > 1 || !slots[x].had_bye;
-  };
-  improve_by_swaps(
-    entries, [&](std::size_t entry, std::size_t x) { return apart.conflicts(entries[entry], x); },
-    [&](std::size_t from, std::size_t a, std::size_t to, std::size_t b) {
-      return pot_of(slots[a]) == pot_of(slots[b]) && may_have_bye(to, a) && may_have_bye(from, b);
-    });
+  auto entries = random_drawer{format, round, slots, seed}.draw();
   if (!plan.has_groups() && plan.rules.format == tie_format::two_legs)
     for (auto& entry : entries)
       if (entry.size() == 2 && pot_of(slots[entry[0]]) < pot_of(slots[entry[1]]))
@@ -191,9 +220,16 @@ round_draw random_draw(const cup_format& format, std::size_t round, std::span<co
   return {std::move(entries)};
 }
 
-std::size_t pairs_not_kept_apart(const cup_format& format, std::span<const slot> slots,
-                                 const round_draw& draw) {
-  return separation{format, slots}.conflicts(draw.entries);
+void keep_byes_apart(const cup_format& format, std::size_t round, std::span<const slot> slots,
+                     const std::set<std::size_t>& named, round_draw& draw) {
+  const auto is_free = [&](std::size_t entry, std::size_t x) {
+    return draw.entries[entry].size() == 1 && !named.contains(x);
+  };
+  auto tries_left = max_draw_swaps;
+  separate_by_swaps(separation{format, round, slots}, draw.entries, tries_left,
+                    [&](std::size_t from, std::size_t a, std::size_t to, std::size_t b) {
+                      return is_free(from, a) && is_free(to, b);
+                    });
 }
 
 round_draw with_byes(std::vector<draw_entry> ties, std::size_t slots) {
@@ -221,6 +257,8 @@ round_draw with_byes(std::vector<draw_entry> ties, std::size_t slots) {
 std::optional<round_draw> fixed_draw(const cup_format& format, std::size_t round,
                                      std::span<const slot> slots) {
   const auto& plan = format.rounds[round];
+  if (plan.section == cup_section::places)
+    return draw_of_places(plan);
   const auto is_reseeded = format.draw == draw_method::reseeded;
   if (is_reseeded && !std::ranges::all_of(slots, &slot::is_known))
     return std::nullopt;
@@ -229,14 +267,10 @@ std::optional<round_draw> fixed_draw(const cup_format& format, std::size_t round
   std::ranges::stable_sort(order, {}, [&](std::size_t x) { return slots[x].seed; });
   if (plan.has_groups())
     return round_draw{dealt_into_groups(order, plan.groups.count)};
-  const auto continues_bracket = round > 0 && format.rounds[round - 1].section == plan.section
-                                 && !format.rounds[round - 1].has_groups()
-                                 && format.rounds[round - 1].survivors() == 2 * plan.ties
-                                 && plan.teams == 2 * plan.ties;
   entry_list entries;
   if (is_reseeded) {
     entries = first_against_last(std::move(order), slots, plan.ties);
-  } else if (continues_bracket) {
+  } else if (continues_bracket(format, round)) {
     for (std::size_t i = 0; i < slots.size(); i += 2)
       entries.push_back({i, i + 1});
     if (format.draw != draw_method::seeded_bracket)

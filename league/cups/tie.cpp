@@ -43,6 +43,7 @@ tie_verdict awarded_in(tie_verdict verdict, const tie_leg& leg) {
   verdict.decision = tie_decision::award;
   if (leg.result->awarded == award::nobody)
     return verdict;
+  verdict.ruling = leg.result->ruling;
   return won_by(verdict, tie_decision::award,
                 (leg.result->awarded == award::home) == leg.is_first_at_home);
 }
@@ -119,7 +120,7 @@ match_result match_result::reversed() const {
       return Side::away;
     return x == Side::away ? Side::home : x;
   };
-  return {away_goals, home_goals, other_side(awarded), other_side(shoot_out)};
+  return {away_goals, home_goals, other_side(awarded), other_side(shoot_out), ruling};
 }
 
 tie_verdict judge_tie(const tie_rules& rules, std::span<const tie_leg> legs) {

@@ -30,6 +30,9 @@ struct tie_rules {
   }
 };
 
+/// As Score.Ruling in the catalogue.
+enum class tie_ruling : std::uint8_t { none, disqualified, later_result_stands };
+
 /// The goals include extra time.
 struct match_result {
   int home_goals = 0;
@@ -37,6 +40,8 @@ struct match_result {
   /// An award decides the whole tie, whatever the goals.
   league::award awarded = league::award::by_goals;
   league::shoot_out_winner shoot_out = league::shoot_out_winner::none;
+  /// Only with an award to one team.
+  tie_ruling ruling = tie_ruling::none;
 
   /// The same result with the home and away teams swapped.
   match_result reversed() const;
@@ -85,6 +90,8 @@ struct tie_verdict {
   tie_problem problem = tie_problem::none;
   /// The match that has the problem, from 0.
   std::size_t problem_leg = 0;
+  /// That of the award which decided the tie.
+  tie_ruling ruling = tie_ruling::none;
 };
 
 /// Judges a tie by its matches, in order. Those beyond the end of `legs` have not been played. A

@@ -14,11 +14,21 @@ namespace touchline::forecast {
 
 namespace {
 
+/// The other sections do not affect the chances.
+cups::cup_state main_draw_of(cups::cup_state cup) {
+  auto& format = cup.format;
+  format.rounds.resize(cups::main_rounds(format));
+  format.has_third_place = format.has_plate = format.has_every_place = false;
+  format.final_places.clear();
+  return cup;
+}
+
 /// Plays the rest of a cup once for each run.
 class cup_runner {
 public:
   explicit cup_runner(const cup_question& question)
     : question_{question},
+      start_{main_draw_of(question.cup)},
       draws_{league::counter_draw{question.seed}.stream("cup outlook")},
       strengths_(question.strengths.teams.size()) {}
 
@@ -26,7 +36,7 @@ public:
     draw_strengths(run);
     match_draws_ = draws_.stream("matches").stream(run);
     counter_ = 0;
-    cup_ = question_.cup;
+    cup_ = start_;
     const cups::match_maker maker{[this](const auto& match) { return play_match(match); },
                                   [this](const auto&) { return next_bits() % 2 == 0; }};
     return cups::play_to_the_end(cup_, maker, draws_.stream("draws").bits(run));
@@ -66,6 +76,7 @@ private:
   std::uint64_t next_bits() { return match_draws_.bits(counter_++); }
 
   const cup_question& question_;
+  cups::cup_state start_;
   goal_draws goals_{low_score_correction};
   double extra_time_level_ = league::logarithm(cups::extra_time_share);
   league::counter_draw draws_;

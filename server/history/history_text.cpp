@@ -60,6 +60,13 @@ phrase spoken_score(const history_fact& fact, const Fixture& match) {
                   {{"goals", goals}});
   if (score.award() == TO_HOME || score.award() == TO_AWAY) {
     const auto winner = fact.name_of(score.award() == TO_HOME ? match.home() : match.away());
+    if (score.ruling() != Score::NO_RULING)
+      return phrase("history.score-ruling",
+                    "{goals} (awarded to {team}; their opponents are disqualified{kept, select, "
+                    "true {, and the later result stands} other {}})",
+                    {{"goals", goals},
+                     {"team", winner},
+                     {"kept", score.ruling() == Score::LATER_RESULT_STANDS}});
     if (score.home() + score.away() == 0)
       return phrase("history.score-walkover", "a walkover for {team}", {{"team", winner}});
     return phrase("history.score-awarded", "{goals} (awarded to {team})",

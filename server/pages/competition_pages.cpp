@@ -170,7 +170,11 @@ page season_writer::rounds(const std::string& name) const {
       }
     auto content = groups.rows().empty() ? html{} : table_html(groups, words_);
     content += match_list(matches, words_);
-    out.content += card(round_of(matches.front().fixture).second, content);
+    // The matches of one round for places have different names.
+    out.content += card(stage.section() == PLACES
+                          ? words_.text_of(phrase::restored(stage.name(), stage.phrase()))
+                          : round_of(matches.front().fixture).second,
+                        content);
   }
   const auto all = select([](const Fixture&) { return true; });
   if (all.empty())

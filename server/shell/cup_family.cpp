@@ -176,6 +176,7 @@ tl::expected<CupFormat, std::string> cup_format_of(const invocation& how) {
   out.mutable_rules()->set_extra_time(how.has("--extra-time"));
   out.set_third_place(how.has("--third-place"));
   out.set_plate(how.has("--plate"));
+  out.set_every_place(how.has("--every-place"));
   if (how.has("--groups")) {
     auto& groups = *out.add_rounds()->mutable_groups();
     groups.set_count(small_number(how, "--groups", 0));
@@ -289,6 +290,7 @@ std::vector<command> cup_action_family() {
       {"--advance", "N", word_kind::number, "teams that qualify from each group (default: 2)"},
       {"--third-place", "", word_kind::text, "add a third-place match"},
       {"--plate", "", word_kind::text, "add a plate for the first round's losers"},
+      {"--every-place", "", word_kind::text, "let the teams that go out play for every place"},
       preview},
      "Create a cup",
      "CUP is the league's key, a dot and an unused number, such as en.101. Each TEAM is a\n"

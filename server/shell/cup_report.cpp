@@ -57,7 +57,8 @@ void add_stage_rows(const Cup& cup, const CupStage& stage, cup_rows& out) {
     if (tie.matches().empty())
       out.push_back(row_of_cup_match(cup, stage.name(), {}, tie));
     for (const auto& x : tie.matches())
-      out.push_back(row_of_cup_match(cup, stage.name(), x, tie));
+      out.push_back(
+        row_of_cup_match(cup, tie.first_place() > 0 ? x.round() : stage.name(), x, tie));
     out.back().back() = tie_winner_text(cup, tie);
   }
   for (const auto& side : stage.byes())
@@ -95,6 +96,8 @@ report cup_report(const Cup& cup, uint32_t stage) {
     = league::season_title(cup.league_name(), cup.season()) + ": " + cup_status(cup) + "\n\n";
   if (!cup.plate_winner().empty())
     out.after = "The plate was won by " + team_name_in(cup.teams(), cup.plate_winner()) + ".\n";
+  for (const auto& x : cup.positions())
+    out.after += std::to_string(x.position()) + ". " + x.name() + '\n';
   return out;
 }
 

@@ -47,6 +47,18 @@ function honours(cup) {
 }
 
 /**
+ * The positions that are decided in a cup that plays for every place.
+ * @param {Api.Cup} cup
+ */
+const positions = cup =>
+  cup.positions.length > 0 &&
+  section(
+    { class: 'card cup-positions' },
+    h2({}, texts.cup.positions),
+    ol({}, ...cup.positions.map(x => li({ key: x.position, value: x.position }, x.name)))
+  );
+
+/**
  * The first and last dates of a round's matches, or those that are planned for it.
  * @param {Api.Cup} cup
  * @param {Api.CupStage} stage
@@ -143,7 +155,7 @@ function treeSection(context, tree) {
   const isChosen = tree.columns.some(x => x.stage === context.chosen);
   return section(
     { key: tree.columns[0].stage.stage, class: classes('cup-section', isChosen && 'chosen') },
-    h2({ class: tree.section === 'PLATE' ? '' : 'unseen' }, name),
+    h2({ class: ['PLATE', 'PLACES'].includes(tree.section) ? '' : 'unseen' }, name),
     scroller(name, div({ class: 'cup-tree' }, ...tree.columns.map(x => column(context, tree, x))))
   );
 }
@@ -241,7 +253,8 @@ class Rounds extends Component {
           ...notes.map(x =>
             li({ key: x.stage.stage, class: classes(x.stage === chosen && 'chosen') }, strong({}, x.name), x.text)
           )
-        )
+        ),
+      positions(cup)
     );
   }
 }

@@ -5,7 +5,7 @@ import { scroller } from '../components/pieces.js';
 import { isVoid } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
 import { day, scoreNote } from '../shared/words.js';
-import { legName, stageName } from '../shared/cup_words.js';
+import { legName, placesName, stageName } from '../shared/cup_words.js';
 import { matchSides } from './tie.js';
 import './style.js';
 
@@ -34,7 +34,7 @@ function entriesOf(cup, stage) {
     tie.matches.map((match, i) => {
       const isReversed = match.home ? match.home === tie.away.team : i % 2 === 1;
       const [home, away] = isReversed ? [tie.away, tie.home] : [tie.home, tie.away];
-      const parts = [stageName(stage), stage.ties.length > 1 && texts.cup.tie(tie.number)];
+      const parts = [placesName(stage, tie) || stageName(stage), stage.ties.length > 1 && texts.cup.tie(tie.number)];
       return { match, home, away, round: [...parts, legName(tie, match)].filter(Boolean).join(' · ') };
     })
   );

@@ -5,7 +5,7 @@ import { crest } from '../shared/league_pieces.js';
 import { hasShootout, isByGoals } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
 import { winnerOf } from '../shared/words.js';
-import { legName, sideName, verdictMark, verdictText, whenText } from '../shared/cup_words.js';
+import { legName, placesName, rulingText, sideName, verdictMark, verdictText, whenText } from '../shared/cup_words.js';
 
 /**
  * A walkover has no goals to show, but a result that was overturned has.
@@ -111,16 +111,18 @@ function matchLink({ cup, tie, isPreview = false }, match) {
 
 /** @param {{cup: Api.Cup, stage: Api.CupStage, tie: Api.CupTie, isPreview?: boolean}} context */
 export function tieCard(context) {
-  const { stage, tie } = context;
+  const { cup, stage, tie } = context;
   // Later rounds refer to an undecided tie by its number.
   const isNumbered = tie.decided === 'UNDECIDED' && stage.ties.length > 1;
-  const verdict = [verdictText(tie), ...withdrawalsAt(context)].filter(Boolean).join(' · ');
+  const rulings = tie.matches.map(x => rulingText(cup, x));
+  const verdict = [verdictText(tie), ...rulings, ...withdrawalsAt(context)].filter(Boolean).join(' · ');
   return div(
     { class: 'cup-tie' },
     sideRow(context, tie.home),
     sideRow(context, tie.away),
     p(
       { class: 'tie-note' },
+      placesName(stage, tie) && span({}, placesName(stage, tie)),
       isNumbered && span({}, texts.cup.tie(tie.number)),
       verdict && span({ class: 'tie-verdict' }, verdict),
       ...tie.matches.map(x => matchLink(context, x))

@@ -89,8 +89,8 @@ function treeOf(stages) {
 }
 
 /**
- * One tree for the main draw, one for the third-place match and one for the plate. A group stage
- * between knock-out rounds divides the main draw in two.
+ * One tree for the main draw, one for the third-place match and one for the plate or the matches for
+ * places. A group stage between knock-out rounds divides the main draw in two.
  * @param {Api.Cup} cup
  * @returns {Tree[]}
  */

@@ -26,7 +26,7 @@ export const inOrder = (fields = []) => [...fields].sort((x, y) => placeOf(x) - 
 
 const forPrograms = words(`
   league season seed revision listed transfer player.player pyramid mask preview ground_id cause
-  confirm without_windows without_bonuses without_goals disclosure.competitions`);
+  confirm without_windows without_bonuses without_goals disclosure.competitions score.ruling`);
 
 const newKey = name => keyOf(name ?? '') || drawKey().slice(0, 8);
 const newPlayer = 'player.name';

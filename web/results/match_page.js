@@ -2,14 +2,14 @@
 import { a, div, el, li, p, section, span, strong, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { texts } from '../components/language.js';
-import { placeInCup, roundOfMatch, teamName, verdictText } from '../shared/cup_words.js';
+import { placeInCup, roundOfMatch, rulingText, teamName, verdictText } from '../shared/cup_words.js';
 import { adminPart, loadedOffice } from '../shared/lazy.js';
 import { hidesResults, readCup } from '../shared/league_data.js';
 import { byDay, matchLine, stateOf } from '../shared/match_list.js';
 import { crest, formMarks } from '../shared/league_pieces.js';
 import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
 import { reasonOf } from '../shared/match_reason.js';
-import { isPlayed, isSuperseded, isUnarranged } from '../shared/match_rules.js';
+import { isPlayed, isStruck, isSuperseded, isUnarranged } from '../shared/match_rules.js';
 import { PageTools } from '../shared/page_tools.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { texts as teamTexts } from '../team_page/texts/team.js';
@@ -86,6 +86,7 @@ function tieNote(cup, match) {
  * @param {Api.Fixture} match
  */
 const cupNotes = (cup, match) => [
+  rulingText(cup, match) && p({ class: 'match-note' }, rulingText(cup, match)),
   tieNote(cup, match) && p({ class: 'match-note' }, tieNote(cup, match)),
   p(
     { class: 'match-note' },
@@ -101,6 +102,17 @@ const cupNotes = (cup, match) => [
  */
 const roundOf = (cup, match) =>
   match.stage > 0 ? cup && roundOfMatch(cup, match) : match.round && texts.round(match.round);
+
+/**
+ * The team that a match was awarded to, which its score need not show. Empty for any other match.
+ * @param {Api.Fixture} match
+ * @param {Map<string, string>} names
+ */
+function awardNote({ score, home, away }, names) {
+  if (score?.award === 'TO_NOBODY') return matchTexts.lostByBoth;
+  const winner = { TO_HOME: home, TO_AWAY: away }[score?.award];
+  return winner ? matchTexts.awardedTo(names.get(winner)) : '';
+}
 
 /**
  * The date, the teams and the score.
@@ -121,7 +133,7 @@ function Summary({ where, match, list, cup, names }) {
     roundOf(cup, match),
     match.decider && words.decider
   ];
-  const state = stateOf(where, match);
+  const state = (!isStruck(match, list.rules) && awardNote(match, names)) || stateOf(where, match);
   return section(
     { class: 'card', 'aria-label': words.title },
     p({ class: 'match-note' }, facts.filter(Boolean).join(' · ')),

@@ -15,6 +15,7 @@ import { leaguePath } from '../shared/route.js';
 import { day } from '../shared/words.js';
 import { reasonField } from '../fixtures/change_form.js';
 import { Form } from '../signed_in/forms.js';
+import { tieRuling } from './tie_ruling.js';
 import { texts } from '../fixtures/texts/matches.js';
 
 /** @import { LeagueMatch } from '../fixtures/league_matches.js' */
@@ -143,17 +144,19 @@ export class WalkoverForm extends Component {
     const withGoals = awarded?.home || awarded?.away ? awarded : null;
     this.state = {
       award: awarded?.award ?? '',
+      chosenRuling: '',
       goals: typedOf(withGoals?.home, withGoals?.away),
       reason: awarded ? reason : ''
     };
   }
 
   /** @param {this['props']} properties */
-  render({ item, close }, { award, goals, reason }) {
+  render({ item, close }, { award, chosenRuling, goals, reason }) {
     const words = texts.result;
     const { match, division } = item;
     const asksGoals = award !== 'TO_NOBODY' && !isCupTie(match);
-    const score = asksGoals ? { ...numbersOf(goals), award } : awardOf(match, award);
+    const { ruling, fields } = tieRuling(item, award, chosenRuling, x => this.setState({ chosenRuling: x }));
+    const score = asksGoals ? { ...numbersOf(goals), award } : { ...awardOf(match, award), ...(ruling && { ruling }) };
     const winner = (team, walkover) => (isCupTie(match) ? team : walkover(team));
     const save = () => queue(awardMatch(division.where, match, division.names, score, reason.trim()));
     return el(
@@ -164,7 +167,7 @@ export class WalkoverForm extends Component {
         name: 'award',
         required: true,
         value: award,
-        change: x => this.setState({ award: x }),
+        change: x => this.setState({ award: x, chosenRuling: '' }),
         options: [
           ['', words.choose],
           ['TO_HOME', winner(division.names.get(match.home), words.homeWalkover)],
@@ -173,6 +176,7 @@ export class WalkoverForm extends Component {
         ]
       }),
       isCupTie(match) && p({ class: 'quiet' }, words.decidesTie),
+      fields,
       asksGoals && scoreBoxes(item, 'goals', words.awardedScore, goals, x => this.setState({ goals: x })),
       reasonField(reason, x => this.setState({ reason: x }))
     );

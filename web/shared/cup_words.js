@@ -40,6 +40,24 @@ export function legName(tie, match) {
 }
 
 /**
+ * "Places 5 to 8" or "7th place". Empty unless the ties of its round are for different places.
+ * @param {Api.CupStage} stage
+ * @param {Api.CupTie} tie
+ */
+export const placesName = (stage, tie) =>
+  stage.ties.some(x => x.first_place !== tie.first_place) ? texts.cup.places(tie.first_place, tie.last_place) : '';
+
+/**
+ * Who was disqualified when a match was awarded. Empty if nobody was.
+ * @param {Api.Cup} cup
+ * @param {Api.Fixture} match
+ */
+export function rulingText(cup, { score, home, away }) {
+  const words = texts.cup.rulings[score?.ruling];
+  return words ? words(teamName(cup, score.award === 'TO_HOME' ? away : home)) : '';
+}
+
+/**
  * The round and the tie or group of a match.
  * @param {Api.Cup} cup
  * @param {Api.Fixture} match
@@ -59,9 +77,9 @@ export function placeInCup(cup, match) {
  * @param {Api.Fixture} match
  */
 export function partOfRound(cup, match) {
-  const { tie, group } = placeInCup(cup, match);
+  const { stage, tie, group } = placeInCup(cup, match);
   if (group) return texts.cup.group(group.name);
-  return tie ? legName(tie, match) : '';
+  return tie ? [placesName(stage, tie), legName(tie, match)].filter(Boolean).join(', ') : '';
 }
 
 /**

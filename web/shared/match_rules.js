@@ -1,7 +1,7 @@
 // What a match's state and score mean. messages/league/matches/match_rules.hpp is the server's version;
 // tests/data/match_rules.json holds the cases on which both must agree.
 
-/** @typedef {Pick<Api.Score, 'home' | 'away'> & Partial<Omit<Api.Score, 'award'>> & {award?: string}} Score */
+/** @typedef {Pick<Api.Score, 'home' | 'away'> & Partial<Omit<Api.Score, 'award' | 'ruling'>> & {award?: string, ruling?: string}} Score */
 
 /**
  * Void, or deleted from the list.
@@ -112,5 +112,6 @@ export const allowsShootout = (match, rules) =>
  */
 export const isSameScore = (x, y) =>
   (x.award ?? 'BY_GOALS') === (y.award ?? 'BY_GOALS') &&
+  (x.ruling ?? 'NO_RULING') === (y.ruling ?? 'NO_RULING') &&
   Boolean(x.extra_time) === Boolean(y.extra_time) &&
   ['home', 'away', 'shootout_home', 'shootout_away'].every(part => (x[part] ?? 0) === (y[part] ?? 0));

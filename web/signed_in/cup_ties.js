@@ -74,3 +74,17 @@ export function allowsExtraTime(list, match) {
  */
 export const allowsVoid = (list, match) =>
   !isCupTie(match) || (rulesOfTie(list, match).format === 'TWO_LEGS' && Boolean(otherLeg(list, match)));
+
+/**
+ * The team that has beaten `team` in the tie that they reached by winning this match's.
+ * @param {Api.Cup} cup
+ * @param {Api.Fixture} match
+ * @param {string} team
+ * @returns {Api.CupSide | undefined}
+ */
+export function nextConqueror(cup, match, team) {
+  /** @param {Api.CupSide} x */
+  const isTeam = x => x.team === team && x.source === 'WINNER_OF_TIE' && x.from_stage === match.stage;
+  const tie = cup.stages.flatMap(x => x.ties).find(x => isTeam(x.home) || isTeam(x.away));
+  return tie?.winner && tie.winner !== team ? [tie.home, tie.away].find(x => x.team === tie.winner) : undefined;
+}

@@ -1,6 +1,7 @@
 // The queue of commands on their way to the server. An entry waits on this device until the server
 // has answered, even if the connection is lost or the page is closed. It takes effect once, because
 // every attempt, from any tab, has the same Idempotency-Key.
+import { consequenceLines } from './consequences.js';
 import { forget, holder } from '../components/account.js';
 import { connection, redraw } from '../components/data.js';
 import { refreshLeague, refreshLeagueList } from '../shared/league_data.js';
@@ -294,7 +295,10 @@ function accept(entry, outcome) {
  */
 function refuse(entry, outcome) {
   const needsConfirmation = asksForConfirmation(outcome);
-  if (needsConfirmation) outcome.confirm = () => resend(entry, true);
+  if (needsConfirmation) {
+    outcome.confirm = () => resend(entry, true);
+    outcome.body.detail = consequenceLines(outcome.body.phrase);
+  }
   if (!entry.about && callers.has(entry.key) && !delayed.has(entry)) {
     entries = entries.filter(x => x !== entry);
   } else if (entries.includes(entry)) {

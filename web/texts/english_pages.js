@@ -38,7 +38,14 @@ export const englishPages = {
   cup: {
     theCup: 'the cup',
     rounds: 'Rounds',
-    sections: { MAIN_DRAW: 'Main draw', THIRD_PLACE: 'Third place', PLATE: 'Plate' },
+    sections: { MAIN_DRAW: 'Main draw', THIRD_PLACE: 'Third place', PLATE: 'Plate', PLACES: 'Matches for places' },
+    place: position => `${ordinal(position)} place`,
+    places: (first, last) => (last > first + 1 ? `Places ${first} to ${last}` : `${ordinal(first)} place`),
+    positions: 'Final positions',
+    rulings: {
+      DISQUALIFIED: team => `${team} were disqualified`,
+      LATER_RESULT_STANDS: team => `${team} were disqualified, and the result of their next tie stands`
+    },
     honours: {
       winner: 'Winners',
       runner_up: 'Runners-up',

@@ -229,7 +229,19 @@ export const german = {
   cup: {
     theCup: 'den Pokal',
     rounds: 'Runden',
-    sections: { MAIN_DRAW: 'Hauptrunde', THIRD_PLACE: 'Spiel um Platz 3', PLATE: 'Trostrunde' },
+    sections: {
+      MAIN_DRAW: 'Hauptrunde',
+      THIRD_PLACE: 'Spiel um Platz 3',
+      PLATE: 'Trostrunde',
+      PLACES: 'Platzierungsspiele'
+    },
+    place: position => `Platz ${position}`,
+    places: (first, last) => (last > first + 1 ? `Plätze ${first} bis ${last}` : `Um Platz ${first}`),
+    positions: 'Endplatzierungen',
+    rulings: {
+      DISQUALIFIED: team => `${team} wurde disqualifiziert`,
+      LATER_RESULT_STANDS: team => `${team} wurde disqualifiziert; das Ergebnis der nächsten Begegnung bleibt bestehen`
+    },
     honours: {
       winner: 'Sieger',
       runner_up: 'Zweiter Platz',

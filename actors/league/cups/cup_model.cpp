@@ -58,7 +58,10 @@ cups::cup_format to_cup_format(const CupFormat& format, const cup_model& teams) 
   cups::cup_format result{.draw = static_cast<cups::draw_method>(format.draw()),
                           .has_preliminary_round = format.preliminary_round(),
                           .has_third_place = format.third_place(),
-                          .has_plate = format.plate()};
+                          .has_plate = format.plate(),
+                          .keep_apart_until = format.keep_apart_until(),
+                          .is_plate_first_match_only = format.plate_first_match_only(),
+                          .has_every_place = format.every_place()};
   for (const auto& x : format.rounds())
     result.rounds.push_back(
       {.section = static_cast<cups::cup_section>(x.section()),
@@ -138,7 +141,9 @@ cup_model model_of_play_offs(const FixtureList& list) {
 
 cups::match_result to_match_result(const Score& score) {
   const auto result = to_league_result(0, 1, score);
-  return {result.home_goals, result.away_goals, result.awarded, result.shoot_out};
+  const auto ruling = Score::Ruling_IsValid(score.ruling()) ? score.ruling() : Score::NO_RULING;
+  return {result.home_goals, result.away_goals, result.awarded, result.shoot_out,
+          static_cast<cups::tie_ruling>(ruling)};
 }
 
 const cups::cup_tie* tie_of_match(const cup_model& model, uint32_t number) {

@@ -9,6 +9,7 @@
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <set>
 #include <vector>
 
@@ -67,12 +68,12 @@ std::optional<phrase> check_round_dates(const CupRound& round) {
 
 std::optional<phrase> check_round(const CupRound& round, const team_refs& teams) {
   if (!CupSection_IsValid(round.section()))
-    return "The section of a round must be MAIN_DRAW, THIRD_PLACE or PLATE.";
+    return "The section of a round must be MAIN_DRAW, THIRD_PLACE, PLATE or PLACES.";
   if (round.has_groups() && round.groups().count() == 0)
     return phrase("cup.group-count-missing", "Enter the number of groups.");
-  if (round.section() == THIRD_PLACE
+  if ((round.section() == THIRD_PLACE || round.section() == PLACES)
       && (round.has_groups() || !round.entrants().empty() || !round.reinstated().empty()))
-    return "The third-place match cannot have groups or entrants.";
+    return "The third-place match and the rounds for places cannot have groups or entrants.";
   for (const auto& wrong :
        {round.name().empty() ? std::nullopt : check_name(field_names::round_name, round.name()),
         check_tie_rules(round.rules()), check_round_dates(round), check_time_and_ground(round),
@@ -113,6 +114,13 @@ std::optional<phrase> check_given_format(const CupFormat& format, const team_ref
   if (std::cmp_greater(format.keep_apart_size(), cups::max_keep_apart_sets))
     return phrase("cup.too-many-sets", "A draw can keep at most {most} sets of teams apart.",
                   {{"most", cups::max_keep_apart_sets}});
+  if (const auto until = format.keep_apart_until();
+      until != 0 && (until == 1 || until > cups::max_cup_teams || !std::has_single_bit(until)))
+    return phrase(
+      "cup.keep-apart-until",
+      "Teams cannot be kept apart until {count} teams are left. Choose 2 for the final, "
+      "4 for the semi-finals, 8 for the quarter-finals, and so on up to {most}.",
+      {{"count", until}, {"most", cups::max_cup_teams}});
   if (std::cmp_greater(format.rounds_size(), cups::max_cup_rounds))
     return cups::too_many_rounds();
   for (const auto& set : format.keep_apart())
@@ -170,6 +178,7 @@ CupFormat with_planned_rounds(CupFormat format, const cups::cup_format& plan) {
   format.clear_rounds();
   format.set_third_place(plan.has_third_place);
   format.set_plate(plan.has_plate);
+  format.set_every_place(plan.has_every_place);
   auto next = given.begin();
   for (size_t i = 0; i < plan.rounds.size(); ++i) {
     const auto section = static_cast<CupSection>(plan.rounds[i].section);
@@ -181,7 +190,8 @@ CupFormat with_planned_rounds(CupFormat format, const cups::cup_format& plan) {
     if (round.has_groups())
       round.clear_rules();
     else if (!round.has_rules())
-      *round.mutable_rules() = default_rules(format, cups::is_last_round(plan, i));
+      *round.mutable_rules()
+        = default_rules(format, section == PLACES || cups::is_last_round(plan, i));
   }
   return format;
 }
@@ -274,6 +284,16 @@ tl::expected<cup_plan, phrase> replan_cup(const CupFormat& before, size_t fixed,
       round->set_ground_id(old.ground_id());
     }
   return plan_cup(std::move(plan->format), teams);
+}
+
+CupFormat with_usual_separation(CupFormat format, const CupFormat& before) {
+  if (format.has_keep_apart_until() || format.keep_apart().empty())
+    return format;
+  if (before.has_keep_apart_until())
+    format.set_keep_apart_until(before.keep_apart_until());
+  else if (before.keep_apart().empty())
+    format.set_keep_apart_until(2);
+  return format;
 }
 
 std::optional<phrase> check_cup_rules(const SeasonRules& rules) {

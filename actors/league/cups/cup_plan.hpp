@@ -35,6 +35,10 @@ tl::expected<cup_plan, phrase> plan_cup(CupFormat format,
 tl::expected<cup_plan, phrase> replan_cup(const CupFormat& before, size_t fixed,
                                           const google::protobuf::RepeatedPtrField<TeamRef>& teams);
 
+/// Fills in a missing `keep_apart_until` from the format that this one replaces, or with the
+/// default. A cup that kept teams apart before the field existed stays without it.
+CupFormat with_usual_separation(CupFormat format, const CupFormat& before);
+
 /// What a cup cannot have among a season's rules, if anything.
 std::optional<phrase> check_cup_rules(const SeasonRules& rules);
 

@@ -2,6 +2,7 @@
 
 #include "actors/league/calendar.hpp"
 #include "actors/league/season_phrases.hpp"
+#include "league/cups/places.hpp"
 #include "league/rules/fixture_list.hpp"
 
 #include <algorithm>
@@ -70,7 +71,9 @@ Fixture cup_schedule::planned(const cups::needed_match& needed) const {
     x.set_round(name_of_group(cup_.setup, match.round, match.tie));
   } else {
     x.set_tie(static_cast<uint32_t>(match.tie + 1));
-    x.set_round(name_of_round(cup_, model_, match.round) + leg_suffix(plan.rules, match.leg));
+    const auto* band = round.name().empty() ? cups::band_of_tie(plan, match.tie) : nullptr;
+    const auto name = band ? cups::band_name(*band) : name_of_round(cup_, model_, match.round);
+    x.set_round(name + leg_suffix(plan.rules, match.leg));
   }
   x.set_home(model_.key_of(match.home));
   x.set_away(model_.key_of(match.away));

@@ -2,6 +2,8 @@
 
 #include "actors/league/match_values.hpp"
 #include "actors/league/season_rules.hpp"
+#include "league/cups/places.hpp"
+#include "league/cups/separation.hpp"
 #include "messages/league/matches/match_rules.hpp"
 
 #include <algorithm>
@@ -131,6 +133,10 @@ private:
     *out.mutable_away() = stage.teams(static_cast<int>(tie.away));
     for (const auto& x : tie.matches)
       *out.add_matches() = match(x);
+    if (const auto* band = cups::band_of_tie(model_.state.format.rounds[round], out.number() - 1)) {
+      out.set_first_place(static_cast<uint32_t>(band->place));
+      out.set_last_place(static_cast<uint32_t>(band->last_place()));
+    }
     out.set_winner(model_.key_of(tie.winner));
     out.set_decided(static_cast<CupTie::Decision>(tie.verdict.decision));
     if (model_.state.format.rounds[round].rules.format == cups::tie_format::two_legs
@@ -161,7 +167,39 @@ private:
   std::map<uint32_t, const Fixture*> by_number_;
 };
 
+void add_positions(const cup_parts& cup, const cup_model& model, Cup& out) {
+  for (uint32_t position = 0; const auto team : model.bracket.positions) {
+    ++position;
+    if (team == cups::no_team)
+      continue;
+    auto& row = *out.add_positions();
+    row.set_position(position);
+    row.set_team(model.key_of(team));
+    row.set_name(cup.teams[team].name());
+  }
+}
+
 } // namespace
+
+std::vector<CupMeeting> meetings_not_kept_apart(const cup_parts& cup, const cup_model& model) {
+  std::vector<CupMeeting> meetings;
+  for (const auto& x : cups::early_meetings(model.state, model.bracket)) {
+    const auto text
+      = phrase("cup.early-meeting",
+               "{round}: {first} and {second} {certain, select, true {meet} other {can meet}}.",
+               {{"round", name_of_round(cup, model, x.round)},
+                {"first", cup.teams[x.first].name()},
+                {"second", cup.teams[x.second].name()},
+                {"certain", x.is_certain}});
+    auto& out = meetings.emplace_back();
+    out.add_teams(model.key_of(x.first));
+    out.add_teams(model.key_of(x.second));
+    out.set_stage(static_cast<uint32_t>(x.round + 1));
+    out.set_text(text);
+    out.set_phrase(text.json());
+  }
+  return meetings;
+}
 
 google::protobuf::RepeatedPtrField<TeamRef> entered_teams(const cup_parts& cup) {
   auto teams = cup.teams;
@@ -185,6 +223,9 @@ Cup view_of_cup(const cup_parts& cup, const cup_model& model) {
   out.set_runner_up(model.key_of(model.bracket.runner_up));
   out.set_third(model.key_of(model.bracket.third));
   out.set_plate_winner(model.key_of(model.bracket.plate_winner));
+  add_positions(cup, model, out);
+  for (auto& x : meetings_not_kept_apart(cup, model))
+    *out.add_not_kept_apart() = std::move(x);
   out.set_complete(model.bracket.is_complete);
   out.set_revision(cup.setup.revision());
   *out.mutable_withdrawn() = cup.rules.withdrawn();

@@ -26,6 +26,9 @@ Cup whole_cup(const Season& season) {
   return whole_cup(season, model_of_cup(parts_of_cup(season)));
 }
 
+/// The pairs of teams that should be kept apart, but can meet too early.
+std::vector<CupMeeting> meetings_not_kept_apart(const cup_parts& cup, const cup_model& model);
+
 /// The cup's teams without those that cup.update has taken out.
 google::protobuf::RepeatedPtrField<TeamRef> entered_teams(const cup_parts& cup);
 

@@ -273,6 +273,78 @@ phrase consequence_of(const state& now, const Fixture& after) {
   return phrase("cup.match-to-be-played", "{match} is to be played.", {{"match", match}});
 }
 
+std::vector<phrase> consequences_of(const state& now, std::span<const Fixture> changed) {
+  const auto listed = std::min(changed.size(), max_listed_consequences);
+  std::vector<phrase> sentences;
+  for (const auto& x : changed.first(listed))
+    sentences.push_back(consequence_of(now, x));
+  if (changed.size() > listed)
+    sentences.push_back(
+      phrase("cup.more-consequences",
+             "{count, plural, one {# more match changes} other {# more matches change}}.",
+             {{"count", changed.size() - listed}}));
+  return sentences;
+}
+
+/// Lists the changed matches, and the teams that drop into another section of the cup. Those may
+/// have no match there yet.
+phrase all_consequences(const state& before, const state& next, const cup_model& after,
+                        std::span<const Fixture> changed) {
+  const auto earlier = model_of_cup(parts_of_cup(before));
+  auto sentences = consequences_of(next, changed);
+  const auto rounds = std::min(earlier.bracket.rounds.size(), after.bracket.rounds.size());
+  const auto main = cups::main_rounds(after.state.format);
+  for (auto round = main; round < rounds; ++round)
+    for (const auto& x : after.bracket.rounds[round].slots)
+      if (x.who != cups::no_team && x.source == cups::slot_source::loser && x.from_round < main
+          && std::ranges::count(earlier.bracket.rounds[round].slots, x.who, &cups::slot::who) == 0
+          && sentences.size() < max_listed_consequences)
+        sentences.push_back(phrase("cup.team-drops", "{round}: {team} now take part.",
+                                   {{"team", next.teams(x.who).name()},
+                                    {"round", name_of_round(parts_of_cup(next), after, round)}}));
+  return joined_sentences(std::move(sentences));
+}
+
+/// The number of the match whose award decided a tie.
+uint32_t awarded_match(const cup_model& model, const cups::cup_tie& tie) {
+  const auto match = std::find_if(tie.matches.rbegin(), tie.matches.rend(), [](const auto& x) {
+    return x.match.result && x.match.result->awarded != league::award::by_goals;
+  });
+  return model.numbers[match->found.value_or(0)];
+}
+
+/// A ruling that keeps a later result needs that result, both when it is made and afterwards. Only
+/// a match's first result may come before it, because an import enters results round by round.
+std::optional<refusal> check_kept_results(const state& before, const cup_model& after) {
+  const auto unmet = cups::ties_without_later_result(after.bracket);
+  if (unmet.empty())
+    return std::nullopt;
+  const auto earlier = model_of_cup(parts_of_cup(before));
+  std::set<uint32_t> known;
+  for (const auto* tie : cups::ties_without_later_result(earlier.bracket))
+    known.insert(awarded_match(earlier, *tie));
+  for (const auto* tie : unmet) {
+    const auto number = awarded_match(after, *tie);
+    if (known.contains(number) || std::ranges::count(earlier.numbers, number) == 0)
+      continue;
+    const auto& match = before.fixtures(static_cast<int>(number) - 1);
+    const phrase_parameter team{"team", team_name_in(before.teams(), after.key_of(tie->loser))};
+    if (match.score().ruling() == Score::LATER_RESULT_STANDS)
+      return refusal{CONFLICT,
+                     phrase("cup.kept-result-changes",
+                            "When {match} was overturned, the next defeat of {team} was left to "
+                            "stand. Overturn it again with a replay, or undo that decision, first.",
+                            {{"match", match_phrase(before.teams(), match)}, team})};
+    if (match.has_score())
+      return refusal{CONFLICT,
+                     phrase("cup.no-later-result",
+                            "{team} have not lost their next tie, so there is no later "
+                            "result to keep. Let their opponents take their place instead.",
+                            {team})};
+  }
+  return std::nullopt;
+}
+
 void record_completion(const state& next, bool is_complete, decision<event>& result) {
   if (is_complete && !next.completed())
     result.events.emplace_back().set_completed(true);
@@ -318,6 +390,8 @@ decided<event> follow_bracket(const state& before, const state& next, decision<e
   bracket_follower follower{after, arranged};
   if (auto wrong = follower.follow())
     return tl::unexpected{*wrong};
+  if (auto wrong = check_kept_results(before, follower.model()))
+    return tl::unexpected{*wrong};
   if (after.fixtures_size() > max_fixtures)
     return refuse(CONFLICT, phrase("cup.too-many-matches",
                                    "A cup can have at most {most} matches, including cancelled "
@@ -331,11 +405,12 @@ decided<event> follow_bracket(const state& before, const state& next, decision<e
   }
   if ((follower.has_cancelled_result() && consent != cup_consent::all)
       || (follower.has_cancelled_pairing() && consent == cup_consent::none))
-    return refuse(CONFLICT, phrase("cup.confirm-consequences",
-                                   "This affects later matches. {consequences} Confirm to go "
-                                   "ahead{hint, api}.",
-                                   {{"consequences", describe_consequences(next, changed)},
-                                    {"hint", " (confirm=true)"}}));
+    return refuse(
+      CONFLICT, phrase("cup.confirm-consequences",
+                       "This affects later matches. {consequences} Confirm to go "
+                       "ahead{hint, api}.",
+                       {{"consequences", all_consequences(before, next, follower.model(), changed)},
+                        {"hint", " (confirm=true)"}}));
   if (!changed.empty()) {
     event::Changed fact;
     *fact.mutable_fixtures() = {changed.begin(), changed.end()};
@@ -366,15 +441,10 @@ std::vector<Fixture> matches_changed_by(const decision<event>& made) {
 }
 
 phrase describe_consequences(const state& now, std::span<const Fixture> changed) {
-  const auto listed = std::min(changed.size(), max_listed_consequences);
-  std::vector<phrase> sentences;
-  for (const auto& x : changed.first(listed))
-    sentences.push_back(consequence_of(now, x));
-  if (changed.size() > listed)
-    sentences.push_back(
-      phrase("cup.more-consequences",
-             "{count, plural, one {# more match changes} other {# more matches change}}.",
-             {{"count", changed.size() - listed}}));
+  return joined_sentences(consequences_of(now, changed));
+}
+
+phrase joined_sentences(std::vector<phrase> sentences) {
   // Joined in halves, because a phrase can be nested only so deep.
   while (sentences.size() > 1) {
     std::vector<phrase> joined;

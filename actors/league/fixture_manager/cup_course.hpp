@@ -30,7 +30,8 @@ inline cup_consent consent_of(bool is_confirmed) {
 /// Adds to a decision what the bracket requires: new matches, walkovers against teams that have
 /// withdrawn, and the cancellation or return of matches. `next` is the state after the decision's
 /// events. New matches take their date and ground from `arranged` if it has their teams. Refuses a
-/// tie whose results cannot be right, and a cancellation without consent.
+/// tie whose results cannot be right, a ruling without the later result that it keeps, and a
+/// cancellation without consent.
 decided<FixtureManagerEvent> follow_bracket(
   const FixtureManagerState& before, const FixtureManagerState& next,
   decision<FixtureManagerEvent> result, cup_consent consent,
@@ -44,5 +45,8 @@ std::vector<Fixture> matches_changed_by(const decision<FixtureManagerEvent>& mad
 
 /// What these changes mean, as sentences. `now` is the state before them.
 phrase describe_consequences(const FixtureManagerState& now, std::span<const Fixture> changed);
+
+/// One text of several sentences.
+phrase joined_sentences(std::vector<phrase> sentences);
 
 } // namespace touchline::actors

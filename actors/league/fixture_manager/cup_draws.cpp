@@ -1,5 +1,6 @@
 // Drawing a round of a cup, and cancelling a draw.
 #include "actors/league/cups/cup_schedule.hpp"
+#include "actors/league/cups/cup_view.hpp"
 #include "actors/league/fixture_manager/cup_commands.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
@@ -61,6 +62,7 @@ public:
   typed_draw_reader(const state& now, const cup_model& model, size_t round)
     : now_{now},
       model_{model},
+      round_{round},
       plan_{model.state.format.rounds[round]},
       slots_{model.bracket.rounds[round].slots},
       name_{name_of_round(parts_of_cup(now), model, round)} {}
@@ -138,6 +140,8 @@ private:
                   "{round} has {ties, plural, one {# tie} other {# ties}}, but this draw has "
                   "{count}. Teams that you leave out have byes.",
                   {{"round", name_}, {"ties", plan_.ties}, {"count", typed}}));
+    else
+      cups::keep_byes_apart(model_.state.format, round_, slots_, taken_, draw);
     return draw;
   }
 
@@ -177,6 +181,7 @@ private:
 
   const state& now_;
   const cup_model& model_;
+  size_t round_;
   const cups::round_plan& plan_;
   const std::vector<cups::slot>& slots_;
   phrase name_;
@@ -213,22 +218,37 @@ RecordedDraw as_recorded(const cups::round_draw& draw, size_t round) {
   return recorded;
 }
 
-phrase describe_draw(const phrase& round, const cups::round_plan& plan, size_t not_kept_apart) {
-  auto text
-    = plan.has_groups()
-        ? phrase("cup.groups-drawn",
-                 "{round} has been drawn: {groups, plural, one {# group} other {# groups}}.",
-                 {{"round", round}, {"groups", plan.groups.count}})
-        : phrase("cup.ties-drawn",
-                 "{round} has been drawn: {ties, plural, one {# tie} other {# ties}}{byes, "
-                 "plural, =0 {} one { and # bye} other { and # byes}}.",
-                 {{"round", round}, {"ties", plan.ties}, {"byes", plan.teams - 2 * plan.ties}});
-  if (not_kept_apart == 0)
+phrase describe_draw(const phrase& round, const cups::round_plan& plan) {
+  if (plan.has_groups())
+    return phrase("cup.groups-drawn",
+                  "{round} has been drawn: {groups, plural, one {# group} other {# groups}}.",
+                  {{"round", round}, {"groups", plan.groups.count}});
+  return phrase("cup.ties-drawn",
+                "{round} has been drawn: {ties, plural, one {# tie} other {# ties}}{byes, "
+                "plural, =0 {} one { and # bye} other { and # byes}}.",
+                {{"round", round}, {"ties", plan.ties}, {"byes", plan.teams - 2 * plan.ties}});
+}
+
+/// Adds the teams that can meet too early in the rounds that a draw has fixed.
+phrase with_early_meetings(const phrase& text, const cup_model& before, const state& next,
+                           bool is_typed) {
+  const auto parts = parts_of_cup(next);
+  std::vector<phrase> sentences;
+  for (const auto& x : meetings_not_kept_apart(parts, model_of_cup(parts)))
+    if (!before.bracket.rounds[x.stage() - 1].is_drawn)
+      sentences.push_back(phrase::restored(x.text(), x.phrase()));
+  if (sentences.empty())
     return text;
-  return followed_by(text, phrase("cup.not-kept-apart",
-                                  "{pairs, plural, one {# pair of teams is} other {# pairs of "
-                                  "teams are}} together although they should be kept apart.",
-                                  {{"pairs", not_kept_apart}}));
+  if (sentences.size() > max_listed_consequences) {
+    sentences.resize(max_listed_consequences);
+    sentences.push_back(phrase("cup.more-early-meetings", "Other pairs can meet early too."));
+  }
+  const phrase_parameter meetings{"meetings", joined_sentences(std::move(sentences))};
+  return followed_by(
+    text, is_typed ? phrase("cup.typed-not-apart",
+                            "This draw does not keep all teams apart. {meetings}", {meetings})
+                   : phrase("cup.cannot-keep-apart",
+                            "Not all teams could be kept apart. {meetings}", {meetings}));
 }
 
 } // namespace
@@ -262,9 +282,9 @@ decided<event> fixture_manager::decide(const state& now, const CupDraw& message,
   for (const auto& group : message.groups())
     recorded.add_names(group.name());
   const auto next = state_after(now, result);
-  const auto text
-    = describe_draw(name_of_round(parts_of_cup(now), model, *round), format.rounds[*round],
-                    cups::pairs_not_kept_apart(format, slots, *draw));
+  const auto text = with_early_meetings(
+    describe_draw(name_of_round(parts_of_cup(now), model, *round), format.rounds[*round]), model,
+    next, is_typed);
   return answer_with_cup(
     now, follow_bracket(now, next, std::move(result), cup_consent::none, message.matches()), text,
     message.preview());

@@ -148,6 +148,10 @@ decided<event> change_format(const state& now, const team_refs& teams, const Cup
   return follow_bracket(now, last, std::move(result), consent);
 }
 
+CupFormat given_format(const state& now, const CupFormat& format, const header& head) {
+  return head.allows(4) ? with_usual_separation(format, now.cup().format()) : format;
+}
+
 phrase format_saved(const decided<event>& made) {
   return made && made->events.empty() ? nothing_changed()
                                       : phrase("cup.format-saved", "The cup has been updated.");
@@ -203,7 +207,8 @@ decided<event> answer_with_cup(const state& now, decided<event> made, const phra
   return made;
 }
 
-decided<event> fixture_manager::decide(const state& now, const CupCreate& message, const header&) {
+decided<event> fixture_manager::decide(const state& now, const CupCreate& message,
+                                       const header& head) {
   if (season_exists(now))
     return refuse(ALREADY_EXISTS, season_already_exists(now));
   auto rules = message.rules();
@@ -213,7 +218,7 @@ decided<event> fixture_manager::decide(const state& now, const CupCreate& messag
   if (auto wrong = check_new_cup(message, rules))
     return refuse(INVALID_ARGUMENT, *wrong);
   rules.set_cup(true);
-  auto plan = plan_cup(message.format(), message.teams());
+  auto plan = plan_cup(given_format(now, message.format(), head), message.teams());
   if (!plan)
     return refuse(INVALID_ARGUMENT, plan.error());
   if (!plan->format.has_tournament())
@@ -247,7 +252,8 @@ decided<event> fixture_manager::decide(const state& now, const CupGet& message, 
   return decision<event>{}.answer_with(whole_cup(now));
 }
 
-decided<event> fixture_manager::decide(const state& now, const CupUpdate& message, const header&) {
+decided<event> fixture_manager::decide(const state& now, const CupUpdate& message,
+                                       const header& head) {
   if (auto wrong = check_cup_as_seen(now, message))
     return tl::unexpected{*wrong};
   const auto teams = message.teams().empty() ? entered_teams(parts_of_cup(now)) : message.teams();
@@ -260,7 +266,8 @@ decided<event> fixture_manager::decide(const state& now, const CupUpdate& messag
     if (has_results_in(now, stage)
         || std::ranges::count(now.cup().draws(), stage, &RecordedDraw::stage) > 0)
       fixed = stage;
-  const auto plan = message.has_format()      ? plan_cup(message.format(), teams)
+  const auto plan = message.has_format()
+                      ? plan_cup(given_format(now, message.format(), head), teams)
                     : message.teams().empty() ? plan_cup(now.cup().format(), teams)
                                               : replan_cup(now.cup().format(), fixed, teams);
   if (!plan)

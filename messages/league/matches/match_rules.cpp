@@ -51,7 +51,7 @@ bool has_shoot_out(const Score& score) {
 bool is_same_score(const Score& a, const Score& b) {
   return a.home() == b.home() && a.away() == b.away() && a.award() == b.award()
          && a.shootout_home() == b.shootout_home() && a.shootout_away() == b.shootout_away()
-         && a.extra_time() == b.extra_time();
+         && a.extra_time() == b.extra_time() && a.ruling() == b.ruling();
 }
 
 bool has_same_score(const Fixture& a, const Fixture& b) {

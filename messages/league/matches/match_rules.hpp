@@ -45,7 +45,7 @@ bool counts_in_table(const SeasonRules& rules, const Fixture& match);
 /// Whether a score includes a penalty shoot-out.
 bool has_shoot_out(const Score& score);
 
-/// Whether goals, award, extra time and shoot-out are the same.
+/// Whether goals, award, ruling, extra time and shoot-out are the same.
 bool is_same_score(const Score& a, const Score& b);
 
 /// Whether two matches have the same result, or both have none.

@@ -3,6 +3,7 @@
 
 #include "league/cups/draw.hpp"
 #include "league/cups/playing.hpp"
+#include "league/cups/separation.hpp"
 #include "league/cups/tournament.hpp"
 #include "league/simulation/counter_draw.hpp"
 
@@ -11,6 +12,7 @@
 #include <map>
 #include <numeric>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -38,6 +40,19 @@ cup_state cup_of(cup_format format) {
   cup_state cup{std::move(*planned)};
   cup.table_rules.tie_breaks = {touchline::league::tie_break::goal_difference};
   return cup;
+}
+
+/// Every team belongs to a club of `size` teams, except that the last club may be smaller.
+cup_format of_clubs(size_t teams, size_t size, draw_method draw) {
+  auto format = knock_out(teams, draw);
+  for (size_t first = 0; first < teams; first += size)
+    format.keep_apart.push_back(teams_from(first, std::min(size, teams - first)));
+  return format;
+}
+
+bracket with_first_draw(cup_state& cup, uint64_t seed) {
+  cup.draws = {random_draw(cup.format, 0, resolve_bracket(cup).rounds[0].slots, seed)};
+  return resolve_bracket(cup);
 }
 
 bracket played_at_random(cup_state& cup, uint64_t seed) {
@@ -209,14 +224,105 @@ BOOST_AUTO_TEST_CASE(a_draw_keeps_a_clubs_teams_apart_whenever_that_is_possible)
     for (const auto of_club : {teams / 2, teams / 2 + 1}) {
       auto format = knock_out(teams);
       format.keep_apart = {teams_from(0, of_club)};
-      const auto cup = cup_of(format);
+      auto cup = cup_of(format);
       const auto slots = resolve_bracket(cup).rounds[0].slots;
       const auto draw = random_draw(cup.format, 0, slots, teams);
       const auto together = std::ranges::count_if(
         draw.entries, [&](const draw_entry& x) { return std::max(x[0], x[1]) < of_club; });
       BOOST_TEST(fits_round(draw, cup.format.rounds[0]));
       BOOST_TEST(static_cast<size_t>(together) == of_club - teams / 2);
-      BOOST_TEST(pairs_not_kept_apart(cup.format, slots, draw) == of_club - teams / 2);
+      cup.draws = {draw};
+      BOOST_TEST(early_meetings(cup, resolve_bracket(cup)).size() == of_club - teams / 2);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_drawn_bracket_spreads_every_club_as_evenly_as_possible) {
+  for (const size_t teams : {5U, 8U, 11U, 13U, 16U, 21U, 32U, 47U, 256U})
+    for (const size_t size : {2U, 3U, 4U, 5U})
+      for (uint64_t seed = 0; seed < (teams > 32 ? 2 : 10); ++seed) {
+        auto cup = cup_of(of_clubs(teams, size, draw_method::drawn_bracket));
+        const auto drawn = with_first_draw(cup, seed);
+        BOOST_TEST_REQUIRE(fits_round(*cup.draws[0], cup.format.rounds[0]));
+        // No tie can be reached by more of a club's teams than its share.
+        for (const auto& round : drawn.rounds)
+          for (const auto& place : round.survivors) {
+            std::map<size_t, size_t> of_club;
+            for (const auto who : place.candidates)
+              BOOST_TEST_REQUIRE(
+                (++of_club[static_cast<size_t>(who) / size] - 1) * round.survivors.size() < size,
+                teams << " teams, clubs of " << size << ", seed " << seed);
+          }
+        BOOST_TEST(early_meetings(cup, drawn).empty() == (size == 2));
+      }
+}
+
+BOOST_AUTO_TEST_CASE(a_clubs_teams_can_meet_from_the_chosen_round_on_and_not_before) {
+  for (const auto method : {draw_method::each_round, draw_method::drawn_bracket}) {
+    std::set<size_t> rounds;
+    for (uint64_t seed = 0; seed < 40; ++seed) {
+      auto format = knock_out(13, method);
+      format.keep_apart = {{0, 1}, {2, 3}, {11, 12}};
+      format.keep_apart_until = 4;
+      auto cup = cup_of(format);
+      played_by_seed(cup, seed);
+      for (const auto& x : cup.matches)
+        if (x.home + x.away == 1)
+          rounds.insert(x.round);
+    }
+    BOOST_CHECK((rounds == std::set<size_t>{2, 3}));
+  }
+}
+
+BOOST_AUTO_TEST_CASE(a_plate_takes_first_match_losers_and_keeps_clubs_apart) {
+  for (size_t teams = 9; teams <= 24; ++teams)
+    for (uint64_t seed = 0; seed < 10; ++seed) {
+      auto format = knock_out(teams, draw_method::drawn_bracket);
+      format.has_preliminary_round = format.has_plate = format.is_plate_first_match_only = true;
+      format.keep_apart = {{0, 1}, {2, 3}, {4, 5}};
+      format.keep_apart_until = 2;
+      auto cup = cup_of(format);
+      const auto drawn = with_first_draw(cup, seed);
+      BOOST_TEST(early_meetings(cup, drawn).empty(), teams << " teams, seed " << seed);
+      const auto end = played_at_random(cup, seed);
+      const auto first = main_rounds(cup.format);
+      const auto& plate = end.rounds[first];
+      BOOST_TEST(end.is_complete);
+      for (size_t i = 0; i < plate.ties.size(); ++i)
+        BOOST_TEST(plate.ties[i].home == drawn.rounds[first].ties[i].home);
+      for (const auto who : teams_from(0, teams)) {
+        const auto has_won = std::ranges::any_of(std::span{end.rounds}.first(2), [who](auto& x) {
+          return std::ranges::count(x.ties, who, &cup_tie::winner) > 0;
+        });
+        const auto is_in_plate = slot_of_team(plate.slots, who).has_value();
+        BOOST_TEST(!(has_won && is_in_plate));
+        BOOST_TEST((has_won || is_in_plate));
+      }
+    }
+}
+
+BOOST_AUTO_TEST_CASE(every_size_can_play_for_every_place) {
+  for (size_t teams = 2; teams <= max_cup_teams; teams += teams < 40 ? 1 : 27)
+    for (size_t kind = 0; kind < 4; ++kind) {
+      const auto method = static_cast<draw_method>((teams + kind) % 4);
+      auto format = knock_out(teams, method);
+      if (kind == 1 && teams >= 8)
+        format = with_groups(teams, {teams / 4, 2, teams % 2}, method);
+      if (kind == 2 && teams >= 3) {
+        format = knock_out(teams - teams / 3, method);
+        format.rounds.push_back({.entrants = teams_from(teams - teams / 3, teams / 3)});
+      }
+      format.has_third_place = kind == 3 && teams >= 4;
+      format.has_every_place = true;
+      auto cup = cup_of(format);
+      auto end = played_at_random(cup, teams);
+      BOOST_TEST_REQUIRE(end.positions.size() == teams);
+      BOOST_TEST((end.is_complete && end.positions[0] == end.winner));
+      for (const auto& round : std::span{end.rounds}.subspan(main_rounds(cup.format)))
+        for (const auto& tie : round.ties)
+          BOOST_CHECK(std::ranges::find(end.positions, tie.winner)
+                      < std::ranges::find(end.positions, tie.loser));
+      std::ranges::sort(end.positions);
+      BOOST_TEST(end.positions == teams_from(0, teams), teams << " teams, kind " << kind);
     }
 }
 
@@ -253,6 +359,8 @@ BOOST_AUTO_TEST_CASE(a_tournament_rests_every_team_and_books_no_pitch_twice) {
     format.has_third_place = format.has_plate = true;
     if (teams % 2 == 1)
       format = knock_out(teams);
+    format.has_every_place = teams % 3 == 0;
+    format.has_plate = format.has_plate && !format.has_every_place;
     auto cup = cup_of(format);
     const tournament_rules rules{12, 3, static_cast<int>(teams), 1 + teams % 5};
     const auto before = plan_tournament(cup.format, resolve_bracket(cup), rules);

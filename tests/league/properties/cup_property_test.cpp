@@ -22,7 +22,9 @@ std::string any_flag() {
 
 std::string any_cup_format(int teams) {
   std::string text = "format { draw: " + below(4) + " preliminary_round: " + any_flag();
-  text += " third_place: " + any_flag() + " plate: " + any_flag();
+  text += " third_place: " + any_flag() + " plate_first_match_only: " + any_flag();
+  text += *rc::gen::element<const char*>("", " plate: true", " every_place: true");
+  text += " keep_apart { teams: ['a', 'b'] }";
   text += " rules { format: " + below(3) + " } ";
   if (teams >= 6 && *rc::gen::arbitrary<bool>())
     text += "rounds { groups { count: 2 advance: 2 best_placed: " + below(2) + " } } ";
@@ -34,8 +36,9 @@ void send_any_command(lone_cup& cup) {
   const auto team
     = "team: '" + cup.state.teams(*number<int>(0, cup.state.teams_size())).team() + "'";
   auto score = " score { home: " + below(3) + " away: " + below(3);
-  score += *rc::gen::element<const char*>("", "", "", " shootout_home: 3", " award: TO_AWAY",
-                                          " award: TO_NOBODY");
+  score += *rc::gen::element<const char*>(
+    "", "", "", " shootout_home: 3", " award: TO_AWAY", " award: TO_NOBODY",
+    " award: TO_HOME ruling: DISQUALIFIED", " award: TO_AWAY ruling: LATER_RESULT_STANDS");
   score += " }";
   const auto confirm = " confirm: " + any_flag();
   const auto stage = "stage: " + below(4);

@@ -1,7 +1,8 @@
 // Draws a round, at random or from a hat. One confirmation saves the draw and moves the league
 // matches that give way to it.
 import { action, buttonRow, problem } from '../../components/controls.js';
-import { Component, div, el, li, ol, p, strong } from '../../components/elements.js';
+import { Component, div, el, h2, li, ol, p, section, strong, ul } from '../../components/elements.js';
+import { phraseText } from '../../components/phrases.js';
 import { sideName, stageName } from '../../shared/cup_words.js';
 import { roundOf } from '../tree.js';
 import { unsaved } from '../../signed_in/unsaved.js';
@@ -37,6 +38,31 @@ function drawList(entries, hasGroups) {
 }
 
 /**
+ * A round that follows from the draw. Later rounds refer to its ties by their numbers.
+ * @param {Api.CupStage} stage
+ */
+const laterRound = stage =>
+  section(
+    { class: 'cup-later', key: stage.stage },
+    h2({}, stageName(stage)),
+    ol({}, ...stage.ties.map(x => li({ key: x.number }, versus(sideName(x.home), sideName(x.away))))),
+    stage.byes.length > 0 && p({ class: 'quiet' }, words.byes(stage.byes.map(sideName)))
+  );
+
+/**
+ * Names the teams that can meet earlier than they should. Nothing if there are none.
+ * @param {string} title
+ * @param {Api.CupMeeting[]} meetings
+ */
+export const earlyMeetings = (title, meetings) =>
+  meetings.length > 0 &&
+  div(
+    { class: 'consequences cup-meetings', role: 'status' },
+    strong({}, title),
+    ul({}, ...meetings.map((x, i) => li({ key: i }, phraseText(x.phrase, x.text))))
+  );
+
+/**
  * Properties: those of a CupFormContext; the CupStage `stage`; `isByHand`.
  * @extends {Component<import('./cup_forms.js').CupFormContext & {stage: Api.CupStage, isByHand?: boolean}>}
  */
@@ -62,6 +88,14 @@ export class DrawForm extends Component {
     return outcome?.ok ? outcome.body.stages[this.props.stage.stage - 1] : null;
   }
 
+  /** The later rounds that the previewed draw fixes in a drawn bracket. */
+  get laterRounds() {
+    const { cup, stage } = this.props;
+    if (!this.drawn || cup.format.draw !== 'DRAWN_BRACKET') return [];
+    const { stages } = this.preview.outcome.body;
+    return stages.filter((x, i) => x.stage !== stage.stage && x.ties.length > 0 && !cup.stages[i].drawn);
+  }
+
   /** The seed repeats the random draw that was shown. */
   get draw() {
     const { drawn, wanted } = this;
@@ -80,18 +114,22 @@ export class DrawForm extends Component {
   }
 
   confirmation() {
-    const { season, stage, done, close } = this.props;
+    const { season, cup, stage, isByHand, done, close } = this.props;
     const { drawn, displaced } = this;
     const moves = displaced.matches.length;
+    const meetings = this.preview.outcome.body.not_kept_apart.filter(x => !cup.stages[x.stage - 1].drawn);
+    const confirm = meetings.length > 0 ? words.confirmAnyway : words.confirm;
     return el(
       Form,
       {
         save: () => this.save(),
         done: answer => done(words.saved(stageName(stage)), answer),
         cancel: close,
-        submit: moves ? words.confirmAndMove(moves) : words.confirm
+        submit: moves ? words.confirmAndMove(moves) : confirm
       },
       drawn && drawn.byes.length > 0 && p({ class: 'quiet' }, words.byes(drawn.byes.map(sideName).sort())),
+      this.laterRounds.map(laterRound),
+      earlyMeetings(isByHand ? words.notApart : words.cannotKeepApart, meetings),
       displaced.isSearching && p({ class: 'quiet', role: 'status' }, matchTexts.displaced.searching),
       displaced.view(season),
       !displaced.isSearching && !moves && el(Warnings, { clashes: this.preview.outcome?.body.warnings })

@@ -33,7 +33,11 @@ function drawFields(answers, change, entrants) {
     hasSeeding && p({ class: 'quiet' }, words.seedingHelp),
     hasSeeding && orderField(entrants, seeding => change({ seeding })),
     !answers.hasGroups && choice(answers, change, 'firstRound', words.firstRounds),
-    !hasSeeding && clubsWithSeveral(entrants).length > 0 && tick(answers, change, 'keepsClubsApart')
+    !hasSeeding &&
+      clubsWithSeveral(entrants).length > 0 && [
+        tick(answers, change, 'keepsClubsApart'),
+        answers.keepsClubsApart && choice(answers, change, 'apartUntil', words.apartRounds)
+      ]
   );
 }
 
@@ -112,7 +116,8 @@ export const furtherOptions = (season, answers, change, entrants) =>
         words.formatTitle,
         groupFields(answers, change),
         tick(answers, change, 'third_place'),
-        tick(answers, change, 'plate'),
+        !answers.every_place && tick(answers, change, 'plate'),
+        tick(answers, change, 'every_place'),
         tick(answers, change, 'isTournament'),
         answers.isTournament && tournamentFields(season, answers.tournament, tournament => change({ tournament }))
       ),

@@ -2,14 +2,14 @@
 import { action, buttonRow, confirmation, row } from '../../components/controls.js';
 import { badge } from '../../components/pieces.js';
 import { a, Component, div, el, h2, li, p, section, span, ul } from '../../components/elements.js';
-import { sideName, stageName } from '../../shared/cup_words.js';
+import { placesName, sideName, stageName } from '../../shared/cup_words.js';
 import { roundOf } from '../tree.js';
 import { isOpen } from '../../shared/match_rules.js';
 import { mondayOf, today } from '../../signed_in/weeks.js';
 import { toLeague } from '../../shared/route.js';
 import { versus } from '../../shared/words.js';
 import { dueDraw, matchesOfStage, roundLine } from './cup_data.js';
-import { DrawForm } from './cup_draw.js';
+import { DrawForm, earlyMeetings } from './cup_draw.js';
 import { RemoveForm, RenameForm, TeamsForm, TimetableForm, WithdrawForm } from './cup_forms.js';
 import { CancelDrawForm, ClearOrderForm, levelTeams, OrderForm, RoundForm } from './cup_round_forms.js';
 import { outcomeOf, whenOf } from '../../fixtures/league_matches.js';
@@ -54,9 +54,10 @@ export class CupPage extends Component {
 
   /**
    * A tie's line, with a link to each of its matches.
+   * @param {Api.CupStage} stage
    * @param {Api.CupTie} tie
    */
-  tie(tie) {
+  tie(stage, tie) {
     const division = /** @type {import('../../signed_in/league_season.js').DivisionView} */ (this.competition);
     /** @param {Api.Fixture} match */
     const matchLink = match =>
@@ -67,6 +68,7 @@ export class CupPage extends Component {
     return li(
       { key: tie.number },
       span({ class: 'grow' }, versus(sideName(tie.home), sideName(tie.away))),
+      placesName(stage, tie) && span({ class: 'quiet' }, placesName(stage, tie)),
       division && tie.matches.filter(x => x.number > 0).map(matchLink)
     );
   }
@@ -103,7 +105,9 @@ export class CupPage extends Component {
       { class: 'card stack cup-round', key: stage.stage, 'aria-label': title },
       h2({}, title, stage.complete && badge(texts.round.complete, 'good')),
       p({ class: 'quiet' }, roundLine(cup, stage)),
-      stage.ties.length > 0 && !stage.complete && ul({ class: 'rows cup-ties' }, ...stage.ties.map(x => this.tie(x))),
+      stage.ties.length > 0 &&
+        !stage.complete &&
+        ul({ class: 'rows cup-ties' }, ...stage.ties.map(x => this.tie(stage, x))),
       this.level(stage),
       buttonRow(
         stage.ready_to_draw && [
@@ -160,6 +164,7 @@ export class CupPage extends Component {
       cup.league_name,
       confirmation(saved),
       clashesWithRemedy(where, clashes),
+      earlyMeetings(texts.draw.notApart, cup.not_kept_apart),
       winner && p({ class: 'summary-line setup-lead' }, texts.wonBy(winner.name)),
       div(
         { class: 'toolbar' },

@@ -24,7 +24,10 @@ export const usualAnswers = {
   rules: { format: 'ONE_MATCH', extra_time: false, away_goals: false, neutral: false },
   third_place: false,
   plate: false,
+  every_place: false,
   keepsClubsApart: false,
+  /** How many teams are left when those of one club may meet. */
+  apartUntil: '2',
   isTournament: false,
   tournament: {
     date: '',
@@ -110,14 +113,20 @@ export const clubsWithSeveral = entrants =>
  * @param {Entrant[]} entrants
  */
 export function formatOf(answers, entrants) {
+  const clubs = answers.keepsClubsApart && !isSeeded(answers.draw) ? clubsWithSeveral(entrants) : [];
+  const hasPlate = answers.plate && !answers.every_place;
   return {
     draw: answers.draw,
     rounds: givenRounds(answers, entrants),
     rules: tieRulesOf(answers.isTournament ? usualAnswers.rules : answers.rules),
     preliminary_round: answers.firstRound === 'preliminary',
     third_place: answers.third_place,
-    plate: answers.plate,
-    keep_apart: answers.keepsClubsApart && !isSeeded(answers.draw) ? clubsWithSeveral(entrants) : []
+    plate: hasPlate,
+    plate_first_match_only: hasPlate && answers.firstRound === 'preliminary' && !answers.hasGroups,
+    every_place: answers.every_place,
+    keep_apart: clubs,
+    // The server has the same default, and accepts it during an upgrade.
+    ...(clubs.length > 0 && answers.apartUntil !== '2' && { keep_apart_until: Number(answers.apartUntil) })
   };
 }
 

@@ -6,6 +6,8 @@ import { section } from '../../texts/section.js';
 const { ordinal } = english;
 
 export const texts = section('match', {
+  awardedTo: team => `Awarded to ${team}`,
+  lostByBoth: 'Both teams lose',
   playedWithoutResult: 'This match has been played. Its result is not published.',
   theMatch: 'the match',
   none: 'Match not found',

@@ -58,6 +58,7 @@ export const cups = {
     groupsHelp: 'Weitere Bestplatzierte kommen vom nächsten Platz, etwa die zwei besten Gruppendritten.',
     third_place: 'Spiel um Platz 3',
     plate: 'Trostrunde für die zuerst Ausgeschiedenen',
+    every_place: 'Alle Plätze ausspielen',
     isTournament: 'Tagesturnier',
     drawTitle: 'Auslosung',
     draw: 'Paarungen',
@@ -72,6 +73,13 @@ export const cups = {
     firstRound: 'Wenn nicht alle in der ersten Runde spielen können',
     firstRounds: { preliminary: 'Vorrunde spielen', byes: 'Freilose in Runde 1' },
     keepsClubsApart: 'Mannschaften eines Vereins trennen',
+    apartUntil: 'Getrennt halten',
+    apartRounds: {
+      2: 'So lange wie möglich',
+      4: 'Bis zum Halbfinale',
+      8: 'Bis zum Viertelfinale',
+      16: 'Bis zum Achtelfinale'
+    },
     finalHelp: 'Das Finale ist ein Spiel auf neutralem Platz. Jede Runde lässt sich später ändern.',
     lateTitle: 'Späterer Einstieg',
     addLate: 'Später einsteigende Mannschaften hinzufügen',
@@ -132,7 +140,10 @@ export const cups = {
     byHand: 'Ziehung eintragen',
     drawing: 'Es wird ausgelost …',
     byes: names => `${names.length === 1 ? 'Freilos' : 'Freilose'}: ${listed(names)}`,
+    cannotKeepApart: 'Nicht alle Mannschaften konnten getrennt werden',
+    notApart: 'Diese Auslosung trennt nicht alle Mannschaften',
     confirm: 'Auslosung bestätigen',
+    confirmAnyway: 'Auslosung trotzdem bestätigen',
     confirmAndMove: count => `Auslosung bestätigen und ${leagueMatches(count)} verlegen`,
     saved: round => `Auslosung gespeichert: ${round}.`
   },

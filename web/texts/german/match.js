@@ -3,6 +3,8 @@ import { points } from './grammar.js';
 
 /** @type {import('./translation.js').Translation<typeof import('../../results/texts/match.js').texts>} */
 export const match = {
+  awardedTo: team => `Für ${team} gewertet`,
+  lostByBoth: 'Für beide Mannschaften als verloren gewertet',
   playedWithoutResult: 'Dieses Spiel wurde ausgetragen. Das Ergebnis wird nicht veröffentlicht.',
   theMatch: 'das Spiel',
   none: 'Spiel nicht gefunden',

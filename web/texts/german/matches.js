@@ -118,6 +118,13 @@ export const matches = {
     goals: 'Tore',
     shootout: 'Elfmeterschießen',
     decidesTie: 'Die Wertung entscheidet die ganze Begegnung. Erzielte Tore bleiben vermerkt.',
+    ruling: {
+      later: (loser, conqueror) => `${loser} hat inzwischen gegen ${conqueror} verloren`,
+      replay: winner => `Diese Begegnung mit ${winner} neu ansetzen`,
+      keep: conqueror => `Ergebnis behalten: ${conqueror} bleibt weiter`,
+      keepHelp: (winner, loser) => `${winner} rückt nicht nach, und ${loser} bestreitet kein weiteres Spiel.`,
+      disqualify: loser => `${loser} von der Trostrunde und allen Platzierungsspielen ausschließen`
+    },
     save: 'Ergebnis speichern',
     winner: 'Wertung für',
     choose: 'Auswählen …',

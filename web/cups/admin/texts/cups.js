@@ -55,6 +55,7 @@ export const texts = translated('cups', {
     groupsHelp: 'Best-placed qualifiers come from the next position, such as the two best third-placed teams.',
     third_place: 'Third-place match',
     plate: 'Plate for teams that go out first',
+    every_place: 'Play for every place',
     isTournament: 'One-day tournament',
     drawTitle: 'Draw',
     draw: 'Pairings',
@@ -68,6 +69,13 @@ export const texts = translated('cups', {
     firstRound: 'If not all teams can play in the first round',
     firstRounds: { preliminary: 'Play a preliminary round', byes: 'Give byes in round 1' },
     keepsClubsApart: 'Keep a club’s teams apart',
+    apartUntil: 'Keep them apart',
+    apartRounds: {
+      2: 'As long as possible',
+      4: 'Until the semi-finals',
+      8: 'Until the quarter-finals',
+      16: 'Until the last 16'
+    },
     finalHelp: 'The final is one match at a neutral ground. You can change each round later.',
     lateTitle: 'Late entry',
     addLate: 'Add teams that enter later',
@@ -124,7 +132,10 @@ export const texts = translated('cups', {
     byHand: 'Enter draw from a hat',
     drawing: 'Making the draw…',
     byes: teams => `${teams.length === 1 ? 'Bye' : 'Byes'}: ${listed(teams)}`,
+    cannotKeepApart: 'Not all teams could be kept apart',
+    notApart: 'This draw does not keep all teams apart',
     confirm: 'Confirm draw',
+    confirmAnyway: 'Confirm draw anyway',
     confirmAndMove: count => `Confirm draw and move ${leagueMatches(count)}`,
     saved: round => `Draw saved: ${round}.`
   },
