@@ -156,9 +156,10 @@ std::optional<std::string> season_calendar(const std::vector<calendar_part>& par
   std::string events;
   for (const auto& part : parts)
     events += events_of(part, team);
-  if (events.empty())
-    return std::nullopt;
   const auto& list = parts.front().list;
+  // A team whose matches have no dates yet has an empty calendar, to which people can subscribe.
+  if (events.empty() && std::ranges::count(list.teams(), team, &TeamRef::team) == 0)
+    return std::nullopt;
   auto names = team_names_of(list);
   auto title = !team.empty() && names[team].empty() ? team : names[team];
   if (team.empty())

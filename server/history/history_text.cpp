@@ -16,6 +16,7 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/matches/match_sheets.pb.h"
 #include "messages/league/privacy/published_results.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/league/site/site.pb.h"
 #include "messages/runtime/catalogue.hpp"
 #include "server/history/cup_entries.hpp"
@@ -527,6 +528,15 @@ phrase league_rules_sentence(const history_fact& fact, const League& league) {
 phrase team_move_sentence(const history_fact& fact, const TeamMove& move, const League& league) {
   const phrase_parameter team{"team", fact.name_of(fact.key)};
   const phrase_parameter to{"to", division_name(league, move.to_league())};
+  if (!move.replaces().empty())
+    return phrase("history.team-took-place",
+                  "{team} {moved, select, true {were moved from {from} and took} other {took}} the "
+                  "place of {other} in {to}",
+                  {team,
+                   {"moved", move.from_league() != move.to_league()},
+                   {"from", division_name(league, move.from_league())},
+                   {"other", fact.name_of(team_id(move.pyramid(), move.to_league(), move.replaces()))},
+                   to});
   if (move.from_league() == move.to_league())
     return phrase("history.team-given-matches", "{team} were given matches in {to}", {team, to});
   return phrase("history.team-moved", "{team} were moved from {from} to {to}",
@@ -606,7 +616,8 @@ phrase change_sentence(const history_fact& fact, const League& league) {
 
 phrase consequence_sentence(const history_fact& fact) {
   const auto& after = history_as<Fixture>(fact.after);
-  if (fact.before && !(is_void(history_as<Fixture>(fact.before)) && is_open(after)))
+  if (!fact.is_in_cup
+      || (fact.before && !(is_void(history_as<Fixture>(fact.before)) && is_open(after))))
     return phrase("history.cup-consequence", "As a result, {change}",
                   {{"change", match_sentence(fact)}});
   if (after.has_score())

@@ -165,7 +165,7 @@ void season_follower::describe(const actors::FixtureManagerEvent& event) {
         const auto* before = match(after.number());
         add_match(kind_of_change(before, after), before, after);
         out_->back().reason = after.reason();
-        out_->back().is_consequence = event.follows_bracket();
+        out_->back().is_consequence = event.follows_bracket() || event.follows_departures();
       }
       break;
     case events::kPlayOffRound:

@@ -53,9 +53,10 @@ class LeavingForm extends DisciplineForm {
     const matches = matchesOfTeam(team).filter(x => !x.play_off && !x.decider);
     const played = matches.filter(x => x.score).length;
     const open = matches.filter(isOpen).length;
+    const hasStarted = team.division.fixtures.some(x => x.score && x.cause !== 'TEAM_WITHDREW');
     const lines = {
       rules: [words.byRules(played, open)],
-      struck: [words.struck(played), words.voided(open)],
+      struck: hasStarted ? [words.struck(played), words.voided(open)] : [words.unlisted(open)],
       stand: [words.stand(played), words.awarded(open)]
     };
     return [words.withdraws(team.name, team.division.name), ...lines[this.results(team)]];

@@ -110,6 +110,23 @@ const destinationsOf = season =>
     : divisionsOf(season).map(x => ({ league: x.where.league, name: x.name }));
 
 /**
+ * The teams whose dates another team can take in a division: those that withdrew, the latest first,
+ * and those that moved out.
+ * @param {Api.LeagueSeason} season
+ * @param {string} league
+ * @param {LeagueTeam} entrant
+ * @returns {{team: string, name: string, isWithdrawn: boolean}[]}
+ */
+export function vacanciesOf(season, league, entrant) {
+  const division = divisionsOf(season).find(x => x.where.league === league);
+  const rules = division?.entry.list?.rules;
+  const withdrawn = (rules?.withdrawn ?? []).map(x => x.team).reverse();
+  return [...withdrawn, ...(rules?.moved ?? [])]
+    .filter(team => team !== entrant.team)
+    .map(team => ({ team, name: division.names.get(team), isWithdrawn: withdrawn.includes(team) }));
+}
+
+/**
  * The team.move that takes a team to a division; within its own division, it gets its matches.
  * @param {LeagueTeam} team
  * @param {string} to_league
@@ -130,7 +147,7 @@ export const moveOf = (where, team, to_league, more = {}) => ({
 export class MoveForm extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { to: this.others()[0]?.league ?? '', reason: '', preview: null };
+    this.state = { to: this.others()[0]?.league ?? '', replaces: null, reason: '', preview: null };
   }
 
   others() {
@@ -138,8 +155,10 @@ export class MoveForm extends Component {
     return destinationsOf(season).filter(x => x.league !== team.division.where.league);
   }
 
-  render({ where, team, close, moved }, { to, reason, preview }) {
-    const move = () => moveOf(where, team, to, { reason, preview: !preview });
+  render({ where, season, team, close, moved }, { to, replaces: chosen, reason, preview }) {
+    const vacancies = vacanciesOf(season, to, team);
+    const replaces = chosen ?? vacancies.find(x => x.isWithdrawn)?.team ?? '';
+    const move = () => moveOf(where, team, to, { replaces, reason, preview: !preview });
     return el(
       Form,
       {
@@ -153,8 +172,16 @@ export class MoveForm extends Component {
         name: 'division',
         value: to,
         options: this.others().map(x => [x.league, x.name]),
-        change: league => this.setState({ to: league, preview: null })
+        change: league => this.setState({ to: league, replaces: null, preview: null })
       }),
+      vacancies.length > 0 &&
+        selectField({
+          label: texts.dates,
+          name: 'replaces',
+          value: replaces,
+          options: [...vacancies.map(x => [x.team, texts.takePlace(x.name)]), ['', texts.findDatesLater]],
+          change: key => this.setState({ replaces: key, preview: null })
+        }),
       textField({
         label: texts.reason,
         name: 'reason',

@@ -5,6 +5,7 @@ import { badge, instead, tabs } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { send } from '../signed_in/outbox.js';
 import { mayDiscard } from '../signed_in/unsaved.js';
+import { isOpen } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
 import { ClubForm, GroundForm } from './club_ground_forms.js';
 import { DivisionDraftForm } from './division_draft.js';
@@ -12,7 +13,7 @@ import { openAfterSave } from '../signed_in/forms.js';
 import { divisionsOf, readLeagueSeason } from '../signed_in/league_season.js';
 import { laterSeason, teamsOf } from '../signed_in/league_teams.js';
 import { clashesWithRemedy, findDatesLink, InlineEditor, page, showFromTop } from '../signed_in/setup_pieces.js';
-import { MoveForm, moveOf, NewTeamsForm, TeamForm } from './team_forms.js';
+import { MoveForm, moveOf, NewTeamsForm, TeamForm, vacanciesOf } from './team_forms.js';
 import { texts as shared } from '../signed_in/texts/shared.js';
 import { texts } from './texts/teams.js';
 
@@ -39,6 +40,13 @@ const namesOf = (ids, teams) =>
  * @param {LeagueTeam} team
  */
 const lacksMatches = team => team.division.fixtures.length > 0 && !team.isListed;
+
+/** Offers to find dates, unless a team has taken over a date for each of its matches. */
+function DatesLink({ where }) {
+  const { data } = readLeagueSeason(where, true);
+  const lacksDates = data && divisionsOf(data).some(x => x.fixtures.some(y => isOpen(y) && !y.date));
+  return lacksDates && findDatesLink(where);
+}
 
 /** @extends {Component<{where: any, season: Api.LeagueSeason, teams: LeagueTeam[], tab: any}>} */
 class Tab extends Component {
@@ -81,18 +89,32 @@ class Tab extends Component {
   }
 
   moved(text) {
-    this.formContext().done(text, findDatesLink(this.props.where));
+    this.formContext().done(text, el(DatesLink, { where: this.props.where }));
   }
 
-  /** @param {LeagueTeam} team */
-  async addMatches(team) {
-    const outcome = await send(moveOf(this.props.where, team, team.division.where.league));
+  /**
+   * @param {LeagueTeam} team
+   * @param {string} replaces The key of a team whose dates it takes.
+   */
+  async addMatches(team, replaces = '') {
+    const outcome = await send(moveOf(this.props.where, team, team.division.where.league, { replaces }));
     if (outcome.ok) this.moved(phraseText(outcome.body.phrase, outcome.body.text));
     else this.setState({ saved: '', wrong: outcome.body.detail }, showFromTop);
   }
 
+  /**
+   * The buttons that give a team without matches the dates of a team that has left.
+   * @param {LeagueTeam} team
+   */
+  placeButtons(team) {
+    return vacanciesOf(this.props.season, team.division.where.league, team).map(x =>
+      action(texts.takePlace(x.name), () => this.addMatches(team, x.team), 'small main')
+    );
+  }
+
   /** @param {LeagueTeam} team */
   team(team, isPast) {
+    const places = lacksMatches(team) ? this.placeButtons(team) : [];
     const details = [team.ground?.name, lacksMatches(team) && texts.withoutMatches];
     return li(
       { key: team.id },
@@ -102,6 +124,7 @@ class Tab extends Component {
         lacksMatches(team) && action(texts.addMatches, () => this.addMatches(team), 'small main'),
         !isPast && this.editButton(`team ${team.id}`, team.name)
       ),
+      places.length > 0 && buttonRow(...places),
       this.form(`team ${team.id}`, TeamForm, { team }),
       this.form(`move ${team.id}`, MoveForm, { team, moved: text => this.moved(text) })
     );
@@ -189,7 +212,7 @@ class Tab extends Component {
     /** @param {LeagueTeam} x */
     const offer = x => action(texts.addMatchesFor(x.name), () => this.addMatches(x), 'small main');
     return [
-      confirmation(saved, next, ...late.map(offer)),
+      confirmation(saved, next, ...(late.length === 1 ? this.placeButtons(late[0]) : []), ...late.map(offer)),
       problem(wrong),
       clashesWithRemedy(where, season.clashes),
       this[tab]()

@@ -160,6 +160,12 @@ DeskNews news_between(const state& before, const state& after, const header& hea
   return result;
 }
 
+void announce_play_offs(const state& before, decision<event>& made) {
+  for (const auto& fact : made.events)
+    for (const auto& match : fact.play_off_round().fixtures())
+      made.send(change_of(before, match));
+}
+
 } // namespace
 
 decided<event> fixture_manager::decide(const state& now, const DeskFollow& message,
@@ -217,6 +223,8 @@ decided<event> fixture_manager::decide(const state& now, const ScorersSettle& me
 
 void fixture_manager::add_consequences(const state& before, const header& head,
                                        decision<event>& made) {
+  if (head.allows(2))
+    announce_play_offs(before, made);
   if (!before.followed() || made.events.empty())
     return;
   auto after = before;

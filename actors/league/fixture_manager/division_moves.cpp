@@ -1,17 +1,21 @@
 // A team that changes division during a season leaves one fixture list and enters another.
+#include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
+#include "actors/league/fixture_manager/vacant_dates.hpp"
+#include "actors/league/local_date.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/rules/fixture_list.hpp"
 #include "messages/league/matches/match_rules.hpp"
 
 #include <algorithm>
 #include <map>
-#include <string_view>
+#include <string>
 #include <utility>
+#include <vector>
 
 namespace touchline::actors {
 
@@ -25,11 +29,15 @@ bool is_match_of(const Fixture& match, const std::string& team) {
   return match.home() == team || match.away() == team;
 }
 
-phrase describe_leaving(const FixtureManagerState& state, const SeasonMoveTeam& message, int voided,
-                        int results) {
-  std::vector<phrase> effects{phrase("season.move-matches-void",
-                                     "{count, plural, one {# match} other {# matches}} void",
-                                     {{"count", voided}})};
+phrase describe_leaving(const FixtureManagerState& state, const SeasonMoveTeam& message,
+                        const FixtureManagerEvent::Changed& matches, int results) {
+  const phrase_parameter count{"count", matches.fixtures_size()};
+  std::vector<phrase> effects{
+    std::ranges::count(matches.fixtures(), REMOVED, &Fixture::state) > 0
+      ? phrase("season.move-matches-removed",
+               "{count, plural, one {# match} other {# matches}} removed", {count})
+      : phrase("season.move-matches-void", "{count, plural, one {# match} other {# matches}} void",
+               {count})};
   if (results > 0)
     effects.push_back(
       phrase("season.move-results-removed",
@@ -44,23 +52,43 @@ phrase describe_leaving(const FixtureManagerState& state, const SeasonMoveTeam& 
                  {"effects", effects}});
 }
 
+/// How many matches a team's entry affects in each way.
+struct entry_counts {
+  int restored = 0;
+  /// On the dates of the team that it replaces.
+  int placed = 0;
+  int undated = 0;
+  int walkovers = 0;
+  int surplus = 0;
+};
+
 phrase describe_joining(const FixtureManagerState& state, const SeasonMoveTeam& message,
-                        int restored, int added, int surplus) {
+                        const entry_counts& counts) {
   std::vector<phrase> effects;
-  if (restored > 0)
+  if (!message.replaces().empty())
+    effects.push_back(phrase(
+      "season.move-dates-taken",
+      "{count, plural, one {# match} other {# matches}} on the dates left free by {team}",
+      {{"count", counts.placed}, {"team", team_name_in(state.teams(), message.replaces())}}));
+  if (counts.restored > 0)
     effects.push_back(phrase("season.move-matches-restored",
                              "{count, plural, one {# match} other {# matches}} restored",
-                             {{"count", restored}}));
-  if (added > 0 || restored == 0)
+                             {{"count", counts.restored}}));
+  if (counts.undated > 0 || effects.empty())
     effects.push_back(phrase("season.move-matches-added",
                              "{count, plural, one {# new match to be given a date} other {# new "
                              "matches to be given dates}}",
-                             {{"count", added}}));
-  if (surplus > 0)
+                             {{"count", counts.undated}}));
+  if (counts.walkovers > 0)
+    effects.push_back(phrase("season.move-walkovers",
+                             "{count, plural, one {# walkover} other {# walkovers}} against "
+                             "withdrawn teams",
+                             {{"count", counts.walkovers}}));
+  if (counts.surplus > 0)
     effects.push_back(phrase("season.move-matches-surplus",
                              "{count, plural, one {# match} other {# matches}} void because teams "
                              "now play each other less often",
-                             {{"count", surplus}}));
+                             {{"count", counts.surplus}}));
   return phrase("season.team-moved-in",
                 "{preview, select, true {{team} would join {division}: {effects}.} other {{team} "
                 "have joined {division}: {effects}.}}",
@@ -74,8 +102,11 @@ std::optional<refusal> check_move_is_possible(const FixtureManagerState& state,
                                               const TeamRef& team) {
   constexpr uint64_t whole = 100;
   const auto& name = state.league_name();
+  const auto played = std::ranges::count_if(state.fixtures(), [&state](const Fixture& x) {
+    return has_own_result(x) && counts_in_table(state.rules(), x);
+  });
   if (check_running(state)
-      || whole * state.results() > uint64_t{latest_move_percent} * state.needed())
+      || whole * static_cast<uint64_t>(played) > uint64_t{latest_move_percent} * state.needed())
     return refusal{CONFLICT,
                    phrase("season.move-too-late",
                           "It is too late to move {team}: {division} has played more than half of "
@@ -86,10 +117,8 @@ std::optional<refusal> check_move_is_possible(const FixtureManagerState& state,
                                     "{division} is played in groups, so its teams cannot change. "
                                     "Move {team} when you start the next season.",
                                     {{"team", team.name()}, {"division", name}})};
-  const auto has_withdrawn
-    = std::ranges::count(state.rules().withdrawn(), team.team(), &Withdrawal::team) > 0;
-  if (has_withdrawn
-      || (is_expelled(state.rules(), team.team()) && !has_moved_away(state, team.team())))
+  if ((has_departed(state.rules(), team.team()) || is_expelled(state.rules(), team.team()))
+      && !has_moved_away(state, team.team()))
     return refusal{CONFLICT, phrase("season.move-after-leaving",
                                     "{team} have left {division} this season. Undo that first.",
                                     {{"team", team.name()}, {"division", name}})};
@@ -108,18 +137,15 @@ std::optional<refusal> check_split_fits(const FixtureManagerState& state, const 
                                   {{"team", team.name()}, {"division", state.league_name()}})};
 }
 
-Fixture changed_by_move(Fixture match, FixtureState state, const SeasonMoveTeam& message) {
-  match.set_state(state);
+void mark_as_moved(Fixture& match, const SeasonMoveTeam& message) {
   match.set_cause(TEAM_MOVED);
   match.set_cause_team(message.team().team());
   match.set_reason(message.reason());
-  match.set_revision(match.revision() + 1);
-  return match;
 }
 
 /// Its results stay in the list and count for nobody, as those of a team that withdraws.
 tl::expected<Changes, refusal> leave_season(const FixtureManagerState& state,
-                                            const SeasonMoveTeam& message,
+                                            const SeasonMoveTeam& message, const header& head,
                                             decision<FixtureManagerEvent>& result) {
   const auto& team = message.team().team();
   if (!index_of_team(state.teams(), team) || has_moved_away(state, team))
@@ -144,99 +170,183 @@ tl::expected<Changes, refusal> leave_season(const FixtureManagerState& state,
                          "{division} would have too few teams for its play-offs without {team}. "
                          "Change the play-offs first.",
                          {{"team", message.team().name()}, {"division", state.league_name()}}));
-  FixtureManagerEvent::Changed matches;
-  int results = 0;
-  for (const auto& match : state.fixtures()) {
-    if (!is_match_of(match, team))
-      continue;
-    results += match.has_score() && counts_in_table(state.rules(), match) ? 1 : 0;
-    if (is_open(match))
-      *matches.add_fixtures() = changed_by_move(match, VOID, message);
-  }
-  const auto voided = matches.fixtures_size();
+  const auto results
+    = static_cast<int>(std::ranges::count_if(state.fixtures(), [&](const Fixture& x) {
+        return is_match_of(x, team) && x.has_score() && counts_in_table(state.rules(), x);
+      }));
   FixtureManagerEvent event;
   event.set_reason(message.reason());
   event.mutable_division()->set_moved_out(team);
   result.record(std::move(event));
-  change_fixtures(state, std::move(matches), result);
-  return changes_of(voided + results, describe_leaving(state, message, voided, results));
+  const auto next = state_after(state, result);
+  auto matches = departure_rule{next, head.allows(4)}.open_matches_of(team);
+  for (auto& match : *matches.mutable_fixtures())
+    mark_as_moved(match, message);
+  change_fixtures(state, matches, result);
+  return changes_of(matches.fixtures_size() + results,
+                    describe_leaving(state, message, matches, results));
 }
 
-/// Gives a team that is back its matches again, except those against teams that have gone.
-void restore_matches(const FixtureManagerState& state, const SeasonMoveTeam& message,
-                     FixtureManagerEvent::Changed& matches) {
-  const auto& team = message.team().team();
-  for (const auto& match : state.fixtures()) {
-    const auto& opponent = match.home() == team ? match.away() : match.home();
-    if (is_match_of(match, team) && match.state() == VOID && match.cause() == TEAM_MOVED
-        && !is_expelled(state.rules(), opponent))
-      *matches.add_fixtures()
-        = changed_by_move(match, match.date().empty() ? POSTPONED : SCHEDULED, message);
-  }
+std::optional<refusal> check_entry(const FixtureManagerState& state,
+                                   const SeasonMoveTeam& message) {
+  const auto& team = message.team();
+  if (auto wrong = check_move_is_possible(state, team))
+    return wrong;
+  if (!index_of_team(state.teams(), team.team())
+      && std::ranges::count(state.teams(), team.name(), &TeamRef::name) > 0)
+    return refusal{CONFLICT,
+                   phrase("season.move-name-taken",
+                          "{division} has another team called {team}. Rename one of them first.",
+                          {{"team", team.name()}, {"division", state.league_name()}})};
+  const auto& replaced = message.replaces();
+  if (replaced.empty())
+    return std::nullopt;
+  if (!index_of_team(state.teams(), replaced))
+    return refusal{NOT_FOUND, no_such_team(state.season(), replaced)};
+  if (replaced == team.team())
+    return refusal{INVALID_ARGUMENT, phrase("season.move-replaces-itself",
+                                            "{team} cannot take their own place. Choose another "
+                                            "team, or leave it out.",
+                                            {{"team", team.name()}})};
+  if (!has_departed(state.rules(), replaced))
+    return refusal{CONFLICT,
+                   phrase("season.move-place-not-free",
+                          "{other} still play in {division}. Withdraw or move them before {team} "
+                          "take their place.",
+                          {{"other", team_name_in(state.teams(), replaced)},
+                           {"division", state.league_name()},
+                           {"team", team.name()}})};
+  return std::nullopt;
 }
 
-/// Adds the meetings that a team lacks, without dates. It meets every opponent once before any
-/// return match, and home matches alternate.
-void add_missing_matches(const FixtureManagerState& state, const SeasonMoveTeam& message,
-                         FixtureManagerEvent::Changed& matches) {
+/// Adds the meetings that a team's league `matches` lack, without dates. It meets every opponent
+/// once before any return match, and home matches alternate. Matches against a team whose results
+/// are expunged are kept off the list, in case that withdrawal is undone.
+void add_missing_matches(const FixtureManagerState& state, const std::string& team,
+                         std::vector<Fixture>& matches) {
   struct meeting_count {
     uint32_t at_home = 0;
     uint32_t away = 0;
   };
-  const auto& team = message.team().team();
-  std::map<std::string_view, meeting_count> met;
-  for (const auto& match : state.fixtures())
-    if (is_league_match(match) && match.state() != REMOVED && is_match_of(match, team))
+  std::map<std::string, meeting_count> met;
+  for (const auto& match : matches)
+    if (match.state() != REMOVED || is_held_by_departure(match))
       ++(match.home() == team ? met[match.away()].at_home : met[match.home()].away);
+  const auto& rules = state.rules();
+  const departure_rule rule{state};
   auto number = static_cast<uint32_t>(state.fixtures_size());
   auto hosts_next = true;
-  for (uint32_t meeting = 1; meeting <= usual_meetings(state.rules()); ++meeting)
+  for (uint32_t meeting = 1; meeting <= usual_meetings(rules); ++meeting)
     for (const auto& other : state.teams()) {
       auto& [at_home, away] = met[other.team()];
-      if (other.team() == team || is_expelled(state.rules(), other.team())
-          || at_home + away >= meeting)
+      const auto is_struck_off = is_expelled(rules, other.team());
+      const auto may_return
+        = std::ranges::count(rules.withdrawn(), other.team(), &Withdrawal::team) > 0
+          && merged_key(rules, other.team()) == other.team();
+      if (other.team() == team || (is_struck_off && !may_return) || at_home + away >= meeting)
         continue;
-      // A team that withdrew and whose results stand plays no more matches.
-      const auto is_gone
-        = std::ranges::count(state.rules().withdrawn(), other.team(), &Withdrawal::team) > 0;
-      const auto hosts = at_home == away ? std::exchange(hosts_next, !hosts_next) : at_home < away;
+      const auto hosts = at_home == away ? hosts_next : at_home < away;
+      hosts_next = hosts_next != (at_home == away && !is_struck_off);
       ++(hosts ? at_home : away);
-      auto& match = *matches.add_fixtures()
-        = changed_by_move({}, is_gone ? VOID : POSTPONED, message);
+      Fixture match;
       match.set_number(++number);
       match.set_home(hosts ? team : other.team());
       match.set_away(hosts ? other.team() : team);
+      match.set_state(POSTPONED);
+      matches.push_back(rule.required(std::move(match)));
+      if (is_void(matches.back()))
+        matches.back().set_state(REMOVED);
     }
 }
 
+/// A team's league matches once it is back. Those that stay void or become walkovers are left to
+/// `go_on`, so that they do not keep the other team's withdrawal from being undone.
+std::vector<Fixture> matches_on_return(const FixtureManagerState& state,
+                                       const FixtureManagerState& next, const std::string& team) {
+  std::map<uint32_t, Fixture> returning;
+  for (const auto changed = matches_for_departures(state, next); const auto& x : changed.fixtures())
+    if (!is_held_by_departure(x))
+      returning.emplace(x.number(), x);
+  std::vector<Fixture> result;
+  for (const auto& x : state.fixtures())
+    if (const auto at = returning.find(x.number()); is_match_of(x, team) && is_league_match(x))
+      result.push_back(at == returning.end() ? x : at->second);
+  return result;
+}
+
+/// Those of a team's matches that are new or differ from the season's, with their next revisions.
+FixtureManagerEvent::Changed changes_by_entry(const FixtureManagerState& state,
+                                              const SeasonMoveTeam& message,
+                                              std::vector<Fixture> matches, entry_counts& counts) {
+  FixtureManagerEvent::Changed result;
+  for (auto& match : matches) {
+    const auto is_new = std::cmp_greater(match.number(), state.fixtures_size());
+    const auto& before
+      = is_new ? Fixture::default_instance() : state.fixtures(static_cast<int>(match.number()) - 1);
+    if (match.SerializeAsString() == before.SerializeAsString())
+      continue;
+    if (is_open(match))
+      mark_as_moved(match, message);
+    match.set_revision(before.revision() + 1);
+    counts.undated += is_new && match.state() == POSTPONED ? 1 : 0;
+    counts.walkovers += is_withdrawal_walkover(match) ? 1 : 0;
+    counts.surplus += is_surplus(match) ? 1 : 0;
+    counts.restored += is_void(before) && !is_void(match) ? 1 : 0;
+    *result.add_fixtures() = std::move(match);
+  }
+  return result;
+}
+
+/// Takes the void matches of a replaced team off the list, if nothing has been played.
+void unlist_replaced_team(FixtureManagerState& next, const std::string& replaced,
+                          decision<FixtureManagerEvent>& result) {
+  if (!is_unplayed_season(next))
+    return;
+  FixtureManagerEvent::Changed matches;
+  for (const auto& x : next.fixtures())
+    if (is_match_of(x, replaced) && x.state() == VOID && is_held_by_departure(x)) {
+      auto& match = *matches.add_fixtures() = x;
+      match.set_state(REMOVED);
+      match.set_revision(x.revision() + 1);
+    }
+  record_consequences(next, matches, result);
+}
+
+Changes answer_to_entry(const FixtureManagerState& state, const SeasonMoveTeam& message,
+                        const FixtureManagerEvent::Changed& matches, const entry_counts& counts) {
+  const auto unlisted = std::ranges::count(matches.fixtures(), REMOVED, &Fixture::state);
+  auto answer = changes_of(matches.fixtures_size() - static_cast<int>(unlisted),
+                           describe_joining(state, message, counts));
+  // The server checks these for double bookings, which it cannot read from the season in a preview.
+  for (const auto& match : matches.fixtures())
+    if (message.preview() && is_scheduled(match))
+      *answer.add_matches() = as_told(match);
+  return answer;
+}
+
 tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
-                                            const SeasonMoveTeam& message,
+                                            const SeasonMoveTeam& message, const header& head,
                                             decision<FixtureManagerEvent>& result) {
   const auto& team = message.team();
-  if (auto wrong = check_move_is_possible(state, team))
+  if (auto wrong = check_entry(state, message))
     return tl::unexpected{*wrong};
   const auto index = index_of_team(state.teams(), team.team());
-  if (index && !has_moved_away(state, team.team()))
+  const auto enters = !index || has_moved_away(state, team.team());
+  if (!enters && message.replaces().empty())
     return changes_of(0, phrase("season.move-already-listed",
                                 "{team} are already in the fixture list of {division}.",
                                 {{"team", team.name()}, {"division", state.league_name()}}));
-  if (!index && std::ranges::count(state.teams(), team.name(), &TeamRef::name) > 0)
-    return refuse(CONFLICT,
-                  phrase("season.move-name-taken",
-                         "{division} has another team called {team}. Rename one of them first.",
-                         {{"team", team.name()}, {"division", state.league_name()}}));
-  FixtureManagerEvent event;
-  event.set_reason(message.reason());
-  event.mutable_division()->set_moved_in(team.team());
-  auto next = state;
-  fixture_manager::apply(next, event);
-  FixtureManagerEvent::Changed matches;
-  restore_matches(state, message, matches);
-  matches = with_right_meetings(state, next.rules(), std::move(matches));
-  const auto surplus = static_cast<int>(std::ranges::count_if(matches.fixtures(), is_surplus));
-  const auto restored = matches.fixtures_size() - surplus;
-  add_missing_matches(state, message, matches);
-  const auto added = matches.fixtures_size() - restored - surplus;
+  if (enters) {
+    auto& event = result.events.emplace_back();
+    event.set_reason(message.reason());
+    event.mutable_division()->set_moved_in(team.team());
+  }
+  auto next = state_after(state, result);
+  auto own = matches_on_return(state, next, team.team());
+  if (enters)
+    add_missing_matches(next, team.team(), own);
+  const auto added = std::ranges::count_if(
+    own, [&state](const Fixture& x) { return std::cmp_greater(x.number(), state.fixtures_size()); });
   if ((!index && state.teams_size() >= static_cast<int>(league::max_teams))
       || state.fixtures_size() + added > max_fixtures)
     return refuse(CONFLICT, phrase("season.move-division-full",
@@ -245,27 +355,26 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
                                    {{"division", state.league_name()},
                                     {"teams", league::max_teams},
                                     {"matches", max_fixtures}}));
+  entry_counts counts;
+  if (!message.replaces().empty())
+    counts.placed = take_vacant_dates(state, team.team(), message.replaces(),
+                                      local_date(head.time_ms, time_zone_of(state.rules())), own);
+  auto matches = changes_by_entry(state, message, std::move(own), counts);
   if (!index)
     *matches.add_joined() = team;
   FixtureManagerEvent changed;
   *changed.mutable_changed() = matches;
-  fixture_manager::apply(next, changed);
-  result.record(std::move(event));
+  apply_fact(next, changed);
   result.send(list_of_team(next, index ? static_cast<int>(*index) : state.teams_size()));
   record_meetings(state, matches, result);
-  auto answer = changes_of(matches.fixtures_size(),
-                           describe_joining(state, message, restored, added, surplus));
-  // The server checks these for double bookings, which it cannot read from the season in a preview.
-  for (const auto& match : matches.fixtures())
-    if (message.preview() && is_scheduled(match))
-      *answer.add_matches() = as_told(match);
-  return answer;
+  unlist_replaced_team(next, message.replaces(), result);
+  return answer_to_entry(state, message, matches, counts);
 }
 
 } // namespace
 
 decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
-                                                     const SeasonMoveTeam& message, const header&) {
+                                                     const SeasonMoveTeam& message, const header& head) {
   PyramidReport report;
   report.set_pyramid(message.pyramid());
   auto& outcome = *report.mutable_moved();
@@ -275,7 +384,7 @@ decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
   if (auto wrong = check_is_division(now))
     changes = tl::unexpected{*wrong};
   else if (season_exists(now))
-    changes = (message.enters() ? enter_season : leave_season)(now, message, *made);
+    changes = (message.enters() ? enter_season : leave_season)(now, message, head, *made);
   if (!changes)
     made = tl::unexpected{changes.error()};
   else if (!made->events.empty())

@@ -1,6 +1,8 @@
 #include "actors/league/fixture_manager/division_split.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/fixture_manager/departures.hpp"
+#include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/old_records.hpp"
 #include "league/rules/fixture_list.hpp"
@@ -160,10 +162,13 @@ decided<event> split_division(const state& now, const standings& table, decision
   event::Changed matches;
   for (auto& section : rules.groups())
     add_section_matches(now, section, habits, matches);
+  const departure_rule rule{now};
+  for (auto& match : *matches.mutable_fixtures())
+    match = rule.required(std::move(match));
   auto next = now;
   apply_fact(next, fact);
   result.record(std::move(fact));
-  change_fixtures(now, std::move(matches), result);
+  record_meetings(now, matches, result);
   if (result.events.back().has_changed())
     apply_fact(next, result.events.back());
   tell_season(now, next, result);

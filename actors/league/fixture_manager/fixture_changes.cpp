@@ -216,9 +216,11 @@ decided<event> change_one(const state& now, Fixture changed) {
   *fact.add_fixtures() = changed;
   decision<event> result;
   change_fixtures(now, std::move(fact), result);
-  result.answer_with(as_told(std::move(changed)));
   remember_decision(now, {}, result);
-  return go_on(now, std::move(result));
+  auto made = go_on(now, std::move(result));
+  if (made)
+    made->answer_with(as_told(recorded_version(*made, std::move(changed))));
+  return made;
 }
 
 } // namespace
@@ -420,6 +422,7 @@ decided<event> fixture_manager::decide(const state& now, const FixtureRemove& me
     return refuse(CONFLICT, undo_result_first(now, **fixture));
   auto changed = **fixture;
   changed.set_state(REMOVED);
+  clear_cause(changed);
   changed.set_reason(message.reason());
   changed.set_revision(changed.revision() + 1);
   auto done = change_one(now, changed);

@@ -190,7 +190,8 @@ struct fixture_manager {
   /// Has the team manager and the table confirm that they know its latest changes.
   static decided<event> decide(const state&, const SeasonCheck&, const header&);
 
-  /// Takes a team out of the list, or gives it matches without dates. A refusal is reported.
+  /// Takes a team out of the list, or gives it matches: without dates, or on those of a team that
+  /// has left. A refusal is reported.
   static decided<event> decide(const state&, const SeasonMoveTeam&, const header&);
 
   /// Creates a cup with all of its rounds. If the first needs no draw, it also gets its matches.
@@ -206,7 +207,8 @@ struct fixture_manager {
   static decided<event> decide(const state&, const CupDraw&, const header&);
   static decided<event> decide(const state&, const CupCancelDraw&, const header&);
 
-  /// Tells the match desk what a decision changes, if there is one that follows the season.
+  /// Tells teams of their play-offs, and the match desk what a decision changes, if there is one
+  /// that follows the season.
   static void add_consequences(const state& before, const header&, decision<event>& made);
 
   static void apply(state&, const event&);

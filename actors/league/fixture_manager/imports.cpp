@@ -1,7 +1,6 @@
 // What the imports of a season changed, so that they can be taken back.
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/imported_rules.hpp"
-#include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
@@ -19,21 +18,6 @@ namespace {
 
 using event = FixtureManagerEvent;
 using state = FixtureManagerState;
-
-/// The matches that were called off or awarded when teams withdrew that `rules` have playing.
-event::Changed matches_of_returning_teams(const state& now, const SeasonRules& rules) {
-  event::Changed result;
-  for (auto& x : now.fixtures()) {
-    if (x.state() == REMOVED || !has_withdrawn_team(now.rules(), x) || has_withdrawn_team(rules, x)
-        || x.cause() != TEAM_WITHDREW)
-      continue;
-    auto& open = *result.add_fixtures() = x;
-    open.clear_score();
-    reopen(open);
-    open.set_revision(x.revision() + 1);
-  }
-  return result;
-}
 
 /// Decisions remember the rules before them, and would bring the import's back. So all are recorded
 /// again without it, but for those that were its own: they change nothing then.
@@ -54,7 +38,7 @@ void rewrite_decisions(const state& now, const SeasonImport& import, decision<ev
     *result.events.emplace_back().mutable_decided() = std::move(x);
 }
 
-decided<event> take_rules_back(const state& now, const SeasonImport& import, const header& head,
+decided<event> take_rules_back(const state& now, const SeasonImport& import,
                                decision<event> result) {
   const auto rules = without_import(now.rules(), import);
   if (rules.SerializeAsString() == now.rules().SerializeAsString())
@@ -63,9 +47,6 @@ decided<event> take_rules_back(const state& now, const SeasonImport& import, con
     return tl::unexpected{*over};
   rewrite_decisions(now, import, result);
   *result.events.emplace_back().mutable_ruled() = rules;
-  const auto returning = matches_of_returning_teams(now, rules);
-  record_meetings(now, head.allows(3) ? with_right_meetings(now, rules, returning) : returning,
-                  result);
   if (usual_meetings(rules) > usual_meetings(now.rules()))
     record_meetings(now, matches_for_meetings(now, usual_meetings(rules)), result);
   return go_on(now, std::move(result));
@@ -74,7 +55,7 @@ decided<event> take_rules_back(const state& now, const SeasonImport& import, con
 } // namespace
 
 decided<event> fixture_manager::decide(const state& now, const ImportRecord& message,
-                                       const header& head) {
+                                       const header&) {
   if (auto missing = check_season_exists(now, message.league(), message.season()))
     return tl::unexpected{*missing};
   static constexpr field_name file_name{"season.import-file-name", "The file's name"};
@@ -109,7 +90,7 @@ decided<event> fixture_manager::decide(const state& now, const ImportRecord& mes
   const auto import = std::ranges::find(now.imports(), message.import(), &SeasonImport::import);
   if (!message.undone() || import == now.imports().end())
     return result;
-  return take_rules_back(now, *import, head, std::move(result));
+  return take_rules_back(now, *import, std::move(result));
 }
 
 decided<event> fixture_manager::decide(const state& now, const ImportList& message, const header&) {

@@ -1,8 +1,9 @@
 // What a league decides about a season that is played: points taken and given, a team that leaves,
 // an end before the last match.
 #include "actors/league/fixture_manager/cup_course.hpp"
+#include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
-#include "actors/league/fixture_manager/match_moves.hpp"
+#include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
 #include "actors/league/fixture_manager/season_room.hpp"
@@ -42,7 +43,13 @@ tl::expected<std::string, refusal> name_of_team(const state& now, const std::str
   return now.teams(*index).name();
 }
 
-phrase describe_withdrawal(const std::string& team, bool results_stand, size_t played, int left) {
+phrase describe_withdrawal(const std::string& team, bool results_stand, int64_t played, const event::Changed& matches) {
+  const auto left = matches.fixtures_size();
+  if (std::ranges::count(matches.fixtures(), REMOVED, &Fixture::state) > 0)
+    return phrase("season.withdrawn-before-start",
+                  "{team} have withdrawn. Nothing has been played yet, so {left, plural, one {their "
+                  "# match is} other {their # matches are}} removed from the fixture list.",
+                  {{"team", team}, {"left", left}});
   if (results_stand)
     return phrase("season.withdrawn-results-stand",
                   "{team} have withdrawn. {played, plural, =0 {They had no results} one {Their # "
@@ -69,13 +76,6 @@ Fixture voided(Fixture x, MatchCause cause, const std::string& reason) {
   x.set_cause(cause);
   x.clear_cause_team();
   x.set_reason(reason);
-  x.set_revision(x.revision() + 1);
-  return x;
-}
-
-/// Awarded to the opponent of a team that has left, without goals.
-Fixture awarded_against(Fixture x, const std::string& team, const std::string& reason) {
-  award_walkover(x, x.home() == team ? TO_AWAY : TO_HOME, team, reason);
   x.set_revision(x.revision() + 1);
   return x;
 }
@@ -148,15 +148,13 @@ decided<event> fixture_manager::decide(const state& now, const TableAdjust& mess
 }
 
 decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& message,
-                                       const header&) {
+                                       const header& head) {
   if (auto wrong = check_season(now, message, message.date(), true))
     return tl::unexpected{*wrong};
   auto name = name_of_team(now, message.team());
   if (!name)
     return tl::unexpected{name.error()};
-  const auto& known = now.rules().withdrawn();
-  if (is_expelled(now.rules(), message.team())
-      || std::ranges::find(known, message.team(), &Withdrawal::team) != known.end())
+  if (is_expelled(now.rules(), message.team()) || has_departed(now.rules(), message.team()))
     return refuse(CONFLICT, phrase("season.team-already-left",
                                    "{team} have already left this division.", {{"team", *name}}));
   const auto [stage, has_only_group_matches] = progress_in_cup(now, message.team());
@@ -173,33 +171,21 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
   entry.set_reason(message.reason());
   entry.set_results_stand(stand);
   entry.set_stage(stage);
-  auto reason = *name + " withdrew" + (message.reason().empty() ? "" : ": " + message.reason());
-  event::Changed changed;
-  size_t played = 0;
-  for (auto& x : now.fixtures()) {
-    if (x.home() != message.team() && x.away() != message.team())
-      continue;
-    played += x.has_score() ? 1u : 0u;
-    if (is_knockout(x) || !is_open(x))
-      continue;
-    auto& match = *changed.add_fixtures()
-      = stand ? awarded_against(x, message.team(), reason) : voided(x, TEAM_WITHDREW, reason);
-    match.set_cause_team(message.team());
-  }
-  auto left = changed.fixtures_size();
-  auto awarded = stand ? changed : event::Changed{};
+  const auto played = std::ranges::count_if(now.fixtures(), [&message](const Fixture& x) {
+    return x.has_score() && (x.home() == message.team() || x.away() == message.team());
+  });
   decision<event> result;
   result.record(ruled(std::move(rules)));
-  change_fixtures(now, std::move(changed), result);
-  for (auto& x : awarded.fixtures())
-    result.send(result_of(now, x));
+  const auto next = state_after(now, result);
+  const auto changed = departure_rule{next, head.allows(4)}.open_matches_of(message.team());
+  record_meetings(now, changed, result);
   remember_decision(now, message.team(), result);
   auto made = go_on(now, std::move(result), message.confirm() || message.preview());
   if (!made)
     return made;
   const auto answer = now.rules().cup()
                         ? describe_cup_withdrawal(now, *name, *made)
-                        : changes_of(left, describe_withdrawal(*name, stand, played, left));
+                        : changes_of(changed.fixtures_size(), describe_withdrawal(*name, stand, played, changed));
   if (message.preview())
     *made = {};
   made->answer_with(answer);

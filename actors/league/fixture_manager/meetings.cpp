@@ -1,6 +1,6 @@
 #include "actors/league/fixture_manager/meetings.hpp"
 
-#include "actors/league/fixture_manager/imported_rules.hpp"
+#include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -34,15 +34,13 @@ struct pair_list {
 };
 
 bool was_played(const Fixture& match) {
-  return match.has_score()
+  return has_own_result(match)
          || (is_surplus(match) && match.has_former_score() && match.abandoned_on().empty());
 }
 
-/// Nobody plays a team that has withdrawn, or after the season was ended.
+/// Nobody plays after the season was ended.
 bool can_return(const SeasonRules& rules, const Fixture& match) {
-  return is_surplus(match)
-         && (was_played(match)
-             || (rules.ending() == PLAYED_OUT && !has_withdrawn_team(rules, match)));
+  return is_surplus(match) && (was_played(match) || rules.ending() == PLAYED_OUT);
 }
 
 /// A match that was moved keeps its place in the order of the season.
@@ -80,7 +78,7 @@ void balance_home_matches(std::vector<pair_meetings>& pairs) {
     for (auto& kept : pair.kept)
       for (auto& spare : pair.spare) {
         const auto hosted = std::ranges::count(pair.kept, kept->home(), &Fixture::home);
-        if (kept->has_score() || spare->home() == kept->home()
+        if (has_own_result(*kept) || spare->home() == kept->home()
             || 2 * hosted <= std::ssize(pair.kept) || lead[kept->home()] - lead[kept->away()] <= 2)
           continue;
         lead[kept->home()] -= 2;
@@ -140,6 +138,9 @@ bool is_surplus(const Fixture& match) {
 }
 
 Fixture as_surplus(Fixture match) {
+  // A walkover is awarded again if the match comes back and the team is still withdrawn.
+  if (is_withdrawal_walkover(match))
+    match.clear_score();
   if (match.has_score()) {
     *match.mutable_former_score() = match.score();
     match.clear_score();
@@ -174,11 +175,12 @@ FixtureManagerEvent::Changed matches_for_meetings(const FixtureManagerState& now
     keep_meetings(pair, meetings);
   if (is_fewer)
     balance_home_matches(pairs.all);
+  const departure_rule rule{now};
   FixtureManagerEvent::Changed result;
   for (const auto& pair : pairs.all)
     for (const auto* x : is_fewer ? pair.spare : pair.kept)
       if (is_fewer || is_surplus(*x))
-        *result.add_fixtures() = is_fewer ? as_surplus(*x) : as_needed_again(*x);
+        *result.add_fixtures() = is_fewer ? as_surplus(*x) : rule.required(as_needed_again(*x));
   auto& changed = *result.mutable_fixtures();
   std::sort(changed.pointer_begin(), changed.pointer_end(),
             [](const Fixture* a, const Fixture* b) { return a->number() < b->number(); });
@@ -235,19 +237,6 @@ FixtureManagerEvent::Changed matches_for_return(const FixtureManagerState& now,
       if (is_surplus(*x))
         *result.add_fixtures() = as_needed_again(*x);
   return result;
-}
-
-FixtureManagerEvent::Changed with_right_meetings(const FixtureManagerState& now,
-                                                 const SeasonRules& rules,
-                                                 FixtureManagerEvent::Changed returning) {
-  auto further = matches_for_return(now, rules, returning);
-  auto& all = *returning.mutable_fixtures();
-  for (auto& x : *further.mutable_fixtures()) {
-    x.set_revision(now.fixtures(static_cast<int>(x.number()) - 1).revision() + 1);
-    const auto at = std::ranges::find(all, x.number(), &Fixture::number);
-    (at == all.end() ? *all.Add() : *at) = std::move(x);
-  }
-  return returning;
 }
 
 void record_meetings(const FixtureManagerState& now, const FixtureManagerEvent::Changed& matches,

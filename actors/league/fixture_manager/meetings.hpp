@@ -24,18 +24,13 @@ FixtureManagerEvent::Changed matches_for_return(const FixtureManagerState& now,
                                                 const SeasonRules& rules,
                                                 const FixtureManagerEvent::Changed& returning);
 
-/// `returning` with those further changes.
-FixtureManagerEvent::Changed with_right_meetings(const FixtureManagerState& now,
-                                                 const SeasonRules& rules,
-                                                 FixtureManagerEvent::Changed returning);
-
 /// Whether a match is void because the teams meet less often.
 bool is_surplus(const Fixture& match);
 
 /// The match after it has become void for that reason, with the next revision.
 Fixture as_surplus(Fixture match);
 
-/// Records changed matches, and publishes the results that count again.
+/// Records changed matches, and publishes the results that they bring.
 void record_meetings(const FixtureManagerState& now, const FixtureManagerEvent::Changed& matches,
                      decision<FixtureManagerEvent>& result);
 

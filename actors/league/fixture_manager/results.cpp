@@ -1,5 +1,6 @@
 // Results: recorded, corrected and taken back.
 #include "actors/league/fixture_manager/cup_course.hpp"
+#include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
@@ -316,7 +317,7 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
     return tl::unexpected{*wrong};
   if (auto changed = check_seen(now, fixture, message))
     return tl::unexpected{*changed};
-  if (now.rules().cup() && fixture.cause() == TEAM_WITHDREW)
+  if (now.rules().cup() ? fixture.cause() == TEAM_WITHDREW : is_withdrawal_walkover(fixture))
     return refuse(CONFLICT, phrase("cup.walkover-by-withdrawal",
                                    "{match} is a walkover because {team} withdrew. Undo that "
                                    "withdrawal instead.",
@@ -337,9 +338,11 @@ decided<event> fixture_manager::decide(const state& now, const ResultWithdraw& m
   *changed.add_fixtures() = open;
   decision<event> result;
   change_fixtures(now, std::move(changed), result);
-  result.answer_with(as_told(std::move(open)));
   remember_decision(now, {}, result);
-  return go_on(now, std::move(result), message.confirm());
+  auto made = go_on(now, std::move(result), message.confirm());
+  if (made)
+    made->answer_with(as_told(recorded_version(*made, std::move(open))));
+  return made;
 }
 
 } // namespace touchline::actors

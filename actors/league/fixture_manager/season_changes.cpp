@@ -1,6 +1,7 @@
 // A season as a whole: its name and rules, a club that it has twice, going on with it after its
 // end, and removing it.
 #include "actors/league/cups/cup_plan.hpp"
+#include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
@@ -222,16 +223,19 @@ Fixture taken_off(Fixture x, const std::string& reason) {
 
 /// The matches as they are after the merger; or why it cannot be.
 tl::expected<event::Changed, refusal> merged_matches(const state& now, const TeamMerge& message) {
+  // A match that is unlisted because the opponent has left may come back.
+  const auto is_kept = [&now](const Fixture& x) {
+    return x.state() != REMOVED || (is_held_by_departure(x) && is_struck(now.rules(), x));
+  };
   std::map<std::pair<std::string, std::string>, std::vector<const Fixture*>> kept;
   for (auto& x : now.fixtures())
-    if (x.state() != REMOVED && x.home() != message.duplicate() && x.away() != message.duplicate())
+    if (is_kept(x) && x.home() != message.duplicate() && x.away() != message.duplicate())
       kept[{x.home(), x.away()}].push_back(&x);
   const size_t at_home = (usual_meetings(now.rules()) + 1) / 2;
   const auto reason = message.reason().empty() ? "the same club" : message.reason();
   event::Changed result;
   for (auto& x : now.fixtures()) {
-    if (x.state() == REMOVED
-        || (x.home() != message.duplicate() && x.away() != message.duplicate()))
+    if (!is_kept(x) || (x.home() != message.duplicate() && x.away() != message.duplicate()))
       continue;
     auto own = handed_over(x, message);
     if (own.home() == own.away())
@@ -246,7 +250,7 @@ tl::expected<event::Changed, refusal> merged_matches(const state& now, const Tea
       continue;
     }
     const auto& other = *known.back();
-    if (x.has_score() && other.has_score() && !has_same_score(x, other))
+    if (has_own_result(x) && has_own_result(other) && !has_same_score(x, other))
       return refuse(CONFLICT,
                     phrase("season.merge-two-results",
                            "{match} would have two different results: {first} in match {one} and "
@@ -256,7 +260,7 @@ tl::expected<event::Changed, refusal> merged_matches(const state& now, const Tea
                             {"one", other.number()},
                             {"second", score_phrase(x.score())},
                             {"two", x.number()}}));
-    if (!x.has_score() || other.has_score()) {
+    if (!has_own_result(x) || has_own_result(other)) {
       *result.add_fixtures() = taken_off(x, reason);
       continue;
     }

@@ -277,28 +277,40 @@ void count_again(state& now) {
   now.set_needed(needed);
 }
 
+InfoFixtureChanged change_of(const state& now, const Fixture& match) {
+  const auto is_new = match.number() > static_cast<uint32_t>(now.fixtures_size());
+  const auto& before
+    = is_new ? Fixture::default_instance() : now.fixtures(static_cast<int>(match.number()) - 1);
+  InfoFixtureChanged info;
+  info.set_league(now.league());
+  info.set_season(now.season());
+  info.set_home(match.home());
+  info.set_away(match.away());
+  *info.mutable_fixture() = as_told(match);
+  *info.mutable_before() = arrangement_of(before);
+  if (is_new)
+    info.mutable_before()->set_state(REMOVED);
+  info.set_result_withdrawn(before.has_score() && !match.has_score());
+  return info;
+}
+
 void change_fixtures(const state& now, event::Changed changed, decision<event>& result) {
   if (changed.fixtures().empty() && changed.joined().empty())
     return;
-  for (auto& x : changed.fixtures()) {
-    const auto is_new = x.number() > static_cast<uint32_t>(now.fixtures_size());
-    const auto& before
-      = is_new ? Fixture::default_instance() : now.fixtures(static_cast<int>(x.number()) - 1);
-    InfoFixtureChanged info;
-    info.set_league(now.league());
-    info.set_season(now.season());
-    info.set_home(x.home());
-    info.set_away(x.away());
-    *info.mutable_fixture() = as_told(x);
-    *info.mutable_before() = arrangement_of(before);
-    if (is_new)
-      info.mutable_before()->set_state(REMOVED);
-    info.set_result_withdrawn(before.has_score() && !x.has_score());
-    result.send(std::move(info));
-  }
+  for (auto& x : changed.fixtures())
+    if (auto info = change_of(now, x); x.state() != REMOVED || info.before().state() != REMOVED)
+      result.send(std::move(info));
   event fact;
   *fact.mutable_changed() = std::move(changed);
   result.record(std::move(fact));
+}
+
+Fixture recorded_version(const decision<event>& made, Fixture match) {
+  for (const auto& fact : made.events)
+    for (const auto& x : fact.changed().fixtures())
+      if (x.number() == match.number() && x.revision() > match.revision())
+        match = x;
+  return match;
 }
 
 void tell_former_teams(const state& now, const event::Changed& matches, decision<event>& result) {
@@ -354,7 +366,7 @@ InfoFixtureListGenerated list_of_team(const state& now, int index) {
   info.set_team(team.team());
   info.set_name(team.name());
   for (auto& fixture : now.fixtures())
-    if (fixture.home() == team.team() || fixture.away() == team.team())
+    if (fixture.state() != REMOVED && (fixture.home() == team.team() || fixture.away() == team.team()))
       *info.add_fixtures() = as_told(fixture);
   *info.mutable_rules() = now.rules();
   info.set_index(static_cast<uint32_t>(index));
@@ -393,6 +405,18 @@ void apply_changes(const event::Changed& x, state& now) {
   }
   now.set_changes(now.changes() + 1);
   count_again(now);
+}
+
+/// A consequence does not count as a later change, so earlier decisions can still be undone.
+void keep_decisions_current(const event::Changed& consequences, state& now) {
+  std::map<uint32_t, uint32_t> revisions;
+  for (const auto& x : consequences.fixtures())
+    revisions.emplace(x.number(), x.revision());
+  for (auto& made : *now.mutable_decisions())
+    for (int i = 0; i < made.before_size(); ++i)
+      if (const auto at = revisions.find(made.before(i).number());
+          at != revisions.end() && made.revisions(i) + 1 == at->second)
+        made.set_revisions(i, at->second);
 }
 
 /// When a league was divided, or a team was made one with another or is two again, what was decided
@@ -587,6 +611,8 @@ void apply_fact(state& now, const event& fact) {
       break;
     case event::kChanged:
       apply_changes(fact.changed(), now);
+      if (fact.follows_departures())
+        keep_decisions_current(fact.changed(), now);
       break;
     case event::kRuled:
       apply_rules(fact.ruled(), now);

@@ -90,9 +90,15 @@ bool has_played_most(const FixtureManagerState& now, const std::string& team, ui
 /// Counts the results of a season, and how many complete it.
 void count_again(FixtureManagerState& now);
 
+/// Says that a match is new or has changed.
+InfoFixtureChanged change_of(const FixtureManagerState& now, const Fixture& match);
+
 /// Records how fixtures are now, and tells both teams and the statistics.
 void change_fixtures(const FixtureManagerState& now, FixtureManagerEvent::Changed changed,
                      decision<FixtureManagerEvent>& result);
+
+/// A changed match as a decision leaves it, after the consequences that `go_on` has added.
+Fixture recorded_version(const decision<FixtureManagerEvent>& made, Fixture match);
 
 /// Records with the facts of a decision how everything was before, so that decision.undo can take
 /// it back: about a team, or about matches or the season when `team` is empty.

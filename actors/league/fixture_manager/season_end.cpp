@@ -1,6 +1,7 @@
 #include "actors/league/fixture_manager/season_end.hpp"
 
 #include "actors/league/fixture_manager/cup_course.hpp"
+#include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/division_split.hpp"
 #include "actors/league/fixture_manager/play_offs.hpp"
 #include "actors/league/fixture_manager/promotion_places.hpp"
@@ -209,6 +210,7 @@ decided<event> go_on(const state& now, decision<event> result, bool is_confirmed
     tell_season(now, next, result);
     return follow_bracket(now, next, std::move(result), consent_of(is_confirmed));
   }
+  record_consequences(next, matches_for_departures(now, next), result);
   const auto is_split_added = awaits_split(next.rules()) && !now.rules().has_split();
   if (now.completed() && now.decidable() && next.completed()
       && (next.results() < next.needed() || is_split_added)) {

@@ -29,6 +29,8 @@ void stored_fixture_manager::prepare_for_storage(const state& now, bool is_conve
   fixture_manager::add_consequences(now, head, made);
   if (head.allows(4))
     ask_for_review(now, made);
+  else
+    std::ranges::for_each(made.events, &event::clear_follows_departures);
   if (head.allows(3)) {
     // On the first event, because the handler saw the whole decision against a converted state.
     if (!is_converted && std::ranges::any_of(made.events, can_carry_cause))

@@ -156,6 +156,9 @@ void put_back(const state& now, const SeasonRules* rules, const restored_matches
     x.set_revision(present.revision() + (has_same_teams(x, present) ? 1 : 2));
     if (!reason.empty())
       x.set_reason(reason);
+    // With its cause, a match that is removed now would come back with a team that has left.
+    if (x.state() == REMOVED && present.state() != REMOVED)
+      clear_cause(x);
   }
   tell_former_teams(now, changed, result);
   change_fixtures(now, changed, result);
@@ -370,8 +373,10 @@ std::optional<refusal> check_restored_match(const state& now, const SeasonRestor
     return check_restored_play_off(now, x, present, head);
   if (auto over = check_decidable(now); over && (now.completed() || is_league_match(x)))
     return over;
+  // In a division, `go_on` voids or awards a match that would be open against a team that has left.
   const auto has_left
-    = is_struck(rules, x) || (message.has_withdrawn_team() && has_withdrawn_team(rules, x));
+    = rules.cup() ? is_struck(rules, x) || (message.has_withdrawn_team() && has_withdrawn_team(rules, x))
+                  : is_struck(rules, x) && is_void(present) && !message.has_withdrawn_team();
   if (has_left && is_open(x) && !is_open(present))
     return refusal{CONFLICT, phrase("match.team-withdrawn",
                                     "{match} cannot be played, because one of the teams has "
@@ -458,7 +463,8 @@ std::optional<refusal> check_restore(const state& season, const SeasonRestore& m
     if (auto wrong = check_restored_match(season, message, *rules, match, head))
       return wrong;
   }
-  return message.has_rules() ? std::nullopt
+  // `go_on` gives a team that is back the right number of meetings.
+  return message.has_rules() || message.has_withdrawn_team() ? std::nullopt
                              : check_meetings(season, *rules, message.matches(), head);
 }
 

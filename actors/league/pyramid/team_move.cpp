@@ -110,6 +110,12 @@ private:
   }
 
   std::optional<refusal> check_new_division() const {
+    if (!request_.replaces().empty() && !plays_season(request_.to_league()))
+      return refusal{CONFLICT, phrase("team.move-without-dates",
+                                      "{division} has no fixtures yet, so there are no dates to "
+                                      "take. Move {team} without replacing a team.",
+                                      {{"division", name_of(request_.to_league())},
+                                       {"team", registered_->name()}})};
     const auto id_of = [&](const TeamDirectory::Team& x) {
       return team_id(request_.pyramid(), x.league(), x.team());
     };
@@ -145,6 +151,8 @@ private:
     message.mutable_team()->set_team(registered_->team());
     message.mutable_team()->set_name(registered_->name());
     message.set_enters(enters);
+    if (enters && division == request_.to_league())
+      message.set_replaces(request_.replaces());
     message.set_reason(request_.reason());
     message.set_preview(preview);
     work_.ask(std::move(message));
@@ -277,6 +285,8 @@ decided<PyramidEvent> pyramid::decide(const state& now, const TeamMove& message,
                             check_key(field_names::division_key, message.to_league())})
     if (wrong)
       return refuse(INVALID_ARGUMENT, *wrong);
+  if (auto wrong = message.replaces().empty() ? std::nullopt : check_key(field_names::team_key, message.replaces()))
+    return refuse(INVALID_ARGUMENT, *wrong);
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (now.has_created())

@@ -27,9 +27,32 @@ phrase balance_limit_reached(const std::string& team, const Money& amount) {
                 {{"team", team}, {"limit", limit_text(max_balance, amount.currency())}});
 }
 
+/// Results are the season's, so a team does not store them.
+void clear_result(Fixture& match) {
+  match.clear_score();
+  if (match.state() == PLAYED || match.state() == AWARDED)
+    match.clear_state();
+}
+
+/// Whether a changed match is from the division whose fixtures the team has. Its other divisions
+/// use the same match numbers.
+bool is_from_own_list(const TeamState& now, const InfoFixtureChanged& message) {
+  if (!now.fixtures_league().empty())
+    return message.league() == now.fixtures_league();
+  // The division of a list from before revision 4 is not known, so a doubtful match must be in it.
+  const auto& match = message.fixture();
+  const auto is_doubtful = message.league() != now.details().league()
+                           || (match.cause() == TEAM_MOVED && match.state() == VOID);
+  return !is_doubtful || match.number() == 0
+         || std::ranges::any_of(now.details().fixtures(), [&match](const Fixture& x) {
+              return x.number() == match.number()
+                     && std::minmax(x.home(), x.away()) == std::minmax(match.home(), match.away());
+            });
+}
+
 // -- applying -------------------------------------------------------------------------------------
 
-/// Keeps the fixtures in the order of their numbers. Results are the season's.
+/// Keeps the fixtures in the order of their numbers.
 void apply_fixture(const Fixture& changed, TeamDetails& details) {
   auto& all = *details.mutable_fixtures();
   // The season is gone, with all of them.
@@ -48,11 +71,7 @@ void apply_fixture(const Fixture& changed, TeamDetails& details) {
     for (auto i = all.size() - 1; i > place; --i)
       all.SwapElements(i, i - 1);
   }
-  auto& kept = all[place];
-  kept = changed;
-  kept.clear_score();
-  if (kept.state() == PLAYED || kept.state() == AWARDED)
-    kept.clear_state();
+  clear_result(all[place] = changed);
 }
 
 /// The season's fixtures come from another sender, and may come first; a team that is back has its
@@ -73,6 +92,15 @@ void apply_created(TeamState& now, const event::Created& fact) {
   if (!created.squad().empty())
     replace_squad(now, created.squad());
   book(details, "capital", {}, fact.capital());
+}
+
+/// The list of the new division may have arrived already.
+void apply_division_change(TeamState& now, const std::string& to_league) {
+  now.mutable_details()->set_relegated(to_league.empty());
+  if (to_league.empty())
+    return;
+  now.mutable_details()->set_league(to_league);
+  now.set_awaits_fixtures(!now.fixtures_league().empty() && now.fixtures_league() != to_league);
 }
 
 void update_player(TeamDetails& details, const event::PlayerUpdated& fact) {
@@ -211,7 +239,7 @@ decided<event> team::decide(const state&, const InfoTeamPromoted& message, const
   return decision<event>{}.record(moved_to(message.to_league()));
 }
 
-decided<event> team::decide(const state&, const InfoFixtureListGenerated& message, const header&) {
+decided<event> team::decide(const state&, const InfoFixtureListGenerated& message, const header& head) {
   // A team stores only its division's season. A cup's matches are read from the cup.
   if (message.rules().cup())
     return decision<event>{};
@@ -219,6 +247,9 @@ decided<event> team::decide(const state&, const InfoFixtureListGenerated& messag
   auto& opened = *fact.mutable_season_opened();
   opened.set_season(message.season());
   *opened.mutable_fixtures() = message.fixtures();
+  std::ranges::for_each(*opened.mutable_fixtures(), clear_result);
+  if (head.allows(4))
+    opened.set_league(message.league());
   return decision<event>{}.record(std::move(fact));
 }
 
@@ -229,15 +260,7 @@ decided<event> team::decide(const state& now, const InfoFixtureChanged& message,
     return x.number() == fixture.number() && x.revision() > fixture.revision();
   };
   decision<event> result;
-  if (fixture.stage() > 0)
-    return result;
-  // The list of its new division may have arrived first, with other matches under these numbers.
-  const auto is_same_match = [&fixture](const Fixture& x) {
-    return x.number() == fixture.number() && x.home() == fixture.home()
-           && x.away() == fixture.away();
-  };
-  if (fixture.cause() == TEAM_MOVED && fixture.state() == VOID
-      && std::ranges::none_of(details.fixtures(), is_same_match))
+  if (fixture.stage() > 0 || !is_from_own_list(now, message))
     return result;
   if (details.season() != message.season() || std::ranges::any_of(details.fixtures(), is_known))
     return result;
@@ -249,9 +272,11 @@ decided<event> team::decide(const state& now, const InfoFixtureChanged& message,
 decided<event> team::decide(const state& now, const TeamGet& message, const header&) {
   if (now.details().team().empty())
     return refuse(NOT_FOUND, team_phrases::not_in_division(message.team(), message.league()));
-  if (!now.has_carried())
+  if (!now.has_carried() && !now.awaits_fixtures())
     return decision<event>{}.answer_with(now.details());
   auto details = now.details();
+  if (now.awaits_fixtures())
+    details.clear_fixtures();
   details.set_moved_to_league(now.carried().to_league());
   details.set_moved_to_team(now.carried().to_team());
   return decision<event>{}.answer_with(details);
@@ -315,14 +340,14 @@ void team::apply(state& now, const event& fact) {
     case event::kSeasonOpened:
       details.set_season(fact.season_opened().season());
       *details.mutable_fixtures() = fact.season_opened().fixtures();
+      now.set_fixtures_league(fact.season_opened().league());
+      now.clear_awaits_fixtures();
       break;
     case event::kFixtureChanged:
       apply_fixture(fact.fixture_changed(), details);
       break;
     case event::kMoved:
-      details.set_relegated(fact.moved().to_league().empty());
-      if (!fact.moved().to_league().empty())
-        details.set_league(fact.moved().to_league());
+      apply_division_change(now, fact.moved().to_league());
       break;
     case event::kPlayerAdded:
       enter_player(now, fact.player_added());

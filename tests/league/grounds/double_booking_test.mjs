@@ -134,7 +134,7 @@ test("a preview of a team's move back to its old division", async () => {
   await ask('PATCH', two + 'fixtures/3', { date: '2099-11-15' });
   const preview = await move('rovers', 1, true);
   assert.deepEqual(kinds(preview), ['PITCH_CLASH']);
-  assert.equal((await ask('GET', one + 'fixtures')).fixtures[0].state, 'VOID');
+  assert.ok((await ask('GET', one + 'fixtures')).fixtures.every(x => x.number !== 1));
   assert.deepEqual((await move('rovers', 1)).warnings, preview.warnings);
 });
 

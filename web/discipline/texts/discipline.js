@@ -109,6 +109,7 @@ export const texts = translated('discipline', {
     struck: count => `${many(count, 'result')} will no longer count in the table.`,
     stand: count => `${many(count, 'result')} will stand.`,
     voided: count => `${many(count, 'remaining match', 'remaining matches')} will be void.`,
+    unlisted: count => `Nothing has been played yet, so ${matches(count)} will be removed from the fixture list.`,
     awarded: count => `${many(count, 'remaining match', 'remaining matches')} will be awarded to the opponents.`,
     byRules: (played, open) =>
       `They have played ${played} of ${matches(played + open)}. The rules decide whether these results stand.`,

@@ -38,6 +38,9 @@ export const texts = translated('teams', {
 
   move: 'Move to another division',
   moveTo: 'New division',
+  dates: 'Dates of its matches',
+  takePlace: team => `Take ${team}'s place`,
+  findDatesLater: 'Find dates afterwards',
   reason: 'Reason (optional)',
   previewMove: 'Preview move',
   confirmMove: 'Move team',

@@ -114,6 +114,7 @@ export const discipline = {
     struck: count => `${many(count, 'Ergebnis zählt', 'Ergebnisse zählen')} nicht mehr für die Tabelle.`,
     stand: count => `${many(count, 'Ergebnis bleibt', 'Ergebnisse bleiben')} in der Wertung.`,
     voided: count => `${remaining(count)} annulliert.`,
+    unlisted: count => `Es wurde noch nicht gespielt. ${remaining(count)} aus dem Spielplan entfernt.`,
     awarded: count => `${remaining(count)} für den Gegner gewertet.`,
     byRules: (played, open) =>
       `Die Mannschaft hat ${played} von ${ofMatches(played + open)} bestritten. Ob diese in der Wertung bleiben, bestimmen die Regeln.`,

@@ -40,6 +40,9 @@ export const teams = {
 
   move: 'In andere Staffel umgruppieren',
   moveTo: 'Neue Staffel',
+  dates: 'Termine ihrer Spiele',
+  takePlace: team => `Platz von ${team} übernehmen`,
+  findDatesLater: 'Termine danach suchen',
   reason: 'Grund (optional)',
   previewMove: 'Vorschau anzeigen',
   confirmMove: 'Mannschaft umgruppieren',
