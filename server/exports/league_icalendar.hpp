@@ -13,9 +13,10 @@
 namespace touchline::front {
 
 /// The fixtures of a team, or of all with an empty key, as a calendar (RFC 5545) as of `stamp_ms`
-/// since 1970. Nothing when there are none, unless the team is in the list. A match takes two hours, or as long as its tournament
-/// says. It is where the fixture says, or at the stadium of its hosts, `grounds` by team. Times are
-/// instants where the league's time zone is known, else what the clocks at the ground show.
+/// since 1970. Nothing when there are none, unless the team is in the list. A match takes two
+/// hours, or as long as its tournament says. It is where the fixture says, or at the stadium of its
+/// hosts, `grounds` by team. Times are instants where the league's time zone is known, else what
+/// the clocks at the ground show.
 std::optional<std::string> season_calendar(const FixtureList& list, const std::string& team,
                                            int64_t stamp_ms,
                                            const std::map<std::string, std::string>& grounds = {});

@@ -529,14 +529,15 @@ phrase team_move_sentence(const history_fact& fact, const TeamMove& move, const 
   const phrase_parameter team{"team", fact.name_of(fact.key)};
   const phrase_parameter to{"to", division_name(league, move.to_league())};
   if (!move.replaces().empty())
-    return phrase("history.team-took-place",
-                  "{team} {moved, select, true {were moved from {from} and took} other {took}} the "
-                  "place of {other} in {to}",
-                  {team,
-                   {"moved", move.from_league() != move.to_league()},
-                   {"from", division_name(league, move.from_league())},
-                   {"other", fact.name_of(team_id(move.pyramid(), move.to_league(), move.replaces()))},
-                   to});
+    return phrase(
+      "history.team-took-place",
+      "{team} {moved, select, true {were moved from {from} and took} other {took}} the "
+      "place of {other} in {to}",
+      {team,
+       {"moved", move.from_league() != move.to_league()},
+       {"from", division_name(league, move.from_league())},
+       {"other", fact.name_of(team_id(move.pyramid(), move.to_league(), move.replaces()))},
+       to});
   if (move.from_league() == move.to_league())
     return phrase("history.team-given-matches", "{team} were given matches in {to}", {team, to});
   return phrase("history.team-moved", "{team} were moved from {from} to {to}",

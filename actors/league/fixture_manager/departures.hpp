@@ -25,7 +25,8 @@ bool is_held_by_departure(const Fixture& match);
 /// Whether no match of a season has a result of its own yet.
 bool is_unplayed_season(const FixtureManagerState& season);
 
-/// Says what each match must be, from the teams that have left a season. The season must outlive it.
+/// Says what each match must be, from the teams that have left a season. The season must outlive
+/// it.
 class departure_rule {
 public:
   /// Before a division's first result, matches that will not be played are taken off the list

@@ -345,8 +345,9 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
   auto own = matches_on_return(state, next, team.team());
   if (enters)
     add_missing_matches(next, team.team(), own);
-  const auto added = std::ranges::count_if(
-    own, [&state](const Fixture& x) { return std::cmp_greater(x.number(), state.fixtures_size()); });
+  const auto added = std::ranges::count_if(own, [&state](const Fixture& x) {
+    return std::cmp_greater(x.number(), state.fixtures_size());
+  });
   if ((!index && state.teams_size() >= static_cast<int>(league::max_teams))
       || state.fixtures_size() + added > max_fixtures)
     return refuse(CONFLICT, phrase("season.move-division-full",
@@ -374,7 +375,8 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
 } // namespace
 
 decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
-                                                     const SeasonMoveTeam& message, const header& head) {
+                                                     const SeasonMoveTeam& message,
+                                                     const header& head) {
   PyramidReport report;
   report.set_pyramid(message.pyramid());
   auto& outcome = *report.mutable_moved();

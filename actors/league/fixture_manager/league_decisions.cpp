@@ -43,13 +43,15 @@ tl::expected<std::string, refusal> name_of_team(const state& now, const std::str
   return now.teams(*index).name();
 }
 
-phrase describe_withdrawal(const std::string& team, bool results_stand, int64_t played, const event::Changed& matches) {
+phrase describe_withdrawal(const std::string& team, bool results_stand, int64_t played,
+                           const event::Changed& matches) {
   const auto left = matches.fixtures_size();
   if (std::ranges::count(matches.fixtures(), REMOVED, &Fixture::state) > 0)
-    return phrase("season.withdrawn-before-start",
-                  "{team} have withdrawn. Nothing has been played yet, so {left, plural, one {their "
-                  "# match is} other {their # matches are}} removed from the fixture list.",
-                  {{"team", team}, {"left", left}});
+    return phrase(
+      "season.withdrawn-before-start",
+      "{team} have withdrawn. Nothing has been played yet, so {left, plural, one {their "
+      "# match is} other {their # matches are}} removed from the fixture list.",
+      {{"team", team}, {"left", left}});
   if (results_stand)
     return phrase("season.withdrawn-results-stand",
                   "{team} have withdrawn. {played, plural, =0 {They had no results} one {Their # "
@@ -183,9 +185,10 @@ decided<event> fixture_manager::decide(const state& now, const TeamWithdraw& mes
   auto made = go_on(now, std::move(result), message.confirm() || message.preview());
   if (!made)
     return made;
-  const auto answer = now.rules().cup()
-                        ? describe_cup_withdrawal(now, *name, *made)
-                        : changes_of(changed.fixtures_size(), describe_withdrawal(*name, stand, played, changed));
+  const auto answer
+    = now.rules().cup()
+        ? describe_cup_withdrawal(now, *name, *made)
+        : changes_of(changed.fixtures_size(), describe_withdrawal(*name, stand, played, changed));
   if (message.preview())
     *made = {};
   made->answer_with(answer);

@@ -366,7 +366,8 @@ InfoFixtureListGenerated list_of_team(const state& now, int index) {
   info.set_team(team.team());
   info.set_name(team.name());
   for (auto& fixture : now.fixtures())
-    if (fixture.state() != REMOVED && (fixture.home() == team.team() || fixture.away() == team.team()))
+    if (fixture.state() != REMOVED
+        && (fixture.home() == team.team() || fixture.away() == team.team()))
       *info.add_fixtures() = as_told(fixture);
   *info.mutable_rules() = now.rules();
   info.set_index(static_cast<uint32_t>(index));

@@ -375,8 +375,9 @@ std::optional<refusal> check_restored_match(const state& now, const SeasonRestor
     return over;
   // In a division, `go_on` voids or awards a match that would be open against a team that has left.
   const auto has_left
-    = rules.cup() ? is_struck(rules, x) || (message.has_withdrawn_team() && has_withdrawn_team(rules, x))
-                  : is_struck(rules, x) && is_void(present) && !message.has_withdrawn_team();
+    = rules.cup()
+        ? is_struck(rules, x) || (message.has_withdrawn_team() && has_withdrawn_team(rules, x))
+        : is_struck(rules, x) && is_void(present) && !message.has_withdrawn_team();
   if (has_left && is_open(x) && !is_open(present))
     return refusal{CONFLICT, phrase("match.team-withdrawn",
                                     "{match} cannot be played, because one of the teams has "
@@ -464,8 +465,9 @@ std::optional<refusal> check_restore(const state& season, const SeasonRestore& m
       return wrong;
   }
   // `go_on` gives a team that is back the right number of meetings.
-  return message.has_rules() || message.has_withdrawn_team() ? std::nullopt
-                             : check_meetings(season, *rules, message.matches(), head);
+  return message.has_rules() || message.has_withdrawn_team()
+           ? std::nullopt
+           : check_meetings(season, *rules, message.matches(), head);
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonRestore& message,

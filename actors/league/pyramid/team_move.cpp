@@ -285,7 +285,9 @@ decided<PyramidEvent> pyramid::decide(const state& now, const TeamMove& message,
                             check_key(field_names::division_key, message.to_league())})
     if (wrong)
       return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto wrong = message.replaces().empty() ? std::nullopt : check_key(field_names::team_key, message.replaces()))
+  if (auto wrong = message.replaces().empty()
+                     ? std::nullopt
+                     : check_key(field_names::team_key, message.replaces()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (auto wrong = check_decision(message.reason(), {}))
     return refuse(INVALID_ARGUMENT, *wrong);

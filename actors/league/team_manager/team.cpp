@@ -239,7 +239,8 @@ decided<event> team::decide(const state&, const InfoTeamPromoted& message, const
   return decision<event>{}.record(moved_to(message.to_league()));
 }
 
-decided<event> team::decide(const state&, const InfoFixtureListGenerated& message, const header& head) {
+decided<event> team::decide(const state&, const InfoFixtureListGenerated& message,
+                            const header& head) {
   // A team stores only its division's season. A cup's matches are read from the cup.
   if (message.rules().cup())
     return decision<event>{};

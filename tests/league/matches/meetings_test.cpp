@@ -112,11 +112,13 @@ BOOST_AUTO_TEST_CASE(the_preview_says_when_nothing_would_be_left_to_play) {
   BOOST_TEST(league.divisions["town.1"].completed());
 }
 
-BOOST_AUTO_TEST_CASE(more_meetings_bring_back_no_match_of_a_team_that_has_withdrawn) {
+BOOST_AUTO_TEST_CASE(more_meetings_bring_back_the_matches_of_a_withdrawn_team_as_walkovers) {
   two_divisions league;
   meet(league, 1);
   league.ask<TeamWithdraw>("team: 'd' results_stand: true").body<Changes>();
-  BOOST_TEST(meet(league, 2).matches_size() == 3);
+  const auto back = meet(league, 2);
+  BOOST_TEST(back.matches_size() == 6);
+  BOOST_TEST(std::ranges::count(back.matches(), AWARDED, &Fixture::state) == 3);
 }
 
 BOOST_AUTO_TEST_CASE(an_undo_is_refused_when_two_teams_would_meet_too_often) {
@@ -135,7 +137,7 @@ BOOST_AUTO_TEST_CASE(an_undo_is_refused_when_two_teams_would_meet_too_often) {
   BOOST_TEST(league.to_division(restore).code == OK);
 }
 
-BOOST_AUTO_TEST_CASE(a_withdrawal_is_not_undone_across_a_change_of_meetings) {
+BOOST_AUTO_TEST_CASE(a_team_whose_withdrawal_is_undone_meets_as_often_as_the_rules_say_by_then) {
   for (const auto& [first, then] : {std::pair{2U, 1U}, {1U, 2U}}) {
     two_divisions league;
     const auto& season = league.divisions["town.1"];
@@ -153,10 +155,8 @@ BOOST_AUTO_TEST_CASE(a_withdrawal_is_not_undone_across_a_change_of_meetings) {
             .set_revision(x.revision());
       return league.to_division(restore);
     };
-    BOOST_TEST(undo().is(CONFLICT, "Undo that rule change first"));
-    meet(league, first);
     BOOST_TEST(undo().code == OK);
-    BOOST_TEST(season.needed() == 6 * first);
+    BOOST_TEST(season.needed() == 6 * then);
   }
 }
 

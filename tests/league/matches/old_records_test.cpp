@@ -52,6 +52,8 @@ BOOST_AUTO_TEST_CASE(an_old_season_is_converted_by_its_first_decision_after_the_
   two_divisions old{4, 2, of_0_2};
   two_divisions recent;
   for (auto* league : {&old, &recent}) {
+    // Before the first result, a recent withdrawal would remove matches instead of voiding them.
+    league->ask<ResultCreate>("number: 1 score { home: 1 }").body();
     decide_everything(*league);
     league->revision = UINT32_MAX;
     league->ask<SeasonReopen>("").body<Changes>();

@@ -133,6 +133,7 @@ public:
     const auto expected = decide(x);
     if (!expected)
       model_ = before;
+    model_.follow_departures();
     model_.conclude();
     const auto changed = accepted_ == expected && expected && has_changed_;
     RC_ASSERT(accepted_ == expected);
@@ -269,8 +270,8 @@ private:
     ResultWithdraw message;
     message.set_number(x.match);
     say(message);
-    auto can_be
-      = (match.result || match.is_void || match.is_broken_off) && !model_.is_struck(match);
+    auto can_be = (match.result || match.is_void || match.is_broken_off) && !match.is_walkover
+                  && !model_.is_struck(match);
     match.open();
     return can_be;
   }
@@ -333,14 +334,8 @@ private:
     message.set_team(team);
     message.set_results_stand(stands);
     say(message);
-    auto can_be = model_.left.insert(team).second;
-    for (auto& match : model_.matches)
-      if (match.is_open() && (match.home == team || match.away == team)) {
-        if (stands)
-          match.end({0, 0, match.home == team ? 'a' : 'h'}, std::string{});
-        match.is_void = !stands;
-        match.is_broken_off = false;
-      }
+    auto can_be = std::ranges::count(model_.left, team) == 0;
+    model_.left.push_back(team);
     if (!stands)
       model_.struck.insert(team);
     return can_be;
@@ -390,10 +385,12 @@ private:
         match.open();
       else if (result && after.result != result)
         match.end(*result, std::nullopt);
+      match.is_walkover = before.matches[x.match - 1].is_walkover;
       match.has_date = match.has_date || is_first_result;
     }
     if (x.what == verb::add) {
       model_.matches.push_back(now.matches.back());
+      model_.matches.back().open();
       model_.matches.back().is_removed = true;
     }
     model_.conclude();

@@ -37,6 +37,7 @@ void model_match::end(const model_result& how, const std::optional<std::string>&
   if (earlier.size() > most)
     earlier.erase(earlier.begin());
   result = how;
+  is_walkover = false;
   scorer = next;
   scored_in = how;
 }
@@ -89,6 +90,24 @@ uint32_t season_model::results() const {
 bool season_model::has_played(const std::string& team) const {
   return std::ranges::any_of(
     matches, [&team](auto& x) { return x.result && (x.home == team || x.away == team); });
+}
+
+void season_model::follow_departures() {
+  const auto has_begun
+    = std::ranges::any_of(matches, [](auto& x) { return x.result && !x.is_walkover; });
+  for (auto& x : matches) {
+    const auto first
+      = std::ranges::find_if(left, [&x](auto& team) { return team == x.home || team == x.away; });
+    if (first == left.end() || !(x.is_open() || x.is_walkover))
+      continue;
+    x.open();
+    if (is_struck(x)) {
+      (has_begun ? x.is_void : x.is_removed) = true;
+    } else {
+      x.end({0, 0, *first == x.home ? 'a' : 'h'}, std::string{});
+      x.is_walkover = true;
+    }
+  }
 }
 
 void season_model::conclude() {

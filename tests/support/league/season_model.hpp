@@ -35,6 +35,8 @@ struct model_match {
   bool is_broken_off = false;
   bool is_void = false;
   bool is_removed = false;
+  /// Its result is a walkover because a team has left.
+  bool is_walkover = false;
 
   bool is_open() const { return !result && !is_void && !is_removed; }
   /// It has this result. Who says nothing of the scorer leaves the one who is known as long as he
@@ -62,8 +64,8 @@ struct season_model {
   std::vector<model_match> matches;
   /// Points given, less those that were taken.
   std::map<std::string, int> given;
-  /// Teams that have left, and those of them whose results do not count.
-  std::set<std::string> left;
+  /// Teams that have left, in that order, and those of them whose results do not count.
+  std::vector<std::string> left;
   std::set<std::string> struck;
   /// The league has ended it: nobody waits for matches that the list lacks.
   bool is_closed = false;
@@ -79,6 +81,8 @@ struct season_model {
   std::set<std::string> scorers() const;
   uint32_t results() const;
   bool has_played(const std::string& team) const;
+  /// Nobody plays a team that has left.
+  void follow_departures();
   /// Says whether it is complete, after anything was decided.
   void conclude();
 };
