@@ -8,7 +8,8 @@
 namespace touchline::nodes {
 
 /// The latest rollover.confirm that followed the season, without its fingerprint and its matches.
-/// Empty if there was none. It is read from the league's records, so it is the same for rollovers
+/// Placements that only followed the tables follow them again. Empty if there was no rollover.
+/// It is read from the league's records, so it is the same for rollovers
 /// of earlier releases.
 tl::expected<RolloverConfirm, refusal> read_rollover_choices(league_access& access,
                                                              const RolloverChoicesRequest& request);

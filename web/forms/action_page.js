@@ -5,6 +5,7 @@ import { read } from '../components/data.js';
 import { texts as frameTexts } from '../components/language.js';
 import { empty, heading, instead, linkButton } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
+import { divisionName } from '../shared/division_heading.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { catalogue, isOfficial, leagueOf, may, me, squadOf } from '../signed_in/catalogue.js';
 import { nameOfField } from '../forms/names.js';
@@ -12,6 +13,7 @@ import { CatalogueForm } from './form.js';
 import { InvitationLink } from '../accounts/invitation.js';
 import { texts } from '../signed_in/texts/office.js';
 import { withoutWindows } from '../money/transfers.js';
+import { undoInstead } from '../rollover/undo_offer.js';
 import { pairOf } from '../signed_in/matches.js';
 
 /** "number=12" of the address as fields; numbers stay texts, as paths have them. */
@@ -85,6 +87,8 @@ function wayBack(where, name, team) {
   if (team && name === 'transfer.propose') return link(texts.back.offers, 'team', team, 'transfers');
   if (team) return link(texts.back.squad, 'team', team, 'squad');
   if (!isOfficial(me(), where.league)) return link(texts.back.table, 'table');
+  // The start page opens the newest season that is left.
+  if (name === 'season.remove') return a({ class: 'more', href: '/' }, frameTexts.frame.toStart);
   if (name.startsWith('account.')) return link(texts.back.people, 'people');
   if (/^(result\.|fixture\.update)/u.test(name)) return link(texts.back.weekend, 'weekend');
   return link(texts.back.settings, 'settings');
@@ -154,13 +158,15 @@ class Action extends Component {
         div(
           { class: 'card' },
           said.help && p({ class: 'quiet' }, said.help),
+          name === 'season.remove' && undoInstead(where),
           shownPreset(preset, context) && p({ class: 'preset' }, shownPreset(preset, context)),
           el(CatalogueForm, {
             operation,
             preset: own,
             initial: present.data,
             context,
-            submit: said.submit,
+            submit: said.destroy?.(divisionName(where), where.season) ?? said.submit,
+            isDestructive: Boolean(said.destroy),
             done: body => {
               this.setState({ answer: body });
               document.getElementById('heading')?.focus();

@@ -23,7 +23,7 @@ const decidedToday = new Set(['table.adjust', 'team.withdraw']);
 
 /**
  * @extends {Component<{operation: any, preset: any, context: {league: any, teams: Api.TeamRef[],
- *   sponsors: Api.SponsorDetails[], matches: any[]}, done: Function, submit: any, initial: any}>}
+ *   sponsors: Api.SponsorDetails[], matches: any[]}, done: Function, submit: any, isDestructive?: boolean, initial: any}>}
  */
 export class CatalogueForm extends Component {
   constructor(properties) {
@@ -91,7 +91,7 @@ export class CatalogueForm extends Component {
   }
 
   /** @param {this['props']} properties */
-  render({ operation, preset = {}, context, submit }, { values, busy, problem, resend }) {
+  render({ operation, preset = {}, context, submit, isDestructive }, { values, busy, problem, resend }) {
     return form(
       { class: 'stack', onSubmit: event => this.submit(event) },
       ...fieldsOf({
@@ -112,7 +112,7 @@ export class CatalogueForm extends Component {
             cancel: () => this.setState({ problem: null, resend: null })
           })
         : button(
-            { type: 'submit', class: 'button main', disabled: busy },
+            { type: 'submit', class: isDestructive ? 'button danger' : 'button main', disabled: busy },
             busy ? texts.form.busy : (submit ?? texts.form.submit)
           )
     );

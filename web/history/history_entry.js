@@ -5,6 +5,8 @@ import { read } from '../components/data.js';
 import { classes, Component, details, div, el, li, p, strong, summary, ul } from '../components/elements.js';
 import { loadStyle } from '../components/load_style.js';
 import { phraseText } from '../components/phrases.js';
+import { undoAddress } from '../rollover/undo_offer.js';
+import { current, go } from '../shared/route.js';
 import { Consequences } from '../signed_in/consequences.js';
 import { send } from '../signed_in/outbox.js';
 import { seasonPath } from '../signed_in/league_season.js';
@@ -59,6 +61,12 @@ export class HistoryEntry extends Component {
   undo() {
     const { entry } = this.props;
     const { undo } = entry;
+    // Its own page lists what would be discarded.
+    if (undo.message === 'rollover.undo') {
+      const season = decodeURIComponent(undo.path.split('/').at(-3) ?? '');
+      go(undoAddress({ league: current().league, season }));
+      return;
+    }
     if (undo.confirmation && !confirm(phraseText(undo.confirmation_phrase, undo.confirmation))) return;
     const body = undo.body ? JSON.parse(undo.body) : undefined;
     this.showOutcome(send({ method: undo.method, path: undo.path, body, label: texts.undoOf(sentenceOf(entry)) }));

@@ -18,6 +18,7 @@ import { ChangeForm } from '../fixtures/change_form.js';
 import { matchesOf, matchKey, titleOf } from '../fixtures/league_matches.js';
 import { competitionsOf, readLeagueSeason } from '../signed_in/league_season.js';
 import { RefereeChoice } from '../referees/referee_choice.js';
+import { closedNotice } from '../rollover/undo_offer.js';
 import { AbandonForm, ResultForm, ScorersForm, WalkoverForm } from './result_forms.js';
 import { texts } from '../fixtures/texts/matches.js';
 import { Warnings } from '../signed_in/warnings.js';
@@ -119,8 +120,9 @@ export class MatchMenu extends Component {
     );
   }
 
-  /** @param {this['props']} properties */
-  render({ item, close }) {
+  /** The groups of buttons while the season can be changed. `report` opens the match report. */
+  changes(report) {
+    const { item } = this.props;
     const { match } = item;
     const { where, names, isCup, entry } = item.division;
     const { score } = match;
@@ -128,23 +130,14 @@ export class MatchMenu extends Component {
     const mayVoid = allowsVoid(entry.list, match);
     const { verbs } = texts.change;
     const undoResult = () => sendAndWarn(takeBack(where, match, names));
-    return div(
-      {
-        class: 'match-menu',
-        role: 'group',
-        'aria-label': texts.row.more(titleOf(item)),
-        ref: x => {
-          this.element = x ?? this.element;
-        }
-      },
-      differenceNotes({ match, names }, deskOf(where)),
+    return [
       this.group(
         words.result,
         this.opener('result', score ? words.correctResult : words.enterResult),
         score && isByGoals(score) && score.home + score.away > 0 && this.opener('scorers', words.scorers),
         this.opener('walkover', score && isCupTie(match) ? words.overturn : words.walkover),
         this.opener('abandon', words.abandon),
-        deskOf(where)?.rules?.cards && this.opener('report', words.report),
+        report,
         score && this.choice(words.removeResult, undoResult, 'main'),
         !score && ['ABANDONED', 'VOID'].includes(match.state) && this.choice(words.reinstate, undoResult)
       ),
@@ -163,6 +156,26 @@ export class MatchMenu extends Component {
         score && mayVoid && this.opener('annul', verbs.void),
         !score && !isCup && this.choice(words.remove, () => this.remove(), 'main')
       ),
+    ];
+  }
+
+  /** @param {this['props']} properties */
+  render({ item, close }) {
+    const { match } = item;
+    const { where, names } = item.division;
+    const closed = closedNotice(item.division, match.number);
+    const report = deskOf(where)?.rules?.cards && this.opener('report', words.report);
+    return div(
+      {
+        class: 'match-menu',
+        role: 'group',
+        'aria-label': texts.row.more(titleOf(item)),
+        ref: x => {
+          this.element = x ?? this.element;
+        }
+      },
+      differenceNotes({ match, names }, deskOf(where)),
+      closed ? [closed, report && this.group(words.result, report)] : this.changes(report),
       el(RefereeChoice, { season: this.props.season, item }),
       close &&
         p(

@@ -12,6 +12,7 @@ import { texts as office } from '../signed_in/texts/office.js';
 import { entryConsequences } from '../signed_in/waiting.js';
 import { usualTime } from '../signed_in/weeks.js';
 import { day, scoreNote } from '../shared/words.js';
+import { undoButton } from '../rollover/undo_offer.js';
 import { outcomeOf } from '../fixtures/league_matches.js';
 import { texts } from '../fixtures/texts/matches.js';
 
@@ -102,7 +103,8 @@ function refused(row, entry) {
   if (entry.needsConfirmation) return entryConsequences(entry);
   const typed = goalsOf(entry.shown?.score);
   const recorded = goalsOf(row.props.item.stored.score);
-  const isRace = typed && recorded && entry.code !== 'invalid-argument';
+  const next = row.division.entry.list?.next_season;
+  const isRace = !next && typed && recorded && entry.code !== 'invalid-argument';
   const saveTyped = () => {
     drop(entry);
     row.record(typed);
@@ -111,7 +113,7 @@ function refused(row, entry) {
     { class: 'entry-refused', role: 'alert' },
     strong({}, isRace ? words.twoResults : words.notSaved),
     p({}, isRace ? words.recordedMeanwhile(recorded, typed) : entry.sentence),
-    typed && rowButton(words.save(typed), saveTyped, 'main'),
+    next ? undoButton(row.division.where, next, row.match.number) : typed && rowButton(words.save(typed), saveTyped, 'main'),
     rowButton(isRace ? words.keep(recorded) : office.dismiss, () => drop(entry))
   );
 }

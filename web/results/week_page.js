@@ -26,6 +26,7 @@ import { task, tasksOf } from './tasks.js';
 import { texts } from '../fixtures/texts/matches.js';
 import { texts as personTexts } from '../people/texts/persons.js';
 import { texts as refereeTexts } from '../referees/texts/referees.js';
+import { closedNotice } from '../rollover/undo_offer.js';
 import { Ties } from '../rules/ties.js';
 
 /** @import { LeagueMatch } from '../fixtures/league_matches.js' */
@@ -76,6 +77,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
   const late = otherWeeks.flatMap(x => x.items).filter(isLate);
   const undated = all.filter(x => needsDate(x.match));
   const clashes = season.clashes.filter(x => x.date >= today());
+  const closed = playing.find(x => x.entry.list.next_season);
   const schedule = toLeague(where, 'schedule');
   const findDates = link(texts.rearrange.title, toLeague(where, 'schedule', 'rearrange'));
   const tasks = [
@@ -117,6 +119,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
   ].filter(Boolean);
   return div(
     {},
+    closed && closedNotice(closed),
     ...playing.filter(x => !x.isCup).map(x => el(Ties, { where: x.where, key: x.where.league })),
     tasks.length > 0 &&
       section({ class: 'card tasks', 'aria-label': attention.title }, h2({}, attention.title), ul({}, ...tasks))

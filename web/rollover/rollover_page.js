@@ -29,6 +29,8 @@ import {
 } from './rollover_calendar.js';
 import { mostIssues, RolloverTeams } from './rollover_teams.js';
 import { SeasonEnding, unfinishedDivisions } from './season_ending.js';
+import { undoButton } from './undo_offer.js';
+import { isRemoved, UndoPage } from './undo_page.js';
 import { Editing, inTurn, page, refused, showFromTop } from '../signed_in/setup_pieces.js';
 import { texts as calendarTexts } from '../calendar/texts/calendar.js';
 import { texts } from './texts/rollover.js';
@@ -53,6 +55,8 @@ class Rollover extends Component {
       /** How often teams will meet, by division, where the secretary has chosen it. */
       meetings: {},
       draft: /** @type {Api.ScheduleDraft} */ (/** @type {unknown} */ (null)),
+      /** Says what became of the choices of an earlier attempt. */
+      earlier: '',
       busy: '',
       wrong: '',
       isDone: false
@@ -60,7 +64,26 @@ class Rollover extends Component {
   }
 
   componentDidMount() {
-    this.show({});
+    this.begin();
+  }
+
+  /** Starts from the choices of an attempt that was undone, if there is one. */
+  async begin() {
+    const path = /** @type {const} */ (`${seasonPath(this.props.where)}/rollover/choices`);
+    const choices = await ask({ method: 'GET', path });
+    if (!choices.ok) return this.setState({ wrong: choices.body.detail });
+    const { next_season, placements, fixtures } = choices.body;
+    const meetings = Object.fromEntries(fixtures.filter(x => x.meetings > 0).map(x => [x.league, x.meetings]));
+    const outcome = await this.preview({ next_season, placements });
+    if (outcome.ok) return this.setState({ meetings, earlier: placements.length > 0 ? texts.remembered : '' });
+    if (placements.length === 0) return this.setState({ wrong: outcome.body.detail });
+    this.setState({ meetings, earlier: texts.notRemembered(outcome.body.detail) });
+    return this.show({ next_season });
+  }
+
+  reset() {
+    this.setState({ earlier: '' });
+    this.show({ placements: [] });
   }
 
   /** Previews a changed request, and keeps it if the server accepts it. */
@@ -203,7 +226,7 @@ class Rollover extends Component {
   }
 
   teamsStep() {
-    const { plan, request, wrong, busy } = this.state;
+    const { plan, request, wrong, busy, earlier } = this.state;
     if (!plan)
       return wrong
         ? [
@@ -211,7 +234,7 @@ class Rollover extends Component {
               'bad',
               texts.noPreview,
               wrong,
-              action(texts.retry, () => this.show({}))
+              action(texts.retry, () => this.begin())
             ),
             this.seasonName()
           ]
@@ -224,6 +247,7 @@ class Rollover extends Component {
     return [
       problem(wrong),
       p({ class: 'quiet setup-lead' }, texts.teamsHelp),
+      earlier && hint(earlier),
       el(RolloverTeams, {
         season: this.props.season,
         plan,
@@ -242,7 +266,7 @@ class Rollover extends Component {
       !isDrafted && hint(texts.basicFixtures, ' ', texts.cannotBeUndone),
       buttonRow(
         action(isDrafted ? texts.toDates : start, proceed, 'main', { disabled: blocking.length > 0 || Boolean(busy) }),
-        request.placements.length > 0 && action(texts.reset, () => this.show({ placements: [] }))
+        request.placements.length > 0 && action(texts.reset, () => this.reset())
       )
     ];
   }
@@ -314,13 +338,15 @@ export class RolloverPage extends Component {
     const source = readLeagueSeason(where);
     const season = source.data;
     if (!season) return instead(source, texts.theSeason);
+    // The banner above the page leads to the current season.
+    if (isRemoved(where)) return null;
     const later = !this.state.isConfirming && laterSeason(season);
     if (later)
       return notice(
         'sign',
         texts.started(later.season),
         texts.startedHelp,
-        a({ class: 'button main', href: toLeague(later, 'schedule') }, texts.open(later.season))
+        buttonRow(a({ class: 'button main', href: toLeague(later, 'schedule') }, texts.open(later.season)), undoButton(where, later.season))
       );
     if (unfinishedDivisions(season).length > 0) return [el(PartNotice, { where }), el(SeasonEnding, { where, season })];
     const cups = cupsOf(season).filter(x => !x.entry.list.complete);
@@ -330,7 +356,8 @@ export class RolloverPage extends Component {
     ];
   }
 
-  render() {
+  render({ where }) {
+    if (where.rest[0] === 'undo') return el(UndoPage, { where });
     return page(texts.title, this.content());
   }
 }

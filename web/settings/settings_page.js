@@ -13,6 +13,9 @@ import { OtherActions } from './other_actions.js';
 import { PublicSwitch } from '../joining/public_switch.js';
 import { RetentionPage } from '../people/retention.js';
 import { SeasonEnding, unfinishedDivisions } from '../rollover/season_ending.js';
+import { isUnplayed, seasonBefore, undoAddress } from '../rollover/undo_offer.js';
+import { isRemoved } from '../rollover/undo_page.js';
+import { hasLaterSeason } from '../shared/later_season.js';
 import { page } from '../signed_in/setup_pieces.js';
 import { texts as rolloverTexts } from '../rollover/texts/rollover.js';
 import { texts } from './texts/settings.js';
@@ -50,6 +53,7 @@ function showImport(event) {
 function links(where, ...names) {
   const target = name => {
     if (name === 'new') return { href: to('office', 'new') };
+    if (name === 'undo') return { href: undoAddress({ league: where.league, season: seasonBefore(where) ?? '' }) };
     if (name === 'import') return { href: toLeague(where, 'settings'), onClick: showImport };
     return { href: name in subPages ? toLeague(where, 'settings', name) : toLeague(where, name) };
   };
@@ -70,6 +74,7 @@ export function SettingsPage({ where }) {
       instead(source, texts.theSettings) ?? el(subPages[name], { where, season: source.data, key: name }),
       p({}, a({ class: 'more', href: toLeague(where, 'settings') }, texts.back))
     );
+  const undo = seasonBefore(where) && !hasLaterSeason(where) && !isRemoved(where) && isUnplayed(where) ? ['undo'] : [];
   return page(
     texts.title,
     el(PublicSwitch, { where }),
@@ -77,7 +82,7 @@ export function SettingsPage({ where }) {
       texts.league,
       links(where, 'details', 'divisions', 'site', 'webhooks', 'join', 'new', 'retention', 'data', 'delete')
     ),
-    card(texts.season, links(where, 'calendar', 'rules', 'ages', 'cups', 'import', 'history', 'end', 'rollover')),
+    card(texts.season, links(where, 'calendar', 'rules', 'ages', 'cups', 'import', 'history', 'end', 'rollover', ...undo)),
     el(OtherActions, { where })
   );
 }

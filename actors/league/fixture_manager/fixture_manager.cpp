@@ -408,6 +408,10 @@ decided<event> fixture_manager::decide(const state& now, const FixtureListGet& m
   reply.mutable_rules()->set_time_zone(std::string{season_time_zone(now)});
   *reply.mutable_requests() = now.requests();
   reply.set_complete(now.completed());
+  if (now.rules().cup())
+    reply.set_next_season(now.division().shared_play_off().next_season());
+  else if (now.completed())
+    reply.set_next_season(now.next_season());
   if (now.has_cup())
     *reply.mutable_cup() = now.cup();
   if (auto marks = promotion_marks(now))

@@ -13,6 +13,7 @@ import { MoneyPage } from '../../money/money_page.js';
 import { MorePage } from './more_page.js';
 import { NoticesPage } from '../../notices/admin/notice_board.js';
 import { PeoplePage } from '../../people/people_page.js';
+import { RemovedSeason } from '../../rollover/undo_page.js';
 import { RetentionBanner } from '../../people/retention.js';
 import { RolloverPage } from '../../rollover/rollover_page.js';
 import { RulesPage } from '../../rules/rules_page.js';
@@ -57,6 +58,7 @@ const formerNames = { accounts: 'people', mend: 'schedule' };
 const Banners = properties => [
   el(DeletionBanner, properties),
   el(RetentionBanner, properties),
+  el(RemovedSeason, properties),
   properties.where.page === 'weekend' && el(StoppedWebhooks, properties)
 ];
 

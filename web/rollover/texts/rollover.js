@@ -37,7 +37,7 @@ export const texts = translated('rollover', {
   seasonIs: season => `The next season is called ${season}`,
   noPreview: 'The next season cannot be previewed',
   planChanged: 'The league has changed since you saw the preview. Check the teams again.',
-  cannotBeUndone: 'Nothing is saved until you confirm. Last season’s tables are then final.',
+  cannotBeUndone: 'Nothing is saved until you confirm. You can undo the start until a match has been played.',
   division: (name, count) => `${name}: ${many(count, 'team')}`,
   moves: {
     PROMOTED: 'Promoted',
@@ -70,5 +70,23 @@ export const texts = translated('rollover', {
   datesHelp: 'These dates are based on last season’s. Check the breaks and the scheduling rules.',
   meetingsIn: division => `${division}: teams play each other`,
   confirm: season => `Start ${season}`,
-  confirming: 'Starting…'
+  confirming: 'Starting…',
+  remembered: 'Your changes from the last time you started this season are included. Check them against the tables.',
+  notRemembered: problem => `Your changes from last time no longer fit, so they are left out. ${problem}`,
+
+  undo: {
+    title: 'Undo the start of a season',
+    submit: season => `Undo the start of ${season}`,
+    busy: 'Undoing…',
+    back: 'Go back',
+    discarded: 'This is discarded',
+    kept: 'This is kept',
+    impossible: 'Nothing was undone',
+    closed: season => `The ${season} results are final`,
+    closedHelp: next => `To correct one, undo the start of ${next}. You can start it again afterwards.`,
+    closedForGood: next => `They cannot be changed, because ${next} has started.`,
+    notStarted: season => `The ${season} season has not started`,
+    currentIs: season => `The current season is ${season}.`,
+    insteadOfRemoving: 'To take back the start of the season in every division, undo it instead.'
+  }
 });

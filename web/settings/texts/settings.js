@@ -15,6 +15,7 @@ export const texts = translated('settings', {
     history: ['History', 'See who changed what, and undo mistakes'],
     end: ['End season', 'End all divisions early'],
     rollover: ['Start next season', 'Promotion, relegation and new fixtures'],
+    undo: ['Undo the start of this season', 'Go back to last season, while no match has been played'],
     details: ['League details', 'Name, time zone, email sender, wages and transfers'],
     divisions: ['Divisions', 'Names, age groups, promotion and relegation'],
     site: ['Public pages', 'What visitors see, colours and crest'],

@@ -377,8 +377,8 @@ export const texts = translated('office', {
     },
     'season.remove': {
       title: 'Remove a season',
-      help: 'Use this for a season that was created by mistake. It cannot be undone.',
-      submit: 'Remove season'
+      help: 'Use this for a season that was created by mistake. It affects one division, and cannot be undone.',
+      destroy: (division, season) => `Remove ${season} from ${division}`
     },
     'team.merge': {
       title: 'Merge a duplicate team',

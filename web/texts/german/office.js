@@ -387,8 +387,8 @@ export const office = {
     },
     'season.remove': {
       title: 'Saison entfernen',
-      help: 'Für eine Saison, die versehentlich angelegt wurde. Das lässt sich nicht rückgängig machen.',
-      submit: 'Saison entfernen'
+      help: 'Für eine Saison, die versehentlich angelegt wurde. Das betrifft nur eine Staffel und lässt sich nicht rückgängig machen.',
+      destroy: (division, season) => `${season} aus ${division} entfernen`
     },
     'team.merge': {
       title: 'Doppelt angelegte Mannschaft zusammenlegen',

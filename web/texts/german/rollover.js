@@ -39,7 +39,7 @@ export const rollover = {
   seasonIs: season => `Die nächste Saison heißt ${season}`,
   noPreview: 'Für die nächste Saison ist keine Vorschau möglich',
   planChanged: 'Die Liga hat sich seit der Vorschau geändert. Prüfen Sie die Mannschaften erneut.',
-  cannotBeUndone: 'Gespeichert wird erst, wenn Sie bestätigen. Danach sind die Tabellen der alten Saison endgültig.',
+  cannotBeUndone: 'Erst mit Ihrer Bestätigung wird gespeichert. Bis zum ersten Spiel können Sie den Start rückgängig machen.',
   division: (name, count) => `${name}: ${teams(count)}`,
   moves: {
     PROMOTED: 'Aufsteiger',
@@ -72,5 +72,23 @@ export const rollover = {
   datesHelp: 'Diese Termine beruhen auf der letzten Saison. Prüfen Sie die Spielpausen und die Spielplanregeln.',
   meetingsIn: division => `${division}: Jeder spielt gegen jeden`,
   confirm: season => `Saison ${season} starten`,
-  confirming: 'Wird gestartet …'
+  confirming: 'Wird gestartet …',
+  remembered: 'Ihre Änderungen vom letzten Start dieser Saison sind übernommen. Prüfen Sie sie anhand der Tabellen.',
+  notRemembered: problem => `Ihre Änderungen vom letzten Mal passen nicht mehr und wurden nicht übernommen. ${problem}`,
+
+  undo: {
+    title: 'Saisonstart rückgängig machen',
+    submit: season => `Start von ${season} rückgängig machen`,
+    busy: 'Wird rückgängig gemacht …',
+    back: 'Zurück',
+    discarded: 'Das wird verworfen',
+    kept: 'Das bleibt erhalten',
+    impossible: 'Es wurde nichts rückgängig gemacht',
+    closed: season => `Die Ergebnisse von ${season} sind endgültig`,
+    closedHelp: next => `Um eines zu korrigieren, machen Sie den Start von ${next} rückgängig. Danach können Sie die Saison erneut starten.`,
+    closedForGood: next => `Sie lassen sich nicht mehr ändern, weil ${next} begonnen hat.`,
+    notStarted: season => `Die Saison ${season} wurde nicht gestartet`,
+    currentIs: season => `Die laufende Saison ist ${season}.`,
+    insteadOfRemoving: 'Um den Start der Saison in allen Staffeln zurückzunehmen, machen Sie ihn stattdessen rückgängig.'
+  }
 };

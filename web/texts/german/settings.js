@@ -17,6 +17,7 @@ export const settings = {
     history: ['Protokoll', 'Sehen, wer was geändert hat, und Fehler rückgängig machen'],
     end: ['Saison beenden', 'Alle Staffeln vorzeitig beenden'],
     rollover: ['Nächste Saison starten', 'Aufstieg, Abstieg und neuer Spielplan'],
+    undo: ['Start dieser Saison rückgängig machen', 'Zurück zur vorigen Saison, solange nicht gespielt wurde'],
     details: ['Angaben zur Liga', 'Name, Zeitzone, E-Mail-Absender, Gehälter und Transfers'],
     divisions: ['Staffeln', 'Namen, Altersklassen, Auf- und Abstieg'],
     site: ['Öffentliche Seiten', 'Was Besucher sehen, Farben und Wappen'],
