@@ -155,7 +155,7 @@ export class MatchMenu extends Component {
         isOpen(match) && mayVoid && this.opener('void', verbs.void),
         score && mayVoid && this.opener('annul', verbs.void),
         !score && !isCup && this.choice(words.remove, () => this.remove(), 'main')
-      ),
+      )
     ];
   }
 

@@ -113,7 +113,9 @@ function refused(row, entry) {
     { class: 'entry-refused', role: 'alert' },
     strong({}, isRace ? words.twoResults : words.notSaved),
     p({}, isRace ? words.recordedMeanwhile(recorded, typed) : entry.sentence),
-    next ? undoButton(row.division.where, next, row.match.number) : typed && rowButton(words.save(typed), saveTyped, 'main'),
+    next
+      ? undoButton(row.division.where, next, row.match.number)
+      : typed && rowButton(words.save(typed), saveTyped, 'main'),
     rowButton(isRace ? words.keep(recorded) : office.dismiss, () => drop(entry))
   );
 }

@@ -346,7 +346,10 @@ export class RolloverPage extends Component {
         'sign',
         texts.started(later.season),
         texts.startedHelp,
-        buttonRow(a({ class: 'button main', href: toLeague(later, 'schedule') }, texts.open(later.season)), undoButton(where, later.season))
+        buttonRow(
+          a({ class: 'button main', href: toLeague(later, 'schedule') }, texts.open(later.season)),
+          undoButton(where, later.season)
+        )
       );
     if (unfinishedDivisions(season).length > 0) return [el(PartNotice, { where }), el(SeasonEnding, { where, season })];
     const cups = cupsOf(season).filter(x => !x.entry.list.complete);

@@ -16,7 +16,10 @@ const words = texts.undo;
 
 /** @param {Api.RolloverUndone_Note[]} notes */
 const noteList = (title, notes) =>
-  notes.length > 0 && [h2({}, title), ul({ class: 'undo-notes' }, ...notes.map(x => li({}, phraseText(x.phrase, x.text))))];
+  notes.length > 0 && [
+    h2({}, title),
+    ul({ class: 'undo-notes' }, ...notes.map(x => li({}, phraseText(x.phrase, x.text))))
+  ];
 
 /** A division that the undone season had added has no page in the restored one. */
 function restored(where) {
@@ -45,7 +48,10 @@ export class UndoPage extends Component {
   /** @param {string} wrong Why the preview is shown again, if it is. */
   async load(wrong) {
     const outcome = await ask(this.request({ preview: true }));
-    this.setState({ isBusy: false, ...(outcome.ok ? { preview: outcome.body, wrong } : { preview: null, wrong: outcome.body.detail }) });
+    this.setState({
+      isBusy: false,
+      ...(outcome.ok ? { preview: outcome.body, wrong } : { preview: null, wrong: outcome.body.detail })
+    });
   }
 
   wayBack() {
@@ -68,7 +74,15 @@ export class UndoPage extends Component {
     const back = linkButton(words.back, this.wayBack());
     if (!preview)
       return wrong
-        ? notice('bad', words.impossible, wrong, buttonRow(action(texts.retry, () => this.load('')), back))
+        ? notice(
+            'bad',
+            words.impossible,
+            wrong,
+            buttonRow(
+              action(texts.retry, () => this.load('')),
+              back
+            )
+          )
         : instead({}, texts.theSeason);
     const submit = preview.next_season ? words.submit(preview.next_season) : words.title;
     return div(
@@ -77,7 +91,10 @@ export class UndoPage extends Component {
       noteList(words.discarded, preview.discarded),
       noteList(words.kept, preview.kept),
       problem(wrong),
-      buttonRow(action(isBusy ? words.busy : submit, () => this.undo(preview), 'danger', { disabled: isBusy }), back)
+      buttonRow(
+        action(isBusy ? words.busy : submit, () => this.undo(preview), 'danger', { disabled: isBusy }),
+        back
+      )
     );
   }
 
@@ -86,7 +103,11 @@ export class UndoPage extends Component {
   }
 }
 
-const newestSeason = where => divisionEntries(where).flatMap(x => x.seasons).sort().at(-1) ?? where.season;
+const newestSeason = where =>
+  divisionEntries(where)
+    .flatMap(x => x.seasons)
+    .sort()
+    .at(-1) ?? where.season;
 
 /** Whether a season has been undone or removed. The list alone may be older than a new season. */
 export const isRemoved = where =>

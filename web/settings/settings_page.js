@@ -82,7 +82,10 @@ export function SettingsPage({ where }) {
       texts.league,
       links(where, 'details', 'divisions', 'site', 'webhooks', 'join', 'new', 'retention', 'data', 'delete')
     ),
-    card(texts.season, links(where, 'calendar', 'rules', 'ages', 'cups', 'import', 'history', 'end', 'rollover', ...undo)),
+    card(
+      texts.season,
+      links(where, 'calendar', 'rules', 'ages', 'cups', 'import', 'history', 'end', 'rollover', ...undo)
+    ),
     el(OtherActions, { where })
   );
 }

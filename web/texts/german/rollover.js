@@ -39,7 +39,8 @@ export const rollover = {
   seasonIs: season => `Die nächste Saison heißt ${season}`,
   noPreview: 'Für die nächste Saison ist keine Vorschau möglich',
   planChanged: 'Die Liga hat sich seit der Vorschau geändert. Prüfen Sie die Mannschaften erneut.',
-  cannotBeUndone: 'Erst mit Ihrer Bestätigung wird gespeichert. Bis zum ersten Spiel können Sie den Start rückgängig machen.',
+  cannotBeUndone:
+    'Erst mit Ihrer Bestätigung wird gespeichert. Bis zum ersten Spiel können Sie den Start rückgängig machen.',
   division: (name, count) => `${name}: ${teams(count)}`,
   moves: {
     PROMOTED: 'Aufsteiger',
@@ -85,10 +86,12 @@ export const rollover = {
     kept: 'Das bleibt erhalten',
     impossible: 'Es wurde nichts rückgängig gemacht',
     closed: season => `Die Ergebnisse von ${season} sind endgültig`,
-    closedHelp: next => `Um eines zu korrigieren, machen Sie den Start von ${next} rückgängig. Danach können Sie die Saison erneut starten.`,
+    closedHelp: next =>
+      `Um eines zu korrigieren, machen Sie den Start von ${next} rückgängig. Danach können Sie die Saison erneut starten.`,
     closedForGood: next => `Sie lassen sich nicht mehr ändern, weil ${next} begonnen hat.`,
     notStarted: season => `Die Saison ${season} wurde nicht gestartet`,
     currentIs: season => `Die laufende Saison ist ${season}.`,
-    insteadOfRemoving: 'Um den Start der Saison in allen Staffeln zurückzunehmen, machen Sie ihn stattdessen rückgängig.'
+    insteadOfRemoving:
+      'Um den Start der Saison in allen Staffeln zurückzunehmen, machen Sie ihn stattdessen rückgängig.'
   }
 };
