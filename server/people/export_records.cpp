@@ -1,9 +1,8 @@
 // The stored records of a person's export, in words. Nothing is printed under its internal name.
+#include "actors/league/local_date.hpp"
 #include "messages/league/amount_text.hpp"
 #include "server/people/export_words.hpp"
 #include "server/people/record_labels.hpp"
-
-#include <date/date.h>
 
 #include <algorithm>
 #include <charconv>
@@ -71,7 +70,8 @@ class record_writer {
 public:
   record_writer(const json& exported, const export_words& words)
     : words_{words},
-      person_{exported.at("person")} {
+      person_{exported.at("person")},
+      time_zone_{exported.value("time_zone", "")} {
     for (const auto& topic : record_topics)
       sections_.push_back({words.say(topic.words), {}});
     for (const auto& row : exported.at("summary").value("texts", json::array()))
@@ -199,8 +199,7 @@ private:
       case field_style::date:
         return words_.date(text);
       case field_style::time:
-        return words_.date(date::format("%F", date::sys_time<std::chrono::milliseconds>{
-                                                std::chrono::milliseconds{whole_number(value)}}));
+        return words_.date(actors::local_date(whole_number(value), time_zone_));
       case field_style::amount:
         return stored_amount(value);
       case field_style::choice:
@@ -217,6 +216,7 @@ private:
 
   const export_words& words_;
   const json& person_;
+  std::string time_zone_;
   std::vector<export_section> sections_;
   std::set<std::string> shown_texts_;
   std::map<std::vector<export_detail>, action_count> actions_;

@@ -20,7 +20,7 @@ json mention_json(place_reader& places, const mention_list& list, const mention&
   const auto is_account = stored.holder.find('/') != std::string::npos;
   json out{{"id", found.id},
            {"text", stored.text},
-           {"date", day_text(stored.source.time_ms)},
+           {"date", day_text(stored.source.time_ms, places.time_zone())},
            {"author", stored.source.account},
            {"author_name", places.name_of_account(stored.source.account)},
            {"account", is_account ? stored.holder : std::string{}},

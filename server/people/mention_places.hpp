@@ -26,6 +26,8 @@ public:
   /// An account's present name; empty if it has none.
   std::string name_of_account(const std::string& account);
 
+  const std::string& time_zone() const { return directory_.time_zone; }
+
 private:
   const actors::AccountRights& rights_of(const std::string& account);
 

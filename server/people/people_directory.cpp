@@ -1,10 +1,12 @@
 #include "server/people/people_directory.hpp"
 
+#include "actors/league/team_manager/league_time_zone.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/records/stored_state.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
 #include "nodes/tenants/tenant_rules.hpp"
@@ -93,6 +95,12 @@ void flag_duplicates(std::vector<person>& people, const recorded_links& links) {
           a->duplicates.push_back(b->id);
 }
 
+/// Empty if the league has none, or has no teams.
+std::string stored_time_zone(const storage::store& from, const std::string& league) {
+  const auto teams = nodes::read_state_of<actors::TeamManagerState>(from, "team-manager/" + league);
+  return teams ? actors::league_time_zone(*teams) : std::string{};
+}
+
 } // namespace
 
 tl::expected<std::vector<std::string>, refusal> tenants_of_league(const storage::store& from,
@@ -137,8 +145,11 @@ tl::expected<people_directory, refusal> read_directory(const storage::store& fro
     return std::tie(a.name, a.id) < std::tie(b.name, b.id);
   });
   flag_duplicates(people, *links);
+  auto time_zone = stored_time_zone(from, tenants->front());
+  for (auto& who : people)
+    who.time_zone = time_zone;
   return people_directory{std::move(*tenants), std::move(people), std::move(traces->team_names),
-                          std::move(traces->sightings), std::move(traces->texts)};
+                          std::move(traces->sightings), std::move(traces->texts), std::move(time_zone)};
 }
 
 const person* find_by_id(const people_directory& directory, const std::string& id) {

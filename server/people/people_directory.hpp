@@ -22,6 +22,8 @@ struct people_directory {
   std::map<std::string, std::vector<nodes::person_sighting>> sightings;
   /// By tenant.
   std::map<std::string, std::vector<nodes::stored_text>> texts;
+  /// The league's time zone. Empty if it has none.
+  std::string time_zone{};
 };
 
 /// The directory's `tenants` alone, which reads no records.

@@ -54,11 +54,11 @@ void mask_texts(json& fields, const word_mask& others) {
       value = others.apply(value.get_ref<const std::string&>(), other_person_text);
 }
 
-json record_json(const char* kind, const nodes::person_finding& x) {
+json record_json(const char* kind, const nodes::person_finding& x, const std::string& time_zone) {
   return {{"kind", kind},          {"type", x.what},
           {"team", x.group},       {"address", x.address},
           {"message", x.message},  {"first_ms", x.first_ms},
-          {"last_ms", x.last_ms},  {"first_date", day_text(x.first_ms)},
+          {"last_ms", x.last_ms},  {"first_date", day_text(x.first_ms, time_zone)},
           {"occurrences", x.count}};
 }
 
@@ -106,12 +106,14 @@ private:
         if (row.contains("reason"))
           row["reason"] = others_.apply(row["reason"].get<std::string>(), other_person_text);
     json out{{"league", directory_.tenants.front()},
-             {"exported", day_text(now_ms)},
+             {"exported", day_text(now_ms, directory_.time_zone)},
              {"person", person_json(who_)},
              {"details", found_.details},
              {"summary", std::move(*summary)},
              {"records", json::array()},
              {"omitted", found_.omitted}};
+    if (!directory_.time_zone.empty())
+      out["time_zone"] = directory_.time_zone;
     add_records(out);
     std::multimap<int64_t, const mention*> texts;
     for (const auto& x : list_.mentions)
@@ -134,7 +136,7 @@ private:
       const auto is_action = x.kind == nodes::finding_kind::action;
       if (is_action
           || (x.kind == nodes::finding_kind::kept && has_key(who_, key_kind::account, x.value))) {
-        out["records"].push_back(record_json(is_action ? "action" : "key", x));
+        out["records"].push_back(record_json(is_action ? "action" : "key", x, directory_.time_zone));
         out["records"].back()["text"] = x.value;
       }
       if (x.kind != nodes::finding_kind::record
@@ -143,9 +145,9 @@ private:
         continue;
       auto fields = json::parse(x.value, nullptr, false);
       if (x.what == "MailLetter" && letters.insert(x.address + fields["letter"].dump()).second)
-        emails.push_back({{"date", day_text(x.first_ms)}, {"topic", fields.value("kind", "")}});
+        emails.push_back({{"date", day_text(x.first_ms, directory_.time_zone)}, {"topic", fields.value("kind", "")}});
       mask_texts(fields, others_);
-      out["records"].push_back(record_json("record", x));
+      out["records"].push_back(record_json("record", x, directory_.time_zone));
       out["records"].back()["fields"] = std::move(fields);
     }
   }
@@ -163,11 +165,11 @@ private:
                                .message = source.message,
                                .first_ms = source.time_ms,
                                .last_ms = stored.last_ms,
-                               .count = stored.count});
+                               .count = stored.count}, directory_.time_zone);
     auto row = place_json(places_.place_of(found.tenant, stored));
     row["text"] = text_in_copy(found);
     record.update(row);
-    row["date"] = day_text(source.time_ms);
+    row["date"] = day_text(source.time_ms, directory_.time_zone);
     out["records"].push_back(std::move(record));
     out["summary"]["texts"].push_back(std::move(row));
   }

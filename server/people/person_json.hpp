@@ -10,8 +10,8 @@
 
 namespace touchline::people {
 
-/// "2026-11-22" in UTC; empty for 0.
-std::string day_text(int64_t ms);
+/// "2026-11-22" in a time zone; empty for 0.
+std::string day_text(int64_t ms, const std::string& time_zone);
 
 /// A person as lists show them.
 nlohmann::json person_json(const person& who);

@@ -1,6 +1,6 @@
 #include "server/seasons/account_matches.hpp"
 
-#include "actors/league/calendar.hpp"
+#include "actors/league/local_date.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/matches/fixtures.hpp"
@@ -83,7 +83,7 @@ public:
       who_{who},
       asked_{asked},
       published_{published},
-      squads_since_{actors::day_of(now_ms - int64_t{referee_squad_days} * 24 * 60 * 60'000)} {}
+      squads_since_ms_{now_ms - int64_t{referee_squad_days} * 24 * 60 * 60'000} {}
 
   tl::expected<AccountMatches, refusal> read(const League& league) {
     if (!asked_.season().empty())
@@ -191,7 +191,8 @@ private:
   }
 
   void add_squads(AccountMatches::Competition& x) {
-    for (const auto& team : refereed_teams(x, squads_since_)) {
+    const auto since = actors::local_date(squads_since_ms_, x.list().rules().time_zone());
+    for (const auto& team : refereed_teams(x, since)) {
       auto& squad = *x.add_squads();
       squad.set_team(team);
       const auto details = read_team(x.list().league(), team);
@@ -270,7 +271,7 @@ private:
   const Grant& who_;
   const AccountMatchesRequest& asked_;
   const publication_lookup& published_;
-  std::string squads_since_;
+  int64_t squads_since_ms_;
   AccountMatches out_;
 };
 

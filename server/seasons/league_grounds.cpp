@@ -143,6 +143,9 @@ tl::expected<wished_season, refusal> read_wished_season(league_access& access,
       add_other_division(*whole, entry, out.grounds);
   for (const auto& x : whole->grounds())
     add_pitches(x.name(), closures.of(x), out.grounds);
+  out.time_zone = whole->league().settings().time_zone();
+  if (out.time_zone.empty() && out.now)
+    out.time_zone = out.now->rules().time_zone();
   // Breaks are inferred only for a list that is mended: a new one has its own in its wishes.
   const auto calendar = out.now ? working_calendar(*whole) : whole->calendar();
   for (const auto& x : calendar.closed())

@@ -1,11 +1,11 @@
 #include "server/seasons/planned_league.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/local_date.hpp"
 #include "league/timetable/spoken_dates.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/history/kick_off.hpp"
 #include "server/seasons/clashes.hpp"
 #include "server/seasons/cup_dates.hpp"
 #include "server/seasons/schedule_phrases.hpp"
@@ -86,16 +86,7 @@ std::string kick_off_text(scheduling::kick_off time) {
 scheduling::date today_in(const std::string& time_zone) {
   using namespace std::chrono;
   const auto now = time_point_cast<milliseconds>(system_clock::now());
-  const auto in_utc = floor<days>(now);
-  Fixture midnight;
-  midnight.set_time("00:00");
-  for (const auto day : {in_utc + days{1}, in_utc, in_utc - days{1}}) {
-    midnight.set_date(timetable::date_text(day));
-    if (const auto start = kick_off_ms(midnight, time_zone);
-        start && *start <= now.time_since_epoch().count())
-      return day;
-  }
-  return in_utc;
+  return actors::local_day(now.time_since_epoch().count(), time_zone);
 }
 
 std::vector<ScheduleProblem> unknown_team_problems(const LeagueSeason& season,

@@ -46,6 +46,8 @@ struct wished_season {
   timetable::known_grounds grounds;
   /// The dates that the season's calendar closes.
   std::vector<timetable::day_range> closed;
+  /// The league's time zone, or else the season's.
+  std::string time_zone{};
 };
 
 /// Makes a list for a season from a text of wishes. No match is put on a day before `today` when

@@ -10,6 +10,7 @@
 #include "server/imports/season_player.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/league_grounds.hpp"
+#include "server/seasons/planned_league.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/seasons/season_client.hpp"
 #include "server/seasons/season_messages.hpp"
@@ -215,7 +216,7 @@ result draft_fixtures(session& with, const invocation& how) {
   search.steps = std::clamp<uint64_t>(how.number("--seconds", usual_seconds), 1, 3600)
                  * timetable::draft_steps_a_second;
   search.report = [&with](const timetable::search_progress&) { return !with.stopped(); };
-  const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
+  const auto today = nodes::today_in(about->time_zone);
   auto made = nodes::draft_list(*text, *about, today, search);
   if (!made)
     return tl::unexpected{made.error()};

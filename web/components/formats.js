@@ -21,5 +21,6 @@ export const timeOfDay = ms => dates('clock', { ...minuteParts, second: '2-digit
 export const dayAndTime = ms =>
   dates('stamp', { weekday: 'short', day: 'numeric', month: 'short', ...minuteParts }).format(ms);
 
-/** Of today or another day, where the reader is. */
-export const timeOfMinute = ms => dates('minutes', minuteParts).format(new Date(ms));
+/** The time in "2026-09-05 15:00". */
+export const timeOfMinute = text =>
+  dates('minutes', { ...minuteParts, timeZone: 'UTC' }).format(new Date(text.replace(' ', 'T') + 'Z'));

@@ -7,7 +7,7 @@ import { reasonOf } from '../shared/match_reason.js';
 import { countsInTable, isByGoals, isStruck } from '../shared/match_rules.js';
 import { deskOf } from '../signed_in/desk.js';
 import { send } from '../signed_in/outbox.js';
-import { today } from '../signed_in/weeks.js';
+import { localDate } from '../shared/league_time.js';
 import { leaguePath, mayLeave, toLeague } from '../shared/route.js';
 import { dayOfSeason } from '../shared/words.js';
 import { AwardForm, FineForm, PointsForm, SuspensionForm } from './discipline_forms.js';
@@ -190,7 +190,7 @@ export class DisciplinePage extends Component {
           el(HistoryEntry, {
             key: entry.id,
             entry,
-            context: [dayOfSeason(today(new Date(Number(entry.time_ms))))]
+            context: [dayOfSeason(localDate(Number(entry.time_ms)))]
           })
         ),
         a({ href: toLeague(where, 'money') }, texts.fine.totals)

@@ -4,7 +4,7 @@ import { Component, div, el, h2, section, ul } from '../components/elements.js';
 import { timeOfMinute } from '../components/formats.js';
 import { empty, heading, instead } from '../components/pieces.js';
 import { nextStep } from '../shared/next_step.js';
-import { today } from '../signed_in/weeks.js';
+import { localDate, localMinute } from '../shared/league_time.js';
 import { day } from '../shared/words.js';
 import { HistoryEntry, readHistory } from './history_entry.js';
 import { grouped } from '../fixtures/league_matches.js';
@@ -23,12 +23,12 @@ function days(entries, names) {
       key: entry.id,
       entry,
       context: [
-        timeOfMinute(Number(entry.time_ms)),
+        timeOfMinute(localMinute(Number(entry.time_ms))),
         names.size > 1 && entry.leagues.map(x => names.get(x) ?? x).join(', '),
         entry.account || texts.unknownAccount
       ]
     });
-  return grouped(entries, x => today(new Date(Number(x.time_ms)))).map(([date, ofDate]) =>
+  return grouped(entries, x => localDate(Number(x.time_ms))).map(([date, ofDate]) =>
     section({ class: 'card', key: date }, h2({}, day(date)), ul({ class: 'rows history' }, ...ofDate.map(row)))
   );
 }

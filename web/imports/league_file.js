@@ -8,6 +8,7 @@ import { pyramidOf, refreshLeagueList } from '../shared/league_data.js';
 import { me } from '../signed_in/catalogue.js';
 import { to } from '../shared/route.js';
 import { saveFile } from '../signed_in/save_file.js';
+import { localDate } from '../shared/league_time.js';
 import { texts as importTexts } from './texts/imports.js';
 
 const texts = importTexts.leagueFile;
@@ -29,7 +30,7 @@ export class DownloadData extends Component {
 
   async download() {
     const key = pyramidOf(this.props.where.league);
-    const name = `${key}-${new Date().toISOString().slice(0, 10)}.touchline`;
+    const name = `${key}-${localDate(Date.now())}.touchline`;
     this.setState({ isBusy: true, failure: '', saved: '' });
     try {
       saveFile(name, await transfer(`/v1/leagues/${encodeURIComponent(key)}/data`, {}, x => x.blob()));

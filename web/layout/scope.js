@@ -4,6 +4,7 @@ import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
 import { loadOffice } from '../shared/lazy.js';
 import { entriesOf, pyramidFor } from '../shared/league_data.js';
+import { setLeagueZone } from '../shared/league_time.js';
 import { writtenSite } from '../shared/look.js';
 import { isSignedInPage } from '../app/pages.js';
 import { rememberLeague } from '../shared/remembered.js';
@@ -49,6 +50,7 @@ export function currentScope() {
   const named = where.area === 'due' ? office?.ownLeague() : where.pyramid;
   const pyramid = named || last || defaultLeague(office);
   const entries = entriesOf(pyramid);
+  setLeagueZone(entries.find(x => x.pyramid === pyramid)?.time_zone);
   const competition = pyramid === last ? lastCompetition : firstCompetition(entries, pyramid);
   if ((where.season || where.pyramid) && entries.some(x => x.pyramid === pyramid)) rememberLeague(pyramid);
   const key = where.pyramid || competition?.league;

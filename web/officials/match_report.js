@@ -64,9 +64,10 @@ export function acceptSavedResult(item, account) {
 /**
  * Properties: `where`, `match`, `names`, `sheet`, `hasCards` and `close()`. A referee's form also has
  * their `account`, the `lineUps`, the `squads`, the recorded `goals`, and the `score` that they are reporting.
+ * That score `isOvertaken` if it is unsent and a different result has arrived. `onSent()` is optional.
  * @extends {Movable<{where: any, match: Api.Fixture, names: Map<string, string>, account?: any, score?: Score,
  *   lineUps?: Api.LineUp[], squads?: Api.AccountMatches_Squad[], close: Function, hasCards: boolean,
- *   sheet?: Api.MatchSheet, item?: LeagueMatch}>}
+ *   sheet?: Api.MatchSheet, item?: LeagueMatch, isOvertaken?: boolean, onSent?: Function}>}
  */
 export class ReportForm extends Movable {
   constructor(properties) {
@@ -103,17 +104,18 @@ export class ReportForm extends Movable {
 
   /** The scorers of a recorded result are replaced only for a team whose list was changed. */
   scoreAndScorers(goals) {
-    const { match, score = match.score } = this.props;
+    const { match, score = match.score, isOvertaken } = this.props;
     const { changedTeams, teamsWithScorers } = this.state;
-    if (!score || (match.score && changedTeams.length === 0)) return {};
-    const sent = goals.filter(x => (!match.score || changedTeams.includes(x.team)) && (x.player || x.own_goal));
+    const isNew = !match.score || isOvertaken;
+    if (!score || (!isNew && changedTeams.length === 0)) return {};
+    const sent = goals.filter(x => (isNew || changedTeams.includes(x.team)) && (x.player || x.own_goal));
     const emptied = changedTeams.filter(team => teamsWithScorers.includes(team) && sent.every(x => x.team !== team));
     return { score, goals: sent, ...(emptied.length > 0 && { teams_without_goals: emptied }) };
   }
 
   submit(event) {
     event.preventDefault();
-    const { account, score, close } = this.props;
+    const { account, score, onSent, close } = this.props;
     const { text, scorers } = this.state;
     const teams = this.teams();
     const goals = teams.flatMap((side, i) => draftedGoals(side, scorers[i]));
@@ -126,6 +128,7 @@ export class ReportForm extends Movable {
     });
     // `close` may leave the page before the form is drawn again.
     event.currentTarget.dataset.unsaved = 'no';
+    onSent?.();
     close();
   }
 

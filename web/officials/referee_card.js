@@ -1,8 +1,8 @@
 // A match to which a referee is appointed: to accept or decline, and to report on.
 import { holder } from '../components/account.js';
-import { action, buttonRow, problem } from '../components/controls.js';
+import { action, buttonRow, hint, problem } from '../components/controls.js';
 import { div, el, p, section, strong } from '../components/elements.js';
-import { isVoid } from '../shared/match_rules.js';
+import { isSameScore, isVoid } from '../shared/match_rules.js';
 import { announce } from '../signed_in/last_change.js';
 import { pairOf, stateText } from '../signed_in/matches.js';
 import { refusal, send } from '../signed_in/outbox.js';
@@ -70,32 +70,54 @@ export class RefereeCard extends Movable {
     super(properties, `referee-card ${properties.item.key}`, { draft: null, isWriting: false });
   }
 
+  /** Whether a different result has arrived since the referee entered a score that is still unsent. */
+  get isOvertaken() {
+    const { item } = this.props;
+    const { draft } = this.state;
+    return Boolean(draft && item.match.score && !isSameScore(draftedScore(item, draft).score, item.match.score));
+  }
+
+  /** @param {import('../shared/match_rules.js').Score} score The referee's. */
+  overtakenNote(score) {
+    const saved = this.props.item.match.score;
+    return div(
+      { class: 'stack', role: 'status' },
+      hint(texts.referee.overtaken(score, saved)),
+      action(texts.result.accept(saved), () => this.setState({ draft: null }))
+    );
+  }
+
   report() {
     const { item } = this.props;
     const { match, sent } = item;
-    const { isWriting } = this.state;
+    const { isOvertaken } = this;
     const draft = this.state.draft ?? scoreDraft(refusal(aboutMatchReport(item))?.shown.score);
     const own = refereeScoreOf(item);
     const isWaiting = awaitsLeague(item);
-    const known = isWaiting ? own.score : (match.score ?? sent?.score);
+    const known = !isOvertaken && (isWaiting ? own.score : (match.score ?? sent?.score));
     const { score, isComplete } = known ? { score: known, isComplete: true } : draftedScore(item, draft);
-    const takesScore = !known && awaitsResult(item);
-    const write = () => this.setState({ isWriting: true });
-    const close = () => this.setState({ isWriting: false });
+    const takesScore = isOvertaken || (!known && awaitsResult(item));
+    // A score of 0-0 needs no taps, so it becomes a draft only here.
+    const write = () => this.setState({ isWriting: true, draft: takesScore ? draft : null });
     const reported = known || takesScore ? score : undefined;
-    if (isWriting)
+    const note = isOvertaken && this.overtakenNote(score);
+    if (this.state.isWriting)
       return [
+        note,
         (takesScore || isWaiting) && p({}, strong({}, scoreText(score))),
         el(ReportForm, {
           ...item,
           account: holder()?.account,
-          score: match.score && !isWaiting ? undefined : reported,
-          close
+          score: match.score && !isWaiting && !isOvertaken ? undefined : reported,
+          isOvertaken,
+          onSent: () => this.setState({ draft: null }),
+          close: () => this.setState({ isWriting: false })
         })
       ];
     if (takesScore)
       return div(
         { class: 'stack result-form', ...unsaved(this.state.draft) },
+        note,
         scoreFields(item, draft, changed => this.setState({ draft: changed })),
         action(texts.referee.goOn(score), write, 'main whole-width', { disabled: !isComplete })
       );
@@ -120,7 +142,7 @@ export class RefereeCard extends Movable {
   render({ item, task }) {
     const { match, names, sent } = item;
     // Beside the sentence that gives both scores, one alone would be ambiguous.
-    const score = !awaitsLeague(item) && (match.score ?? sent?.score);
+    const score = !awaitsLeague(item) && !this.isOvertaken && (match.score ?? sent?.score);
     return section(
       { class: 'card report', 'aria-label': texts.referee.of(pairOf(names, match)) },
       matchHeading(item, task),

@@ -7,6 +7,7 @@ import { may } from '../signed_in/catalogue.js';
 import { deskOf } from '../signed_in/desk.js';
 import { send } from '../signed_in/outbox.js';
 import { texts } from '../signed_in/texts/office.js';
+import { localMinute } from '../shared/league_time.js';
 import { today } from '../signed_in/weeks.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { titleOf } from '../fixtures/league_matches.js';
@@ -18,7 +19,7 @@ import { titleOf } from '../fixtures/league_matches.js';
 const matchLengthMs = 2 * 60 * 60 * 1000;
 
 /** @param {{date: string, time: string}} match */
-const isOver = ({ date, time }) => date < today() || Date.parse(`${date}T${time}`) + matchLengthMs < Date.now();
+const isOver = ({ date, time }) => date < today() || (Boolean(time) && `${date} ${time}` < localMinute(Date.now() - matchLengthMs));
 
 /** @param {LeagueMatch} item */
 function teamsWithoutReport({ division, match }) {

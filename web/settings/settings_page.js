@@ -4,6 +4,7 @@ import { a, el, p } from '../components/elements.js';
 import { card, instead, linkButton, notice } from '../components/pieces.js';
 import { to, toLeague } from '../shared/route.js';
 import { AgeLimitsForm } from '../squads/age_limits_form.js';
+import { SuspensionRules } from '../discipline/suspension_rules.js';
 import { PartNotice } from '../signed_in/large_league.js';
 import { DeletionForm } from './league_deletion.js';
 import { DownloadData } from '../imports/league_file.js';
@@ -36,6 +37,7 @@ const subPages = {
   details: DetailsForm,
   divisions: DivisionsForm,
   ages: AgeLimitsForm,
+  suspensions: SuspensionRules,
   end: EndSeason,
   webhooks: WebhooksPage,
   retention: RetentionPage,
@@ -70,7 +72,7 @@ export function SettingsPage({ where }) {
   if (Object.hasOwn(subPages, name))
     return page(
       texts.links[name][0],
-      (name === 'ages' || name === 'end') && el(PartNotice, { where }),
+      ['ages', 'suspensions', 'end'].includes(name) && el(PartNotice, { where }),
       instead(source, texts.theSettings) ?? el(subPages[name], { where, season: source.data, key: name }),
       p({}, a({ class: 'more', href: toLeague(where, 'settings') }, texts.back))
     );
@@ -84,7 +86,7 @@ export function SettingsPage({ where }) {
     ),
     card(
       texts.season,
-      links(where, 'calendar', 'rules', 'ages', 'cups', 'import', 'history', 'end', 'rollover', ...undo)
+      links(where, 'calendar', 'rules', 'ages', 'suspensions', 'cups', 'import', 'history', 'end', 'rollover', ...undo)
     ),
     el(OtherActions, { where })
   );

@@ -1,6 +1,7 @@
 // How days, money and names are written, in the language of the page.
 import { dates, number } from '../components/formats.js';
 import { localeOf, texts } from '../components/language.js';
+import { localDate } from './league_time.js';
 import { hasShootout, isKnockout } from './match_rules.js';
 import { isolated } from './text_direction.js';
 
@@ -34,9 +35,9 @@ export const dayOfYear = text => dayIn('dayOfYear', dateParts, '2000-' + text);
 export const weekdayAndTime = ms =>
   dates('weekdayAndTime', { weekday: 'short', hour: '2-digit', minute: '2-digit' }).format(ms);
 
-/** Where the reader is, as it stands on paper. */
+/** Today in the league's time zone, for a printed page. */
 export const todayInWords = () =>
-  dates('today', { day: 'numeric', month: 'long', year: 'numeric' }).format(new Date());
+  dayIn('today', { day: 'numeric', month: 'long', year: 'numeric', timeZone: 'UTC' }, localDate(Date.now()));
 
 /** Minor units of a currency. 64-bit numbers come as texts. */
 export const money = amount => {

@@ -1,13 +1,11 @@
 // Matches by the week in which they are played: the secretary's unit of work.
+import { localDate } from '../shared/league_time.js';
 import { isOpen } from '../shared/match_rules.js';
 
 /** @import { LeagueMatch } from '../fixtures/league_matches.js' */
 
-/** Today, where the reader is: "2026-09-05". */
-export const today = (now = new Date()) => {
-  const two = x => String(x).padStart(2, '0');
-  return `${now.getFullYear()}-${two(now.getMonth() + 1)}-${two(now.getDate())}`;
-};
+/** Today in the league's time zone: "2026-09-05". */
+export const today = () => localDate(Date.now());
 
 /** So many days later. */
 export function later(date, days) {

@@ -1,37 +1,18 @@
 // Settings: the age limits of each division and cup.
 import { ageLimitsText } from './age_limits.js';
-import {
-  action,
-  checkField,
-  confirmation,
-  hint,
-  numberField,
-  pair,
-  panel,
-  row,
-  rowList,
-  textField
-} from '../components/controls.js';
-import { Component, div, el, p } from '../components/elements.js';
-import { empty, linkButton } from '../components/pieces.js';
+import { checkField, hint, numberField, pair, textField } from '../components/controls.js';
+import { Component, el } from '../components/elements.js';
 import { choiceField, isYoungAge, saveFirstChoices, youngDefault } from '../publishing/choice.js';
 import { leagueEntry } from '../shared/league_data.js';
-import { deskOf } from '../signed_in/desk.js';
+import { CompetitionRules } from '../signed_in/competition_rules.js';
 import { send } from '../signed_in/outbox.js';
-import { mayDiscard } from '../signed_in/unsaved.js';
-import { leaguePath, toLeague } from '../shared/route.js';
-import { Form, openAfterSave } from '../signed_in/forms.js';
-import { competitionsOf } from '../signed_in/league_season.js';
+import { leaguePath } from '../shared/route.js';
+import { Form } from '../signed_in/forms.js';
 import { texts as registrationTexts } from './texts/registrations.js';
-
-/** @import { DivisionView } from '../signed_in/league_season.js' */
 
 const texts = registrationTexts.limits;
 
-/**
- * Properties: `competition`, its desk's `rules`, `done()` and `cancel()`.
- * @extends {Component<{competition: DivisionView, done: Function, cancel: Function, rules: any}>}
- */
+/** @extends {Component<import('../signed_in/competition_rules.js').RulesFormProperties>} */
 class LimitsForm extends Component {
   constructor(properties) {
     super(properties);
@@ -93,49 +74,9 @@ class LimitsForm extends Component {
   }
 }
 
-/** Properties: `where` and `season`, a LeagueSeason. */
-export class AgeLimitsForm extends Component {
-  state = { open: '', saved: '' };
+/** @param {Api.DeskRules} rules */
+const summary = rules => ageLimitsText(rules.age_limits) || texts.none;
 
-  /** @param {import('../signed_in/league_season.js').DivisionView} competition */
-  competitionRow(competition) {
-    const { name, where } = competition;
-    const rules = deskOf(where)?.rules;
-    const isOpen = this.state.open === where.league;
-    const toggle = event =>
-      mayDiscard(event.currentTarget.closest('.card')) &&
-      this.setState({ open: isOpen ? '' : where.league, saved: '' });
-    const done = () => this.setState({ open: openAfterSave(this.state.open, where.league), saved: texts.saved(name) });
-    return div(
-      {},
-      row(
-        { title: name, detail: rules && (ageLimitsText(rules.age_limits) || texts.none) },
-        rules &&
-          action(texts.edit, toggle, 'small', {
-            'aria-label': texts.editOf(name),
-            'aria-expanded': String(isOpen)
-          })
-      ),
-      isOpen && rules && panel(el(LimitsForm, { competition, rules, done, cancel: () => this.setState({ open: '' }) }))
-    );
-  }
-
-  render({ where, season }, { saved }) {
-    const all = competitionsOf(season).filter(x => x.isCup || x.fixtures.length > 0);
-    if (all.length === 0)
-      return empty(texts.noCompetitions, texts.noCompetitionsHelp, linkButton(texts.toTeams, toLeague(where, 'teams')));
-    return div(
-      {},
-      confirmation(saved),
-      div(
-        { class: 'card' },
-        p({ class: 'quiet' }, texts.help),
-        rowList(
-          all,
-          x => this.competitionRow(x),
-          x => x.where.league
-        )
-      )
-    );
-  }
-}
+/** @param {{where: any, season: Api.LeagueSeason}} properties */
+export const AgeLimitsForm = ({ where, season }) =>
+  el(CompetitionRules, { where, season, texts, summary, form: LimitsForm });

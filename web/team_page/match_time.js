@@ -1,5 +1,6 @@
 // When a match is played, as seen from today.
 import { span } from '../components/elements.js';
+import { localDate } from '../shared/league_time.js';
 import { day, dayOfSeason } from '../shared/words.js';
 import { texts } from './texts/team.js';
 
@@ -7,15 +8,9 @@ const dayMs = 86400000;
 
 /**
  * Today's date at the league's grounds, as "2026-09-05".
- * @param {string} [timeZone] The reader's own is used if it is empty or unknown to the browser.
+ * @param {string} [timeZone] The season's.
  */
-export function todayIn(timeZone) {
-  try {
-    return new Date().toLocaleDateString('sv', { timeZone: timeZone || undefined });
-  } catch {
-    return todayIn();
-  }
-}
+export const todayIn = timeZone => localDate(Date.now(), timeZone);
 
 /**
  * @param {{date: string, time: string}} match

@@ -190,6 +190,8 @@ void mail_manager::apply(state& now, const event& fact) {
       return apply_reminded(now, fact.reminded());
     case event::kNotice:
       return replace_item(*now.mutable_notices(), fact.notice(), max_emailed_notices);
+    case event::kTimeZone:
+      return now.set_time_zone(fact.time_zone());
     case event::kJoinedTo:
       return now.set_joined_to(fact.joined_to());
     case event::kJoined:

@@ -8,6 +8,7 @@
 #include "actors/league/mail_manager/mail_manager.pb.h"
 #include "messages/league/administration/joining.hpp"
 #include "messages/league/administration/mail.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/runtime/operations.hpp"
 #include "touchline/entity.hpp"
@@ -23,7 +24,7 @@ struct mail_manager {
   using event = MailManagerEvent;
   using messages = message_list<MailSubscribe, MailWrite, InfoFixtureChanged, DeadlinePassed,
                                 MailTake, MailReport, MailGet, MailRepeat, InfoTeamCarried,
-                                MailAlert, MailNotice, MailRemind, MailJoin>;
+                                MailAlert, MailNotice, MailRemind, MailJoin, InfoTimeZoneSet>;
 
   static decided<event> decide(const state&, const MailSubscribe&, const header&);
 
@@ -45,6 +46,9 @@ struct mail_manager {
 
   /// Queues an email to each official of the two teams. Quick changes are gathered into one.
   static decided<event> decide(const state&, const InfoFixtureChanged&, const header&);
+
+  /// Stores the time zone in which the daily check and the weekly summary take today's date.
+  static decided<event> decide(const state&, const InfoTimeZoneSet&, const header&);
 
   /// Queues scheduled items, the daily check of results and, on Mondays, the weekly summary.
   static decided<event> decide(const state&, const DeadlinePassed&, const header&);

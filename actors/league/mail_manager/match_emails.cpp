@@ -1,6 +1,7 @@
 #include "actors/league/mail_manager/match_emails.hpp"
 
 #include "actors/league/calendar.hpp"
+#include "actors/league/local_date.hpp"
 #include "actors/league/cups/cup_model.hpp"
 #include "actors/league/mail_manager/alerts.hpp"
 #include "actors/league/mail_manager/mail_manager.hpp"
@@ -15,10 +16,6 @@ namespace {
 
 using event = MailManagerEvent;
 using days = std::chrono::sys_days;
-
-days date_of(int64_t time_ms) {
-  return days{std::chrono::days{time_ms / mail_day_ms}};
-}
 
 std::string text_of(days day) {
   return to_text(std::chrono::year_month_day{day});
@@ -83,6 +80,12 @@ decided<event> mail_manager::decide(const state& now, const InfoFixtureChanged& 
   return result;
 }
 
+decided<event> mail_manager::decide(const state&, const InfoTimeZoneSet& message, const header&) {
+  event fact;
+  fact.set_time_zone(message.time_zone());
+  return decision<event>{}.record(std::move(fact));
+}
+
 decided<event> mail_manager::decide(const state& now, const DeadlinePassed& message,
                                     const header& head) {
   decision<event> result;
@@ -96,8 +99,8 @@ decided<event> mail_manager::decide(const state& now, const DeadlinePassed& mess
   result.record(std::move(fact));
   if (now.taken_ms() == 0 || reached_ms - now.taken_ms() > silence_ms)
     return result;
-  const auto last = date_of(now.next_day_ms()) - std::chrono::days{1};
-  const auto today = date_of(reached_ms);
+  const auto last = local_day(now.next_day_ms() - mail_day_ms, now.time_zone());
+  const auto today = local_day(reached_ms, now.time_zone());
   auto look = letter_about(MISSING_RESULTS, {});
   look.set_from(text_of(last));
   look.set_to(text_of(today));

@@ -9,8 +9,9 @@ namespace touchline::actors {
 decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskLink& message,
                                            const header&) {
   decision<event> result;
-  // A team can move to a division before that has a season, which is then linked again.
-  if (has_links(message) && !now.shared().empty())
+  // Settings and suspensions can arrive before their season exists. The desk shares them only once
+  // it knows the season, and is linked again when that has been created.
+  if (has_links(message) && (now.has_rules() || !now.suspensions().empty() || !now.shared().empty()))
     ask_for_season(now, message.league(), message.season(), result);
   if (has_links(message) ? now.link().SerializeAsString() == message.SerializeAsString()
                          : !now.has_link())

@@ -29,7 +29,7 @@ void adopt_time_zone(const TeamManagerState& state, const std::string& division,
   if (time_zone.empty() || time_zone == state.time_zone())
     return;
   result.events.emplace_back().set_time_zone(time_zone);
-  TransferZone message;
+  InfoTimeZoneSet message;
   message.set_league(std::string{pyramid_of(division)});
   message.set_time_zone(time_zone);
   result.send(std::move(message));

@@ -1,5 +1,5 @@
 // The team manager passes the league's time zone on to those who have none of their own: the
-// transfer manager, the teams and the cups.
+// transfer manager, the mail manager, the teams and the cups.
 #pragma once
 
 #include "actors/league/team_manager/team_manager.pb.h"

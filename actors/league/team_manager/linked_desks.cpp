@@ -213,6 +213,20 @@ void store_moved_team(const MovedTeam& moved, TeamManagerState& state) {
     all.erase(all.begin());
 }
 
+void forget_moves(const std::string& division, const std::string& season, TeamManagerState& state) {
+  if (!has_moved_teams(state, division, season))
+    return;
+  auto remaining = divisions_in(state, season);
+  remaining.erase(division);
+  const auto is_over = [&](const MovedTeam& x) {
+    return x.season() == season && std::ranges::none_of(x.divisions(), [&](const auto& key) {
+             return remaining.contains(key);
+           });
+  };
+  auto& all = *state.mutable_moved_teams();
+  all.erase(std::remove_if(all.begin(), all.end(), is_over), all.end());
+}
+
 bool has_moved_teams(const TeamManagerState& state, const std::string& division,
                      const std::string& season) {
   return std::ranges::any_of(state.moved_teams(),

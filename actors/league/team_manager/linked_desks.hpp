@@ -41,6 +41,10 @@ MovedTeam moved_team_after(const TeamManagerState& state, const TeamMoveLink& mo
 /// Applies the event that holds the result of `moved_team_after`.
 void store_moved_team(const MovedTeam& moved, TeamManagerState& state);
 
+/// Forgets the moves that are left without any season once a division's is removed. If the season
+/// is started again, the teams may be in other divisions.
+void forget_moves(const std::string& division, const std::string& season, TeamManagerState& state);
+
 /// Whether a team has moved to or from a division during a season.
 bool has_moved_teams(const TeamManagerState& state, const std::string& division,
                      const std::string& season);

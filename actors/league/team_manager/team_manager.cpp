@@ -816,6 +816,7 @@ void team_manager::apply(state& now, const event& fact) {
     case event::kSeasonRemoved: {
       const auto& league = fact.season_removed().league();
       release_reservation(league, now);
+      forget_moves(league, fact.season_removed().season(), now);
       auto before = now.earlier_seasons().find(league);
       if (season_of(now, league) != fact.season_removed().season()) {
         now.mutable_earlier_seasons()->erase(league);

@@ -125,7 +125,7 @@ struct team_manager {
   /// Remembers a team's move during a season, and links the match desks of its divisions.
   static decided<event> decide(const state&, const TeamMoveLink&, const header&);
 
-  /// Passes the league's time zone on to its transfer manager and its cups, if it is new.
+  /// Passes the league's time zone on to its transfers, emails and cups, if it is new.
   static void add_consequences(const state& before, const header&, decision<event>& made);
 
   static void apply(state&, const event&);

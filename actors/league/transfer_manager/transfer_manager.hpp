@@ -32,7 +32,7 @@ struct transfer_manager {
   using messages
     = message_list<TransferIn, TransferOut, TransferPropose, TransferAccept, TransferDecline,
                    TransferConfirm, InfoLeagueConfigured, DeadlinePassed, TransferGet, TransferList,
-                   TransferFollow, TransferZone>;
+                   TransferFollow, InfoTimeZoneSet>;
 
   /// Begins a transfer to a team, from another one or from outside the league; the answer comes
   /// when it has ended. Refuses bad keys, players and fees, a team that buys from itself, a day
@@ -73,7 +73,7 @@ struct transfer_manager {
   static decided<event> decide(const state&, const TransferFollow&, const header&);
 
   /// Stores the league's time zone, in which a transfer without a date is dated.
-  static decided<event> decide(const state&, const TransferZone&, const header&);
+  static decided<event> decide(const state&, const InfoTimeZoneSet&, const header&);
 
   static void apply(state&, const event&);
 

@@ -5,6 +5,7 @@
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/records/message_json.hpp"
 #include "server/seasons/league_grounds.hpp"
+#include "server/seasons/planned_league.hpp"
 #include "server/seasons/wished_list.hpp"
 
 #include <algorithm>
@@ -93,7 +94,7 @@ http_response run_draft(nodes::league_access& league, const std::string& key,
   timetable::draft_options how;
   how.seed = asked.seed;
   how.steps = asked.seconds * timetable::draft_steps_a_second;
-  const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
+  const auto today = nodes::today_in(about->time_zone);
   auto made = nodes::draft_list(asked.wishes, *about, today, how);
   if (!made)
     return response_of(wrong_draft(made.error(), "wishes").value());

@@ -23,9 +23,10 @@ json leagues_schema() {
                  {"former_keys", std::move(former_keys)},
                  {"pyramid", text("The key of the league that the division now belongs to.")},
                  {"pyramid_name", text("That league's name.")},
+                 {"time_zone", text("That league's time zone. Absent if it has none.")},
                  {"published", text("What visitors get: FIXTURES_AND_RESULTS, FIXTURES_ONLY or "
                                     "NOT_PUBLISHED. Absent if the league has not chosen.")}},
-                {"published"});
+                {"time_zone", "published"});
   return object_of(
     {{"leagues", list_of(std::move(entry))},
      {"next",

@@ -56,6 +56,8 @@ league_listing listing_from(const League& league, seasons_by_key seasons,
       {"league", key},         {"seasons", *found.mapped()},  {"name", as.name()},
       {"cup", as.cup()},       {"tier", as.tier()},           {"age_group", as.age_group()},
       {"former_keys", former}, {"pyramid", league.pyramid()}, {"pyramid_name", out.name}};
+    if (const auto& zone = league.settings().time_zone(); !zone.empty())
+      entry["time_zone"] = zone;
     const auto choice = choice_of(key);
     if (choice != NOT_CHOSEN)
       entry["published"] = Published_Name(choice);

@@ -266,7 +266,7 @@ const std::vector<expected_row> table{
   {"desk.link", {}},
   {"desk.share", {}},
   {"team.linkmove", {}},
-  {"transfer.timezone", {}},
+  {"info.timezoneset", {}},
   {"team.cups", {}},
   {"league.size", {}},
   {"league.neighbours", {}},

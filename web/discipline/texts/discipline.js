@@ -63,6 +63,35 @@ export const texts = translated('discipline', {
     lifted: name => `${name} can play again.`
   },
 
+  rules: {
+    help: 'A cup follows its teams’ highest division until you change it here. Next season keeps these rules.',
+    noCompetitions: 'No divisions or cups with fixtures yet',
+    noCompetitionsHelp: 'You can set suspension rules once a competition has fixtures.',
+    toTeams: 'Go to Teams',
+    edit: 'Edit',
+    editOf: name => `Edit the suspension rules of ${name}`,
+    recordCards: 'Record cards',
+    off: 'Cards are not recorded',
+    steps: 'Suspensions for yellow cards',
+    cards: 'Yellow cards',
+    matches: 'Matches missed',
+    step: (cards, count) => `${matches(count)} at ${many(cards, 'yellow card')}`,
+    stepsNote: 'The last step repeats at the same interval. Changes also apply to cards already shown this season.',
+    noSteps: 'No suspensions for yellow cards',
+    addStep: 'Add step',
+    removeStep: 'Remove last step',
+    reset: 'Clear yellow cards after',
+    never: 'Never',
+    resetNote: 'Suspensions that they have already caused are still served.',
+    cleared: round => `Cleared after: ${round}`,
+    cupNote: 'A cup that clears yellow cards, or has longer suspensions of its own, counts them separately from the league.',
+    walkovers: 'A conceded walkover counts towards the team’s suspensions',
+    walkoversNote: 'This applies to walkovers that you enter from now on.',
+    walkoversCount: 'Conceded walkovers count',
+    save: 'Save suspension rules',
+    saved: name => `The suspension rules of ${name} have been saved.`
+  },
+
   fine: {
     open: 'Issue a fine',
     title: 'Issue a fine',

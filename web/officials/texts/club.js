@@ -126,6 +126,8 @@ export const texts = translated('club', {
     reported: 'This match has been reported.',
     disputed: (own, saved) =>
       `You reported ${scoreText(own)}. The saved result is ${scoreText(saved)}. The league will decide.`,
+    overtaken: (own, saved) =>
+      `A result of ${scoreText(saved)} has just been saved. If you send your score of ${scoreText(own)}, the league will decide.`,
     upheld: own => `The league has accepted your score. The result is ${scoreText(own)}.`,
     overruled: (own, saved) =>
       `You reported ${scoreText(own)}. The league has decided that the result is ${scoreText(saved)}.`,

@@ -10,6 +10,7 @@ export const texts = translated('settings', {
   links: {
     calendar: ['Calendar', 'Match days, breaks and scheduling rules'],
     rules: ['Rules', 'Points, tie-breaks and how often teams meet'],
+    suspensions: ['Suspension rules', 'Yellow cards and walkovers in each division and cup'],
     ages: ['Age limits', 'Who may play in each division and cup'],
     cups: ['Cups', 'Knock-out cups and one-day tournaments'],
     history: ['History', 'See who changed what, and undo mistakes'],

@@ -129,6 +129,8 @@ export const club = {
     reported: 'Der Spielbericht liegt vor.',
     disputed: (own, saved) =>
       `Sie haben ${scoreText(own)} gemeldet. Das gespeicherte Ergebnis ist ${scoreText(saved)}. Die Liga entscheidet.`,
+    overtaken: (own, saved) =>
+      `Soeben wurde das Ergebnis ${scoreText(saved)} gespeichert. Wenn Sie Ihr ${scoreText(own)} senden, entscheidet die Liga.`,
     upheld: own => `Die Liga hat Ihre Meldung übernommen. Das Ergebnis ist ${scoreText(own)}.`,
     overruled: (own, saved) =>
       `Sie haben ${scoreText(own)} gemeldet. Die Liga hat entschieden: Das Ergebnis ist ${scoreText(saved)}.`,

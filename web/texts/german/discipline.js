@@ -67,6 +67,36 @@ export const discipline = {
     lifted: name => `${name} darf wieder spielen.`
   },
 
+  rules: {
+    help: 'Ein Pokal folgt der höchsten Staffel seiner Mannschaften, bis Sie ihn hier ändern. Die nächste Saison übernimmt diese Regeln.',
+    noCompetitions: 'Noch keine Staffeln oder Pokale mit Spielplan',
+    noCompetitionsHelp: 'Sie können Regeln für Sperren festlegen, sobald ein Wettbewerb einen Spielplan hat.',
+    toTeams: 'Zu den Mannschaften',
+    edit: 'Bearbeiten',
+    editOf: name => `Regeln für Sperren bearbeiten: ${name}`,
+    recordCards: 'Karten erfassen',
+    off: 'Karten werden nicht erfasst',
+    steps: 'Sperren für Gelbe Karten',
+    cards: 'Gelbe Karten',
+    matches: 'Spiele Sperre',
+    step: (cards, count) => `${matches(count)} bei ${many(cards, 'Gelben Karte', 'Gelben Karten')}`,
+    stepsNote:
+      'Die letzte Stufe wiederholt sich im selben Abstand. Änderungen gelten auch für die bisherigen Karten dieser Saison.',
+    noSteps: 'Keine Sperren für Gelbe Karten',
+    addStep: 'Stufe hinzufügen',
+    removeStep: 'Letzte Stufe entfernen',
+    reset: 'Gelbe Karten löschen nach',
+    never: 'Nie',
+    resetNote: 'Bereits ausgelöste Sperren müssen trotzdem verbüßt werden.',
+    cleared: round => `Gelöscht nach: ${round}`,
+    cupNote: 'Ein Pokal, der Gelbe Karten löscht oder eigene längere Sperren hat, zählt sie getrennt von der Liga.',
+    walkovers: 'Tritt eine Mannschaft nicht an, zählt das Spiel für ihre Sperren',
+    walkoversNote: 'Das gilt für kampflose Wertungen, die Sie ab jetzt eintragen.',
+    walkoversCount: 'Nichtantreten zählt',
+    save: 'Regeln für Sperren speichern',
+    saved: name => `Die Regeln für Sperren wurden gespeichert: ${name}.`
+  },
+
   fine: {
     open: 'Geldstrafe verhängen',
     title: 'Geldstrafe verhängen',

@@ -12,6 +12,7 @@ export const settings = {
   links: {
     calendar: ['Rahmenterminplan', 'Regelspieltage, Spielpausen und Spielplanregeln'],
     rules: ['Regeln', 'Punkte, Kriterien bei Punktgleichheit und Zahl der Begegnungen'],
+    suspensions: ['Regeln für Sperren', 'Gelbe Karten und Nichtantreten in jeder Staffel und jedem Pokal'],
     ages: ['Altersgrenzen', 'Wer in welcher Staffel und welchem Pokal spielen darf'],
     cups: ['Pokale', 'Pokalwettbewerbe und Tagesturniere'],
     history: ['Protokoll', 'Sehen, wer was geändert hat, und Fehler rückgängig machen'],
