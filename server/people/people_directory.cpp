@@ -148,8 +148,9 @@ tl::expected<people_directory, refusal> read_directory(const storage::store& fro
   auto time_zone = stored_time_zone(from, tenants->front());
   for (auto& who : people)
     who.time_zone = time_zone;
-  return people_directory{std::move(*tenants), std::move(people), std::move(traces->team_names),
-                          std::move(traces->sightings), std::move(traces->texts), std::move(time_zone)};
+  return people_directory{std::move(*tenants),           std::move(people),
+                          std::move(traces->team_names), std::move(traces->sightings),
+                          std::move(traces->texts),      std::move(time_zone)};
 }
 
 const person* find_by_id(const people_directory& directory, const std::string& id) {

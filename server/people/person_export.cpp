@@ -136,7 +136,8 @@ private:
       const auto is_action = x.kind == nodes::finding_kind::action;
       if (is_action
           || (x.kind == nodes::finding_kind::kept && has_key(who_, key_kind::account, x.value))) {
-        out["records"].push_back(record_json(is_action ? "action" : "key", x, directory_.time_zone));
+        out["records"].push_back(
+          record_json(is_action ? "action" : "key", x, directory_.time_zone));
         out["records"].back()["text"] = x.value;
       }
       if (x.kind != nodes::finding_kind::record
@@ -145,7 +146,8 @@ private:
         continue;
       auto fields = json::parse(x.value, nullptr, false);
       if (x.what == "MailLetter" && letters.insert(x.address + fields["letter"].dump()).second)
-        emails.push_back({{"date", day_text(x.first_ms, directory_.time_zone)}, {"topic", fields.value("kind", "")}});
+        emails.push_back({{"date", day_text(x.first_ms, directory_.time_zone)},
+                          {"topic", fields.value("kind", "")}});
       mask_texts(fields, others_);
       out["records"].push_back(record_json("record", x, directory_.time_zone));
       out["records"].back()["fields"] = std::move(fields);
@@ -165,7 +167,8 @@ private:
                                .message = source.message,
                                .first_ms = source.time_ms,
                                .last_ms = stored.last_ms,
-                               .count = stored.count}, directory_.time_zone);
+                               .count = stored.count},
+                              directory_.time_zone);
     auto row = place_json(places_.place_of(found.tenant, stored));
     row["text"] = text_in_copy(found);
     record.update(row);

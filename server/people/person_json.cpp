@@ -11,8 +11,9 @@ std::string day_text(int64_t ms, const std::string& time_zone) {
 nlohmann::json person_json(const person& who) {
   auto teams = nlohmann::json::array();
   for (const auto& team : who.teams)
-    teams.push_back(
-      {{"team", team.name}, {"joined", day_text(team.from_ms, who.time_zone)}, {"left", day_text(team.until_ms, who.time_zone)}});
+    teams.push_back({{"team", team.name},
+                     {"joined", day_text(team.from_ms, who.time_zone)},
+                     {"left", day_text(team.until_ms, who.time_zone)}});
   return {{"id", who.id},
           {"ids", who.ids},
           {"name", who.name},

@@ -124,7 +124,9 @@ class SuspensionRulesForm extends Component {
 function summary(rules) {
   const steps = stepsOf(rules).map(x => texts.step(x.cards, x.matches));
   const round = rules.yellow_card_reset?.round;
-  const cards = rules.cards ? [steps.join(', ') || texts.noSteps, round && texts.cleared(roundName(round))] : [texts.off];
+  const cards = rules.cards
+    ? [steps.join(', ') || texts.noSteps, round && texts.cleared(roundName(round))]
+    : [texts.off];
   return [...cards, rules.conceded_walkovers_serve && texts.walkoversCount].filter(Boolean).join(' · ');
 }
 

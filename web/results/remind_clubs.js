@@ -19,7 +19,8 @@ import { titleOf } from '../fixtures/league_matches.js';
 const matchLengthMs = 2 * 60 * 60 * 1000;
 
 /** @param {{date: string, time: string}} match */
-const isOver = ({ date, time }) => date < today() || (Boolean(time) && `${date} ${time}` < localMinute(Date.now() - matchLengthMs));
+const isOver = ({ date, time }) =>
+  date < today() || (Boolean(time) && `${date} ${time}` < localMinute(Date.now() - matchLengthMs));
 
 /** @param {LeagueMatch} item */
 function teamsWithoutReport({ division, match }) {

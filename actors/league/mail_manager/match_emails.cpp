@@ -1,8 +1,8 @@
 #include "actors/league/mail_manager/match_emails.hpp"
 
 #include "actors/league/calendar.hpp"
-#include "actors/league/local_date.hpp"
 #include "actors/league/cups/cup_model.hpp"
+#include "actors/league/local_date.hpp"
 #include "actors/league/mail_manager/alerts.hpp"
 #include "actors/league/mail_manager/mail_manager.hpp"
 

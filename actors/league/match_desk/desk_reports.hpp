@@ -48,7 +48,7 @@ std::optional<refusal> check_said(const MatchDeskState& now, const Fixture& fixt
                                   int64_t time_ms);
 
 /// What somebody says of a match in the command with this header.
-KeptReport kept_report(const DeskMatch& match, const Score& score,
+KeptReport kept_report(const MatchDeskState& desk, const DeskMatch& match, const Score& score,
                        const google::protobuf::RepeatedPtrField<Goal>& goals, const header& head);
 
 /// Records a report, and the result if there is one now. `next` is the state behind both.
@@ -67,6 +67,6 @@ void apply_report(const MatchDeskEvent::Reported& fact, DeskMatch& match);
 
 /// Takes over how a match is now. What was said before the league decided about it, or about
 /// another day, is forgotten.
-void apply_fixture(const Fixture& now, const std::string& time_zone, DeskMatch& match);
+void apply_fixture(const Fixture& now, DeskMatch& match);
 
 } // namespace touchline::actors

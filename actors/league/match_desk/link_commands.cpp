@@ -11,7 +11,8 @@ decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskLink& mes
   decision<event> result;
   // Settings and suspensions can arrive before their season exists. The desk shares them only once
   // it knows the season, and is linked again when that has been created.
-  if (has_links(message) && (now.has_rules() || !now.suspensions().empty() || !now.shared().empty()))
+  if (has_links(message)
+      && (now.has_rules() || !now.suspensions().empty() || !now.shared().empty()))
     ask_for_season(now, message.league(), message.season(), result);
   if (has_links(message) ? now.link().SerializeAsString() == message.SerializeAsString()
                          : !now.has_link())

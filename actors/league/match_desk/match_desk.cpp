@@ -142,8 +142,7 @@ void take_news(const DeskNews& x, state& now) {
   for (auto& fixture : x.fixtures()) {
     while (now.matches_size() < static_cast<int>(fixture.number()))
       now.add_matches();
-    apply_fixture(fixture, now.time_zone(),
-                  *now.mutable_matches(static_cast<int>(fixture.number()) - 1));
+    apply_fixture(fixture, *now.mutable_matches(static_cast<int>(fixture.number()) - 1));
   }
   if (!x.next_season().empty())
     now.set_next_season(x.next_season());

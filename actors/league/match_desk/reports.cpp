@@ -331,7 +331,7 @@ void apply_report(const event::Reported& fact, DeskMatch& match) {
     match.clear_home();
 }
 
-void apply_fixture(const Fixture& now, const std::string& time_zone, DeskMatch& match) {
+void apply_fixture(const Fixture& now, DeskMatch& match) {
   const auto before = match.fixture();
   const auto was_settling = match.settling();
   auto holds = [&](const KeptReport& x) {
@@ -341,7 +341,8 @@ void apply_fixture(const Fixture& now, const std::string& time_zone, DeskMatch& 
              && (before.has_score() ? is_same_score(before.score(), now.score())
                                     : was_settling && x.disputes());
     return !before.has_score() && now.state() == before.state() && !now.date().empty()
-           && now.date() <= latest_day(x.report().reported_ms(), time_zone);
+           && now.date()
+                <= (x.date().empty() ? latest_day(x.report().reported_ms(), {}) : x.date());
   };
   if (now.home() == before.away() && now.away() == before.home())
     reverse_sides(match);
@@ -382,11 +383,13 @@ std::optional<refusal> check_said(const MatchDeskState& now, const Fixture& fixt
   return check_tie(now, fixture, score);
 }
 
-KeptReport kept_report(const DeskMatch& match, const Score& score,
+KeptReport kept_report(const MatchDeskState& desk, const DeskMatch& match, const Score& score,
                        const google::protobuf::RepeatedPtrField<Goal>& goals, const header& head) {
   KeptReport result;
   result.set_disputes(match.fixture().has_score() || match.settling());
   *result.mutable_flow() = flow_after(head);
+  if (!desk.time_zone().empty())
+    result.set_date(latest_day(head.time_ms, desk.time_zone()));
   auto& report = *result.mutable_report();
   *report.mutable_score() = score;
   // Nodes of revision 2 would refuse the result because of a goal without a name.
@@ -425,7 +428,7 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
   event::Reported made;
   made.set_number(message.number());
   made.set_away(fixture.away() == message.team());
-  *made.mutable_report() = kept_report(match, message.score(), message.goals(), head);
+  *made.mutable_report() = kept_report(now, match, message.score(), message.goals(), head);
   date_report(match, made.away(), head, *made.mutable_report());
   if (head.allows(4))
     *made.mutable_teams() = teams_with_scorers(message);

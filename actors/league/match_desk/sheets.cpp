@@ -289,7 +289,7 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
     event::Reported said;
     said.set_number(message.number());
     said.set_referee(true);
-    *said.mutable_report() = kept_report(match, message.score(), message.goals(), head);
+    *said.mutable_report() = kept_report(now, match, message.score(), message.goals(), head);
     if (head.allows(4) && !message.account().empty()) {
       said.set_account(message.account());
       *said.mutable_teams() = teams_with_scorers(fixture, message);

@@ -525,7 +525,8 @@ decided<event> transfer_manager::decide(const state& now, const InfoLeagueConfig
   return decision<event>{}.record(std::move(fact));
 }
 
-decided<event> transfer_manager::decide(const state&, const InfoTimeZoneSet& message, const header&) {
+decided<event> transfer_manager::decide(const state&, const InfoTimeZoneSet& message,
+                                        const header&) {
   event fact;
   fact.set_time_zone(message.time_zone());
   return decision<event>{}.record(std::move(fact));

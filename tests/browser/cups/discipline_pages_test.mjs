@@ -67,3 +67,32 @@ test('the Discipline page lists a suspension once, lifts it everywhere, and can 
   assert.deepEqual(teams.slice(1), ['Ash', 'Birch', 'Cedar', 'Elm', 'Fir', 'Oak', 'Yew']);
   assert.deepEqual(browser.watched.complaints, []);
 });
+
+test("the secretary lengthens a cup's suspensions and clears its yellow cards after a round", async () => {
+  const page = await open('op', x.first, 'settings/suspensions');
+  const press = name => page.getByRole('button', { name, exact: true }).click();
+  await press('Edit the suspension rules of Valley Cup');
+  await press('Add step');
+  await page.getByLabel('Clear yellow cards after').selectOption('Semi-finals');
+  await page.getByLabel('A conceded walkover counts').check();
+  await checkPage(page, 'suspension-rules-form', { whole: true });
+  await press('Save suspension rules');
+  await page
+    .getByText('1 match at 5 yellow cards, 2 matches at 10 yellow cards · Cleared after: Semi-finals')
+    .waitFor();
+  assert.equal((await x.desk(x.cup)).rules.conceded_walkovers_serve, true);
+  await page.setViewportSize(sizes.desktop);
+  await checkPage(page, 'suspension-rules');
+});
+
+test("the page takes today's date in the league's time zone", async () => {
+  await x.op('PATCH', '/v1/pyramids/valley', { settings: { name: 'Valley League', time_zone: 'Pacific/Kiritimati' } });
+  const page = await open('op', x.first, 'discipline');
+  await page.clock.setFixedTime('2024-09-20T10:30:00Z');
+  await page.getByRole('button', { name: 'Deduct points' }).click();
+  await page.selectOption('select[name=team]', `${x.first}/elm`);
+  await page.fill('input[name=reason]', 'Late accounts');
+  await page.click('main button[type=submit]');
+  const dates = async () => (await x.op('GET', x.path(x.first, '/fixtures'))).rules.adjustments.map(y => y.date);
+  await becomes(dates, ['2024-09-21']);
+});

@@ -295,6 +295,24 @@ test('a referee who was offline sees both scores, the decision, and how the scor
   }
 });
 
+test("a result that arrives while a referee is writing does not replace the referee's score", async () => {
+  const x = await newLeague();
+  const u12 = x.division(1);
+  await x.setRules(u12, { referees: true });
+  const rita = await x.account('rita', 'VIEWER');
+  await x.appoint(u12, 1, rita);
+  const page = await x.phone(browser, rita, '/#/due');
+  const card = page.getByRole('region', { name: 'Refereeing Ash U12 v Elm U12' });
+  for (const name of ['Add a goal for Ash U12', 'Continue with 1–0', '3 Cleo Ash']) await button(card, name).click();
+  await x.op('POST', x.path(u12, 'results'), { number: 1, score: { home: 0, away: 2 } });
+  await card.getByText('A result of 0–2 has just been saved. If you send your score of 1–0').waitFor();
+  await checkPage(page, 'due-referee-overtaken', { whole: true });
+  await button(card, 'Send report').click();
+  await card.getByText('You reported 1–0. The saved result is 0–2.').waitFor();
+  const [{ referee }] = (await x.desk(u12)).reports;
+  assert.deepEqual([referee.score.home, referee.goals.map(y => y.player)], [1, ['Cleo Ash']]);
+});
+
 test('a club adds scorers and cards afterwards, and a refused report keeps its input', async () => {
   const x = await newLeague();
   const u12 = x.division(1);

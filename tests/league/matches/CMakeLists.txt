@@ -4,3 +4,5 @@ touchline_tests(matches_tests
   LINKS touchline_installed_league)
 
 touchline_node_test(match_routes_test match_routes_test.mjs)
+touchline_node_test(suspensions_test suspensions_test.mjs LABELS cluster)
+touchline_node_test(today_test today_test.mjs LABELS api)

@@ -84,7 +84,8 @@ export const texts = translated('discipline', {
     never: 'Never',
     resetNote: 'Suspensions that they have already caused are still served.',
     cleared: round => `Cleared after: ${round}`,
-    cupNote: 'A cup that clears yellow cards, or has longer suspensions of its own, counts them separately from the league.',
+    cupNote:
+      'A cup that clears yellow cards, or has longer suspensions of its own, counts them separately from the league.',
     walkovers: 'A conceded walkover counts towards the team’s suspensions',
     walkoversNote: 'This applies to walkovers that you enter from now on.',
     walkoversCount: 'Conceded walkovers count',
