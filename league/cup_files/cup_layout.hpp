@@ -29,7 +29,6 @@ struct layout_place {
   std::size_t round = 0;
   std::size_t tie = 0;
   std::size_t leg = 0;
-  std::string pitch{};
 };
 
 /// In a cup's `season_file`, `full_time` includes extra time, and a void match is `annulled`.
@@ -37,7 +36,7 @@ struct cup_layout {
   /// All rounds up to the final, then the third-place match. Empty for Touchline's own exports,
   /// which contain their format and draws.
   std::vector<layout_round> rounds{};
-  /// For each of `season_file::matches`. An export gives only the round and the pitch.
+  /// For each of `season_file::matches`. An export gives only the round.
   std::vector<layout_place> places{};
   /// The points and tie-breaks that fit the cup's name and pairings.
   rules table_rules{};

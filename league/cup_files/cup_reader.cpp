@@ -515,7 +515,7 @@ tl::expected<season_file, import_error> read_exported_cup(std::span<const named_
     match.home = number_of(x.home, x.home_key);
     match.away = number_of(x.away, x.away_key);
     include_extra_time(match);
-    layout.places.push_back({.round = x.cup_round - 1, .pitch = x.pitch});
+    layout.places.push_back({.round = x.cup_round - 1});
   }
   if (cup.teams.size() > cups::max_cup_teams)
     return too_many_cup_teams(cup.teams.size());

@@ -124,19 +124,25 @@ enum class match_status : std::uint8_t {
   annulled,  ///< struck off; a score does not count
 };
 
-/// One match of a season.
-struct season_match {
-  std::size_t number = 0; ///< where it stands in the file, from 1
-  file_place place;       ///< the same as the file counts: row 12
-  std::string round;      ///< as in the file; empty if the file has none
-  std::optional<int> round_number;
-  std::string stage;  ///< as in the file; empty if the file has none
-  calendar_date date; ///< none while the match has no day
-  std::string time;   ///< HH:MM, or empty
+/// When and where a file has a match. What the file does not say is empty.
+struct match_slot {
+  calendar_date date;
+  std::string time; ///< HH:MM
   /// Minutes east of UTC of `date` and `time`, where the file says it.
   std::optional<int> utc_offset;
   /// The IANA time zone of `date` and `time`, if the file or the caller names one.
   std::string time_zone;
+  std::string ground;
+  std::string pitch;
+};
+
+/// One match of a season.
+struct season_match : match_slot {
+  std::size_t number = 0; ///< where it stands in the file, from 1
+  file_place place;       ///< the same as the file counts: row 12
+  std::string round;      ///< as in the file; empty if the file has none
+  std::optional<int> round_number;
+  std::string stage; ///< as in the file; empty if the file has none
   /// After a league was divided: the part that plays it, from 1, in no order. Else 0.
   std::size_t split_part = 0;
   team_index home = 0;
@@ -149,8 +155,9 @@ struct season_match {
   award awarded_to = award::by_goals; ///< where the file says to whom it was awarded
   bool stands = false;                ///< the score counts though the match was abandoned
   bool is_play_off = false;           ///< the file says so of this match by itself
-  std::string ground;                 ///< empty if the file does not say it; so is the next one
-  std::string reason;
+  bool is_decider = false;            ///< in Touchline's own lists: between two tied teams
+  std::optional<score> former_score;  ///< in the same: of an abandoned or void match
+  std::string reason;                 ///< empty if the file does not say it
   std::vector<goal> home_goals; ///< goals that count for the home team
   std::vector<goal> away_goals; ///< goals that count for the away team
 

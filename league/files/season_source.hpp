@@ -30,7 +30,6 @@ struct named_match {
   std::string group; ///< where the file has a field for it; `match.stage` may repeat it
   /// In Touchline's export of a cup, the match's round, from 1. Else 0.
   std::size_t cup_round = 0;
-  std::string pitch;
   /// Has a bye, or a team that is not known yet. Set by conclude_seasons(), not by the readers.
   bool is_unpaired = false;
 };

@@ -144,6 +144,16 @@ void add_optional_column(sheet& to, const FixtureList& list, bool played_only,
       (row++)->push_back(cell_of(x));
 }
 
+std::string former_score_cell(const Fixture& x) {
+  if (!x.has_former_score())
+    return {};
+  return std::to_string(x.former_score().home()) + '-' + std::to_string(x.former_score().away());
+}
+
+std::string extra_time_cell(const Fixture& x) {
+  return x.score().extra_time() ? "true" : "";
+}
+
 void add_cup_columns(sheet& to, const FixtureList& list, bool played_only) {
   constexpr int width = 11;
   // Without a match, a row of its own carries the rules.
@@ -158,7 +168,7 @@ void add_cup_columns(sheet& to, const FixtureList& list, bool played_only) {
   auto row = to.rows.begin();
   for (const auto& x : list.fixtures())
     if (!played_only || x.has_score()) {
-      row->emplace_back(x.score().extra_time() ? "true" : "");
+      row->push_back(extra_time_cell(x));
       (row++)->push_back(cup_round_of(x));
     }
   to.rows.front().resize(to.columns.size());
@@ -220,8 +230,15 @@ sheet fixture_sheet(const FixtureList& list, bool played_only) {
                       [](const Fixture& x) { return x.pitch(); });
   add_optional_column(out, list, played_only, {"decider", league::cell_kind::text, width},
                       [](const Fixture& x) { return std::string{x.decider() ? "true" : ""}; });
+  add_optional_column(out, list, played_only, {"postponed_from", league::cell_kind::day, width},
+                      [](const Fixture& x) { return x.postponed_from(); });
+  add_optional_column(out, list, played_only, {"former_score", league::cell_kind::text, width},
+                      former_score_cell);
   if (list.has_cup())
     add_cup_columns(out, list, played_only);
+  else
+    add_optional_column(out, list, played_only, {"extra_time", league::cell_kind::text, width},
+                        extra_time_cell);
   return out;
 }
 

@@ -4,6 +4,7 @@
 #include "league/files/file_text.hpp"
 #include "league/files/seasons/season_naming.hpp"
 #include "messages/league/field_names.hpp"
+#include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "server/imports/import_check.hpp"
 #include "server/imports/import_limits.hpp"
@@ -213,6 +214,18 @@ void import_job::review(league_access& access, season_importer& importer) {
     return refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");
   if (auto excess = check_league_limits(access, seasons_))
     refuse(std::move(*excess));
+  if (!request_.plan.empty() && request_.plan != fingerprint())
+    refuse({CONFLICT, phrase("import.plan-outdated",
+                             "The season has changed since the preview, so nothing was imported. "
+                             "Check the new preview, then import the file again.")},
+           "plan");
+}
+
+std::string import_job::fingerprint() const {
+  std::string all;
+  for (const auto& x : seasons_)
+    all += x.plan.fingerprint();
+  return digest_of(all);
 }
 
 bool import_job::has_questions() const {
@@ -230,8 +243,14 @@ void import_job::add_preview_clashes(league_access& access) {
 }
 
 tl::expected<void, refusal> import_job::import(league_access& access, season_importer& importer) {
+  std::set<std::string> changed;
   for (auto& x : seasons_) {
-    auto done = importer.import(x.file, x.choice, stored_name());
+    // An earlier season of the file changes the teams that a later one, or a cup, was planned with.
+    const std::string pyramid{pyramid_of(x.plan.league)};
+    const auto is_outdated = changed.contains(x.plan.cup ? pyramid : x.plan.league + '/');
+    changed.insert({pyramid, x.plan.league + '/'});
+    auto done = is_outdated ? importer.import(x.file, x.choice, stored_name())
+                            : importer.apply(std::move(x.plan));
     // Names that resemble those in an earlier season of the same file are spelt so on purpose.
     if (done && !done->report.team_questions.empty()) {
       for (const auto& asked : done->report.team_questions) {

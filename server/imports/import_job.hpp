@@ -22,6 +22,8 @@ struct import_request {
   bool forget = false;
   /// Empty allows everything.
   import_permission check_permission{};
+  /// The fingerprint of a preview. Unless it is empty, any other plan is refused.
+  std::string plan{};
 };
 
 /// Why a file cannot be imported as it is.
@@ -48,7 +50,7 @@ public:
   /// Adds notes on double bookings to the plans of a preview. `import` adds its own.
   void add_preview_clashes(league_access& access);
 
-  /// Imports every season, and has the league remember the interpretation.
+  /// Sends the plans that `review` made, and has the league remember the interpretation.
   /// @pre review() was called, !refused() and !has_questions()
   tl::expected<void, refusal> import(league_access& access, season_importer& importer);
 
@@ -59,6 +61,9 @@ public:
 
   const std::optional<import_refusal>& refused() const noexcept { return refused_; }
   bool has_questions() const;
+
+  /// Identifies the changes that `review` has planned.
+  std::string fingerprint() const;
 
   const import_choice& choice() const noexcept { return request_.choice; }
   const std::string& format() const noexcept { return format_; }

@@ -1,7 +1,6 @@
 #include "server/imports/import_limits.hpp"
 
 #include "actors/league/fixture_manager/division.hpp"
-#include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/season_room.hpp"
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/league/team_manager/entered_cups.hpp"
@@ -10,6 +9,7 @@
 #include "league/files/season_label.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/header.hpp"
+#include "server/imports/rehearsal.hpp"
 #include "server/seasons/optional_reads.hpp"
 #include "server/seasons/schedule_phrases.hpp"
 #include "server/seasons/team_manager_reads.hpp"
@@ -17,6 +17,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <variant>
 
 namespace touchline::nodes {
 
@@ -49,15 +50,10 @@ std::optional<refusal> first_refusal(const season_update& plan, const limit_prob
 }
 
 template <class Message>
-Message addressed_to(const season_update& plan, Message message) {
+std::optional<phrase> check_command_size(const season_update& plan, Message message) {
   message.set_league(plan.league);
   message.set_season(plan.season);
-  return message;
-}
-
-template <class Message>
-std::optional<phrase> check_command_size(const season_update& plan, const Message& message) {
-  const auto bytes = addressed_to(plan, message).ByteSizeLong();
+  const auto bytes = message.ByteSizeLong();
   if (bytes <= max_message_bytes)
     return std::nullopt;
   return phrase(
@@ -65,13 +61,6 @@ std::optional<phrase> check_command_size(const season_update& plan, const Messag
     "At most {limit} bytes can be saved in one step, and its matches need {bytes}. "
     "Split the matches between several files, or shorten the names of teams and grounds.",
     {{"limit", max_message_bytes}, {"bytes", bytes}});
-}
-
-/// Why the fixture manager would refuse to create a season or a cup, if so.
-template <class Message>
-std::optional<phrase> check_creation(const season_update& plan, const Message& message) {
-  const auto made = actors::fixture_manager::decide({}, addressed_to(plan, message), {});
-  return made ? std::nullopt : std::optional{made.error().text};
 }
 
 void add_alias_problems(const season_update& plan, const known_season& known,
@@ -128,17 +117,19 @@ tl::expected<LeagueSize, refusal> read_league_size(league_access& access,
 
 /// Teams that leave an undescribed division when the import completes its new season.
 size_t relegated_by(const season_update& plan) {
-  if (!plan.list || plan.fixtures_before > 0
-      || (!plan.end && plan.results.size() < plan.fixtures_after))
+  const auto is_result = [](auto& x) { return std::holds_alternative<ResultCreate>(x.message); };
+  if (plan.list() == nullptr || plan.fixtures_before > 0 || plan.commands.empty()
+      || (!std::holds_alternative<SeasonClose>(plan.commands.back().message)
+          && std::ranges::count_if(plan.commands, is_result) < plan.fixtures_after))
     return 0;
-  const auto& rules = plan.list->rules();
+  const auto& rules = plan.list()->rules();
   return size_t{rules.relegated()} * actors::parallel_tables(rules);
 }
 
 key_set teams_in(const season_update& plan) {
   key_set keys;
-  if (plan.list)
-    for (const auto& x : plan.list->teams())
+  if (const auto* list = plan.list())
+    for (const auto& x : list->teams())
       keys.insert(x.team());
   return keys;
 }
@@ -170,6 +161,20 @@ std::optional<refusal> check_registrations(const std::vector<const season_update
   return std::nullopt;
 }
 
+std::optional<refusal> check_one_division(const std::vector<const season_update*>& plans) {
+  std::map<std::pair<std::string, std::string>, const season_update*> entered;
+  for (const auto* plan : plans)
+    for (const auto& x : plan->teams)
+      if (const auto* first = entered.try_emplace({plan->season, x.team()}, plan).first->second;
+          first != plan)
+        return first_refusal({phrase(
+          "import.team-twice",
+          "{team} are in both {first} and {second}, but a team plays in "
+          "one division of its league. Give one of them another name.",
+          {{"team", x.name()}, {"first", first->league_name}, {"second", plan->league_name}})});
+  return std::nullopt;
+}
+
 size_t count_missing(const key_set& wanted, const key_set& present) {
   return static_cast<size_t>(
     std::ranges::count_if(wanted, [&present](const auto& x) { return !present.contains(x); }));
@@ -194,52 +199,54 @@ std::optional<refusal> check_additions(league_access& access, const std::string&
          actors::check_room_for_cups(cups.size(), count_missing(added.cups, cups)),
          actors::check_league_room(size->teams(), size->unknown_teams(), size->max_teams())}))
     return wrong;
-  for (const auto& [key, seasons] : added.seasons)
+  std::vector<const season_update*> plans;
+  for (const auto& [key, seasons] : added.seasons) {
     if (auto wrong = check_registrations(seasons, actors::find_division(league, key) != nullptr))
       return wrong;
-  return std::nullopt;
+    std::ranges::copy_if(seasons, std::back_inserter(plans),
+                         [](auto* x) { return !x->teams.empty(); });
+  }
+  if (auto wrong = check_one_division(plans); wrong || plans.empty() || size->teams() == 0)
+    return wrong;
+  return rehearse_teams(access, pyramid, plans);
 }
 
 } // namespace
 
-std::optional<refusal> check_season_limits(const season_update& plan, const known_season& known) {
+std::optional<refusal> check_season_limits(league_access& access, const season_update& plan,
+                                           const known_season& known) {
   if (!plan.report.questions.empty())
     return std::nullopt;
   const auto& before = known.list ? *known.list : FixtureList::default_instance();
-  auto finished = plan.said;
-  finished.set_finished(true);
+  // The record is sent in two parts.
+  auto start = plan.record;
+  ImportRecord end;
+  end.mutable_said()->Swap(start.mutable_said());
   limit_problems problems{
     actors::check_match_room(static_cast<int>(plan.fixtures_before),
                              static_cast<int>(plan.fixtures_after - plan.fixtures_before)),
     actors::check_adjustment_room(before.rules().adjustments_size(),
-                                  static_cast<int>(plan.adjustments.size())),
-    check_command_size(plan, plan.record), check_command_size(plan, finished)};
-  if (const auto& list = plan.list) {
+                                  static_cast<int>(plan.adjustments)),
+    check_command_size(plan, std::move(start)), check_command_size(plan, std::move(end))};
+  if (const auto* list = plan.list())
     problems.push_back(actors::check_season_team_room(before.teams_size(),
                                                       list->teams_size() - before.teams_size()));
-    problems.push_back(check_command_size(plan, *list));
-    if (!known.list)
-      problems.push_back(check_creation(plan, *list));
-  }
+  for (const auto& x : plan.opening)
+    problems.push_back(std::visit([&plan](auto& y) { return check_command_size(plan, y); }, x));
   add_alias_problems(plan, known, problems);
-  return first_refusal(plan, problems);
-}
-
-std::optional<refusal> check_cup_limits(const cup_import_plan& plan) {
-  const auto& update = plan.update;
-  if (!update.report.questions.empty())
+  if (auto wrong = first_refusal(plan, problems); wrong || plan.opening.empty())
+    return wrong;
+  auto season = known.list ? read_season_state(access, plan.league, plan.season)
+                           : actors::FixtureManagerState{};
+  if (!season)
+    return season.error();
+  const auto refused = rehearse_opening(plan, *season);
+  if (!refused)
     return std::nullopt;
-  const auto& list = plan.known.list;
-  limit_problems problems{actors::check_adjustment_room(list ? list->rules().adjustments_size() : 0,
-                                                        static_cast<int>(plan.adjustments.size()))};
-  if (const auto& creation = plan.creation) {
-    problems.push_back(check_command_size(update, *creation));
-    problems.push_back(check_creation(update, *creation));
-  }
-  if (const auto& change = plan.change)
-    problems.push_back(check_command_size(update, *change));
-  add_alias_problems(update, plan.known, problems);
-  return first_refusal(update, problems);
+  auto wrong = first_refusal(plan, {refused->text});
+  if (wrong && refused->code == CONFLICT)
+    wrong->code = CONFLICT;
+  return wrong;
 }
 
 std::optional<refusal> check_league_limits(league_access& access,

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "nodes/access/league_access.hpp"
-#include "server/imports/cups/cup_import_plan.hpp"
 #include "server/imports/imported_season.hpp"
 
 #include <optional>
@@ -12,12 +11,12 @@
 namespace touchline::nodes {
 
 /// The limits of one season: its teams, matches, points adjustments and alternative names, and the
-/// size of its commands. A new season or cup must also pass the fixture manager's other checks.
-std::optional<refusal> check_season_limits(const season_update& plan, const known_season& known);
-std::optional<refusal> check_cup_limits(const cup_import_plan& plan);
+/// size of its commands. Its opening must also pass the fixture manager's other checks. Blocks.
+std::optional<refusal> check_season_limits(league_access& access, const season_update& plan,
+                                           const known_season& known);
 
 /// The limits that all seasons of a file count towards together: a league's divisions, cups and
-/// teams, and the teams that are registered in a division. Blocks.
+/// teams, and the teams that are registered in a division. No team may be in two divisions. Blocks.
 std::optional<refusal> check_league_limits(league_access& access,
                                            std::span<const imported_season> seasons);
 

@@ -10,13 +10,19 @@
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/competitions/tables.hpp"
+#include "messages/league/matches/calendars.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/values.hpp"
 #include "messages/runtime/error.hpp"
 
+#include <tl/expected.hpp>
+
+#include <array>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
+#include <variant>
 #include <vector>
 
 namespace touchline::nodes {
@@ -52,6 +58,9 @@ struct known_season {
   std::optional<Aliases> teams;
   std::optional<FixtureList> list;
   std::optional<Imports> imports;
+
+  /// The import that was interrupted, or is being sent. Null if the newest one is complete.
+  const SeasonImport* unfinished_import() const;
 };
 
 /// One thing that an import does, or does not do, to a match.
@@ -60,6 +69,8 @@ struct match_change {
   std::string match; ///< "Ash v Bay"
   phrase before;     ///< what the league has; empty for nothing
   phrase after;      ///< what the file has
+  /// A later step of the import makes the change, and reports it in place of this entry.
+  bool is_announced = false;
 };
 
 /// What an import does, in people's words.
@@ -84,61 +95,77 @@ struct update_report {
   uint32_t known_results = 0; ///< that the league has as the file does
 };
 
-/// An import of one season: its messages and its report.
+/// A command of an import. The sender adds the keys, and to an ImportRecord the import's ID.
+using import_message
+  = std::variant<SeasonUpdate, FixtureListGenerate, FixtureAdd, FixtureRemove, FixtureUpdate,
+                 FixturesChange, ResultCreate, ResultCorrect, ResultWithdraw, TableAdjust,
+                 TeamWithdraw, SeasonClose, CupCreate, CupUpdate, CupDraw, CupCancelDraw,
+                 ImportRecord, SeasonReopen, SeasonRestore, SeasonRemove>;
+
+/// A command whose refusal goes into the report, without stopping the import.
+struct import_command {
+  import_message message;
+  phrase label;
+  uint32_t number = 0; ///< of its match, if it has one
+};
+
+/// One step of an import or its undo, in the order in which it is sent, with its report.
 struct season_update {
   std::string league;
   std::string season;
   std::string league_name;
+  /// Differs for each state of the season. The IDs of the commands begin with it.
+  std::string scope;
   /// The keys of the teams that are registered in the division before the import.
   std::vector<std::string> registered;
   std::vector<TeamCreate> teams;
-  std::vector<TeamAlias> aliases;
-  /// Teams meet more often than the season knew, it is divided, or teams go or come back.
-  std::vector<SeasonUpdate> rules;
-  /// Only matches that are new or elsewhere; absent when there are none.
-  std::optional<FixtureListGenerate> list;
-  std::vector<FixtureAdd> additions;
-  std::vector<FixtureUpdate> moves;
-  /// As the season was, for who wants to take the import back.
+  /// Commands that must all succeed. They are rehearsed before anything is sent.
+  std::vector<import_message> opening;
+  /// The matches before the step, and what the file newly says. An undo has no ID here.
   ImportRecord record;
-  std::vector<FixtureUpdate> called_off;
-  std::vector<ResultCreate> results;
-  std::vector<ResultCorrect> corrections;
-  std::vector<TableAdjust> adjustments;
-  std::vector<TeamWithdraw> leaving;
-  std::optional<SeasonClose> end;
-  std::vector<ResultWithdraw> withdrawn;
-  std::vector<FixtureRemove> removed;
-  /// Only when an import is undone: one command for each of its matches, or the removal of the
-  /// season that it created.
-  std::vector<SeasonRestore> restored;
-  std::optional<SeasonRemove> removal;
-  /// The file has matches that the league draws by itself once all this is done: those after a
-  /// split, which the report has with the number 0, or play-offs. Another plan takes them.
-  bool goes_on = false;
-  /// Those matches, with the reason for skipping each if the league does not draw it.
+  std::vector<import_command> commands;
+  /// Plans the next step, for the matches that the season draws after this one: a cup's rounds,
+  /// those after a split, or play-offs. Empty in the last step.
+  std::function<tl::expected<season_update, refusal>(const known_season&)> next;
+  std::vector<TeamAlias> aliases;
+  /// Whether later steps change something.
+  bool has_later_changes = false;
+  /// Points adjustments in all steps.
+  size_t adjustments = 0;
+  /// Matches that are skipped unless the season draws them, with the reason.
   std::vector<std::pair<league::file_place, phrase>> waiting;
   /// What the check of the plan needs. Empty while a team is in question.
   league::planned_season planned;
-  /// Matches that the league has numbered, before the plan and after it.
+  /// The new and changed matches as they will be.
+  std::vector<Fixture> merged;
+  /// Matches that the league has numbered, before the step and after its opening.
   uint32_t fixtures_before = 0;
   uint32_t fixtures_after = 0;
-  /// The file's matches after a split, once they have numbers.
-  std::vector<match_change> after_split;
-  /// What the file says, once all of it is done.
-  ImportRecord said;
   /// The first result that the league has otherwise, for who may not leave it so.
   std::optional<refusal> other_result;
   update_report report;
   /// The season is new and no match has a date. The last of the report's questions says so.
   bool lacks_dates = false;
-  /// Set for a cup, which uses none of the messages above: the cup after the import. In a preview,
-  /// it has only the teams and the winner that the file shows.
+  /// Set for a cup: the cup after the import. In a preview, it has only the teams and the winner
+  /// that the file shows.
   std::optional<Cup> cup;
-  bool changes_cup = false;
 
   /// Whether there is nothing to be said.
   bool is_empty() const;
+
+  /// The fixture list that the opening posts, or null.
+  const FixtureListGenerate* list() const;
+
+  /// Differs if the plan's changes do.
+  std::string fingerprint() const;
 };
+
+/// The lists of a report that say what happens to matches.
+inline constexpr std::array match_change_lists{&update_report::new_matches, &update_report::moved,
+                                               &update_report::called_off,  &update_report::results,
+                                               &update_report::corrected,   &update_report::kept};
+
+/// Sixteen hexadecimal digits that depend on every byte of a text.
+std::string digest_of(std::string_view text);
 
 } // namespace touchline::nodes

@@ -1,10 +1,12 @@
 #include "server/imports/import_rules.hpp"
 
+#include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/old_records.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/files/checks/plan_check.hpp"
 #include "league/files/file_errors.hpp"
 #include "league/files/file_text.hpp"
+#include "messages/runtime/text.hpp"
 #include "server/history/kick_off.hpp"
 
 #include <google/protobuf/util/json_util.h>
@@ -37,6 +39,7 @@ void rekey_rules(const KeyOf& key_of, SeasonRules& rules) {
   rekey(key_of, *rules.mutable_adjustments(), team);
   rekey(key_of, *rules.mutable_withdrawn(), team);
   rekey(key_of, *rules.mutable_expelled(), itself);
+  rekey(key_of, *rules.mutable_moved(), itself);
   rekey(key_of, *rules.mutable_deciders(), [](auto& x) { return x.mutable_winner(); });
   rekey(key_of, *rules.mutable_deciders(), [](auto& x) { return x.mutable_loser(); });
   for (auto& group : *rules.mutable_groups())
@@ -63,6 +66,11 @@ void add_other_entries(List& written, const List& season, Subject subject) {
   for (const auto& x : season)
     if (!subjects.contains(subject(x)))
       *written.Add() = x;
+}
+
+/// Last year's sheet, filled in anew.
+bool is_reused(const SeasonRules& exported, const league::season_file& file) {
+  return exported.start_year() != 0 && file.start_year > exported.start_year();
 }
 
 } // namespace
@@ -152,13 +160,63 @@ void report_unused_rules(const SeasonRules& written, bool is_cup, std::vector<ph
                            {{"fields", fields}}));
 }
 
-tl::expected<FixtureList, phrase> read_exported(const league::season_file& file) {
+std::optional<FixtureList> parse_exported(const league::season_file& file) {
   FixtureList list;
   google::protobuf::util::JsonParseOptions options;
   options.ignore_unknown_fields = true;
   if (!google::protobuf::util::JsonStringToMessage(file.exported, &list, options).ok())
+    return std::nullopt;
+  return list;
+}
+
+import_command adjustment_command(const Adjustment& x, bool is_cup) {
+  TableAdjust message;
+  message.set_team(x.team());
+  message.set_points(x.points());
+  message.set_date(x.date());
+  message.set_reason(x.reason());
+  message.set_cause(x.cause());
+  message.set_confirm(is_cup);
+  return {std::move(message), phrase("import.points-label", "points adjustment for {team, team}",
+                                     {{"team", x.team()}})};
+}
+
+import_command withdrawal_command(const Withdrawal& x, bool is_cup) {
+  TeamWithdraw message;
+  message.set_team(x.team());
+  message.set_results_stand(x.results_stand());
+  message.set_date(x.date());
+  message.set_reason(x.reason());
+  message.set_confirm(is_cup);
+  return {std::move(message),
+          phrase("import.withdrawal-label", "withdrawal of {team, team}", {{"team", x.team()}})};
+}
+
+void add_departed_teams(league::season_file& file) {
+  const auto list = file.exported.empty() ? std::nullopt : parse_exported(file);
+  if (!list || is_reused(list->rules(), file))
+    return;
+  for (const auto& x : list->teams()) {
+    const auto is_same = [&x](auto& team) { return team.name == x.name() || team.key == x.team(); };
+    if (file.teams.size() == league::max_teams || !actors::has_departed(list->rules(), x.team())
+        || std::ranges::any_of(file.teams, is_same) || check_key("", x.team())
+        || check_name("", x.name()))
+      continue;
+    // Guests are numbered after the teams.
+    for (auto& match : file.play_offs)
+      for (auto* team : {&match.home, &match.away})
+        if (*team >= file.teams.size())
+          ++*team;
+    file.teams.push_back({x.name(), x.team(), {}});
+  }
+}
+
+tl::expected<FixtureList, phrase> read_exported(const league::season_file& file) {
+  auto parsed = parse_exported(file);
+  if (!parsed)
     return tl::unexpected{
       phrase("import.rules-unreadable", "They are not in the format that Touchline exports.")};
+  auto& list = *parsed;
   take_keys(file, list);
   auto& rules = *list.mutable_rules();
   // A copy belongs to no pyramid, and has each club once.
@@ -166,8 +224,7 @@ tl::expected<FixtureList, phrase> read_exported(const league::season_file& file)
   rules.clear_simulation_model();
   rules.clear_mergers();
   actors::read_old_fields(rules);
-  // Last year's sheet, filled in anew.
-  if (rules.start_year() != 0 && file.start_year > rules.start_year()) {
+  if (is_reused(rules, file)) {
     rules = without_decisions(rules);
     rules.clear_deductions();
     rules.clear_expelled();
@@ -177,7 +234,8 @@ tl::expected<FixtureList, phrase> read_exported(const league::season_file& file)
   }
   if (auto known = actors::to_league_rules(rules, list.teams()); !known)
     return tl::unexpected{known.error()};
-  if (auto wrong = actors::check_split(rules, file.teams.size()))
+  if (auto wrong
+      = actors::check_split(rules, file.teams.size() - static_cast<size_t>(rules.moved_size())))
     return tl::unexpected{*wrong};
   if (auto wrong = check_time_zones(rules))
     return tl::unexpected{*wrong};

@@ -1,10 +1,8 @@
 // The rules that an import brings: written out by the caller, or in Touchline's own exports.
 #pragma once
 
-#include "league/files/season_file.hpp"
-#include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_rules.hpp"
-#include "messages/league/values.hpp"
+#include "server/imports/import_plan.hpp"
 
 #include <optional>
 #include <string>
@@ -23,6 +21,16 @@ SeasonRules with_team_keys(SeasonRules written, const league::season_file& file,
 
 /// Adds a note if written rules have fields that only other commands can set.
 void report_unused_rules(const SeasonRules& written, bool is_cup, std::vector<phrase>& notes);
+
+/// The teams, rules and cup in an export, as it has them. Nothing if they cannot be read.
+std::optional<FixtureList> parse_exported(const league::season_file& file);
+
+/// The commands that repeat a decision.
+import_command adjustment_command(const Adjustment& x, bool is_cup = false);
+import_command withdrawal_command(const Withdrawal& x, bool is_cup = false);
+
+/// Adds the teams of an export that left before the first result, and so have no match in it.
+void add_departed_teams(league::season_file& file);
 
 /// The rules and the order of teams that an export has, with the keys of `file.teams`; or what is
 /// wrong with them, as a sentence.

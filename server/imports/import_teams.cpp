@@ -49,6 +49,18 @@ std::vector<league::league_team> league_teams(const std::optional<Aliases>& team
   return out;
 }
 
+std::vector<league::league_team> league_teams(const known_season& known) {
+  auto out = league_teams(known.teams);
+  std::set<std::string> keys;
+  for (const auto& x : out)
+    keys.insert(x.key);
+  if (known.list)
+    for (const auto& x : known.list->teams())
+      if (!keys.contains(x.team()))
+        out.push_back({x.team(), x.name(), {}});
+  return out;
+}
+
 std::string take_free_key(const std::string& key, std::set<std::string>& keys) {
   auto out = key;
   for (auto copy = 2; !keys.insert(out).second; ++copy)
@@ -70,7 +82,8 @@ void add_aliases(const league::season_team& own, const league::league_team& know
 
 void plan_teams(league::season_file& file, const known_season& known, const import_choice& choice,
                 season_update& plan) {
-  const auto teams = league_teams(known.teams);
+  const auto teams = league_teams(known);
+  const auto registered = known.teams ? static_cast<size_t>(known.teams->teams_size()) : 0;
   const auto& list = known.list ? *known.list : FixtureList::default_instance();
   auto matches
     = league::match_teams(file.teams, teams, choice.teams, pairings_of(file, list, teams));
@@ -90,9 +103,11 @@ void plan_teams(league::season_file& file, const known_season& known, const impo
     keys.insert(x.key);
   for (size_t i = 0; i < file.teams.size(); ++i) {
     auto& team = file.teams[i];
-    if (const auto at = matches.teams[i]; at && known.teams) {
-      add_aliases(team, teams[*at], plan);
+    if (const auto at = matches.teams[i]; at) {
       team.key = teams[*at].key;
+      if (*at >= registered || !known.teams)
+        continue;
+      add_aliases(team, teams[*at], plan);
       if (known.teams->teams(static_cast<int>(*at)).former()
           && std::ranges::count(list.teams(), team.key, &TeamRef::team) == 0)
         create_team(team.key, teams[*at].name, plan);

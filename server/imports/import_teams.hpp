@@ -12,6 +12,9 @@ namespace touchline::nodes {
 
 std::vector<league::league_team> league_teams(const std::optional<Aliases>& teams);
 
+/// The registered teams, and then those of the season that have since gone to another division.
+std::vector<league::league_team> league_teams(const known_season& known);
+
 /// `key`, numbered if it is among `keys`. Adds it to them.
 std::string take_free_key(const std::string& key, std::set<std::string>& keys);
 

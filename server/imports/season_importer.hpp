@@ -38,8 +38,11 @@ public:
                                                const import_choice& choice,
                                                const std::string& file_name);
 
-  /// Does it, and waits until all of it came to rest. What the league refuses of single matches is
-  /// in the report. Does nothing while there is a question.
+  /// Sends the plan of a preview, and waits until all of it has taken effect. What the league
+  /// refuses of single matches is in the report. Does nothing while there is a question.
+  tl::expected<season_update, refusal> apply(season_update plan);
+
+  /// A preview, and then its plan.
   tl::expected<season_update, refusal> import(const league::season_file& file,
                                               const import_choice& choice,
                                               const std::string& file_name);
@@ -53,8 +56,8 @@ public:
                                               const std::vector<SponsorCreate>& sponsors,
                                               const LeagueRules& rules);
 
-  /// Takes an import back: matches are as they were before it, as far as nobody has changed them
-  /// since. The newest one when `import` is empty.
+  /// Undoes one import, all of it or none, and keeps later changes. The newest one if `import` is
+  /// empty.
   tl::expected<update_report, refusal> undo(const std::string& league, const std::string& season,
                                             const std::string& import);
 
@@ -71,44 +74,15 @@ private:
                                                       const import_choice& choice);
   /// Gives a cup its league's teams and time zone, and a key of its own if it has a division's.
   tl::expected<void, refusal> place_in_league(const league::season_file& file, destination& to);
-  tl::expected<season_update, refusal> import_cup(const league::season_file& file,
-                                                  const import_choice& choice,
-                                                  const std::string& file_name);
   tl::expected<void, refusal> prepare(const std::string& league,
                                       const std::vector<SponsorCreate>& sponsors,
                                       const LeagueRules& rules);
-  tl::expected<known_season, refusal> read_known(const std::string& league,
-                                                 const std::string& season);
-  /// The plan, and those that follow it.
-  tl::expected<season_update, refusal> carry_out(season_update plan,
-                                                 const league::season_file& file,
-                                                 const import_choice& choice);
-  tl::expected<void, refusal> send_plan(season_update& plan);
-  tl::expected<void, refusal> open(const season_update& plan);
-  tl::expected<void, refusal> send_matches(season_update& plan);
-
-  template <class Message>
-  void send(const season_update& plan, Message message);
-
-  /// What only later imports need. A cluster whose upgrade is not finished goes without.
-  template <class Message>
-  void remember(const season_update& plan, Message message);
-
-  /// A message about one match; a refusal is told in the report.
-  template <class Message>
-  void send_match(season_update& plan, Message message, const phrase& label);
-
-  /// Such messages, all answered before anything else is sent.
-  template <class Message>
-  void send_each(season_update& plan, const std::vector<Message>& messages);
 
   league_access& access_;
   season_client client_;
   pace pace_;
   progress& display_;
   std::function<bool()> stop_;
-  std::string scope_;
-  bool is_upgrading_ = false;
 };
 
 } // namespace touchline::nodes

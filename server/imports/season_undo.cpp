@@ -1,10 +1,17 @@
-// Plans the undo of an import as season.restore commands. Declared in season_update.hpp.
+#include "server/imports/season_undo.hpp"
+
+#include "actors/league/cups/cup_model.hpp"
+#include "actors/league/cups/cup_view.hpp"
+#include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/imported_rules.hpp"
+#include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
-#include "actors/league/season_phrases.hpp"
-#include "actors/league/season_rules.hpp"
-#include "server/imports/divisions/season_update.hpp"
-#include "server/imports/import_rules.hpp"
+#include "actors/league/fixture_manager/undo.hpp"
+#include "actors/league/old_records.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "server/imports/match_merge.hpp"
+#include "server/imports/planned_rows.hpp"
+#include "server/imports/rehearsal.hpp"
 #include "server/imports/reports/report_phrases.hpp"
 
 #include <algorithm>
@@ -14,19 +21,6 @@
 namespace touchline::nodes {
 
 namespace {
-
-/// Whether a result is a person's: the files said another one, or none. An import that was
-/// interrupted has not told yet which results are its own.
-bool was_entered(const Imports& season, const SeasonImport& import, const Fixture& x) {
-  if (!x.has_score())
-    return false;
-  const auto said = std::ranges::find(season.said(), x.number(), &Fixture::number);
-  if (said != season.said().end() && said->has_score())
-    return !has_same_score(*said, x);
-  const auto is_of_withdrawal
-    = x.score().award() != BY_GOALS && actors::has_withdrawn_team(import.rules_after(), x);
-  return import.has_rules_after() && !is_of_withdrawal;
-}
 
 /// A team whose points or place in the season were decided after the import; empty for none.
 std::string decided_team(const SeasonRules& imported, const SeasonRules& now) {
@@ -43,27 +37,70 @@ std::string decided_team(const SeasonRules& imported, const SeasonRules& now) {
   return now.mergers_size() > imported.mergers_size() ? now.mergers().rbegin()->duplicate() : "";
 }
 
+bool is_same_message(const google::protobuf::Message& a, const google::protobuf::Message& b) {
+  return a.SerializeAsString() == b.SerializeAsString();
+}
+
+bool has_draw(const CupSetup& cup, const RecordedDraw& draw) {
+  return std::ranges::any_of(cup.draws(), [&draw](auto& x) { return is_same_message(x, draw); });
+}
+
+/// Whether the season, and no person or file, has voided or awarded a match.
+bool is_decided_by_season(const Fixture& x) {
+  return x.cause() != NO_CAUSE && (is_void(x) || actors::is_withdrawal_walkover(x));
+}
+
+/// After a merge, a match's state must agree with its date again.
+void settle_state(Fixture& x) {
+  if (x.date().empty())
+    x.clear_time();
+  else
+    x.clear_postponed_from();
+  if (!x.has_score() && (x.state() == SCHEDULED || x.state() == POSTPONED))
+    x.set_state(x.date().empty() ? POSTPONED : SCHEDULED);
+}
+
 class undo_planner {
 public:
-  undo_planner(const Imports& season, const FixtureList& list, const SeasonImport& import)
-    : season_{season},
-      list_{list},
-      import_{import} {}
+  undo_planner(actors::FixtureManagerState season, const SeasonImport& import)
+    : season_{std::move(season)},
+      import_{import},
+      added_{import.added().begin(), import.added().end()} {
+    out_.league = season_.league();
+    out_.season = season_.season();
+    out_.league_name = season_.league_name();
+    for (const auto& x : import.after().empty() ? season_.said() : import.after())
+      recorded_[x.number()] = x;
+  }
 
-  season_update plan() {
-    out_.said.set_import(import_.import());
-    out_.said.set_undone(true);
-    for (auto& before : import_.before())
-      if (!is_added(before.number()))
+  tl::expected<season_update, refusal> plan() {
+    if (auto wrong = check_later_changes())
+      return tl::unexpected{*wrong};
+    auto rehearsed = season_;
+    if (import_.has_rules_before() && import_.rules_before().ending() == PLAYED_OUT
+        && import_.rules_after().ending() != PLAYED_OUT && season_.rules().ending() != PLAYED_OUT) {
+      out_.opening.emplace_back(SeasonReopen{});
+      if (auto wrong = rehearse_opening(out_, season_))
+        return refused(wrong->text);
+    }
+    for (const auto number : added_)
+      remove(now(number));
+    for (auto before : import_.before())
+      if (!added_.contains(before.number())) {
+        actors::read_old_fields(before);
         restore(before);
-    for (auto number : import_.added())
-      remove(number);
-    remove_teams(list_);
-    if (const auto rules = actors::without_import(list_.rules(), import_);
-        !out_.removal && rules.SerializeAsString() != list_.rules().SerializeAsString())
-      out_.report.notes.push_back(phrase(
-        "import.undo-decisions",
-        "Points adjustments, withdrawals and rule changes from this import are also undone."));
+      }
+    if (is_whole_season())
+      remove_season();
+    else
+      add_commands();
+    if (auto wrong = rehearse_opening(out_, rehearsed))
+      return refused(wrong->text);
+    // A cup's bracket cancels the matches that follow from a result.
+    for (const auto& x : rehearsed.fixtures())
+      if (actors::is_superseded(x) && x.number() <= static_cast<uint32_t>(season_.fixtures_size())
+          && !restored_.contains(x.number()) && actors::has_own_result(now(x.number())))
+        return tl::unexpected{changed_since(x)};
     return std::move(out_);
   }
 
@@ -72,156 +109,239 @@ private:
     return season_.fixtures(static_cast<int>(number) - 1);
   }
 
-  bool is_added(uint32_t number) const { return std::ranges::count(import_.added(), number) > 0; }
+  bool is_cup() const { return season_.rules().cup(); }
 
-  std::string name_of(const Fixture& x) const { return match_title(list_.teams(), x); }
-
-  /// Whether the import has put a match with the other hosts in the place of this one.
-  bool was_exchanged(const Fixture& x) const {
-    return std::ranges::any_of(import_.added(), [&](uint32_t number) {
-      return now(number).home() == x.away() && now(number).away() == x.home();
-    });
+  static tl::unexpected<refusal> refused(const phrase& problem) {
+    return tl::unexpected{
+      refusal{CONFLICT, phrase("import.undo-refused", "This import cannot be undone. {problem}",
+                               {{"problem", problem}})}};
   }
 
-  void forget(const Fixture& x) {
-    auto& said = *out_.said.add_said();
-    said.set_number(x.number());
-    if (x.has_score())
-      *said.mutable_score() = x.score();
+  refusal changed_since(const Fixture& x) const {
+    return {CONFLICT,
+            phrase("import.undo-after-change",
+                   "Undoing this import would remove {match}, which has since had a "
+                   "result entered or been changed. Undo that first, or remove the season.",
+                   {{"match", match_title(season_.teams(), x)}})};
   }
 
-  /// Adds the command that makes `x` what `earlier` is. A surplus meeting stays void.
+  /// The match as the import left it. Older releases recorded only what the files said, and an
+  /// import that was interrupted has recorded nothing.
+  Fixture left_by_import(const Fixture& present) const {
+    const auto at = recorded_.find(present.number());
+    if (!import_.after().empty() || !import_.has_rules_after())
+      return import_.after().empty() || at == recorded_.end() ? present : at->second;
+    const auto& said = at == recorded_.end() ? Fixture::default_instance() : at->second;
+    auto x = present;
+    if (!present.date().empty() && !added_.contains(present.number()))
+      put_slot(with_stated(slot_of(present), slot_of(said)), x);
+    if (actors::has_own_result(present))
+      copy_outcome(said, x);
+    return x;
+  }
+
+  bool has_changed_since(const Fixture& x) const {
+    const auto after = left_by_import(x);
+    if (x.state() == REMOVED || is_decided_by_season(x))
+      return false;
+    return is_decided_by_season(after) ? actors::has_own_result(x)
+                                       : !has_same_outcome(x, after) || !has_same_slot(x, after);
+  }
+
+  std::optional<refusal> check_later_changes() const {
+    if (const auto team = decided_team(import_.rules_after(), season_.rules());
+        !import_.has_rules_before() && import_.has_rules_after() && !team.empty())
+      return refusal{
+        CONFLICT, phrase("import.undo-after-decision",
+                         "This import created the season, and {team, team} has since had a points "
+                         "adjustment, withdrawal or merger. Undo that first, or remove the season.",
+                         {{"team", team}})};
+    const auto created_cup = is_cup() && !import_.has_rules_before() && import_.has_rules_after();
+    for (const auto& x : season_.fixtures())
+      if (added_.contains(x.number()) ? has_changed_since(x) : created_cup && is_in_bracket(x))
+        return changed_since(x);
+    if (is_cup() && import_.has_rules_before()
+        && (!import_.has_cup_before()
+            || !std::ranges::all_of(import_.cup_before().draws(),
+                                    [this](auto& x) { return has_draw(cup_after(), x); })))
+      return refused(phrase("cup-file.undo-later-import",
+                            "The cup's earlier draws cannot be restored. Remove the results and "
+                            "cancel the draws that you do not want."))
+        .value();
+    return std::nullopt;
+  }
+
+  const CupSetup& cup_after() const {
+    return import_.has_cup_after() ? import_.cup_after() : season_.cup();
+  }
+
+  void report(std::vector<match_change>& list, const Fixture& x, phrase from, phrase to) const {
+    list.push_back({x.number(), match_title(season_.teams(), x), std::move(from), std::move(to)});
+  }
+
+  /// Plans to make `x` what `earlier` is. A surplus meeting stays void.
   void put_back(const Fixture& x, Fixture earlier) {
+    if (!earlier.has_score() && (x.has_score() || x.state() == ABANDONED || x.state() == VOID)
+        && !has_same_outcome(x, earlier))
+      report(out_.report.results, x, reported_outcome(x), {});
+    else if (!has_same_score(x, earlier))
+      report(out_.report.corrected, x, reported_outcome(x), reported_outcome(earlier));
     if (actors::is_surplus(x) && !is_void(earlier))
       earlier = actors::as_surplus(std::move(earlier));
-    earlier.set_home(x.home());
-    earlier.set_away(x.away());
     earlier.set_revision(x.revision());
-    *out_.restored.emplace_back().add_matches()->mutable_fixture() = std::move(earlier);
-  }
-
-  void report_result(const Fixture& x, const Fixture& before) {
-    const auto score = x.has_score() ? actors::score_phrase(x.score()) : reported_no_result();
-    if (!before.has_score() && (x.has_score() || x.state() == ABANDONED || x.state() == VOID))
-      out_.report.results.push_back({x.number(), name_of(x), actors::score_phrase(x.score()), ""});
-    else if (!has_same_score(x, before))
-      out_.report.corrected.push_back(
-        {x.number(), name_of(x), score, actors::score_phrase(before.score())});
-  }
-
-  /// Also notes the earlier date as the file's, so that a file that has another one moves it again.
-  void report_date(const Fixture& x, const Fixture& before) {
-    auto& said = *out_.said.mutable_said()->rbegin();
-    if (before.state() == POSTPONED && x.state() != POSTPONED) {
-      said.set_state(POSTPONED);
-      out_.report.moved.push_back({x.number(), name_of(x), x.date(), reported_state(POSTPONED)});
-    }
-    if (before.date().empty()
-        || (x.date() == before.date() && x.time() == before.time()
-            && x.ground() == before.ground()))
-      return;
-    said.set_date(before.date());
-    said.set_time(before.time());
-    said.set_ground(before.ground());
-    out_.report.moved.push_back(
-      {x.number(), name_of(x), x.date() + ' ' + x.time(), before.date() + ' ' + before.time()});
+    restored_[x.number()] = std::move(earlier);
   }
 
   void restore(const Fixture& before) {
     const auto& x = now(before.number());
-    if (was_entered(season_, import_, x) && !has_same_score(x, before)) {
-      out_.report.kept.push_back({x.number(), name_of(x), actors::score_phrase(x.score()), ""});
+    auto after = left_by_import(x);
+    if (actors::is_superseded(x) || (x.state() == REMOVED && after.state() != REMOVED))
       return;
-    }
-    forget(before);
-    if (x.state() == REMOVED) {
-      if (!was_exchanged(x))
-        return;
-      returning_.insert({x.home(), x.away()});
-      out_.report.moved.push_back(
-        {x.number(), name_of(x), phrase("import.removed", "removed"), before.date()});
-    }
-    report_result(x, before);
-    report_date(x, before);
-    if (!has_same_score(x, before) || x.state() != before.state()
-        || slot_of(x).SerializeAsString() != slot_of(before).SerializeAsString())
-      put_back(x, before);
+    // Such an outcome goes with the decision that caused it.
+    if (is_decided_by_season(after))
+      copy_outcome(before, after);
+    auto merged = merge_match(after, before, x, merge_winner::stored);
+    // A result that was entered since says when and where the match was played.
+    if (actors::has_own_result(x) && !has_same_score(x, after))
+      merged = x;
+    settle_state(merged);
+    auto undone = merge_match(after, before, x, merge_winner::wanted);
+    settle_state(undone);
+    const auto is_outcome_kept
+      = !has_same_outcome(merged, undone) || x.has_score() != after.has_score();
+    if (!has_same_outcome(merged, undone) || !has_same_slot(merged, undone))
+      report(out_.report.kept, x,
+             is_outcome_kept ? reported_outcome(x) : reported_slot(slot_of(merged)), {});
+    if (x.state() == REMOVED && merged.state() != REMOVED)
+      report(out_.report.moved, x, phrase("import.removed", "removed"),
+             reported_slot(slot_of(merged)));
+    else if (!has_same_slot(x, merged))
+      report(out_.report.moved, x, reported_slot(slot_of(x)), reported_slot(slot_of(merged)));
+    if (!is_same_message(x, merged))
+      put_back(x, std::move(merged));
   }
 
-  void remove(uint32_t number) {
-    const auto& x = now(number);
-    if (x.state() == REMOVED)
+  /// A cup's match only loses its result. The bracket cancels it, once it is not needed.
+  void remove(const Fixture& x) {
+    if (is_cup() ? !is_in_bracket(x) : x.state() == REMOVED && !actors::is_held_by_departure(x))
       return;
-    forget({});
-    out_.said.mutable_said()->rbegin()->set_number(number);
+    if (x.state() != REMOVED)
+      report(out_.report.called_off, x, x.date(), {});
+    if (is_cup() && (is_open(x) || is_decided_by_season(x)))
+      return;
     auto gone = x;
-    gone.clear_score();
-    gone.clear_former_score();
-    gone.set_state(REMOVED);
-    report_result(x, gone);
+    copy_outcome({}, gone);
+    if (is_cup())
+      settle_state(gone);
+    else
+      gone.set_state(REMOVED);
     put_back(x, std::move(gone));
-    out_.report.called_off.push_back({number, name_of(x), x.date(), ""});
   }
 
-  /// No message takes a team off a season's list; one that is expelled is in no table. A season
-  /// that has nothing but what the import made goes as a whole.
-  void remove_teams(const FixtureList& list) {
-    std::set<std::string> going;
-    auto staying = returning_;
-    for (auto& x : list.fixtures())
-      (is_added(x.number()) ? going : staying).insert({x.home(), x.away()});
-    if (staying.empty() && is_added(1)) {
-      out_.removal.emplace().set_with_results(true);
-      out_.report.notes.push_back(phrase(
-        "import.undo-season-removed", "This import created the season, so the season is removed."));
-      return;
+  /// The teams that have a match after the undo, or those that have one only before it.
+  std::set<std::string> teams_with_matches(bool are_added) const {
+    std::set<std::string> teams;
+    for (const auto& x : season_.fixtures()) {
+      const auto back = restored_.find(x.number());
+      const auto& match = are_added || back == restored_.end() ? x : back->second;
+      if (match.state() != REMOVED && added_.contains(x.number()) == are_added)
+        teams.insert({x.home(), x.away()});
     }
-    auto rules = without_decisions(list.rules());
-    for (auto& x : list.teams())
+    return teams;
+  }
+
+  bool is_whole_season() const {
+    return is_cup() ? !import_.has_rules_before()
+                    : added_.contains(1) && teams_with_matches(false).empty();
+  }
+
+  void remove_season() {
+    SeasonRemove message;
+    message.set_with_results(true);
+    out_.opening = {std::move(message)};
+    out_.report.notes.push_back(phrase(
+      "import.undo-season-removed", "This import created the season, so the season is removed."));
+  }
+
+  void add_commands() {
+    // The added matches go first, so that no command leaves two teams with a meeting too many.
+    SeasonRestore* batch = nullptr;
+    for (auto x = restored_.rbegin(); x != restored_.rend(); ++x) {
+      if (batch == nullptr || batch->matches_size() == actors::max_restored_matches)
+        batch = &std::get<SeasonRestore>(out_.opening.emplace_back(SeasonRestore{}));
+      batch->set_confirm(is_cup());
+      *batch->add_matches()->mutable_fixture() = x->second;
+    }
+    if (is_cup())
+      restore_cup();
+    else
+      expel_teams();
+    if (!is_same_message(actors::without_import(season_.rules(), import_), season_.rules()))
+      out_.report.notes.push_back(phrase(
+        "import.undo-decisions",
+        "Points adjustments, withdrawals and rule changes from this import are also undone."));
+    ImportRecord record;
+    record.set_import(import_.import());
+    record.set_undone(true);
+    *record.mutable_said() = import_.said_before();
+    out_.opening.emplace_back(std::move(record));
+  }
+
+  void restore_cup() {
+    const auto& before = import_.cup_before();
+    const auto& draws = cup_after().draws();
+    for (auto x = draws.rbegin(); x != draws.rend(); ++x)
+      if (!has_draw(before, *x) && has_draw(season_.cup(), *x)) {
+        CupCancelDraw message;
+        message.set_stage(x->stage());
+        out_.opening.emplace_back(std::move(message));
+      }
+    if (is_same_message(before.format(), cup_after().format()))
+      return;
+    if (!is_same_message(season_.cup().format(), cup_after().format()))
+      return out_.report.notes.push_back(
+        phrase("cup-file.undo-format-kept",
+               "The cup keeps its format, which was changed after the import."));
+    CupUpdate message;
+    *message.mutable_format() = before.format();
+    *message.mutable_teams()
+      = actors::entered_teams({season_.teams(), season_.rules(), before, season_.fixtures()});
+    message.set_confirm(true);
+    out_.opening.emplace_back(std::move(message));
+  }
+
+  /// No message takes a team off a season's list, but one that is expelled is in no table.
+  void expel_teams() {
+    const auto going = teams_with_matches(true);
+    const auto staying = teams_with_matches(false);
+    SeasonUpdate message;
+    auto& rules = *message.mutable_rules() = without_decisions(season_.rules());
+    for (const auto& x : season_.teams())
       if (going.contains(x.team()) && !staying.contains(x.team())
-          && !actors::is_expelled(list.rules(), x.team())) {
+          && !is_expelled(season_.rules(), x.team())) {
         rules.add_expelled(x.team());
         out_.report.notes.push_back(phrase(
           "import.undo-team-removed", "{team} have no matches left and are removed from the table.",
           {{"team", x.name()}}));
       }
-    if (rules.expelled_size() > list.rules().expelled_size())
-      *out_.rules.emplace_back().mutable_rules() = std::move(rules);
+    if (rules.expelled_size() > season_.rules().expelled_size())
+      out_.opening.emplace_back(std::move(message));
   }
 
-  const Imports& season_;
-  const FixtureList& list_;
+  actors::FixtureManagerState season_;
   const SeasonImport& import_;
+  std::set<uint32_t> added_;
+  /// The matches after the import or, from older releases, what the files said of them.
+  std::map<uint32_t, Fixture> recorded_;
+  std::map<uint32_t, Fixture> restored_;
   season_update out_;
-  /// Teams of the matches that the import removed and that come back.
-  std::set<std::string> returning_;
 };
 
 } // namespace
 
-season_update plan_undo(const Imports& season, const FixtureList& list,
-                        const SeasonImport& import) {
-  return undo_planner{season, list, import}.plan();
-}
-
-std::optional<refusal> check_undo(const Imports& season, const SeasonRules& rules,
-                                  const SeasonImport& import) {
-  if (const auto team = decided_team(import.rules_after(), rules);
-      !import.has_rules_before() && import.has_rules_after() && !team.empty())
-    return refusal{
-      CONFLICT, phrase("import.undo-after-decision",
-                       "This import created the season, and {team, team} has since had a points "
-                       "adjustment, withdrawal or merger. Undo that first, or remove the season.",
-                       {{"team", team}})};
-  for (auto number : import.added())
-    if (const auto& x = season.fixtures(static_cast<int>(number) - 1);
-        was_entered(season, import, x))
-      return refusal{CONFLICT,
-                     phrase("import.undo-after-result",
-                            "This import added {home, team} v {away, team}, and its result was "
-                            "entered by hand. Remove any such results first, or remove the season.",
-                            {{"home", x.home()}, {"away", x.away()}})};
-  return std::nullopt;
+tl::expected<season_update, refusal> plan_undo(actors::FixtureManagerState season,
+                                               const SeasonImport& import) {
+  return undo_planner{std::move(season), import}.plan();
 }
 
 } // namespace touchline::nodes

@@ -82,15 +82,17 @@ function parameterValue({ parameter, subject, value }) {
  * Previews or imports a file. Status 0 means that the server was not reached.
  * @param {File} file
  * @param {Answer[]} answers
- * @param {{where?: {league: string, season: string}, isPreview: boolean}} options
+ * @param {{where?: {league: string, season: string}, isPreview: boolean, plan?: string}} options `plan` is that of
+ *   the preview that the user has seen.
  * @returns {Promise<{ok: boolean, status: number, body: Api.Import & Partial<Api.Problem>}>}
  */
-export async function postFile(file, answers, { where, isPreview }) {
+export async function postFile(file, answers, { where, isPreview, plan }) {
   const query = new URLSearchParams({ file: file.name, rules: 'standard' });
   if (where && !byKey(answers).has('into:')) query.set('into', where.league);
   if (where && !answers.some(x => x.parameter === 'season')) query.set('season', where.season);
   for (const x of answers) query.append(x.parameter, parameterValue(x));
   if (isPreview) query.set('preview', 'true');
+  if (plan) query.set('plan', plan);
   const type = /\.json$/iu.test(file.name) ? 'application/json' : 'text/csv';
   const reply = await fetch(`/v1/imports?${query}`, {
     method: 'POST',

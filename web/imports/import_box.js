@@ -174,7 +174,11 @@ export class ImportBox extends Component {
     const request = ++this.requests;
     const outcome =
       (await this.prepare()) ??
-      (await postFile(file, this.state.answers, { where: this.props.where, isPreview: false }));
+      (await postFile(file, this.state.answers, {
+        where: this.props.where,
+        isPreview: false,
+        plan: this.state.plan?.plan
+      }));
     if (outcome.ok) {
       refreshLeagueList();
       refreshLeague();
@@ -182,6 +186,9 @@ export class ImportBox extends Component {
     if (request !== this.requests) return;
     if (outcome.ok) this.setState({ ...start, plan: outcome.body }, showBox);
     else this.setState({ busy: '', wrong: this.takenKey() ? '' : (outcome.body.detail ?? texts.notReached) });
+    if (outcome.body.phrase?.code !== 'import.plan-outdated') return;
+    await this.preview(this.state.answers);
+    this.setState(now => ({ wrong: now.wrong || outcome.body.detail }));
   }
 
   /** The seasons whose keys are meant to be those of new leagues. */

@@ -4,20 +4,6 @@
 
 namespace touchline::actors {
 
-namespace {
-
-/// Each of `gone` takes one decision that is the same.
-template <class Decisions>
-Decisions without_each(Decisions from, const Decisions& gone) {
-  const auto bytes_of = [](auto& x) { return x.SerializeAsString(); };
-  for (auto& x : gone)
-    if (const auto at = std::ranges::find(from, bytes_of(x), bytes_of); at != from.end())
-      from.erase(at);
-  return from;
-}
-
-} // namespace
-
 SeasonRules without_import(SeasonRules rules, const SeasonImport& import) {
   if (!import.has_rules_before() || !import.has_rules_after())
     return rules;

@@ -131,14 +131,16 @@ bool is_own_list(const located_json& document) {
              && std::ranges::none_of(items_of(document, "fixtures"), has_score_as_text));
 }
 
+std::string pair_of_numbers(const located_json& goals, std::string_view home,
+                            std::string_view away) {
+  // An export may omit fields that are 0.
+  const auto number = [](std::string x) { return x.empty() ? "0" : std::move(x); };
+  return number(json_text(goals, home)) + '-' + number(json_text(goals, away));
+}
+
 void add_own_score(const located_json& goals, json_cells& into) {
-  const auto pair = [&goals](std::string_view home, std::string_view away) {
-    // An export may omit fields that are 0.
-    const auto number = [](std::string x) { return x.empty() ? "0" : std::move(x); };
-    return number(json_text(goals, home)) + '-' + number(json_text(goals, away));
-  };
-  into["score"] = pair("home", "away");
-  if (auto kicks = pair("shootout_home", "shootout_away"); kicks != "0-0")
+  into["score"] = pair_of_numbers(goals, "home", "away");
+  if (auto kicks = pair_of_numbers(goals, "shootout_home", "shootout_away"); kicks != "0-0")
     into["shootout"] = std::move(kicks);
   into["extra_time"] = json_text(goals, "extra_time");
   const auto to = json_text(goals, "award");
@@ -156,7 +158,8 @@ json_matches own_matches(const located_json& document) {
     names[json_text(team, "team")] = repeated_cell(json_text(team, {"name", "team"}));
   for (const auto& item : items_of(document, "fixtures")) {
     auto& cells = out.matches.emplace_back(json_match{&item}).cells;
-    for (const auto* field : {"round", "time", "state", "ground", "reason", "pitch", "stage"})
+    for (const auto* field :
+         {"round", "time", "state", "ground", "reason", "pitch", "stage", "decider"})
       cells[field] = json_text(item, field);
     for (const std::string side : {"home", "away"}) {
       const auto& key = cells[side + "_key"] = json_text(item, side);
@@ -171,6 +174,9 @@ json_matches own_matches(const located_json& document) {
     if (const auto* goals = item.find("score");
         goals != nullptr && goals->type == located_json::kind::object)
       add_own_score(*goals, cells);
+    if (const auto* goals = item.find("former_score");
+        goals != nullptr && goals->type == located_json::kind::object)
+      cells["former_score"] = pair_of_numbers(*goals, "home", "away");
     if (out.matches.size() > max_table_rows)
       break;
   }
@@ -277,13 +283,25 @@ private:
 tl::expected<text_table, import_error> read_own_list(std::string_view text,
                                                      const located_json& document) {
   using enum column;
-  const format_fields fields{
-    {round, "round"},        {date, "date"},      {time, "time"},
-    {home, "home"},          {away, "away"},      {home_key, "home_key"},
-    {away_key, "away_key"},  {score, "score"},    {extra_time, "extra_time"},
-    {shoot_out, "shootout"}, {award, "award"},    {play_off, "play_off"},
-    {state, "state"},        {ground, "ground"},  {reason, "reason"},
-    {pitch, "pitch"},        {cup_round, "stage"}};
+  const format_fields fields{{round, "round"},
+                             {date, "date"},
+                             {time, "time"},
+                             {home, "home"},
+                             {away, "away"},
+                             {home_key, "home_key"},
+                             {away_key, "away_key"},
+                             {score, "score"},
+                             {extra_time, "extra_time"},
+                             {shoot_out, "shootout"},
+                             {award, "award"},
+                             {play_off, "play_off"},
+                             {state, "state"},
+                             {ground, "ground"},
+                             {reason, "reason"},
+                             {pitch, "pitch"},
+                             {cup_round, "stage"},
+                             {decider, "decider"},
+                             {former_score, "former_score"}};
   auto table
     = json_tabulator{text, "a fixture list of Touchline"}.tabulate(own_matches(document), fields);
   if (!table || document.find("rules") == nullptr)

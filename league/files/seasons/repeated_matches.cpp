@@ -209,6 +209,8 @@ private:
     }
     if (kept.ground.empty())
       kept.ground = other.ground;
+    if (kept.pitch.empty() && kept.ground == other.ground)
+      kept.pitch = other.pitch;
   }
 
   std::vector<named_match> matches_;

@@ -287,14 +287,17 @@ private:
     into_.category = trimmed(label(column::category) + ' ' + label(column::gender));
     into_.group = label(column::group);
     into_.cup_round = static_cast<std::size_t>(whole_number(cell(column::cup_round)).value_or(0));
-    into_.pitch = label(column::pitch);
     match_.round = label(column::round);
     match_.stage = sheet_.has(column::stage) ? label(column::stage) : into_.group;
     match_.ground = label(column::ground);
+    if (auto pitch = label(column::pitch); pitch != match_.ground)
+      match_.pitch = std::move(pitch);
     // In Touchline's own lists, a reason can be longer than a name.
     match_.reason
       = sheet_.has(column::award) ? std::string{cell(column::reason)} : label(column::reason);
     match_.is_play_off = read_yes_or_no(cell(column::play_off)).value_or(false);
+    match_.is_decider = read_yes_or_no(cell(column::decider)).value_or(false);
+    match_.former_score = goals_in(column::former_score);
   }
 
   void take_score(const written_score& read) {

@@ -83,7 +83,9 @@ sheet_reader::sheet_reader(sheet_layout sheet, std::optional<season_label> seaso
 std::string sheet_reader::date_text(const table_row& row) const {
   const auto day = sheet_.cell(row, column::date);
   const auto month = sheet_.cell(row, column::month);
-  if (day.empty() || month.empty())
+  if (day.empty())
+    return std::string{sheet_.cell(row, column::postponed_from)};
+  if (month.empty())
     return std::string{day};
   const auto year = sheet_.cell(row, column::year).substr(0, 4);
   // Points put the day first.

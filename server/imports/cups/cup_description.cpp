@@ -2,8 +2,7 @@
 
 #include "messages/league/pyramid.hpp"
 #include "server/imports/import_rules.hpp"
-
-#include <google/protobuf/util/json_util.h>
+#include "server/imports/match_merge.hpp"
 
 #include <algorithm>
 
@@ -77,9 +76,9 @@ CupDraw typed_draw(const league::season_file& file, const league::cup_layout& la
     auto& match = *draw.add_matches();
     match.set_home(teams[x.home].team());
     match.set_away(teams[x.away].team());
-    match.set_date(x.date.to_string());
-    match.set_time(x.date ? x.time : std::string{});
-    match.set_ground(x.ground);
+    put_slot(to_match_slot(x), match);
+    if (!x.date)
+      match.clear_time();
   }
   return draw;
 }
@@ -129,15 +128,12 @@ SeasonRules rules_of_new_cup(const league::season_file& file, const import_targe
 }
 
 tl::expected<FixtureList, phrase> read_cup_export(const league::season_file& file) {
-  FixtureList list;
-  google::protobuf::util::JsonParseOptions options;
-  options.ignore_unknown_fields = true;
-  if (!google::protobuf::util::JsonStringToMessage(file.exported, &list, options).ok()
-      || !list.has_cup() || static_cast<size_t>(list.teams_size()) > cups::max_cup_teams)
+  auto list = parse_exported(file);
+  if (!list || !list->has_cup() || static_cast<size_t>(list->teams_size()) > cups::max_cup_teams)
     return tl::unexpected{phrase("cup-file.export-unreadable",
                                  "The cup's format and draws in this file cannot be read. Export "
                                  "the cup again, and do not change its season rules.")};
-  return list;
+  return std::move(*list);
 }
 
 void adopt_cup_export(const std::map<std::string, std::string>& keys, const std::string& league,

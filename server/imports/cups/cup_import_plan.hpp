@@ -3,6 +3,7 @@
 #pragma once
 
 #include "messages/league/competitions/cups.hpp"
+#include "server/imports/cups/cup_matching.hpp"
 #include "server/imports/divisions/season_update.hpp"
 
 #include <tl/expected.hpp>
@@ -12,15 +13,6 @@
 #include <vector>
 
 namespace touchline::nodes {
-
-/// A match of the file.
-struct file_match {
-  /// Its teams are places in `cup_import_plan::teams`.
-  league::season_match match;
-  /// From 1, or 0 if any round will do.
-  uint32_t stage = 0;
-  std::string pitch{};
-};
 
 /// A cup as a file describes it.
 struct cup_description {
@@ -34,23 +26,26 @@ struct cup_description {
 };
 
 struct cup_import_plan {
-  /// The report so far, and the aliases to add.
+  /// The first step, which creates or changes the cup, with the report so far.
   season_update update;
   known_season known;
-  /// The file's teams with the keys and names that they have in the league.
-  google::protobuf::RepeatedPtrField<TeamRef> teams;
-  std::vector<file_match> matches;
+  /// The cup's rules, and the file's teams with the keys and names that they have in the league.
+  FixtureList season;
+  std::vector<knock_out_row> matches;
   bool takes_corrections = false;
   /// False if the cup has other draws than the file. Only its existing matches are updated then.
   bool follows_file = false;
-  std::optional<CupCreate> creation;
   /// A round that an earlier file listed only in part is drawn again. 0 for none.
   uint32_t redrawn_stage = 0;
-  std::optional<CupUpdate> change;
   /// Only the draws that the cup does not have yet.
   cup_description missing;
   std::vector<Adjustment> adjustments;
   std::vector<Withdrawal> withdrawals;
+  /// Set if corrections may give the cup the file's draws. Plans the file again after them.
+  decltype(season_update::next) again;
 };
+
+/// The first step. It announces every change to the matches, which later steps make round by round.
+season_update first_cup_step(cup_import_plan plan);
 
 } // namespace touchline::nodes

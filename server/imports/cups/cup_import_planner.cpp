@@ -1,9 +1,9 @@
 #include "server/imports/cups/cup_import_planner.hpp"
 
+#include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/cup_files/group_order.hpp"
 #include "server/imports/cups/cup_description.hpp"
-#include "server/imports/cups/cup_matches.hpp"
 #include "server/imports/import_rules.hpp"
 #include "server/imports/import_teams.hpp"
 #include "server/imports/local_times.hpp"
@@ -36,9 +36,11 @@ public:
     : file_{std::move(file)},
       target_{target},
       choice_{choice},
-      list_{known.list} {
+      list_{known.list},
+      teams_{*out_.season.mutable_teams()} {
     out_.known = known;
     out_.takes_corrections = choice.corrections;
+    out_.season.mutable_rules()->set_cup(true);
   }
 
   tl::expected<cup_import_plan, phrase> plan(const std::string& file_name) {
@@ -60,11 +62,6 @@ public:
     else if (file_.cup)
       if (auto done = follow_layout(); !done)
         return tl::unexpected{done.error()};
-    if (file_.cup && !out_.follows_file)
-      out_.update.report.notes.push_back(
-        phrase("cup-file.other-draw",
-               "The file's rounds are not the same as the cup's, so no draw is imported. Only the "
-               "matches that the cup already has get their dates and results."));
     take_matches();
     describe_plan();
     return std::move(out_);
@@ -82,6 +79,9 @@ private:
     std::ranges::copy(choice_.notes, std::back_inserter(update.report.notes));
     update.report.left_out = file_.left_out;
     update.cup.emplace();
+    if (const auto& stored = out_.known.imports)
+      update.fixtures_before = update.fixtures_after
+        = static_cast<uint32_t>(stored->fixtures_size());
   }
 
   /// The export's list is complete and in seeding order. The matches name only some of its teams.
@@ -104,19 +104,10 @@ private:
     file_.teams = std::move(teams);
   }
 
-  std::vector<league::league_team> known_teams() const {
-    auto teams = league_teams(out_.known.teams);
-    if (list_)
-      for (const auto& x : list_->teams())
-        if (std::ranges::count(teams, x.team(), &league::league_team::key) == 0)
-          teams.push_back({x.team(), x.name(), {}});
-    return teams;
-  }
-
   /// cup.create makes a guest of each team that the league does not know.
   void name_teams() {
     auto& report = out_.update.report;
-    const auto known = known_teams();
+    const auto known = league_teams(out_.known);
     auto found = league::match_teams(file_.teams, known, choice_.teams);
     if (!choice_.own_league || !choice_.teams.empty())
       std::tie(report.questions, report.team_questions)
@@ -126,7 +117,7 @@ private:
       keys.insert(x.key);
     for (size_t i = 0; i < file_.teams.size(); ++i) {
       const auto& own = file_.teams[i];
-      auto& team = *out_.teams.Add();
+      auto& team = *teams_.Add();
       if (const auto at = found.teams[i]) {
         team.set_team(known[*at].key);
         team.set_name(known[*at].name);
@@ -145,11 +136,11 @@ private:
       return exported_->rules();
     auto choice = choice_;
     if (auto& written = choice.written_rules) {
-      *written = with_team_keys(*written, file_, out_.teams, out_.update.report.notes);
+      *written = with_team_keys(*written, file_, teams_, out_.update.report.notes);
       out_.adjustments.assign(written->adjustments().begin(), written->adjustments().end());
       report_unused_rules(*written, true, out_.update.report.notes);
     }
-    return rules_of_new_cup(file_, target_, choice, out_.teams);
+    return rules_of_new_cup(file_, target_, choice, teams_);
   }
 
   /// A tournament's file gives the time at each ground, which needs no conversion.
@@ -160,54 +151,79 @@ private:
       out_.update.report.notes.push_back(reported_no_time_zone());
   }
 
+  knock_out_row row_of(const league::season_match& match, uint32_t stage) const {
+    return {match, {teams_[match.home].team(), teams_[match.away].team()}, stage};
+  }
+
   void take_matches() {
     for (size_t i = 0; i < file_.matches.size(); ++i) {
-      auto& x = out_.matches.emplace_back(file_match{file_.matches[i]});
-      if (!file_.cup && x.match.extra_time)
-        x.match.full_time = x.match.extra_time;
+      auto& x = file_.matches[i];
       // A spreadsheet calls the results of a team that was expelled void.
-      if (exported_ && x.match.full_time && x.match.status == league::match_status::annulled)
-        x.match.status = league::match_status::none;
-      if (out_.follows_file)
-        x.stage = static_cast<uint32_t>(file_.cup->places[i].round) + 1;
-      if (exported_ && file_.cup->places[i].pitch != x.match.ground)
-        x.pitch = file_.cup->places[i].pitch;
+      if (exported_ && x.full_time && x.status == league::match_status::annulled)
+        x.status = league::match_status::none;
+      out_.matches.push_back(
+        row_of(x, out_.follows_file ? static_cast<uint32_t>(file_.cup->places[i].round) + 1 : 0));
     }
     // A plain list's last matches may have been read as play-offs.
-    for (auto match : file_.play_offs)
-      if (match.home < file_.teams.size() && match.away < file_.teams.size()) {
-        if (match.extra_time)
-          match.full_time = match.extra_time;
-        out_.matches.push_back({std::move(match)});
-      } else {
+    for (const auto& x : file_.play_offs)
+      if (x.home < file_.teams.size() && x.away < file_.teams.size())
+        out_.matches.push_back(row_of(x, 0));
+      else
         out_.update.report.skipped.emplace_back(
-          match.place,
+          x.place,
           phrase("cup-file.skipped-unknown-team",
                  "One of the teams has no other match in the file. Import the whole cup."));
-      }
   }
 
   void describe_plan() {
     auto season = list_.value_or(FixtureList{});
-    const auto found = find_cup_fixtures(out_.matches, out_.teams, season);
-    season.mutable_teams()->MergeFrom(out_.teams);
+    const auto found
+      = find_knock_outs(out_.matches, bracket_matches(out_.known), out_.season.rules());
+    season.mutable_teams()->MergeFrom(teams_);
     season.mutable_rules()->set_cup(true);
     row_planner rows{target_.season, out_.known, season};
-    for (size_t i = 0; i < found.size(); ++i) {
-      const auto& x = out_.matches[i].match;
-      rows.add(x, {out_.teams[x.home].team(), out_.teams[x.away].team()}, found[i]);
-    }
-    out_.update.planned = std::move(rows).take();
+    for (size_t i = 0; i < found.size(); ++i)
+      rows.add(out_.matches[i].match, out_.matches[i].teams, found[i]);
+    auto& update = out_.update;
+    update.planned = std::move(rows).take();
+    update.adjustments = out_.adjustments.size();
+    *update.cup.emplace().mutable_teams() = teams_;
+    update.cup->set_winner(out_.missing.winner);
+  }
+
+  /// The import is recorded first, so that its record has the cup as it was.
+  void change_cup(import_message message) {
+    auto& opening = out_.update.opening;
+    if (opening.empty())
+      opening.emplace_back(ImportRecord{});
+    opening.push_back(std::move(message));
+  }
+
+  void cancel_redrawn_round() {
+    if (out_.redrawn_stage == 0)
+      return;
+    const auto& fixtures = list_->fixtures();
+    for (auto x = fixtures.rbegin(); x != fixtures.rend(); ++x)
+      if (x->stage() == out_.redrawn_stage && x->has_score() && is_in_bracket(*x)) {
+        ResultWithdraw message;
+        message.set_number(x->number());
+        message.set_confirm(true);
+        change_cup(std::move(message));
+      }
+    CupCancelDraw message;
+    message.set_stage(out_.redrawn_stage);
+    change_cup(std::move(message));
   }
 
   void create(const CupFormat& format, const std::set<std::string>& absent = {}) {
-    auto& message = out_.creation.emplace();
+    CupCreate message;
     message.set_league_name(out_.update.league_name);
-    for (const auto& x : out_.teams)
+    for (const auto& x : teams_)
       if (!absent.contains(x.team()))
         *message.add_teams() = x;
     *message.mutable_format() = format;
     *message.mutable_rules() = rules_;
+    out_.update.opening.emplace_back(std::move(message));
     out_.update.report.new_teams = new_teams_;
   }
 
@@ -222,7 +238,7 @@ private:
   void follow_export() {
     std::map<std::string, std::string> keys;
     for (int i = 0; i < exported_->teams_size(); ++i)
-      keys[exported_->teams(i).team()] = out_.teams[i].team();
+      keys[exported_->teams(i).team()] = teams_[i].team();
     adopt_cup_export(keys, target_.league, *exported_);
     out_.follows_file = !list_ || continues_cup();
     if (!out_.follows_file)
@@ -234,7 +250,7 @@ private:
       rules_.clear_withdrawn();
       // The list also has teams that were taken out of the cup before its draw.
       std::set<std::string> absent;
-      for (const auto& x : out_.teams)
+      for (const auto& x : teams_)
         absent.insert(x.team());
       for (const auto& round : exported_->cup().format().rounds())
         for (const auto& key : round.entrants())
@@ -247,10 +263,9 @@ private:
     for (const auto& x : own.withdrawn())
       if (std::ranges::count(rules_.withdrawn(), x.team(), &Withdrawal::team) == 0)
         out_.withdrawals.push_back(x);
-    for (const auto& x : own.adjustments())
-      if (std::ranges::none_of(rules_.adjustments(),
-                               [&x](auto& y) { return has_same_bytes(x, y); }))
-        out_.adjustments.push_back(x);
+    out_.adjustments = actors::without_each(
+      std::vector<Adjustment>{own.adjustments().begin(), own.adjustments().end()},
+      rules_.adjustments());
   }
 
   /// Whether the cup has the export's teams and rounds, and no draw that differs from the export's.
@@ -272,7 +287,7 @@ private:
 
   tl::expected<void, phrase> follow_layout() {
     auto layout = *file_.cup;
-    auto table_rules = actors::to_league_rules(rules_, out_.teams);
+    auto table_rules = actors::to_league_rules(rules_, teams_);
     if (table_rules)
       layout.table_rules = std::move(*table_rules);
     else if (!list_)
@@ -281,19 +296,21 @@ private:
     const auto played = league::play_layout(file_, layout, layout.rounds.size());
     if (!played)
       return list_ ? tl::expected<void, phrase>{} : tl::unexpected{played.error()};
-    out_.missing = describe_cup(file_, layout, out_.teams);
+    out_.missing = describe_cup(file_, layout, teams_);
     out_.follows_file = !list_ || has_same_draws();
     if (!out_.follows_file) {
       out_.missing = {};
       return {};
     }
     if (const auto winner = cups::resolve_bracket(*played).winner; winner != cups::no_team)
-      out_.missing.winner = out_.teams[winner].team();
+      out_.missing.winner = teams_[winner].team();
     std::ranges::copy(notes, std::back_inserter(out_.update.report.notes));
-    if (list_)
+    if (list_) {
+      cancel_redrawn_round();
       extend_cup();
-    else
+    } else {
       create(out_.missing.format);
+    }
     std::erase_if(out_.missing.draws, [this](const CupDraw& x) { return is_drawn(x.stage()); });
     return {};
   }
@@ -306,11 +323,11 @@ private:
     return pairs;
   }
 
-  std::vector<file_match> matches_of_stage(uint32_t stage) const {
-    std::vector<file_match> matches;
+  std::vector<knock_out_row> matches_of_stage(uint32_t stage) const {
+    std::vector<knock_out_row> matches;
     for (size_t i = 0; i < file_.matches.size(); ++i)
       if (file_.cup->places[i].round + 1 == stage)
-        matches.push_back({file_.matches[i], stage});
+        matches.push_back(row_of(file_.matches[i], stage));
     return matches;
   }
 
@@ -319,17 +336,15 @@ private:
   /// Whether the file has every result of the cup's last drawn round, so that none is lost.
   bool can_redraw(uint32_t stage) const {
     const auto matches = matches_of_stage(stage);
-    const auto found = find_cup_fixtures(matches, out_.teams, *list_);
-    const auto is_lost = [&](const Fixture& x) {
-      const auto at = std::ranges::find(found, &x);
-      return is_in_bracket(x)
-             && (x.stage() > stage
-                 || (x.stage() == stage && x.has_score()
-                     && (at == found.end()
-                         || !has_result_of(x, matches[static_cast<size_t>(at - found.begin())],
-                                           out_.teams))));
+    const auto stored = bracket_matches(out_.known);
+    const auto found = find_knock_outs(matches, stored, out_.season.rules());
+    const auto is_lost = [&](const Fixture* x) {
+      const auto at = static_cast<size_t>(std::ranges::find(found, x) - found.begin());
+      return x->stage() > stage
+             || (x->stage() == stage && x->has_score()
+                 && (at == found.size() || !has_result_of(*x, matches[at], out_.season.rules())));
     };
-    return was_imported() && std::ranges::none_of(list_->fixtures(), is_lost);
+    return was_imported() && std::ranges::none_of(stored, is_lost);
   }
 
   bool has_same_draws() {
@@ -343,7 +358,7 @@ private:
       key_pairs own;
       const auto matches = matches_of_stage(stage);
       for (const auto& x : matches)
-        own.insert(std::minmax(out_.teams[x.match.home].team(), out_.teams[x.match.away].team()));
+        own.insert(std::minmax(x.teams.first, x.teams.second));
       const auto known = known_pairs(stage);
       const auto& round = format.rounds(static_cast<int>(stage) - 1);
       const auto is_same_size = round.has_groups() ? own.size() == known.size()
@@ -392,13 +407,12 @@ private:
     const auto is_ahead = std::ranges::any_of(list_->cup().draws(), [this](const RecordedDraw& x) {
       return std::ranges::count(out_.missing.draws, x.stage(), &CupDraw::stage) == 0;
     });
-    if (is_ahead
-        || !std::ranges::all_of(list_->teams(), [&](auto& x) { return is_in(out_.teams, x); }))
+    if (is_ahead || !std::ranges::all_of(list_->teams(), [&](auto& x) { return is_in(teams_, x); }))
       return;
     CupUpdate message;
     // Recorded draws refer to the order of the teams.
     *message.mutable_teams() = list_->teams();
-    for (const auto& x : out_.teams)
+    for (const auto& x : teams_)
       if (!is_in(list_->teams(), x))
         *message.add_teams() = x;
     auto& format = *message.mutable_format() = known;
@@ -427,7 +441,7 @@ private:
     if (!differs)
       return;
     message.set_confirm(true);
-    out_.change = std::move(message);
+    change_cup(std::move(message));
     out_.update.report.new_teams = new_teams_;
   }
 
@@ -435,22 +449,40 @@ private:
   const import_target& target_;
   const import_choice& choice_;
   const std::optional<FixtureList>& list_;
+  cup_import_plan out_;
+  google::protobuf::RepeatedPtrField<TeamRef>& teams_;
   std::optional<FixtureList> exported_;
   SeasonRules rules_;
   std::vector<std::string> new_teams_;
-  cup_import_plan out_;
 };
 
 } // namespace
 
-tl::expected<cup_import_plan, refusal> plan_cup_import(const league::season_file& file,
-                                                       const import_target& target,
-                                                       const known_season& known,
-                                                       const import_choice& choice,
-                                                       const std::string& file_name) {
-  return cup_planner{file, target, known, choice}.plan(file_name).map_error([](const phrase& why) {
-    return refusal{INVALID_ARGUMENT, why};
-  });
+tl::expected<season_update, refusal> plan_cup_import(const league::season_file& file,
+                                                     const import_target& target,
+                                                     const known_season& known,
+                                                     const import_choice& choice,
+                                                     const std::string& file_name) {
+  auto plan = cup_planner{file, target, known, choice}.plan(file_name);
+  if (!plan)
+    return tl::unexpected{refusal{INVALID_ARGUMENT, plan.error()}};
+  if (!plan->update.report.questions.empty())
+    return std::move(plan->update);
+  const auto has_other_draws = file.cup && !plan->follows_file;
+  if (has_other_draws && choice.corrections)
+    plan->again = [=, teams = known.teams](known_season corrected) {
+      auto rest = choice;
+      rest.corrections = false;
+      corrected.teams = teams;
+      return plan_cup_import(file, target, corrected, rest, file_name);
+    };
+  auto step = first_cup_step(std::move(*plan));
+  if (has_other_draws && step.report.corrected.empty())
+    step.report.notes.push_back(
+      phrase("cup-file.other-draw",
+             "The file's rounds are not the same as the cup's, so no draw is imported. Only the "
+             "matches that the cup already has get their dates and results."));
+  return step;
 }
 
 } // namespace touchline::nodes

@@ -1,9 +1,11 @@
-#include "server/imports/divisions/rules_update.hpp"
-
+// The part of a division's import that is about the season as a whole. Declared in
+// update_draft.hpp.
+#include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/old_records.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/rules/fixture_list.hpp"
 #include "server/imports/divisions/season_split.hpp"
+#include "server/imports/divisions/update_draft.hpp"
 #include "server/imports/import_rules.hpp"
 
 #include <algorithm>
@@ -15,14 +17,14 @@ namespace {
 
 class rules_planner {
 public:
-  rules_planner(league::season_file& file, const known_season& known, const import_choice& choice,
-                FixtureList& season, season_update& out)
-    : file_{file},
-      known_{known},
-      choice_{choice},
-      season_{season},
-      rules_{*season.mutable_rules()},
-      out_{out} {}
+  explicit rules_planner(update_draft& draft)
+    : draft_{draft},
+      file_{draft.file},
+      known_{draft.known},
+      choice_{draft.choice},
+      season_{draft.season},
+      rules_{*draft.season.mutable_rules()},
+      out_{draft.out} {}
 
   void plan() {
     take_export();
@@ -46,8 +48,10 @@ public:
     plan_points();
     if (written_)
       plan_decisions(*written_);
-    if (exported_)
+    if (exported_) {
+      plan_moves(*exported_);
       plan_decisions(*exported_);
+    }
   }
 
 private:
@@ -59,9 +63,10 @@ private:
   }
 
   void send_rules(const SeasonRules& rules) {
-    auto& message = out_.rules.emplace_back();
-    message.set_season(out_.season);
+    SeasonUpdate message;
     *message.mutable_rules() = without_decisions(rules);
+    out_.opening.emplace_back(std::move(message));
+    draft_.changes_rules = true;
   }
 
   // -- the rules ----------------------------------------------------------------------------------
@@ -81,6 +86,10 @@ private:
     if (known_.list)
       return;
     auto own = without_decisions(*exported_);
+    // The last section of a split gave up a place for each team that moved out.
+    if (!own.split().sizes().empty())
+      *own.mutable_split()->mutable_sizes()->rbegin()
+        += static_cast<uint32_t>(exported_->moved_size());
     if (!choice_.rules.rule_set.empty())
       own.set_rule_set(rules_.rule_set());
     if (choice_.reading.meetings > 0)
@@ -165,9 +174,8 @@ private:
   void plan_split() {
     const auto is_halved = choice_.points_halved || (written_ && written_->split().points_halved());
     auto at_split = season_;
-    for (auto& x : points_)
-      if (!has_points(x))
-        *at_split.mutable_rules()->add_adjustments() = x;
+    for (auto& x : new_points())
+      *at_split.mutable_rules()->add_adjustments() = x;
     if (!rules_.has_split())
       divide(find_split_rule(at_split), is_halved);
     for (auto& group : rules_.groups())
@@ -253,8 +261,6 @@ private:
     std::vector<Adjustment> all;
     if (exported_)
       all.assign(exported_->adjustments().begin(), exported_->adjustments().end());
-    if (written_)
-      all.insert(all.end(), written_->adjustments().begin(), written_->adjustments().end());
     for (auto& x : choice_.points)
       if (const auto team = file_.find_team(x.team)) {
         auto& entry = all.emplace_back();
@@ -265,6 +271,9 @@ private:
         // A spreadsheet has only the reason.
         actors::read_old_fields(entry);
       }
+    if (written_)
+      for (auto& x : actors::without_each(written_->adjustments(), all))
+        all.push_back(std::move(x));
     std::set<std::string> halved;
     for (auto& x : all) {
       if (x.cause() == SPLIT_HALVING)
@@ -273,15 +282,19 @@ private:
     }
   }
 
-  bool has_points(const Adjustment& x) const {
-    return (x.cause() == SPLIT_HALVING && rules_.split().points_halved())
-           || std::ranges::any_of(
-             rules_.adjustments(),
-             [&x](auto& y) { return x.SerializeAsString() == y.SerializeAsString(); })
-           || std::ranges::any_of(rules_.deductions(), [&x](auto& y) {
-                return y.team() == x.team() && -static_cast<int>(y.points()) == x.points()
-                       && x.date().empty() && x.reason().empty();
-              });
+  /// Each adjustment or deduction of the season accounts for one equal adjustment of the file.
+  std::vector<Adjustment> new_points() const {
+    auto known = rules_.adjustments();
+    for (const auto& x : rules_.deductions()) {
+      auto& deduction = *known.Add();
+      deduction.set_team(x.team());
+      deduction.set_points(-static_cast<int>(x.points()));
+    }
+    auto out = actors::without_each(points_, known);
+    std::erase_if(out, [this](const Adjustment& x) {
+      return x.cause() == SPLIT_HALVING && rules_.split().points_halved();
+    });
+    return out;
   }
 
   phrase points_note(const Adjustment& x) const {
@@ -304,40 +317,50 @@ private:
   void plan_points() {
     if (!waits_for_split())
       points_.insert(points_.end(), later_points_.begin(), later_points_.end());
-    for (auto& x : points_) {
-      if (has_points(x))
-        continue;
-      auto& message = out_.adjustments.emplace_back();
-      message.set_team(x.team());
-      message.set_points(x.points());
-      message.set_date(x.date());
-      message.set_reason(x.reason());
-      message.set_cause(x.cause());
+    for (auto& x : new_points()) {
+      out_.commands.push_back(adjustment_command(x));
+      ++out_.adjustments;
       note(points_note(x));
+    }
+  }
+
+  /// A move also changes the team's registration, so only a copy of the season repeats it.
+  void plan_moves(const SeasonRules& exported) {
+    for (const auto& team : exported.moved()) {
+      if (is_expelled(rules_, team) || !draft_.is_creating())
+        continue;
+      ImportRecord message;
+      message.add_moved(team);
+      const auto text
+        = phrase("import.team-moved", "The file records that {team} moved to another division.",
+                 {{"team", name_of(team)}});
+      draft_.departures.push_back({team, {std::move(message), name_of(team)}});
+      note(text);
+      // It is registered with the division that it has joined.
+      std::erase_if(out_.teams, [&team](const TeamCreate& x) { return x.team() == team; });
     }
   }
 
   void plan_decisions(const SeasonRules& decided) {
     for (auto& x : decided.withdrawn()) {
       if (std::ranges::count(rules_.withdrawn(), x.team(), &Withdrawal::team) > 0
-          || std::ranges::count(out_.leaving, x.team(), &TeamWithdraw::team) > 0
+          || std::ranges::any_of(draft_.departures, [&x](auto& y) { return y.first == x.team(); })
           || (waits_for_split() && parts_.contains(x.team())))
         continue;
-      auto& message = out_.leaving.emplace_back();
-      message.set_team(x.team());
-      message.set_results_stand(x.results_stand());
-      message.set_date(x.date());
-      message.set_reason(x.reason());
+      draft_.departures.emplace_back(x.team(), withdrawal_command(x));
       note(phrase("import.withdrawal", "The file records that {team} withdrew.",
                   {{"team", name_of(x.team())}}));
     }
-    if (decided.ending() == PLAYED_OUT || out_.end || season_.complete() || waits_for_split())
+    if (decided.ending() == PLAYED_OUT || draft_.end || season_.complete() || waits_for_split())
       return;
-    out_.end.emplace().set_how(decided.ending());
-    out_.end->set_reason(decided.ending_reason());
+    SeasonClose message;
+    message.set_how(decided.ending());
+    message.set_reason(decided.ending_reason());
+    draft_.end = {std::move(message), phrase("import.end-label", "end of the season")};
     note(phrase("import.ended-early", "The file records that the season ended early."));
   }
 
+  update_draft& draft_;
   league::season_file& file_;
   const known_season& known_;
   const import_choice& choice_;
@@ -353,9 +376,8 @@ private:
 
 } // namespace
 
-void plan_rules(league::season_file& file, const known_season& known, const import_choice& choice,
-                FixtureList& season, season_update& plan) {
-  rules_planner{file, known, choice, season, plan}.plan();
+void plan_rules(update_draft& draft) {
+  rules_planner{draft}.plan();
 }
 
 } // namespace touchline::nodes

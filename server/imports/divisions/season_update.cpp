@@ -1,12 +1,11 @@
 #include "server/imports/divisions/season_update.hpp"
 
-#include "actors/league/old_records.hpp"
-#include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/cup_files/cup_layout.hpp"
+#include "server/imports/cups/cup_matching.hpp"
 #include "server/imports/divisions/fixture_matching.hpp"
-#include "server/imports/divisions/rules_update.hpp"
 #include "server/imports/divisions/update_draft.hpp"
+#include "server/imports/import_rules.hpp"
 #include "server/imports/import_teams.hpp"
 #include "server/imports/local_times.hpp"
 #include "server/imports/planned_rows.hpp"
@@ -22,12 +21,13 @@ namespace {
 
 using league::season_match;
 
-/// The same match seen from the other side. Its ground is that of the former home team.
+/// The same match seen from the other side. Its ground and pitch are those of the former home team.
 void swap_sides(season_match& match) {
   if (match.awarded_level())
     match.awarded_to = league::award::away;
   league::exchange_sides(match);
   match.ground.clear();
+  match.pitch.clear();
 }
 
 /// A season on points per game is over: what was not played will not be.
@@ -66,33 +66,44 @@ std::vector<season_match> take_later_matches(update_draft& draft) {
   return later;
 }
 
-void report_later_matches(update_draft& draft, const std::vector<season_match>& later) {
-  for (auto& x : later) {
-    draft.out.goes_on = true;
+void announce_later_matches(update_draft& draft, const std::vector<season_match>& later) {
+  match_planner planner{draft.season, draft.known, false, draft.out};
+  for (const auto& x : later) {
     draft.out.waiting.emplace_back(
       x.place, phrase("import.skipped-after-split",
                       "Matches after the split wait until every match before it has a result."));
-    draft.out.report.new_matches.push_back({0, draft.name_of(x), "", place_text(place_of(x, {}))});
-    if (x.counts())
-      draft.out.report.results.push_back(
-        {0, draft.name_of(x), "", actors::score_phrase(to_result(draft.file, x).score())});
+    planner.announce(planner.merge(x, match_to_draw({x, draft.teams_of(x)}), {.is_new = true}));
   }
-  for (size_t i = 0; i < draft.file.matches.size(); ++i)
-    if (const auto& x = draft.file.matches[i]; x.split_part > 0 && draft.fixture_of[i] != nullptr)
-      draft.out.after_split.push_back(
-        {draft.fixture_of[i]->number(), draft.name_of(x), "", place_text(place_of(x, {}))});
+}
+
+/// The next step plans the file again, if the season has drawn matches by then.
+void plan_next_step(update_draft& draft, const league::season_file& file,
+                    const import_target& target, size_t after_split) {
+  auto& out = draft.out;
+  auto choice = draft.choice;
+  // The new teams are the league's by then.
+  std::erase_if(choice.teams, [](auto& x) { return x.second.empty(); });
+  season_update last;
+  last.waiting = out.waiting;
+  if (after_split > 0)
+    last.report.notes.push_back(
+      phrase("import.after-split",
+             "{count, plural, one {# match after the split is} other {# matches after the split "
+             "are}} skipped until every match before the split has a result.",
+             {{"count", after_split}}));
+  out.next = [=, name = out.record.file(), count = out.fixtures_after](const known_season& known) {
+    const auto has_drawn = known.imports && std::cmp_greater(known.imports->fixtures_size(), count);
+    return has_drawn ? plan_update(file, target, known, choice, name, count) : last;
+  };
 }
 
 void read_fixtures(update_draft& draft) {
-  if (draft.known.imports) {
-    for (auto& x : draft.known.imports->fixtures())
-      actors::read_old_fields(draft.fixtures.emplace_back(x));
-    for (auto& x : draft.known.imports->said())
-      draft.said[x.number()] = x;
-  }
+  if (const auto& stored = draft.known.imports)
+    draft.fixtures.assign(stored->fixtures().begin(), stored->fixtures().end());
   draft.known_count = draft.fixtures.size();
   // New ones are added to them, and nothing may move.
-  draft.fixtures.reserve(draft.known_count + draft.file.matches.size());
+  draft.fixtures.reserve(draft.known_count + draft.file.matches.size()
+                         + draft.file.play_offs.size());
 }
 
 /// A result without a day is that of the one match which the league has of these hosts and
@@ -151,12 +162,6 @@ void describe_plan(update_draft& draft, const std::vector<season_match>& later) 
 
 } // namespace
 
-bool season_update::is_empty() const {
-  return teams.empty() && aliases.empty() && rules.empty() && !list && additions.empty()
-         && moves.empty() && called_off.empty() && results.empty() && corrections.empty()
-         && adjustments.empty() && leaving.empty() && !end && !changes_cup;
-}
-
 tl::expected<import_target, phrase> target_of(const league::season_file& file,
                                               const import_choice& choice) {
   auto rules = league::rules_for(file, choice.rules);
@@ -177,8 +182,8 @@ tl::expected<import_target, phrase> target_of(const league::season_file& file,
 
 season_update plan_update(const league::season_file& file, const import_target& target,
                           const known_season& known, const import_choice& choice,
-                          const std::string& import, const std::string& file_name) {
-  update_draft draft{file, known, choice};
+                          const std::string& file_name, uint32_t planned_count) {
+  update_draft draft{file, known, choice, planned_count};
   auto& out = draft.out;
   out.league = target.league;
   out.season = target.season;
@@ -186,27 +191,26 @@ season_update plan_update(const league::season_file& file, const import_target& 
   out.report.notes = file.notes;
   out.report.notes.insert(out.report.notes.end(), choice.notes.begin(), choice.notes.end());
   out.report.left_out = file.left_out;
-  for (auto* record : {&out.record, &out.said}) {
-    record->set_import(import);
-    record->set_file(file_name);
-  }
+  out.record.set_file(file_name);
   if (target.rules.points_per_game)
     skip_unplayed_matches(draft);
+  add_departed_teams(draft.file);
   plan_teams(draft.file, known, choice, out);
   if (!out.report.questions.empty())
     return std::move(out);
   read_fixtures(draft);
   leave_out_results_without_day(draft);
   describe_season(draft, target);
-  plan_rules(draft.file, known, choice, draft.season, out);
-  if (!to_local_times(draft.file.matches, actors::time_zone_of(draft.season.rules())))
+  plan_rules(draft);
+  const auto zone = actors::time_zone_of(draft.season.rules());
+  to_local_times(draft.file.play_offs, zone);
+  if (!to_local_times(draft.file.matches, zone))
     out.report.notes.push_back(reported_no_time_zone());
   const auto later = take_later_matches(draft);
   find_matches(draft);
   describe_plan(draft, later);
-  plan_list(draft);
-  plan_results(draft);
-  report_later_matches(draft, later);
+  plan_matches(draft);
+  announce_later_matches(draft, later);
   for (auto& x : missing_matches(draft.fixtures, draft.season))
     out.report.notes.push_back(
       phrase("import.missing-match",
@@ -214,6 +218,8 @@ season_update plan_update(const league::season_file& file, const import_target& 
              {{"match", x}}));
   out.fixtures_before = static_cast<uint32_t>(draft.known_count);
   out.fixtures_after = static_cast<uint32_t>(draft.fixtures.size());
+  if (!out.waiting.empty())
+    plan_next_step(draft, file, target, later.size());
   return std::move(out);
 }
 

@@ -23,17 +23,10 @@ struct import_target {
 tl::expected<import_target, phrase> target_of(const league::season_file& file,
                                               const import_choice& choice);
 
-/// Compares a file with what the league knows. `import` names the import, and `file_name` its file.
+/// Compares a file with what the league knows.
+/// @param planned_count in a later step, the number of matches after the previous one
 season_update plan_update(const league::season_file& file, const import_target& target,
                           const known_season& known, const import_choice& choice,
-                          const std::string& import, const std::string& file_name);
-
-/// What takes an import back: its matches become what they were before it. What somebody has
-/// changed since stays, and is told in the report.
-season_update plan_undo(const Imports& season, const FixtureList& list, const SeasonImport& import);
-
-/// Why an import is not taken back, if so: people have entered results for matches that it brought.
-std::optional<refusal> check_undo(const Imports& season, const SeasonRules& rules,
-                                  const SeasonImport& import);
+                          const std::string& file_name, uint32_t planned_count = UINT32_MAX);
 
 } // namespace touchline::nodes

@@ -1,44 +1,22 @@
 // The state that the steps of planning a division's import share.
 #pragma once
 
-#include "server/imports/import_plan.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "server/imports/match_planner.hpp"
 
-#include <map>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace touchline::nodes {
 
-/// Where a list has a match.
-struct match_place {
-  std::string date;
-  std::string time;
-  std::string round;
-  std::string ground;
-
-  friend bool operator==(const match_place&, const match_place&) = default;
-};
-
-/// Where the fixture list had a match before the league moved it.
-match_place listed_place(const Fixture& x);
-
-/// What a file does not say stays as it is. A round keeps its name: each program has its own.
-match_place place_of(const league::season_match& x, const match_place& before);
-
-void set_place(Fixture& x, const match_place& at);
-phrase place_text(const match_place& x);
-
-/// A match that a file calls cancelled may still be played; only the league can say that it will
-/// not be.
-FixtureState state_of(const league::season_match& match);
-
 struct update_draft {
   /// Its teams get the keys that the league has for them.
   league::season_file file;
   const known_season& known;
   const import_choice& choice;
+  /// Matches with higher numbers were drawn by the season during this import.
+  uint32_t planned_count = UINT32_MAX;
   season_update out{};
   /// With the teams and rules that it will have.
   FixtureList season{};
@@ -47,11 +25,10 @@ struct update_draft {
   size_t known_count = 0;
   /// For each match of the file. Null if it is skipped.
   std::vector<Fixture*> fixture_of{};
-  /// What earlier files said about each match.
-  std::map<uint32_t, Fixture> said{};
-  /// Where this file has the stored matches.
-  std::map<uint32_t, match_place> places{};
-  std::set<uint32_t> remembered{};
+  bool changes_rules = false;
+  /// The teams that withdraw or move out, by key.
+  std::vector<std::pair<std::string, import_command>> departures{};
+  std::optional<import_command> end{};
 
   std::pair<std::string, std::string> teams_of(const league::season_match& x) const {
     return {file.teams[x.home].key, file.teams[x.away].key};
@@ -64,7 +41,7 @@ struct update_draft {
   bool is_divided() const { return season.rules().has_split() && !season.rules().groups().empty(); }
 
   /// A season that was taken for complete goes on when its teams meet more often.
-  bool is_over() const { return known.imports && known.imports->over() && out.rules.empty(); }
+  bool is_over() const { return known.imports && known.imports->over() && !changes_rules; }
 
   /// Whether the stored match has the other team at home.
   bool is_exchanged(size_t index) const {
@@ -73,20 +50,32 @@ struct update_draft {
   }
 
   /// Whether one of the two teams has left the season.
-  bool has_left(const league::season_match& match) const;
+  bool has_left(const league::season_match& match) const {
+    return is_expelled(season.rules(), file.teams[match.home].key)
+           || is_expelled(season.rules(), file.teams[match.away].key);
+  }
 
-  /// Records a stored match as it was before the import, so that it can be restored.
-  void remember(uint32_t number);
+  /// Whether this import creates the season, in an earlier step or attempt if not in this one.
+  bool is_creating() const {
+    const auto* begun = known.unfinished_import();
+    return !known.list || (begun != nullptr && !begun->has_rules_before());
+  }
 
   void skip(const league::season_match& match, phrase reason) {
     out.report.skipped.emplace_back(match.place, std::move(reason));
   }
 };
 
-/// Plans the matches that are new or rearranged, and numbers the new ones.
-void plan_list(update_draft& draft);
+/// Plans the changes to the rules, and what the file says that the league decided: points,
+/// withdrawals, moves and an early end. An export's matches are rewound to before those decisions.
+void plan_rules(update_draft& draft);
 
-/// Plans results, corrections and postponements. Call it after `plan_list`.
-void plan_results(update_draft& draft);
+/// Plans every match of the file: league matches, deciders and play-offs.
+void plan_matches(update_draft& draft);
+
+/// Numbers the new matches and plans the commands that add them. The fixture list also makes the
+/// moves that it can, because it needs only one command for them.
+/// @param updates of stored matches, by number
+void plan_list(update_draft& draft, const std::map<uint32_t, match_update*>& updates);
 
 } // namespace touchline::nodes

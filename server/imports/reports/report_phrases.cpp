@@ -1,21 +1,29 @@
 #include "server/imports/reports/report_phrases.hpp"
 
+#include "actors/league/season_phrases.hpp"
+
 namespace touchline::nodes {
 
-phrase reported_state(FixtureState state) {
-  if (state == POSTPONED)
+phrase reported_outcome(const Fixture& match) {
+  if (match.has_score())
+    return actors::score_phrase(match.score());
+  if (match.state() == POSTPONED)
     return phrase("import.postponed", "postponed");
-  return state == VOID ? phrase("import.void", "void") : phrase("import.abandoned", "abandoned");
+  if (match.state() == ABANDONED)
+    return phrase("import.abandoned", "abandoned");
+  return match.state() == VOID ? phrase("import.void", "void") : reported_no_result();
 }
 
 phrase reported_no_result() {
   return phrase("import.no-result", "no result");
 }
 
-phrase reported_place(const std::string& date, const std::string& time, const std::string& ground) {
-  auto details = time.empty() ? std::string{} : ' ' + time;
-  if (!ground.empty())
-    details += ", " + ground;
+phrase reported_slot(const MatchSlot& slot) {
+  const auto& date = slot.date();
+  auto details = slot.time().empty() ? std::string{} : ' ' + slot.time();
+  for (const auto* part : {&slot.ground(), &slot.pitch()})
+    if (!part->empty())
+      details += ", " + *part;
   if (date.empty())
     return phrase("import.no-date", "no date{details}", {{"details", details}});
   return phrase("import.date", "{date, date}{details}", {{"date", date}, {"details", details}});

@@ -6,14 +6,14 @@
 
 namespace touchline::nodes {
 
-/// "postponed", "void" or "abandoned".
-phrase reported_state(FixtureState state);
+/// The score, "postponed", "void", "abandoned" or "no result".
+phrase reported_outcome(const Fixture& match);
 
 /// Stands in for the score of a match that has none.
 phrase reported_no_result();
 
-/// "2026-09-05 15:00, Northgate Park".
-phrase reported_place(const std::string& date, const std::string& time, const std::string& ground);
+/// "2026-09-05 15:00, Northgate Park, Pitch 2".
+phrase reported_slot(const MatchSlot& slot);
 
 /// A name in the file is read as a team that the league knows under another.
 phrase reported_other_name(const std::string& name, const std::string& team);

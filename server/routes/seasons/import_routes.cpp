@@ -108,6 +108,7 @@ json import_schema() {
      {"table", text("The URL of the table.")},
      {"format", text("The format of the file.")},
      {"preview", {{"type", "boolean"}}},
+     {"plan", text("Identifies the changes. Send it with the import to make only those.")},
      {"new_teams", list_of(text())},
      {"other_names", list_of(text())},
      {"other_names_phrases", phrases},
@@ -143,8 +144,8 @@ json import_schema() {
       {{"type", "array"},
        {"items", {{"type", "object"}}},
        {"description", "Each round's group tables or ties. Empty in a preview."}}}},
-    {"interpretation", "open_questions", "cup", "winner", "winner_key", "runner_up", "third",
-     "plate_winner", "rounds"});
+    {"plan", "interpretation", "open_questions", "cup", "winner", "winner_key", "runner_up",
+     "third", "plate_winner", "rounds"});
 }
 
 json wishes_schema() {
@@ -213,6 +214,8 @@ std::vector<route_parameter> import_route_parameters() {
     {"rules", "query",
      "The rule set, such as standard. By default it is chosen from the file name."},
     {"preview", "query", "Set to true to see what would change, without saving anything"},
+    {"plan", "query",
+     "The `plan` of a preview. The import is refused if it would now do anything else."},
     {"forget", "query", "Set to true to ignore what is remembered of the league's previous file"},
     {"corrections", "query", "Set to true to overwrite recorded results that differ from the file"},
     {"points_per_game", "query", "Set to true to decide an unfinished season on points per game"},

@@ -23,6 +23,7 @@ std::optional<problem> read_import_parameter(const std::string& name, const std:
   const std::map<std::string, std::string*> texts{{"file", &into.request.file_name},
                                                   {"name", &choice.reading.name},
                                                   {"rules", &choice.rules.rule_set},
+                                                  {"plan", &into.request.plan},
                                                   {"undo", &into.undo}};
   const std::map<std::string, bool*> flags{{"preview", &into.is_preview},
                                            {"forget", &into.request.forget},
@@ -187,6 +188,7 @@ http_response run_import(nodes::league_access& league, const http_request& reque
   job.review(league, importer);
   if (job.refused() || (job.has_questions() && !asked->is_preview))
     return obstacle_response(job);
+  const auto plan = job.fingerprint();
   if (asked->is_preview)
     job.add_preview_clashes(league);
   else if (auto done = job.import(league, importer); !done)
@@ -198,6 +200,7 @@ http_response run_import(nodes::league_access& league, const http_request& reque
   auto body = seasons.front();
   body["format"] = job.format();
   body["preview"] = asked->is_preview;
+  body["plan"] = plan;
   body["seasons"] = seasons.size() > 1 ? seasons : json::array();
   nodes::add_interpretation(job, body);
   return report_response(body, job.seasons().front().plan);

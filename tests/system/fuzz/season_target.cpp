@@ -18,13 +18,15 @@ enum choice : uint8_t { of_json, of_csv, of_named_csv, of_text };
 void check(const nodes::season_update& update) {
   must(!check_key("", update.league), "a league that is imported has a key");
   must(!check_key("", update.season), "a season that is imported has a key");
-  if (update.list)
-    must(!check_text_fields(*update.list), "imported text is UTF-8");
+  const auto check_text
+    = [](const auto& x) { must(!check_text_fields(x), "imported text is UTF-8"); };
+  for (auto& x : update.opening)
+    std::visit(check_text, x);
   for (auto& x : update.teams)
     must(!check_key("", x.team()) && !check_name("", x.name()),
          "an imported team has key and name");
-  for (auto& x : update.results)
-    must(!check_text_fields(x), "imported text is UTF-8");
+  for (auto& x : update.commands)
+    std::visit(check_text, x.message);
 }
 
 void check(nodes::import_job& job) {
@@ -33,7 +35,7 @@ void check(nodes::import_job& job) {
     const auto target = nodes::target_of(x.file, x.choice);
     must(target.has_value(), "every season of a file goes somewhere");
     if (target && !x.file.cup) {
-      x.plan = nodes::plan_update(x.file, *target, {}, x.choice, "import", "file");
+      x.plan = nodes::plan_update(x.file, *target, {}, x.choice, "file");
       check(x.plan);
     }
   }

@@ -1,0 +1,31 @@
+// Sends the plan of an import or an undo, for divisions and cups alike.
+#pragma once
+
+#include "server/imports/import_plan.hpp"
+#include "server/seasons/pace.hpp"
+#include "server/seasons/progress.hpp"
+#include "server/seasons/season_client.hpp"
+
+#include <functional>
+#include <string>
+
+namespace touchline::nodes {
+
+struct sending_tools {
+  season_client& client;
+  nodes::pace& pace;
+  progress& display;
+  /// May be empty. Once it returns true, no more results are sent.
+  const std::function<bool()>& stop;
+};
+
+/// What the league has of a season and its teams.
+tl::expected<known_season, refusal> read_known_season(season_client& client,
+                                                      const std::string& league,
+                                                      const std::string& season);
+
+/// Sends every step of a plan, and waits until all of it has taken effect. The report then says
+/// what happened, including the single commands that were refused.
+tl::expected<void, refusal> send_plan(season_update& plan, const sending_tools& tools);
+
+} // namespace touchline::nodes

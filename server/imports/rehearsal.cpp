@@ -1,0 +1,81 @@
+#include "server/imports/rehearsal.hpp"
+
+#include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/old_records.hpp"
+#include "actors/league/team_manager/team_index.hpp"
+#include "actors/league/team_manager/team_manager.hpp"
+#include "nodes/front/client/written_records.hpp"
+#include "nodes/records/stored_state.hpp"
+#include "server/seasons/schedule_phrases.hpp"
+
+namespace touchline::nodes {
+
+namespace {
+
+template <class State>
+tl::expected<State, refusal> state_at(league_access& access, const std::string& address) {
+  front::wait_for_records(access, address);
+  return read_state_of<State>(access.store(), address).map_error([](const auto&) {
+    return refusal{UNAVAILABLE, league_unreadable()};
+  });
+}
+
+} // namespace
+
+tl::expected<actors::FixtureManagerState, refusal> read_season_state(league_access& access,
+                                                                     const std::string& league,
+                                                                     const std::string& season) {
+  return state_at<actors::FixtureManagerState>(access, "fixture-manager/" + league + '/' + season)
+    .map(actors::with_typed_causes);
+}
+
+std::optional<refusal> rehearse_opening(const season_update& plan,
+                                        actors::FixtureManagerState& season) {
+  const auto rehearse = [&]<class Message>(Message message) -> std::optional<refusal> {
+    message.set_league(plan.league);
+    message.set_season(plan.season);
+    if constexpr (std::is_same_v<Message, ImportRecord>)
+      if (!message.undone())
+        return std::nullopt;
+    const auto made = actors::fixture_manager::decide(season, message, {});
+    if (!made)
+      return made.error();
+    for (const auto& event : made->events)
+      actors::fixture_manager::apply(season, event);
+    return std::nullopt;
+  };
+  for (const auto& x : plan.opening)
+    // Additions come last. Each copies the season, and the first stands for all of them.
+    if (auto wrong = std::visit(rehearse, x); wrong || std::holds_alternative<FixtureAdd>(x))
+      return wrong;
+  return std::nullopt;
+}
+
+std::optional<refusal> rehearse_teams(league_access& access, const std::string& pyramid,
+                                      std::span<const season_update* const> plans) {
+  const auto league = state_at<actors::TeamManagerState>(access, "team-manager/" + pyramid);
+  if (!league)
+    return league.error();
+  for (const auto* plan : plans)
+    for (auto team : plan->teams) {
+      const auto* other = actors::find_team_named(*league, team.name());
+      other = other != nullptr ? other : actors::find_team(*league, team.team());
+      if (other == nullptr)
+        continue;
+      team.set_league(plan->league);
+      if (const auto made = actors::team_manager::decide(*league, team, {});
+          !made && made.error().code == ALREADY_EXISTS)
+        return refusal{
+          CONFLICT,
+          phrase("import.team-elsewhere",
+                 "{name} cannot be added to {division, division}, because {team} play in {actual, "
+                 "division}. Move them first, or give the team another name in the file.",
+                 {{"name", team.name()},
+                  {"division", plan->league},
+                  {"team", other->name()},
+                  {"actual", other->league()}})};
+    }
+  return std::nullopt;
+}
+
+} // namespace touchline::nodes
