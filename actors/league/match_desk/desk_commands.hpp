@@ -33,6 +33,17 @@ decided<MatchDeskEvent> wait_for_season(const MatchDeskState& now, const Message
                          waiting_command(number_of<Message>, message, head));
 }
 
+/// Whether the desk is a new cup's that has not heard from all its divisions. It must not refuse a
+/// command because of a setting until it has, because it follows their settings.
+bool awaits_division_settings(const MatchDeskState& now);
+
+/// When the commands that wait for those settings are decided without them. 0 if there are none.
+int64_t settings_deadline_ms(const MatchDeskState& now);
+
+/// Decides those commands if the events in `result` have brought the settings, or if `is_overdue`.
+void end_wait_for_settings(const MatchDeskState& before, const header& head, bool is_overdue,
+                           decision<MatchDeskEvent>& result);
+
 /// Decides the commands that have waited, one after the other, and answers those that need not wait
 /// again. `revision` is the one that the cluster uses.
 void answer_waiting(const MatchDeskState& before, MatchDeskState now, uint32_t revision,

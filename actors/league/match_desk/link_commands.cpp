@@ -7,7 +7,7 @@
 namespace touchline::actors {
 
 decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskLink& message,
-                                           const header&) {
+                                           const header& head) {
   decision<event> result;
   // Settings and suspensions can arrive before their season exists. The desk shares them only once
   // it knows the season, and is linked again when that has been created.
@@ -21,18 +21,20 @@ decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskLink& mes
   *linked.mutable_linked() = message;
   if (!message.next_season().empty() && message.next_season() != now.link().next_season())
     carry_over_cup(now, message.next_season(), result);
-  return std::move(result.record(std::move(linked)));
+  end_wait_for_settings(now, head, false, result.record(std::move(linked)));
+  return result;
 }
 
 decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskShare& message,
-                                           const header&) {
+                                           const header& head) {
   decision<event> result;
   // The sender needs this competition's matches, even if nobody has used this desk yet.
   if (message.record().has_rules())
     ask_for_season(now, message.league(), message.season(), result);
   event shared;
   *shared.mutable_shared() = message;
-  return std::move(result.record(std::move(shared)));
+  end_wait_for_settings(now, head, false, result.record(std::move(shared)));
+  return result;
 }
 
 decided<MatchDeskEvent> match_desk::decide(const state&, const DeskPeople& message, const header&) {

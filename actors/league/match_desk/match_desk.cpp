@@ -520,6 +520,10 @@ void match_desk::apply(state& now, const event& fact) {
       take_news(fact.told(), now);
       drop_outdated_exemptions(now);
       break;
+    case event::kSettingsAwaited:
+      now.set_settings_awaited(true);
+      now.clear_waiting();
+      break;
     case event::kResultNoted:
       *match(fact.result_noted().number()).mutable_result_note() = fact.result_noted();
       break;

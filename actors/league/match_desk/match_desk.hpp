@@ -22,6 +22,8 @@ inline constexpr uint32_t usual_one_report_hours = 48;
 inline constexpr uint32_t max_one_report_hours = 8'784;
 /// Commands that wait for a desk to learn its season, which takes milliseconds.
 inline constexpr int max_waiting_commands = 256;
+/// How long a command to a new cup waits for its divisions' settings, in milliseconds.
+inline constexpr int64_t max_settings_wait_ms = 2'000;
 /// Times at which a ground is closed.
 inline constexpr int max_closed_times = 64;
 /// Players of a line-up; cards of a match; suspensions that a league decides in a season, and
@@ -118,7 +120,7 @@ struct match_desk {
   /// Carries out one step of rollover.undo, and replies to the league.
   static decided<event> decide(const state&, const DeskUndoStep&, const header&);
 
-  /// One report has become enough.
+  /// One report has become enough, or a command has waited too long for the divisions' settings.
   static decided<event> decide(const state&, const DeadlinePassed&, const header&);
 
   /// Sends changes on: disciplinary points to the table, records to the linked desks, age limits to
@@ -127,7 +129,7 @@ struct match_desk {
 
   static void apply(state&, const event&);
 
-  /// When the next report is enough.
+  /// When the next report is enough, or the wait for the divisions' settings ends.
   static int64_t deadline_ms(const state&);
 };
 

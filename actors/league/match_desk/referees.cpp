@@ -31,6 +31,8 @@ decided<event> match_desk::decide(const state& now, const RefereeAppoint& messag
                                   const header& head) {
   if (!now.known())
     return wait_for_season(now, message, head);
+  if (!rules_of(now).referees() && awaits_division_settings(now))
+    return wait_for_season(now, message, head);
   if (!rules_of(now).referees())
     return refuse(
       CONFLICT, phrase("sheet.referees-off",

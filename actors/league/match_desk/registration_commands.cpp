@@ -111,6 +111,8 @@ decided<event> match_desk::decide(const state& now, const PlayerRegister& messag
                                   const header& head) {
   if (!now.known() || team_ages{now, message.team()}.is_pending())
     return wait_for_season(now, message, head);
+  if (!rules_of(now).registration() && awaits_division_settings(now))
+    return wait_for_season(now, message, head);
   if (!rules_of(now).registration())
     return refuse(CONFLICT,
                   phrase("sheet.registration-off",

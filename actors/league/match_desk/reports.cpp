@@ -415,6 +415,8 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
                                   const header& head) {
   if (!now.known())
     return wait_for_season(now, message, head);
+  if (!message.cards().empty() && !rules_of(now).cards() && awaits_division_settings(now))
+    return wait_for_season(now, message, head);
   auto found = find_match_of(now, message.number(), message.team());
   if (!found)
     return tl::unexpected{found.error()};
@@ -469,6 +471,10 @@ decided<event> match_desk::decide(const state& now, const ReportDrop& message, c
 decided<event> match_desk::decide(const state& now, const DeadlinePassed& message,
                                   const header& head) {
   decision<event> result;
+  if (const auto due = settings_deadline_ms(now); due != 0 && due <= message.deadline_ms()) {
+    end_wait_for_settings(now, head, true, result);
+    return result;
+  }
   for (auto& match : now.matches()) {
     const auto due = earliest_enough_ms(now, match);
     if (due == 0 || due > message.deadline_ms())
@@ -491,7 +497,7 @@ decided<event> match_desk::decide(const state& now, const DeadlinePassed& messag
 }
 
 int64_t match_desk::deadline_ms(const state& now) {
-  int64_t first = 0;
+  auto first = settings_deadline_ms(now);
   for (auto& match : now.matches())
     if (const auto due = earliest_enough_ms(now, match); due != 0 && (first == 0 || due < first))
       first = due;

@@ -1,5 +1,6 @@
 #include "actors/league/match_desk/desk_commands.hpp"
 
+#include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
 #include "messages/runtime/codec.hpp"
 
@@ -92,6 +93,35 @@ decided<event> wait_for_whole_season(const state& now, const WaitingCommand& com
   if (result)
     result->send(std::move(question));
   return result;
+}
+
+bool awaits_division_settings(const state& now) {
+  // A desk that does not know its rounds is from an earlier release, and so is not new.
+  if (!now.has_rounds() || now.tie_rules().empty() || now.settings_awaited())
+    return false;
+  return !own_cup(now) || std::ranges::any_of(now.link().divisions(), [&now](const auto& key) {
+    return std::ranges::count(now.shared(), key, &SharedRecord::league) == 0;
+  });
+}
+
+int64_t settings_deadline_ms(const state& now) {
+  return now.waiting().empty() || !awaits_division_settings(now)
+           ? 0
+           : now.waiting(0).flow().time_ms() + max_settings_wait_ms;
+}
+
+void end_wait_for_settings(const state& before, const header& head, bool is_overdue,
+                           decision<event>& result) {
+  if (settings_deadline_ms(before) == 0)
+    return;
+  auto next = before;
+  for (const auto& fact : result.events)
+    match_desk::apply(next, fact);
+  if (!is_overdue && awaits_division_settings(next))
+    return;
+  result.events.emplace_back().set_settings_awaited(true);
+  match_desk::apply(next, result.events.back());
+  answer_waiting(before, std::move(next), head.revision, result);
 }
 
 void answer_waiting(const state& before, state now, uint32_t revision, decision<event>& result) {

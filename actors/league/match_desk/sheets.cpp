@@ -177,6 +177,8 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
   if (!now.known())
     return wait_for_season(now, message, head);
   const auto rules = rules_of(now);
+  if (!rules.line_ups() && awaits_division_settings(now))
+    return wait_for_season(now, message, head);
   if (!rules.line_ups())
     return refuse(CONFLICT,
                   phrase("sheet.line-ups-off",
@@ -274,6 +276,8 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
   const auto& fixture = match.fixture();
   if (!message.account().empty() && !is_referee(match, message.account()))
     return refuse(NOT_FOUND, not_appointed(message.account(), message.number()));
+  if (!message.cards().empty() && !rules_of(now).cards() && awaits_division_settings(now))
+    return wait_for_season(now, message, head);
   if (!message.cards().empty() && !rules_of(now).cards())
     return refuse(CONFLICT, cards_switched_off());
   if (auto wrong = check_cards(fixture, message))

@@ -2,7 +2,7 @@
 // and 5 of the first division, on 1, 15 and 29 September.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { becomes, season, startServer } from '../../support/league/club_league.mjs';
+import { becomes, refOf, season, startServer } from '../../support/league/club_league.mjs';
 import { IdentityLeague } from '../people/identity_league.mjs';
 
 let cluster, server;
@@ -215,4 +215,12 @@ describe('yellow cards', () => {
     };
     await becomes(carried, { cards: true, ...rules });
   });
+});
+
+test("a new cup takes a card at once, because it waits for its division's settings", async () => {
+  const x = await new League(server, 'prompt').open();
+  const teams = ['ash', 'fir'].map(refOf);
+  await x.op('POST', x.path(x.cup, '/cup'), { league_name: 'Valley Cup', teams });
+  if ((await x.fixtures(x.cup)).length === 0) await x.draw(['ash fir']);
+  await x.show(x.cup, 1, 'RED');
 });
