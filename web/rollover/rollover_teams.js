@@ -1,5 +1,5 @@
 // The first step of a rollover: next season's divisions, and the secretary's changes to them.
-import { action, buttonRow, hint, row, selectField, textField } from '../components/controls.js';
+import { action, buttonRow, hint, problem, row, selectField, textField } from '../components/controls.js';
 import { a, classes, Component, div, el, h2, li, section, span, ul } from '../components/elements.js';
 import { notice } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
@@ -11,6 +11,7 @@ import { Form, openAfterSave } from '../signed_in/forms.js';
 import { DivisionFinder } from '../signed_in/large_league.js';
 import { longestName } from '../setup/pasted_teams.js';
 import { Editing, InlineEditor, publishedName } from '../signed_in/setup_pieces.js';
+import { relegatedTeams } from './relegated_teams.js';
 import { texts } from './texts/rollover.js';
 
 const tagColours = { PROMOTED: 'good', JOINS: 'good', RELEGATED: 'bad', LEAVES: 'bad' };
@@ -41,7 +42,10 @@ const issueNotice = (issue, season) =>
     issue.blocks ? texts.blocked : texts.check,
     phraseText(issue.phrase, issue.text),
     issue.kind === 'UNDECIDED_TIE' &&
-      a({ class: 'button', href: toLeague({ league: issue.league, season }, 'table') }, texts.openTable)
+      a({ class: 'button', href: toLeague({ league: issue.league, season }, 'table') }, texts.openTable),
+    issue.kind.startsWith('PLAY_OFF_') &&
+      leagueEntry(issue.league) &&
+      a({ class: 'button', href: toLeague({ league: issue.league, season }, 'fixtures') }, texts.openPlayOff)
   );
 
 /**
@@ -53,7 +57,7 @@ const issueNotice = (issue, season) =>
 export class RolloverTeams extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { form: '' };
+    this.state = { form: '', wrong: '' };
   }
 
   open(form) {
@@ -154,6 +158,18 @@ export class RolloverTeams extends Component {
     );
   }
 
+  /**
+   * @param {Api.PlannedTeam} team
+   * @param {string} to_league
+   */
+  async sendDown(team, to_league) {
+    const { placements, place } = this.props;
+    const { from_league, from_team } = team;
+    const placement = { ...placements.find(x => isAbout(x, team)), from_league, team: from_team, to_league };
+    const outcome = await place([...placements.filter(x => !isAbout(x, team)), placement]);
+    this.setState({ wrong: outcome.ok ? '' : outcome.body.detail });
+  }
+
   /** @param {this['props']} properties */
   render({ plan, season }) {
     const hidden = plan.issues.length - mostIssues;
@@ -164,6 +180,8 @@ export class RolloverTeams extends Component {
       { class: 'rollover-teams' },
       issues.slice(0, mostIssues).map(x => issueNotice(x, season.season)),
       hidden > 0 && hint(texts.moreIssues(hidden)),
+      relegatedTeams(plan, season.league.divisions, (team, league) => this.sendDown(team, league)),
+      problem(this.state.wrong),
       el(DivisionFinder, { divisions, first: season.focus, draw }),
       plan.leaving.length > 0 &&
         section(

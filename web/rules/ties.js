@@ -197,7 +197,7 @@ export class Ties extends Component {
     const open = list.fixtures.filter(x => x.decider && isOpen(x));
     /** @param {{rows: Api.Standing[]}} given */
     const isArranged = ({ rows }) => open.some(x => [x.home, x.away].every(key => rows.some(row => row.team === key)));
-    const ties = decisiveTies(table, list.rules).filter(x => !isArranged(x));
+    const ties = decisiveTies(table, list).filter(x => !isArranged(x));
     if (!saved && !open.length && !ties.length) return null;
     return div(
       { class: 'ties' },

@@ -3,7 +3,8 @@ import { comparable } from '../signed_in/team_names.js';
 import { texts } from './texts/setup.js';
 
 /**
- * @typedef {{league: string, up: number, down: number, play_offs: number}} Path
+ * @typedef {{league: string, up: number, down: number, play_offs: number, shared_play_off?: number,
+ *   shared_cup?: string}} Path
  *
  * @typedef {object} Division As in the API.
  * @property {string} league
@@ -11,6 +12,7 @@ import { texts } from './texts/setup.js';
  * @property {number} tier
  * @property {string} age_group
  * @property {Path | null} [promotion]
+ * @property {number} [relegated_total]
  */
 
 const region = /\b(?:north|south|east|west|central)(?:ern)?\b|\b(?:nord|sud|ost)\b/gu;
@@ -82,6 +84,37 @@ export function possibleUppers(division, divisions) {
 }
 
 /**
+ * The divisions that promote to one.
+ * @param {string} league
+ * @param {any[]} divisions
+ * @returns {(Division & {promotion: Path})[]}
+ */
+export const divisionsBelow = (league, divisions) => divisions.filter(x => x.promotion?.league === league);
+
+/** How many teams come up from these parallel divisions. */
+export const placesUp = below =>
+  below.reduce((sum, { promotion }) => sum + promotion.up + (promotion.play_offs ? 1 : 0), 0) +
+  (below.some(x => x.promotion.shared_play_off) ? 1 : 0);
+
+/** A play-off is shared, and a total is spread, only among two or more divisions. */
+function withParallelPaths(divisions) {
+  const all = byKey(divisions);
+  const below = new Map(divisions.map(x => [x.league, /** @type {Division[]} */ ([])]));
+  for (const x of divisions) below.get(x.promotion?.league)?.push(x);
+  return divisions.map(x => {
+    const own = x.relegated_total && below.get(x.league).length < 2 ? { ...x, relegated_total: 0 } : x;
+    if (!x.promotion) return own;
+    const parallel = below.get(x.promotion.league);
+    const total = parallel.length > 1 && all.get(x.promotion.league).relegated_total;
+    const promotion = { ...x.promotion };
+    if (total) promotion.down = Math.ceil((total - parallel.indexOf(x)) / parallel.length) || 0;
+    if (promotion.shared_play_off && parallel.filter(y => y.promotion.shared_play_off).length < 2)
+      promotion.shared_play_off = 0;
+    return { ...own, promotion };
+  });
+}
+
+/**
  * Drops paths that lead nowhere, and puts each division one tier below the one it promotes to.
  * @param {Division[]} divisions
  * @returns {Division[]}
@@ -93,7 +126,7 @@ export function consistent(divisions) {
     return upper && mayPromote(x, upper, before) ? x : { ...x, promotion: undefined };
   });
   const after = byKey(linked);
-  return linked.map(x => {
+  return withParallelPaths(linked).map(x => {
     const chain = chainAbove(x, after);
     return chain.length ? { ...x, tier: chain.at(-1).tier + chain.length } : x;
   });
@@ -103,9 +136,7 @@ export function consistent(divisions) {
 export const movesOf = (division, divisions) => ({
   promoted: division.promotion?.up ?? 0,
   play_offs: division.promotion?.play_offs ?? 0,
-  relegated: divisions
-    .filter(x => x.promotion?.league === division.league)
-    .reduce((sum, x) => sum + x.promotion.down, 0)
+  relegated: divisionsBelow(division.league, divisions).reduce((sum, x) => sum + x.promotion.down, 0)
 });
 
 /**
@@ -116,7 +147,7 @@ export const movesOf = (division, divisions) => ({
 export const pathProblems = (divisions, sizeOf) =>
   divisions.flatMap(division => {
     const { promoted, play_offs, relegated } = movesOf(division, divisions);
-    const needed = promoted + play_offs + relegated;
+    const needed = promoted + play_offs + (division.promotion?.shared_play_off ?? 0) + relegated;
     const size = sizeOf(division);
     return size > 0 && needed > size ? [texts.promotion.tooSmall(division.name, size, needed)] : [];
   });

@@ -13,18 +13,15 @@ import { teamsField } from './teams_field.js';
 import { texts } from './texts/setup.js';
 
 function promotion(answers, { divisions }, change) {
+  const changeAll = changes => {
+    const changed = Object.entries(changes).map(([key, x]) => [key, { ...answers.divisions[key], ...x }]);
+    change({ divisions: { ...answers.divisions, ...Object.fromEntries(changed) } });
+  };
   const fields = division =>
     fieldset(
       { class: 'group', key: division.league },
       legend({}, division.name),
-      promotionFields(division, divisions, changed =>
-        change({
-          divisions: {
-            ...answers.divisions,
-            [division.league]: { ...answers.divisions[division.league], ...changed }
-          }
-        })
-      )
+      promotionFields(division, divisions, changeAll)
     );
   return div(
     { class: 'card stack promotion' },

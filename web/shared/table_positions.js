@@ -39,17 +39,21 @@ export const ranking = (table, row) =>
   hasParallelGroups(table) ? table.rows.filter(x => x.group === row.group) : table.rows;
 
 /**
- * What a position leads to by the season's rules; it can be several things.
- * @param {number} position
- * @param {number} teams
- * @param {Api.SeasonRules} rules
+ * What a row's position leads to; it can be several things. The season names the teams that go up
+ * where their positions do not say it.
+ * @param {Api.Standing} row
+ * @param {Api.Standing[]} all The rows among which it is ranked.
+ * @param {Api.FixtureList} season
  * @returns {string[]} The one that the table marks comes first.
  */
-function prizesAt(position, teams, { promoted = 0, play_offs = 0, relegated = 0 }) {
+function prizesAt(row, all, { rules: { promoted = 0, play_offs = 0, relegated = 0 }, promotion }) {
+  const position = all.indexOf(row) + 1;
   const prizes = {
-    promoted: position <= promoted,
-    'play-offs': position > promoted && position <= promoted + play_offs,
-    relegated: position > teams - relegated,
+    promoted: promotion ? promotion.promoted.includes(row.team) : position <= promoted,
+    'play-offs': promotion
+      ? promotion.qualifiers.includes(row.team)
+      : position > promoted && position <= promoted + play_offs,
+    relegated: position > all.length - relegated,
     champion: position === 1
   };
   return Object.keys(prizes).filter(x => prizes[x]);
@@ -59,14 +63,19 @@ function prizesAt(position, teams, { promoted = 0, play_offs = 0, relegated = 0 
  * What a row's position leads to.
  * @param {Api.LeagueTable} table
  * @param {Api.Standing} row
- * @param {Api.SeasonRules | undefined} rules The season's; undefined while they are loading.
+ * @param {Api.FixtureList | undefined} season Undefined while it is loading.
  * @returns {{certain: string[], undecided: string[]}} `undecided` is what only some of the tied
  *   teams will get.
  */
-export function prizesOf(table, row, rules) {
-  if (!rules || !table.results || rules.ending === 'WITHOUT_RESULT') return { certain: [], undecided: [] };
+export function prizesOf(table, row, season) {
+  if (!season?.rules || !table.results || season.rules.ending === 'WITHOUT_RESULT')
+    return { certain: [], undecided: [] };
   const all = ranking(table, row);
-  const each = tiedWith(table, row).map(x => prizesAt(all.indexOf(x) + 1, all.length, rules));
+  // A bar and a play-off decide about one team, whichever others are level with it.
+  const { barred = [], promoted = [], qualifiers = [] } = season.promotion ?? {};
+  const isSettled = ({ team }) => barred.includes(team) || (promoted.includes(team) && qualifiers.includes(team));
+  const rivals = isSettled(row) ? [row] : tiedWith(table, row).filter(x => !isSettled(x));
+  const each = rivals.map(x => prizesAt(x, all, season));
   const possible = [...new Set(each.flat())];
   const isCertain = prize => each.every(x => x.includes(prize));
   return { certain: possible.filter(isCertain), undecided: possible.filter(x => !isCertain(x)) };
@@ -75,11 +84,14 @@ export function prizesOf(table, row, rules) {
 /**
  * The ties that leave the title, promotion, a play-off place or relegation undecided.
  * @param {Api.LeagueTable} table
- * @param {Api.SeasonRules | undefined} rules
+ * @param {Api.FixtureList | undefined} season
  * @returns {{rows: Api.Standing[], undecided: string[]}[]}
  */
-export const decisiveTies = (table, rules) =>
+export const decisiveTies = (table, season) =>
   table.rows
     .filter(x => tiedWith(table, x)[0] === x)
-    .map(x => ({ rows: tiedWith(table, x), undecided: prizesOf(table, x, rules).undecided }))
+    .map(x => ({
+      rows: tiedWith(table, x),
+      undecided: [...new Set(tiedWith(table, x).flatMap(y => prizesOf(table, y, season).undecided))]
+    }))
     .filter(x => x.undecided.length > 0);

@@ -155,7 +155,7 @@ export function leagueTable({ where, data, season, stats, positions, correct, is
   const forms = new Map((stats?.teams ?? []).map(x => [x.team, x.form]));
   const moved = movements(positions);
   const marks = footnoteMarks(rows);
-  const byPosition = new Map(rows.map(x => [x.team, prizesOf(data, x, season?.rules).certain[0]]));
+  const byPosition = new Map(rows.map(x => [x.team, prizesOf(data, x, season).certain[0]]));
   const { zones, stayed } = correct?.(where, byPosition) ?? { zones: byPosition, stayed: [] };
   const zoneName = x => words.zones[x === 'champion' && !data.complete ? 'leader' : x];
   const columns = numberColumns(data);

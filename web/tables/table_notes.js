@@ -2,6 +2,7 @@
 import { a, li, span, ul } from '../components/elements.js';
 import { texts } from '../components/language.js';
 import { phraseText } from '../components/phrases.js';
+import { leagueEntry } from '../shared/league_data.js';
 import { hasShootout, isByGoals } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
 import { decisiveTies } from '../shared/table_positions.js';
@@ -49,6 +50,25 @@ function deciderNote(where, names, match) {
 }
 
 /**
+ * Why the marks differ from the positions.
+ * @param {any} where
+ * @param {Map<string, string>} names
+ * @param {Api.PromotionMarks} promotion
+ * @param {boolean} isComplete
+ */
+function promotionNotes(where, names, { barred, promoted, qualifiers, shared_cup }, isComplete) {
+  const words = texts.table.notes;
+  const named = teams => teams.map(x => names.get(x) ?? x);
+  const winners = promoted.filter(x => qualifiers.includes(x));
+  const hasCup = isComplete && leagueEntry(shared_cup)?.seasons.includes(where.season);
+  return [
+    barred.length > 0 && words.barred(named(barred)),
+    winners.length > 0 && words.throughPlayOffs(named(winners)),
+    hasCup && a({ href: toLeague({ league: shared_cup, season: where.season }, 'fixtures') }, words.sharedPlayOff)
+  ];
+}
+
+/**
  * @param {{where: any, data: Api.LeagueTable, season?: Api.FixtureList, stayed: string[]}} known `data` is the table,
  *   `season` the fixtures, and `stayed` has the teams that did not move although their position says so.
  */
@@ -70,8 +90,9 @@ export function tableNotes({ where, data, season, stayed }) {
     split && !isSplit && !data.complete && words.willSplit(split.sizes),
     shootout_win > 0 && words.shootOuts(shootout_win, shootout_loss),
     ...(data.points?.bonuses ?? []).map(x => words.bonus(x.points, words.bonuses[x.kind](x.goals))),
-    ...(data.complete ? decisiveTies(data, season?.rules) : []).map(x => words.tied(x.rows.map(row => row.name))),
+    ...(data.complete ? decisiveTies(data, season) : []).map(x => words.tied(x.rows.map(row => row.name))),
     ...(season?.fixtures ?? []).filter(x => x.decider && x.score).map(x => deciderNote(where, names, x)),
+    ...(season?.promotion && data.results > 0 ? promotionNotes(where, names, season.promotion, data.complete) : []),
     stayed.length > 0 && words.stayed(stayed.map(x => names.get(x) ?? x)),
     data.phrase ? phraseText(data.phrase) : data.note && span({ lang: 'en' }, data.note)
   ].filter(Boolean);

@@ -137,6 +137,9 @@ export const english = {
         CLEAN_SHEET: () => 'a clean sheet'
       },
       tied: names => `${listed(names)} are level on points and on every tie-break.`,
+      barred: names => `${listed(names)} cannot be promoted, because their club has a team in the division above.`,
+      throughPlayOffs: names => `${listed(names)} are promoted through the play-offs.`,
+      sharedPlayOff: 'See the promotion play-off',
       stayed: names => `${listed(names)} stayed in this division.`,
       decider: 'Decider, not counted in the table: '
     },

@@ -160,6 +160,9 @@ export const german = {
         CLEAN_SHEET: () => 'ein Spiel ohne Gegentor'
       },
       tied: names => `${listed(names)} liegen nach Punkten und allen weiteren Kriterien gleichauf.`,
+      barred: names => `Nicht aufstiegsberechtigt, weil der Verein in der Staffel darüber spielt: ${listed(names)}.`,
+      throughPlayOffs: names => `Über die Play-offs aufgestiegen: ${listed(names)}.`,
+      sharedPlayOff: 'Zum Aufstiegs-Play-off',
       stayed: names => `In dieser Staffel geblieben: ${listed(names)}.`,
       decider: 'Entscheidungsspiel, zählt nicht für die Tabelle: '
     },

@@ -110,7 +110,7 @@ std::vector<example> league_commands() {
                        "teams: 'ash'"},
     {"club.create", "pyramid: 'sun' club: 'ash' name: 'Ash' teams: 'ash'"},
     {"club.update", "pyramid: 'sun' club: 'ash' name: 'Ash FC' add_officials: 'sun/secretary'"},
-    {"club.create", "pyramid: 'sun' club: 'bay' name: 'Bay'"},
+    {"club.create", "pyramid: 'sun' club: 'bay' name: 'Bay' teams: 'bay' teams: 'elm'"},
     {"club.remove", "pyramid: 'sun' club: 'bay'"},
     {"ground.create", "pyramid: 'sun' ground_id: 'park' name: 'Park' teams: 'ash'"},
     {"ground.update", "pyramid: 'sun' ground_id: 'park' ground { name: 'Old Park' } mask: 'name'"},

@@ -4,3 +4,4 @@ touchline_tests(rollover_tests
   LINKS touchline_installed_league touchline_http_client)
 
 touchline_node_test(undo_node_test undo_node_test.mjs LABELS api)
+touchline_node_test(promotion_test promotion_test.mjs LABELS api)

@@ -62,6 +62,9 @@ export const texts = translated('rollover', {
   blocked: 'Resolve this first',
   check: 'Check before you continue',
   openTable: 'Open the table',
+  openPlayOff: 'Open the play-off',
+  whereRelegated: 'Where do the relegated teams go?',
+  whereRelegatedHelp: 'A division is proposed for each team. Tap another to change it.',
   retry: 'Try again',
   moreIssues: count => `Further problems not shown: ${count}.`,
   basicFixtures:

@@ -65,6 +65,10 @@ export const rollover = {
   blocked: 'Bitte zuerst klären',
   check: 'Bitte prüfen, bevor Sie fortfahren',
   openTable: 'Tabelle öffnen',
+  openPlayOff: 'Play-off öffnen',
+  whereRelegated: 'Wohin steigen die Absteiger ab?',
+  whereRelegatedHelp:
+    'Für jede Mannschaft ist eine Staffel vorgeschlagen. Tippen Sie auf eine andere, um das zu ändern.',
   retry: 'Erneut versuchen',
   moreIssues: count => `Weitere, nicht angezeigte Probleme: ${count}.`,
   basicFixtures:

@@ -1,0 +1,136 @@
+// Teams that are barred from promotion, play-offs that parallel divisions share, and where relegated teams go.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { RankedLeague, year } from '../../support/league/ranked_league.mjs';
+import { startServer } from '../../support/league/town_league.mjs';
+
+let front, server;
+before(async () => ({ front, server } = await startServer('promotion')));
+after(() => front.stop());
+
+const send = (method, path, body) => server.must('op', method, path, body);
+const create = (key, divisions) => new RankedLeague(send, key).create(divisions, { separate_club_teams: true });
+
+async function refusal(method, path, body) {
+  const { status, text } = await server.ask('op', method, path, body);
+  assert.ok(status >= 400 && status < 500, text);
+  return JSON.parse(text).detail;
+}
+
+async function marks(league, number) {
+  const { promoted, qualifiers, barred } = (await league.list(number)).promotion ?? {};
+  return [promoted, qualifiers, barred].map(x => x?.join(' '));
+}
+
+const ladder = (one = 'park ash bay cove', two = 'reserves dale elm fen glen holt') => [
+  { name: 'One', tier: 1, teams: one },
+  { name: 'Two', tier: 2, teams: two, promotion: { to: 1, up: 1, down: 2, play_offs: 4 } }
+];
+
+const parallel = (shared_play_off, relegated_total) => [
+  { name: 'One', tier: 1, teams: 'park ash bay cove', relegated_total },
+  { name: 'North', tier: 2, teams: 'n1 n2 n3 n4', promotion: { to: 1, up: 1, down: 1, shared_play_off } },
+  { name: 'South', tier: 2, teams: 's1 s2 s3 s4', promotion: { to: 1, up: 1, down: 1, shared_play_off } }
+];
+const cup = 10001;
+
+test('behind barred champions, the runners-up go up and positions 3 to 6 play off', async () => {
+  const league = await create('barred', ladder());
+  await league.play(1, 2);
+  await league.club('park', 'reserves');
+  await league.expect(() => league.open(2), ['holt:elm', 'glen:fen', 'elm:holt', 'fen:glen']);
+  assert.deepEqual(await marks(league, 2), ['dale', 'elm fen glen holt', 'reserves']);
+  await league.win(2, 'holt>elm holt>elm fen>glen fen>glen fen>holt');
+  await league.expect(() => marks(league, 2), ['dale fen', 'elm fen glen holt', 'reserves']);
+  assert.deepEqual(await league.issues(), ['PROMOTION_PASSED_ON']);
+  await send('POST', `${league.path}/seasons/${year}/rollover`, {});
+  const { teams } = await send('GET', '/v1/leagues/barred.1/seasons/2026-27/fixtures');
+  assert.deepEqual(
+    teams.map(x => x.team),
+    ['park', 'ash', 'dale', 'fen']
+  );
+});
+
+test('a barred team in the play-off positions is skipped until its first team is relegated', async () => {
+  const league = await create('skipped', ladder('ash bay cove park', 'dale elm reserves fen glen holt'));
+  await league.club('park', 'reserves');
+  await league.play(2);
+  await league.expect(() => marks(league, 2), ['dale', 'elm fen glen holt', 'reserves']);
+  await league.play(1);
+  await league.expect(() => league.open(2), ['glen:elm', 'fen:reserves', 'elm:glen', 'reserves:fen']);
+});
+
+test('after the play-offs, a bar promotes the beaten finalist and not a semi-finalist', async () => {
+  const league = await create('late', ladder());
+  await league.play(1, 2);
+  await league.win(2, 'dale>glen dale>glen fen>elm fen>elm dale>fen');
+  await league.club('park', 'reserves');
+  await league.expect(() => marks(league, 2), ['dale fen', 'dale elm fen glen', 'reserves']);
+  assert.deepEqual(await league.moves(), ['bay RELEGATED 2', 'cove RELEGATED 2', 'dale PROMOTED 1', 'fen PROMOTED 1']);
+});
+
+test('the runners-up of two divisions play off, and the relegated teams fill the gaps', async () => {
+  const league = await create('pair', parallel(1, 3));
+  await league.play(1, 2, 3);
+  await league.expect(() => league.open(cup), ['n2:s2']);
+  assert.equal((await league.list(cup)).fixtures[0].date, '2025-10-19');
+  const rollover = `${league.path}/seasons/${year}/rollover`;
+  assert.match(await refusal('POST', rollover, {}), /play-off for a place in One has not been decided/u);
+
+  const correct = (division, home, away, score) => send('PUT', `${league.at(division)}/results`, { home, away, score });
+  await correct(3, 's2', 's3', { home: 0, away: 1 });
+  await league.expect(() => league.open(cup), ['n2:s3']);
+  await league.win(cup, 's3>n2');
+  await league.expect(() => marks(league, 3), ['s1 s3', 's3', '']);
+  const promoted = ['n1 PROMOTED 1', 's1 PROMOTED 1', 's3 PROMOTED 1'];
+  assert.deepEqual(await league.moves(), ['ash RELEGATED 3', 'bay RELEGATED 2', 'cove RELEGATED 3', ...promoted]);
+  const placements = [{ from_league: 'pair.1', team: 'ash', to_league: 'pair.2' }];
+  assert.deepEqual(await league.moves(placements), [
+    'ash RELEGATED 2',
+    'bay RELEGATED 3',
+    'cove RELEGATED 3',
+    ...promoted
+  ]);
+  assert.deepEqual(await league.issues(placements), []);
+
+  await correct(2, 'n2', 'n3', { home: 0, away: 1 });
+  await league.expect(() => league.issues(), ['PLAY_OFF_OUT_OF_DATE']);
+  await send('POST', rollover, { placements });
+  const again = { home: 'n2', away: 's3', score: { home: 0, away: 1 } };
+  await league.expect(async () => (await server.ask('op', 'PUT', `${league.at(cup)}/results`, again)).status, 409);
+});
+
+test('two teams from each division play off, and a late bar promotes the finalist', async () => {
+  const league = await create('four', parallel(2, 3));
+  await league.play(1, 2, 3);
+  await league.expect(async () => (await league.open(cup)).sort(), ['n2:s3', 'n3:s2', 's2:n3', 's3:n2']);
+  await league.win(cup, 's3>n2 s3>n2 s2>n3 s2>n3 s2>s3');
+  await league.club('park', 'n1');
+  await league.expect(() => marks(league, 3), ['s1 s2 s3', 's2 s3', '']);
+  assert.deepEqual((await league.moves()).slice(3), ['s1 PROMOTED 1', 's2 PROMOTED 1', 's3 PROMOTED 1']);
+});
+
+test('an unplayed play-off comes and goes with its setting, and an unfilled place is flagged', async () => {
+  const league = await create('late-setting', parallel(0, 3));
+  await league.play(1, 2, 3);
+  assert.deepEqual(await league.issues(), ['PROMOTION_PLACE_UNFILLED']);
+  assert.deepEqual(
+    await league.issues([{ from_league: 'late-setting.1', team: 'ash', to_league: 'late-setting.1' }]),
+    []
+  );
+  await league.club('park', 's2');
+  await league.describe(parallel(1, 3));
+  await league.expect(() => league.open(cup), ['n2:s3']);
+  await league.describe(parallel(0, 0));
+  await league.expect(() => league.open(cup), []);
+  assert.deepEqual(await league.issues(), []);
+
+  const { divisions } = await send('GET', `${league.path}/league`);
+  const refused = (north, south) =>
+    refusal('PATCH', league.path, {
+      divisions: divisions.map((x, i) => (i ? { ...x, promotion: { ...x.promotion, ...[north, south][i - 1] } } : x))
+    });
+  assert.match(await refused({ shared_play_off: 1 }, {}), /No other division shares a play-off with North/u);
+  assert.match(await refused({ shared_play_off: 1, play_offs: 2 }, { shared_play_off: 1 }), /own play-offs/u);
+  assert.match(await refused({ shared_play_off: 5 }, { shared_play_off: 1 }), /at most 4 teams/u);
+});
