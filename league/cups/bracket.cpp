@@ -31,6 +31,8 @@ public:
     }
     for (const auto& band : cup_.format.final_places)
       out_.positions.push_back(finisher(out_.rounds[band.round], band.are_losers, band.first));
+    if (out_.positions.size() > 2)
+      out_.third = out_.positions[2];
     out_.is_complete = std::ranges::all_of(out_.rounds, &cup_round::is_complete);
     return std::move(out_);
   }

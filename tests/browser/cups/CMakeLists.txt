@@ -1,4 +1,5 @@
 # The pages for cups.
+touchline_browser_test(cup_club_mates_test club_mates_test.mjs)
 touchline_browser_test(cup_discipline_page_test discipline_pages_test.mjs)
 touchline_browser_test(cup_import_page_test import_page_test.mjs)
 touchline_browser_test(cup_play_through_test play_through_test.mjs LABELS cluster)
