@@ -1,0 +1,166 @@
+// Teams that withdraw, move, enter late or take another team's place, on a real server.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { RealFront } from '../../support/front/real_front.mjs';
+import { nameOf, playedBy, season, settles, SmallLeague, startServer } from '../../support/league/small_leagues.mjs';
+
+const front = new RealFront('departures');
+let server;
+let serial = 0;
+const create = (divisions, options) => SmallLeague.create(server, `vale${++serial}`, divisions, options);
+
+before(async () => (server = await startServer(front)));
+after(() => front.stop());
+
+const states = matches => matches.map(x => x.state).sort();
+const pairings = matches => matches.map(x => `${x.number} ${x.home} v ${x.away}`);
+/** A team's matches with their dates, with "?" for the team. */
+const slotsOf = (matches, team) =>
+  matches
+    .filter(playedBy(team))
+    .map(x => `${x.date} ${x.time} ${x.round}: ${x.home} v ${x.away}`.replace(team, '?'))
+    .sort();
+
+async function assertOwnList(league, division, team) {
+  const listed = pairings((await league.matches(division)).filter(playedBy(team)));
+  await settles(async () => pairings((await league.team(division, team)).fixtures), listed, `the matches of ${team}`);
+}
+
+test('a team whose withdrawal is undone also meets a team that entered meanwhile', async () => {
+  for (const stand of [true, false]) {
+    const league = await create(['ash birch elm', 'fir gorse ivy']);
+    await league.withdraw(1, 'elm', stand);
+    await league.move('ivy', 1);
+    const points = async () => (await league.table(1)).rows.filter(x => x.team !== 'elm').map(x => x.points);
+    await settles(points, stand ? [6, 6, 6] : [0, 0, 0], 'the points from walkovers');
+    await league.undo('TEAM_WITHDRAWN');
+    await league.playOut(1);
+    await settles(async () => (await league.table(1)).rows.map(x => x.played), [6, 6, 6, 6], 'the matches played');
+    assert.ok((await league.table(1)).complete);
+  }
+});
+
+test('a match of a withdrawn team is a walkover when its result is removed, or when it is added', async () => {
+  const league = await create(['ash birch cedar']);
+  const match = (await league.matches(1)).find(x => x.home === 'cedar');
+  await league.result(1, match, 2, 1);
+  await league.withdraw(1, 'cedar', true);
+  const removed = await league.send('DELETE', league.path(1, `/results/${match.number}`));
+  assert.deepEqual([removed.state, removed.score.award], ['AWARDED', 'TO_AWAY']);
+  const again = await league.ask('DELETE', league.path(1, `/results/${match.number}`));
+  assert.deepEqual([again.status, /Undo that withdrawal/u.test(again.text)], [409, true]);
+  await league.undo('RESULT_REMOVED');
+  assert.equal((await league.matches(1)).find(x => x.number === match.number).score.home, 2);
+  const added = await league.send('POST', league.path(1, '/fixtures/extra'), { home: 'ash', away: 'cedar' });
+  assert.equal(added.score.award, 'TO_HOME');
+  await league.undo('MATCH_ADDED');
+  assert.deepEqual(states((await league.matches(1)).filter(playedBy('cedar'))), [...Array(3).fill('AWARDED'), 'PLAYED']);
+});
+
+test('undoing an import leaves no match of a withdrawn team to be played', async () => {
+  for (const [stand, state] of [[true, 'AWARDED'], [false, 'VOID']]) {
+    const league = await create(['ash birch cedar']);
+    const matches = await league.matches(1);
+    await league.result(1, matches.find(x => !playedBy('cedar')(x)), 0, 0);
+    const { date, home, away } = matches.find(playedBy('cedar'));
+    const reply = await fetch(`${front.base}/v1/imports?into=${league.key}.1&season=${season}&file=a.csv`, {
+      method: 'POST',
+      headers: { authorization: `Bearer ${server.tokens.op}`, 'content-type': 'text/csv' },
+      body: `date,home,away,score\n${date},${nameOf(home)},${nameOf(away)},2-1\n`
+    });
+    assert.ok(reply.ok, await reply.text());
+    await league.withdraw(1, 'cedar', stand);
+    await league.undo('FILE_IMPORTED');
+    assert.deepEqual(states((await league.matches(1)).filter(playedBy('cedar'))), Array(4).fill(state));
+  }
+});
+
+test('a withdrawn team loses its matches after a split by walkover', async () => {
+  const league = await create(['ash birch cedar elm'], { rules: { meetings: 1, split: { sizes: [2, 2] } } });
+  await league.withdraw(1, 'elm', true);
+  await league.playOut(1);
+  await settles(async () => states((await league.matches(1)).slice(6)), ['AWARDED', 'SCHEDULED'], 'the split');
+});
+
+test('a team lists the matches of its present division only, with play-offs', async () => {
+  const league = await create(['ash birch damson', 'elm fir'], { promotion: { up: 1, play_offs: 2, down: 2 } });
+  const match = (await league.matches(1)).find(x => x.home === 'damson');
+  await league.result(1, match, 1, 3);
+  await league.move('damson', 2);
+  const calendar = await league.ask('GET', `/v1/leagues/${league.key}.2/teams/damson/fixtures.ics`);
+  assert.deepEqual([calendar.status, /X-WR-CALNAME:\W*Damson/u.test(calendar.text)], [200, true]);
+  await league.send('PUT', league.path(1, '/results'), { number: match.number, score: { home: 1, away: 1 } });
+  await league.undo('RESULT_CORRECTED');
+  await league.playOut(2);
+  await settles(async () => (await league.matches(2)).some(x => x.play_off), true, 'the play-off');
+  for (const team of ['damson', 'elm', 'fir']) await assertOwnList(league, 2, team);
+});
+
+test('a team that moves to a division without fixtures has no matches', async () => {
+  const league = await create(['ash birch cedar']);
+  await league.result(1, (await league.matches(1)).find(playedBy('ash')), 1, 0);
+  const divisions = [1, 2].map(tier => ({ league: `${league.key}.${tier}`, name: `Division ${tier}`, tier }));
+  await league.send('PATCH', `/v1/pyramids/${league.key}`, { divisions });
+  await league.move('ash', 2);
+  await settles(async () => (await league.team(2, 'ash')).fixtures, [], 'no matches');
+  await league.move('ash', 1);
+  await assertOwnList(league, 1, 'ash');
+});
+
+test("a result of an undated cup match takes today's date in the league's time zone", async () => {
+  // At any hour, one of these zones has another date than UTC.
+  for (const time_zone of ['Pacific/Pago_Pago', 'Pacific/Kiritimati']) {
+    const league = await create(['ash birch'], { time_zone });
+    const teams = ['ash', 'birch'].map(team => ({ team, name: nameOf(team) }));
+    const cup = { league_name: 'Cup', teams, format: { draw: 'SEEDED_BRACKET' }, rules: { time_zone } };
+    await league.send('POST', league.path(101, '/cup'), cup);
+    const today = () => new Date().toLocaleDateString('en-CA', { timeZone: time_zone });
+    const earlier = today();
+    await league.send('POST', league.path(101, '/results'), { number: 1, score: { home: 1, away: 0 } });
+    assert.ok([earlier, today()].includes((await league.matches(101))[0].date), time_zone);
+  }
+});
+
+test("before the first result, a team takes a folded team's dates and nothing void is left", async () => {
+  for (const meetings of [1, 2, 3]) {
+    const league = await create(['ash birch denby', 'elm fir foxley gorse'], { rules: { meetings } });
+    const slots = slotsOf(await league.matches(2), 'foxley');
+    await league.withdraw(2, 'foxley');
+    const { text } = await league.move('denby', 2, { replaces: 'foxley' });
+    assert.match(text, new RegExp(`${2 * meetings} matches removed.*${3 * meetings} matches on the dates left free by Foxley\\.$`, 'u'));
+    assert.deepEqual(slotsOf(await league.matches(2), 'denby'), slots);
+    assert.deepEqual(states(await league.matches(1)), Array(meetings).fill('SCHEDULED'));
+    assert.deepEqual(states(await league.matches(2)), Array(6 * meetings).fill('SCHEDULED'));
+    await assertOwnList(league, 2, 'denby');
+    await assertOwnList(league, 2, 'foxley');
+    assert.match((await league.entry('TEAM_MOVE')).text, /^Denby were moved from Division 1 and took the place of Foxley in Division 2$/u);
+  }
+});
+
+test('a new team takes the dates that are left, and a team that is reinstated needs new ones', async () => {
+  const league = await create(['elm fir foxley gorse']);
+  const listed = await league.matches(1);
+  // Foxley play in the first round, and miss the second.
+  for (const x of listed.slice(0, 6)) if (x.number <= 2 || !playedBy('foxley')(x)) await league.result(1, x, 1, 0);
+  await league.register(1, 'oak');
+  const refusal = replaces => league.ask('POST', league.year + '/team-moves', { team: 'oak', to_league: `${league.key}.1`, replaces });
+  assert.match((await refusal('foxley')).text, /Foxley still play in Division 1/u);
+  assert.equal((await refusal('nobody')).status, 404);
+  await league.withdraw(1, 'foxley');
+  await league.move('oak', 1, { replaces: 'foxley' });
+  const own = (await league.matches(1)).filter(playedBy('oak'));
+  assert.deepEqual(slotsOf(own.filter(x => x.date), 'oak'), slotsOf(listed.slice(4), 'foxley'));
+  assert.equal(own.filter(x => x.state === 'POSTPONED').length, 2);
+  await league.undo('TEAM_WITHDRAWN');
+  const back = (await league.matches(1)).filter(playedBy('foxley'));
+  assert.deepEqual(states(back), ['PLAYED', ...Array(6).fill('POSTPONED'), 'SCHEDULED']);
+});
+
+test('a team that has its matches already can still take the dates of one that moved out', async () => {
+  const league = await create(['ash birch denby', 'elm fir gorse']);
+  const slots = slotsOf(await league.matches(1), 'denby');
+  await league.move('elm', 1);
+  await league.move('denby', 2);
+  await league.move('elm', 1, { replaces: 'denby' });
+  assert.deepEqual(slotsOf(await league.matches(1), 'elm'), slots);
+});
