@@ -1,5 +1,6 @@
 #include "actors/league/fixture_manager/departures.hpp"
 
+#include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
@@ -84,10 +85,6 @@ bool has_departed(const SeasonRules& rules, const std::string& team) {
 
 bool is_withdrawal_walkover(const Fixture& match) {
   return match.has_score() && match.cause() == TEAM_WITHDREW;
-}
-
-bool has_own_result(const Fixture& match) {
-  return match.has_score() && !is_withdrawal_walkover(match);
 }
 
 bool is_held_by_departure(const Fixture& match) {

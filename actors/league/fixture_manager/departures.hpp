@@ -15,9 +15,6 @@ bool has_departed(const SeasonRules& rules, const std::string& team);
 /// Whether a match is a walkover because a team withdrew.
 bool is_withdrawal_walkover(const Fixture& match);
 
-/// Whether a match has a result of its own, which a withdrawal's walkover is not.
-bool has_own_result(const Fixture& match);
-
 /// Whether a match is a walkover, void or unlisted only because a team has left. It is open again
 /// when that team is back.
 bool is_held_by_departure(const Fixture& match);

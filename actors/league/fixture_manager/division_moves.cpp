@@ -1,4 +1,5 @@
 // A team that changes division during a season leaves one fixture list and enters another.
+#include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"

@@ -1,5 +1,6 @@
 #include "actors/league/fixture_manager/meetings.hpp"
 
+#include "actors/league/cups/cup_model.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"

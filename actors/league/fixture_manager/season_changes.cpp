@@ -1,5 +1,6 @@
 // A season as a whole: its name and rules, a club that it has twice, going on with it after its
 // end, and removing it.
+#include "actors/league/cups/cup_model.hpp"
 #include "actors/league/cups/cup_plan.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/division.hpp"

@@ -14,7 +14,10 @@ const keyOf = name => name.toLowerCase().replace(' ', '-');
 const pathOf = tier => `/v1/leagues/vale.${tier}/seasons/2026-27/fixtures`;
 const matchesOf = async tier => (await secretary.api('GET', pathOf(tier))).fixtures;
 const slotsOf = async team =>
-  (await matchesOf(2)).filter(x => [x.home, x.away].includes(team)).map(x => `${x.date} ${x.home === team}`).sort();
+  (await matchesOf(2))
+    .filter(x => [x.home, x.away].includes(team))
+    .map(x => `${x.date} ${x.home === team}`)
+    .sort();
 
 before(async () => {
   await secretary.start();
@@ -56,7 +59,10 @@ test('a team folds, and another moves down and takes its dates', async () => {
   await sees(page, 'Denby United have joined Division One');
   taps.assertAtMost(20);
   assert.deepEqual(await slotsOf('denby-united'), slots);
-  assert.deepEqual([...(await matchesOf(1)), ...(await matchesOf(2))].map(x => x.state), Array(18).fill('SCHEDULED'));
+  assert.deepEqual(
+    [...(await matchesOf(1)), ...(await matchesOf(2))].map(x => x.state),
+    Array(18).fill('SCHEDULED')
+  );
   assert.equal(await page.getByText('Find new dates').count(), 0);
 });
 

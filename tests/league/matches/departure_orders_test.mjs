@@ -91,7 +91,8 @@ class Division {
       score ? { BY_GOALS: home, TO_HOME: `w/o ${home}`, TO_AWAY: `w/o ${away}` }[score.award] : 'open';
     const live = this.matches.filter(x => x.state !== 'VOID' && !isStruckResult(x));
     assert.deepEqual(live.map(x => `${[x.home, x.away].sort().join(' ')}: ${outcome(x)}`).sort(), lines, what);
-    if (!this.hasHadResults) assert.ok(!this.matches.some(x => x.state === 'VOID' && x.cause !== 'FEWER_MEETINGS'), what);
+    if (!this.hasHadResults)
+      assert.ok(!this.matches.some(x => x.state === 'VOID' && x.cause !== 'FEWER_MEETINGS'), what);
     const table = async () => {
       const { rows, fixtures } = await this.league.table(1);
       return [fixtures, rows.map(x => [x.team, x.points]).sort()];
@@ -105,7 +106,9 @@ class Division {
 
   async step(name, subject, ...more) {
     this.log.push([name, subject.number ?? subject, ...more.map(x => JSON.stringify(x))].join(' '));
-    await this[name](subject, ...more).catch(cause => assert.fail(`${this.log.slice(-12).join(', ')}: ${cause.message}`));
+    await this[name](subject, ...more).catch(cause =>
+      assert.fail(`${this.log.slice(-12).join(', ')}: ${cause.message}`)
+    );
     await this.check(subject.home ?? (typeof subject === 'string' ? subject : 'ash'));
   }
 }
@@ -116,10 +119,22 @@ const ordersOf = items =>
 test('two withdrawals, a late entry and a move in every order, and their reversals in every order', async () => {
   const division = await Division.create('orders');
   const changes = [
-    [['withdraw', 'ash', true], ['reinstate', 'ash']],
-    [['withdraw', 'birch', false], ['reinstate', 'birch']],
-    [['move', 'ivy'], ['move', 'ivy']],
-    [['move', 'cedar'], ['move', 'cedar']]
+    [
+      ['withdraw', 'ash', true],
+      ['reinstate', 'ash']
+    ],
+    [
+      ['withdraw', 'birch', false],
+      ['reinstate', 'birch']
+    ],
+    [
+      ['move', 'ivy'],
+      ['move', 'ivy']
+    ],
+    [
+      ['move', 'cedar'],
+      ['move', 'cedar']
+    ]
   ];
   const orders = ordersOf(changes);
   for (const [i, order] of orders.entries()) {

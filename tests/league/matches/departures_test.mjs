@@ -54,14 +54,25 @@ test('a match of a withdrawn team is a walkover when its result is removed, or w
   const added = await league.send('POST', league.path(1, '/fixtures/extra'), { home: 'ash', away: 'cedar' });
   assert.equal(added.score.award, 'TO_HOME');
   await league.undo('MATCH_ADDED');
-  assert.deepEqual(states((await league.matches(1)).filter(playedBy('cedar'))), [...Array(3).fill('AWARDED'), 'PLAYED']);
+  assert.deepEqual(states((await league.matches(1)).filter(playedBy('cedar'))), [
+    ...Array(3).fill('AWARDED'),
+    'PLAYED'
+  ]);
 });
 
 test('undoing an import leaves no match of a withdrawn team to be played', async () => {
-  for (const [stand, state] of [[true, 'AWARDED'], [false, 'VOID']]) {
+  for (const [stand, state] of [
+    [true, 'AWARDED'],
+    [false, 'VOID']
+  ]) {
     const league = await create(['ash birch cedar']);
     const matches = await league.matches(1);
-    await league.result(1, matches.find(x => !playedBy('cedar')(x)), 0, 0);
+    await league.result(
+      1,
+      matches.find(x => !playedBy('cedar')(x)),
+      0,
+      0
+    );
     const { date, home, away } = matches.find(playedBy('cedar'));
     const reply = await fetch(`${front.base}/v1/imports?into=${league.key}.1&season=${season}&file=a.csv`, {
       method: 'POST',
@@ -127,13 +138,19 @@ test("before the first result, a team takes a folded team's dates and nothing vo
     const slots = slotsOf(await league.matches(2), 'foxley');
     await league.withdraw(2, 'foxley');
     const { text } = await league.move('denby', 2, { replaces: 'foxley' });
-    assert.match(text, new RegExp(`${2 * meetings} matches removed.*${3 * meetings} matches on the dates left free by Foxley\\.$`, 'u'));
+    assert.match(
+      text,
+      new RegExp(`${2 * meetings} matches removed.*${3 * meetings} matches on the dates left free by Foxley\\.$`, 'u')
+    );
     assert.deepEqual(slotsOf(await league.matches(2), 'denby'), slots);
     assert.deepEqual(states(await league.matches(1)), Array(meetings).fill('SCHEDULED'));
     assert.deepEqual(states(await league.matches(2)), Array(6 * meetings).fill('SCHEDULED'));
     await assertOwnList(league, 2, 'denby');
     await assertOwnList(league, 2, 'foxley');
-    assert.match((await league.entry('TEAM_MOVE')).text, /^Denby were moved from Division 1 and took the place of Foxley in Division 2$/u);
+    assert.match(
+      (await league.entry('TEAM_MOVE')).text,
+      /^Denby were moved from Division 1 and took the place of Foxley in Division 2$/u
+    );
   }
 });
 
@@ -143,13 +160,20 @@ test('a new team takes the dates that are left, and a team that is reinstated ne
   // Foxley play in the first round, and miss the second.
   for (const x of listed.slice(0, 6)) if (x.number <= 2 || !playedBy('foxley')(x)) await league.result(1, x, 1, 0);
   await league.register(1, 'oak');
-  const refusal = replaces => league.ask('POST', league.year + '/team-moves', { team: 'oak', to_league: `${league.key}.1`, replaces });
+  const refusal = replaces =>
+    league.ask('POST', league.year + '/team-moves', { team: 'oak', to_league: `${league.key}.1`, replaces });
   assert.match((await refusal('foxley')).text, /Foxley still play in Division 1/u);
   assert.equal((await refusal('nobody')).status, 404);
   await league.withdraw(1, 'foxley');
   await league.move('oak', 1, { replaces: 'foxley' });
   const own = (await league.matches(1)).filter(playedBy('oak'));
-  assert.deepEqual(slotsOf(own.filter(x => x.date), 'oak'), slotsOf(listed.slice(4), 'foxley'));
+  assert.deepEqual(
+    slotsOf(
+      own.filter(x => x.date),
+      'oak'
+    ),
+    slotsOf(listed.slice(4), 'foxley')
+  );
   assert.equal(own.filter(x => x.state === 'POSTPONED').length, 2);
   await league.undo('TEAM_WITHDRAWN');
   const back = (await league.matches(1)).filter(playedBy('foxley'));
