@@ -116,8 +116,11 @@ void complete_match(const repeated_row& both) {
   for (const auto field :
        {&named_match::league, &named_match::season, &named_match::category, &named_match::group})
     fill_in(own.*field, other.*field);
-  for (const auto field : {&season_match::round, &season_match::stage, &season_match::ground})
+  for (const auto field : {&season_match::round, &season_match::stage})
     fill_in(own.match.*field, other.match.*field);
+  fill_in(own.match.ground, other.match.ground);
+  if (own.match.ground == other.match.ground)
+    fill_in(own.match.pitch, other.match.pitch);
   fill_in(own.match.round_number, other.match.round_number);
   fill_in(own.match.date, other.match.date);
   if (!own.time) {
