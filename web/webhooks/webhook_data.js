@@ -28,7 +28,8 @@ const messagesOf = {
     'fixtures.change',
     'schedule.step',
     'season.moveteam',
-    'season.remove'
+    'season.remove',
+    'season.undostep'
   ],
   cup: ['cup.create', 'cup.draw', 'cup.canceldraw', 'cup.update', 'cup.updateround'],
   team: ['team.create', 'team.update', 'team.promote', 'team.relegate'],

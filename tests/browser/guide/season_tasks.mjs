@@ -116,3 +116,15 @@ test('the next season starts with promoted teams, a team that leaves and a new o
   assert.deepEqual([names.includes('New Inn'), names.includes('Southfield')], [true, false]);
   assert.deepEqual(await squadOf('red-lion'), squad);
 });
+
+test('the start of the season is undone, and the next attempt has the same new team', async () => {
+  const page = await secretary();
+  await open(page, 'Settings', 'Undo the start of this season');
+  await sees(page, 'This is discarded');
+  await press(page, 'Undo the start of 2027-28');
+  await page.waitForURL('**/weekend');
+  await open(page, 'Settings', 'Start next season');
+  await read(page, 'New Inn');
+  await press(page, 'Continue to dates', 'Draft fixtures', 'Start 2027-28');
+  await page.waitForURL('**/schedule');
+});
