@@ -2,12 +2,14 @@
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "messages/runtime/record.pb.h"
+#include "nodes/records/stored_state.hpp"
 
 namespace touchline::nodes {
 
 namespace {
 
-/// Records without a fact that may follow one another at the end of a season.
+/// Records without an event that are skipped before the whole state is read instead. A removed
+/// season gets such records from other entities' questions.
 constexpr uint64_t max_silent_records = 16;
 
 /// Years have four digits.
@@ -21,8 +23,10 @@ storage::result<bool> has_season(const storage::store& from, const std::string& 
     return tl::unexpected{last.error()};
   // The newest fact says it.
   for (auto position = *last; position > 0; --position) {
-    if (*last - position >= max_silent_records)
-      return true;
+    if (*last - position >= max_silent_records) {
+      const auto state = read_state_of<actors::FixtureManagerState>(from, address);
+      return !state || !state->teams().empty();
+    }
     auto bytes = from.read_record(address, position);
     if (!bytes)
       return tl::unexpected{bytes.error()};
