@@ -1,5 +1,6 @@
 #include "league/cup_files/cup_stages.hpp"
 
+#include "league/cups/cup_format.hpp"
 #include "league/files/seasons/stage_roles.hpp"
 #include "league/files/seasons/stage_words.hpp"
 #include "league/names/listed_words.hpp"
@@ -111,6 +112,9 @@ private:
              && (name_words(name) == name_words(other)
                  || (is_same_club(name, other) && std::ranges::none_of(occasions_[name], shares)));
     };
+    // No cup has more teams, and comparing them all would take the square of their number.
+    if (found_.teams.size() > cups::max_cup_teams)
+      similar.clear();
     if (const auto same = std::ranges::find_if(similar, is_same); same != similar.end()) {
       found_.teams[static_cast<std::size_t>(*same)].aliases.push_back(name);
       return numbers_[name] = *same;

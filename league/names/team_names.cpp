@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <bitset>
 #include <map>
 #include <numeric>
@@ -198,6 +199,15 @@ bool says_the_same(std::string_view a, std::string_view b) {
              || std::ranges::includes(kinds_of(second), kinds_of(first)));
 }
 
+std::uint64_t letters_in(const std::vector<std::string>& words) {
+  constexpr unsigned bits = 64;
+  std::uint64_t letters = 0;
+  for (const auto& word : words)
+    for (const char c : word)
+      letters |= std::uint64_t{1} << (static_cast<unsigned char>(c) % bits);
+  return letters;
+}
+
 using name_set = std::bitset<max_names>;
 
 // Names joined so far, and who plays whom under that reading.
@@ -355,6 +365,22 @@ std::vector<std::string> telling_words(std::string_view name) {
 
 bool is_same_club(std::string_view a, std::string_view b) {
   return says_the_same(a, b) || says_the_same(respelt(a), respelt(b));
+}
+
+name_letters::name_letters(std::string_view name) {
+  const auto typed = respelt(name);
+  const auto words = name_words(name);
+  needed = letters_in(telling_words(name)) & letters_in(telling_words(typed));
+  offered = letters_in(words) | letters_in(name_words(typed));
+  for (const auto& [nickname, word] : nicknames)
+    if (contains(words, word))
+      offered |= letters_in({std::string{nickname}});
+}
+
+bool name_letters::may_resemble(const name_letters& other) const {
+  const auto lacking = std::popcount(needed & ~other.offered);
+  const auto extra = std::popcount(other.needed & ~offered);
+  return std::min(lacking, extra) == 0 || std::max(lacking, extra) <= 2;
 }
 
 std::string hashed_key(std::string_view key, std::string_view name, std::size_t longest) {

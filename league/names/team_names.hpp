@@ -7,6 +7,7 @@
 #include "league/rules/rules.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -43,6 +44,19 @@ bool may_abbreviate(std::string_view shorter, std::string_view longer);
 /// neither says anything of its own but an "FC" or the year of its foundation. TSV and FC Neudorf
 /// are two clubs, and so are Rovers and Rovers 2.
 bool is_same_club(std::string_view a, std::string_view b);
+
+/// The letters of a name, which rule out most other names far faster than comparing them does.
+struct name_letters {
+  explicit name_letters(std::string_view name);
+
+  /// False only if the names are not the same club, not short for each other, and differ by more
+  /// than two letters.
+  bool may_resemble(const name_letters& other) const;
+
+  /// Those of its telling words in every spelling, and those of all its words in any.
+  std::uint64_t needed = 0;
+  std::uint64_t offered = 0;
+};
 
 /// The most spellings that reconcile_names() takes: two for each team of the largest league.
 inline constexpr std::size_t max_names = 2 * max_teams;

@@ -14,17 +14,6 @@ namespace touchline::nodes {
 
 namespace {
 
-/// Null for one that nobody knows.
-const date::time_zone* find_zone(std::string_view name) {
-  if (name.empty())
-    return nullptr;
-  try {
-    return date::locate_zone(name);
-  } catch (const std::runtime_error&) {
-    return nullptr;
-  }
-}
-
 /// Of "HH:MM".
 std::optional<std::chrono::minutes> time_of_day(const std::string& text) {
   constexpr size_t length = 5;
@@ -40,6 +29,16 @@ std::optional<std::chrono::minutes> time_of_day(const std::string& text) {
 }
 
 } // namespace
+
+const date::time_zone* find_zone(std::string_view name) {
+  if (name.empty())
+    return nullptr;
+  try {
+    return date::locate_zone(name);
+  } catch (const std::runtime_error&) {
+    return nullptr;
+  }
+}
 
 std::optional<int64_t> kick_off_ms(const Fixture& match, std::string_view time_zone) {
   auto day = actors::parse_date(match.date());

@@ -10,7 +10,14 @@
 #include <string>
 #include <string_view>
 
+namespace date {
+class time_zone;
+} // namespace date
+
 namespace touchline::nodes {
+
+/// Null if the name is empty, or this machine does not know the zone.
+const date::time_zone* find_zone(std::string_view name);
 
 /// The instant of a local date and time in a time zone, in milliseconds since 1970. Nothing when
 /// the match has no time, or when the zone is empty or unknown to this machine. A time that the

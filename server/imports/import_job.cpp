@@ -153,17 +153,13 @@ void import_job::choose_targets() {
   }
 }
 
-bool import_job::is_permitted(const import_target& target) {
-  if (request_.check_permission)
-    if (auto why = request_.check_permission(target.league, target.season))
-      refuse(std::move(*why));
-  return !refused_;
-}
-
 void import_job::plan(league_access& access, season_importer& importer, imported_season& season) {
   const auto target = target_of(season.file, season.choice);
-  if (!target || !is_permitted(*target))
+  if (!target)
     return;
+  if (const auto& check = request_.check_permission)
+    if (auto why = check(target->league, target->season))
+      return refuse(std::move(*why));
   auto planned = importer.preview(season.file, season.choice, stored_name());
   if (!planned)
     return refuse(planned.error());

@@ -76,7 +76,6 @@ private:
   void recall(season_client& client);
   void choose_targets();
   void plan(league_access& access, season_importer& importer, imported_season& season);
-  bool is_permitted(const import_target& target);
   void refuse(refusal why, std::string field = {});
   std::string stored_name() const;
 

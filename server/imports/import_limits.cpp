@@ -26,27 +26,20 @@ namespace {
 using key_set = std::set<std::string>;
 using limit_problems = std::vector<std::optional<phrase>>;
 
-/// Team keys in one league.size, which must stay below the size limit of a request.
-constexpr int max_asked_teams = 8'192;
-
-std::optional<refusal> first_refusal(const limit_problems& problems) {
-  for (const auto& problem : problems)
-    if (problem)
-      return refusal{INVALID_ARGUMENT,
-                     phrase("import.not-started", "The file cannot be imported. {problem}",
-                            {{"problem", *problem}})};
-  return std::nullopt;
-}
-
-/// The same, with the season's title in front.
-std::optional<refusal> first_refusal(const season_update& plan, const limit_problems& problems) {
-  for (const auto& problem : problems)
-    if (problem)
-      return refusal{INVALID_ARGUMENT,
-                     phrase("import.season-not-started", "{season} cannot be imported. {problem}",
-                            {{"season", league::season_title(plan.league_name, plan.season)},
-                             {"problem", *problem}})};
-  return std::nullopt;
+/// With the title of `plan`'s season in front, unless the problems are those of the whole file.
+std::optional<refusal> first_refusal(const season_update* plan, const limit_problems& problems) {
+  const auto found = std::ranges::find_if(problems, [](const auto& x) { return x.has_value(); });
+  if (found == problems.end())
+    return std::nullopt;
+  const auto problem = found->value_or(phrase{});
+  if (plan == nullptr)
+    return refusal{INVALID_ARGUMENT,
+                   phrase("import.not-started", "The file cannot be imported. {problem}",
+                          {{"problem", problem}})};
+  return refusal{INVALID_ARGUMENT,
+                 phrase("import.season-not-started", "{season} cannot be imported. {problem}",
+                        {{"season", league::season_title(plan->league_name, plan->season)},
+                         {"problem", problem}})};
 }
 
 template <class Message>
@@ -84,35 +77,20 @@ struct league_additions {
   key_set divisions;
   key_set cups;
   key_set teams;
+  /// The plan that creates each team, by season and key.
+  std::map<std::pair<std::string, std::string>, const season_update*> entered;
   /// Of each division, in the order of their import.
   std::map<std::string, std::vector<const season_update*>> seasons;
 };
 
-tl::expected<LeagueSize, refusal> ask_league_size(league_access& access,
-                                                  const LeagueSizeGet& question) {
+tl::expected<LeagueSize, refusal> read_league_size(league_access& access,
+                                                   const std::string& pyramid) {
+  LeagueSizeGet question;
+  question.set_league(pyramid);
   auto size = season_client{access}.read<LeagueSize>(question);
   if (size || (size.error().code != UNSUPPORTED && size.error().code != FORBIDDEN))
     return size;
   return stored_league_size(access, question);
-}
-
-tl::expected<LeagueSize, refusal> read_league_size(league_access& access,
-                                                   const std::string& pyramid,
-                                                   const key_set& teams) {
-  uint32_t unknown = 0;
-  for (auto next = teams.begin();;) {
-    LeagueSizeGet question;
-    question.set_league(pyramid);
-    while (next != teams.end() && question.teams_size() < max_asked_teams)
-      question.add_teams(*next++);
-    auto size = ask_league_size(access, question);
-    if (!size)
-      return size;
-    unknown += size->unknown_teams();
-    size->set_unknown_teams(unknown);
-    if (next == teams.end())
-      return size;
-  }
 }
 
 /// Teams that leave an undescribed division when the import completes its new season.
@@ -154,24 +132,10 @@ std::optional<refusal> check_registrations(const std::vector<const season_update
     if (plan->fixtures_before == 0)
       registered.insert(playing.begin(), playing.end());
     if (auto wrong = first_refusal(
-          *plan, {actors::check_division_room(plan->league, present, registered.size() - present)}))
+          plan, {actors::check_division_room(plan->league, present, registered.size() - present)}))
       return wrong;
     previous = plan;
   }
-  return std::nullopt;
-}
-
-std::optional<refusal> check_one_division(const std::vector<const season_update*>& plans) {
-  std::map<std::pair<std::string, std::string>, const season_update*> entered;
-  for (const auto* plan : plans)
-    for (const auto& x : plan->teams)
-      if (const auto* first = entered.try_emplace({plan->season, x.team()}, plan).first->second;
-          first != plan)
-        return first_refusal({phrase(
-          "import.team-twice",
-          "{team} are in both {first} and {second}, but a team plays in "
-          "one division of its league. Give one of them another name.",
-          {{"team", x.name()}, {"first", first->league_name}, {"second", plan->league_name}})});
   return std::nullopt;
 }
 
@@ -182,9 +146,13 @@ size_t count_missing(const key_set& wanted, const key_set& present) {
 
 std::optional<refusal> check_additions(league_access& access, const std::string& pyramid,
                                        const league_additions& added) {
-  const auto size = read_league_size(access, pyramid, added.teams);
-  if (!size)
-    return size.error();
+  const auto size = read_league_size(access, pyramid);
+  const auto teams
+    = added.teams.empty() ? actors::TeamManagerState{} : read_team_manager(access, pyramid);
+  if (!size || !teams)
+    return size ? teams.error() : size.error();
+  const auto unknown = std::ranges::count_if(
+    added.teams, [&teams](const auto& key) { return !actors::find_team(*teams, key); });
   optional_reads reads{access};
   const auto league = reads.of_league<League, PyramidDescribe>(pyramid);
   if (const auto& failure = reads.failure())
@@ -194,21 +162,20 @@ std::optional<refusal> check_additions(league_access& access, const std::string&
     divisions.insert(x.league());
   const key_set cups{size->cups().begin(), size->cups().end()};
   if (auto wrong = first_refusal(
-        {actors::check_room_for_divisions(divisions.size(),
-                                          count_missing(added.divisions, divisions)),
-         actors::check_room_for_cups(cups.size(), count_missing(added.cups, cups)),
-         actors::check_league_room(size->teams(), size->unknown_teams(), size->max_teams())}))
+        nullptr, {actors::check_room_for_divisions(divisions.size(),
+                                                   count_missing(added.divisions, divisions)),
+                  actors::check_room_for_cups(cups.size(), count_missing(added.cups, cups)),
+                  actors::check_league_room(size->teams(), static_cast<size_t>(unknown),
+                                            size->max_teams())}))
     return wrong;
-  std::vector<const season_update*> plans;
   for (const auto& [key, seasons] : added.seasons) {
     if (auto wrong = check_registrations(seasons, actors::find_division(league, key) != nullptr))
       return wrong;
-    std::ranges::copy_if(seasons, std::back_inserter(plans),
-                         [](auto* x) { return !x->teams.empty(); });
+    for (const auto* plan : seasons)
+      if (auto wrong = rehearse_teams(*plan, *teams))
+        return wrong;
   }
-  if (auto wrong = check_one_division(plans); wrong || plans.empty() || size->teams() == 0)
-    return wrong;
-  return rehearse_teams(access, pyramid, plans);
+  return std::nullopt;
 }
 
 } // namespace
@@ -234,7 +201,7 @@ std::optional<refusal> check_season_limits(league_access& access, const season_u
   for (const auto& x : plan.opening)
     problems.push_back(std::visit([&plan](auto& y) { return check_command_size(plan, y); }, x));
   add_alias_problems(plan, known, problems);
-  if (auto wrong = first_refusal(plan, problems); wrong || plan.opening.empty())
+  if (auto wrong = first_refusal(&plan, problems); wrong || plan.opening.empty())
     return wrong;
   auto season = known.list ? read_season_state(access, plan.league, plan.season)
                            : actors::FixtureManagerState{};
@@ -243,7 +210,7 @@ std::optional<refusal> check_season_limits(league_access& access, const season_u
   const auto refused = rehearse_opening(plan, *season);
   if (!refused)
     return std::nullopt;
-  auto wrong = first_refusal(plan, {refused->text});
+  auto wrong = first_refusal(&plan, {refused->text});
   if (wrong && refused->code == CONFLICT)
     wrong->code = CONFLICT;
   return wrong;
@@ -264,8 +231,19 @@ std::optional<refusal> check_league_limits(league_access& access,
         added.teams.insert(x.team());
       continue;
     }
-    for (const auto& x : plan.teams)
+    for (const auto& x : plan.teams) {
       added.teams.insert(x.team());
+      if (const auto* first
+          = added.entered.try_emplace({plan.season, x.team()}, &plan).first->second;
+          first->league != plan.league)
+        return first_refusal(
+          nullptr,
+          {phrase(
+            "import.team-twice",
+            "{team} are in both {first} and {second}, but a team plays in "
+            "one division of its league. Give one of them another name.",
+            {{"team", x.name()}, {"first", first->league_name}, {"second", plan.league_name}})});
+    }
     added.seasons[plan.league].push_back(&plan);
   }
   for (const auto& [pyramid, added] : leagues)

@@ -121,7 +121,7 @@ struct season_update {
   std::vector<TeamCreate> teams;
   /// Commands that must all succeed. They are rehearsed before anything is sent.
   std::vector<import_message> opening;
-  /// The matches before the step, and what the file newly says. An undo has no ID here.
+  /// The matches before the step, and what the file newly says. Only an import has an ID here.
   ImportRecord record;
   std::vector<import_command> commands;
   /// Plans the next step, for the matches that the season draws after this one: a cup's rounds,

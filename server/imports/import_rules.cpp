@@ -31,21 +31,6 @@ void rekey(const KeyOf& key_of, List& list, Field field) {
   list.Swap(&kept);
 }
 
-template <class KeyOf>
-void rekey_rules(const KeyOf& key_of, SeasonRules& rules) {
-  const auto team = [](auto& x) { return x.mutable_team(); };
-  const auto itself = [](std::string& x) { return &x; };
-  rekey(key_of, *rules.mutable_deductions(), team);
-  rekey(key_of, *rules.mutable_adjustments(), team);
-  rekey(key_of, *rules.mutable_withdrawn(), team);
-  rekey(key_of, *rules.mutable_expelled(), itself);
-  rekey(key_of, *rules.mutable_moved(), itself);
-  rekey(key_of, *rules.mutable_deciders(), [](auto& x) { return x.mutable_winner(); });
-  rekey(key_of, *rules.mutable_deciders(), [](auto& x) { return x.mutable_loser(); });
-  for (auto& group : *rules.mutable_groups())
-    rekey(key_of, *group.mutable_teams(), itself);
-}
-
 void take_keys(const league::season_file& file, FixtureList& list) {
   std::map<std::string, std::string> keys;
   for (auto& team : file.teams) {
@@ -74,6 +59,20 @@ bool is_reused(const SeasonRules& exported, const league::season_file& file) {
 }
 
 } // namespace
+
+void rekey_rules(const key_mapping& key_of, SeasonRules& rules) {
+  const auto team = [](auto& x) { return x.mutable_team(); };
+  const auto itself = [](std::string& x) { return &x; };
+  rekey(key_of, *rules.mutable_deductions(), team);
+  rekey(key_of, *rules.mutable_adjustments(), team);
+  rekey(key_of, *rules.mutable_withdrawn(), team);
+  rekey(key_of, *rules.mutable_expelled(), itself);
+  rekey(key_of, *rules.mutable_moved(), itself);
+  rekey(key_of, *rules.mutable_deciders(), [](auto& x) { return x.mutable_winner(); });
+  rekey(key_of, *rules.mutable_deciders(), [](auto& x) { return x.mutable_loser(); });
+  for (auto& group : *rules.mutable_groups())
+    rekey(key_of, *group.mutable_teams(), itself);
+}
 
 SeasonRules with_season(SeasonRules written, const SeasonRules& season) {
   if (written.rule_set().empty())

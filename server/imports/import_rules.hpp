@@ -10,6 +10,10 @@
 
 namespace touchline::nodes {
 
+/// Gives the teams that rules name other keys, and drops what is about a team whose key is empty.
+using key_mapping = std::function<std::string(const std::string&)>;
+void rekey_rules(const key_mapping& key_of, SeasonRules& rules);
+
 /// Rules that are written out, with what only the season itself can say.
 SeasonRules with_season(SeasonRules written, const SeasonRules& season);
 

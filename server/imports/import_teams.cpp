@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace touchline::nodes {
 
@@ -23,44 +24,7 @@ league::season_pairings pairings_of(const league::season_file& file, const Fixtu
   return out;
 }
 
-void create_team(const std::string& key, const std::string& name, season_update& plan) {
-  auto& message = plan.teams.emplace_back();
-  message.set_team(key);
-  message.set_name(name);
-  plan.report.new_teams.push_back(name);
-}
-
-void send_aliases(const std::string& key, const std::vector<std::string>& names,
-                  season_update& plan) {
-  if (names.empty())
-    return;
-  auto& message = plan.aliases.emplace_back();
-  message.set_team(key);
-  message.mutable_add()->Add(names.begin(), names.end());
-}
-
-} // namespace
-
-std::vector<league::league_team> league_teams(const std::optional<Aliases>& teams) {
-  std::vector<league::league_team> out;
-  if (teams)
-    for (const auto& x : teams->teams())
-      out.push_back({x.team(), x.name(), {x.aliases().begin(), x.aliases().end()}});
-  return out;
-}
-
-std::vector<league::league_team> league_teams(const known_season& known) {
-  auto out = league_teams(known.teams);
-  std::set<std::string> keys;
-  for (const auto& x : out)
-    keys.insert(x.key);
-  if (known.list)
-    for (const auto& x : known.list->teams())
-      if (!keys.contains(x.team()))
-        out.push_back({x.team(), x.name(), {}});
-  return out;
-}
-
+/// `key`, numbered if it is among `keys`. Adds it to them.
 std::string take_free_key(const std::string& key, std::set<std::string>& keys) {
   auto out = key;
   for (auto copy = 2; !keys.insert(out).second; ++copy)
@@ -68,27 +32,67 @@ std::string take_free_key(const std::string& key, std::set<std::string>& keys) {
   return out;
 }
 
-void add_aliases(const league::season_team& own, const league::league_team& known,
-                 season_update& plan) {
-  auto names = own.aliases;
-  names.insert(names.begin(), own.name);
-  std::erase_if(names, [&known](const std::string& x) {
-    return x == known.name || std::ranges::count(known.aliases, x) > 0;
-  });
-  for (const auto& name : names)
-    plan.report.other_names.push_back(reported_other_name(name, known.name));
-  send_aliases(known.key, names, plan);
+void create_team(const std::string& key, const std::string& name, season_update& plan) {
+  auto& message = plan.teams.emplace_back();
+  message.set_team(key);
+  message.set_name(name);
+  plan.report.new_teams.push_back(name);
 }
 
-void plan_teams(league::season_file& file, const known_season& known, const import_choice& choice,
-                season_update& plan) {
+/// Plans to remember the file's names for a team that the league does not know yet.
+void add_aliases(const league::season_team& own, const league::league_team& known, bool is_reported,
+                 season_update& plan) {
+  TeamAlias message;
+  message.set_team(known.key);
+  auto names = own.aliases;
+  names.insert(names.begin(), own.name);
+  for (const auto& name : names) {
+    if (name == known.name || std::ranges::count(known.aliases, name) > 0)
+      continue;
+    message.add_add(name);
+    if (is_reported)
+      plan.report.other_names.push_back(reported_other_name(name, known.name));
+  }
+  if (!message.add().empty())
+    plan.aliases.push_back(std::move(message));
+}
+
+} // namespace
+
+std::vector<league::league_team> league_teams(const known_season& known) {
+  std::vector<league::league_team> out;
+  std::set<std::string> keys;
+  for (const auto& x : (known.teams ? *known.teams : Aliases::default_instance()).teams()) {
+    out.push_back({x.team(), x.name(), {x.aliases().begin(), x.aliases().end()}});
+    keys.insert(x.team());
+  }
+  if (known.list)
+    for (const auto& x : known.list->teams())
+      if (!keys.contains(x.team()))
+        out.push_back({x.team(), x.name(), {}});
+  return out;
+}
+
+season_update begin_plan(league::season_file& file, const import_target& target,
+                         const known_season& known, const import_choice& choice,
+                         const std::string& file_name) {
+  season_update plan;
+  plan.league = target.league;
+  plan.season = target.season;
+  plan.league_name = known.list ? known.list->league_name() : file.league;
+  plan.record.set_file(file_name);
+  plan.fixtures_before = plan.fixtures_after
+    = known.imports ? static_cast<uint32_t>(known.imports->fixtures_size()) : 0;
+  plan.report.notes = file.notes;
+  plan.report.notes.insert(plan.report.notes.end(), choice.notes.begin(), choice.notes.end());
+  plan.report.left_out = file.left_out;
   const auto teams = league_teams(known);
   const auto registered = known.teams ? static_cast<size_t>(known.teams->teams_size()) : 0;
   const auto& list = known.list ? *known.list : FixtureList::default_instance();
   auto matches
     = league::match_teams(file.teams, teams, choice.teams, pairings_of(file, list, teams));
   // A replay asks nobody: in a new season, a club that may be another one is a club of its own.
-  if (choice.own_league && !known.list && choice.teams.empty()) {
+  if (choice.own_league && (!known.list || file.cup) && choice.teams.empty()) {
     for (const auto& x : matches.questions)
       plan.report.notes.push_back(reported_new_team(x));
   } else {
@@ -107,16 +111,17 @@ void plan_teams(league::season_file& file, const known_season& known, const impo
       team.key = teams[*at].key;
       if (*at >= registered || !known.teams)
         continue;
-      add_aliases(team, teams[*at], plan);
+      add_aliases(team, teams[*at], true, plan);
       if (known.teams->teams(static_cast<int>(*at)).former()
           && std::ranges::count(list.teams(), team.key, &TeamRef::team) == 0)
         create_team(team.key, teams[*at].name, plan);
     } else {
       team.key = take_free_key(team.key, keys);
       create_team(team.key, team.name, plan);
-      send_aliases(team.key, team.aliases, plan);
+      add_aliases(team, {team.key, team.name, {}}, file.cup != nullptr, plan);
     }
   }
+  return plan;
 }
 
 } // namespace touchline::nodes

@@ -1,37 +1,25 @@
 #include "server/imports/local_times.hpp"
 
 #include "league/files/dates/written_day.hpp"
+#include "server/history/kick_off.hpp"
 
 #include <date/tz.h>
 
 #include <chrono>
 #include <set>
-#include <stdexcept>
 
 namespace touchline::nodes {
 
-namespace {
-
-const date::time_zone* zone_called(std::string_view name) {
-  try {
-    return name.empty() ? nullptr : date::locate_zone(name);
-  } catch (const std::runtime_error&) {
-    return nullptr;
-  }
-}
-
-} // namespace
-
 bool to_local_times(std::span<league::season_match> matches, std::string_view time_zone) {
   using namespace std::chrono;
-  const auto* season_zone = zone_called(time_zone);
+  const auto* season_zone = find_zone(time_zone);
   std::set<const date::time_zone*> zones; // of the results
   auto is_complete = true;
   for (auto& x : matches) {
     const auto time = league::read_written_time(x.time);
     if ((!x.utc_offset && x.time_zone.empty()) || !x.date || !time)
       continue;
-    const auto* from = zone_called(x.time_zone);
+    const auto* from = find_zone(x.time_zone);
     const auto* to = season_zone != nullptr ? season_zone : from;
     if (to == nullptr || (!x.utc_offset && from == nullptr)) {
       is_complete = false;

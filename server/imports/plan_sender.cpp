@@ -2,6 +2,7 @@
 
 #include "actors/league/old_records.hpp"
 #include "league/files/season_label.hpp"
+#include "server/imports/reports/report_phrases.hpp"
 
 #include <algorithm>
 #include <map>
@@ -33,7 +34,8 @@ public:
 
   tl::expected<void, refusal> send() {
     const auto& report = plan_.report;
-    unshown_ = static_cast<uint32_t>(report.results.size() + report.corrected.size());
+    unshown_ = static_cast<uint32_t>(is_import() ? report.results.size() + report.corrected.size()
+                                                 : plan_.commands.size());
     tools_.display.begin(league::season_title(plan_.league_name, plan_.season),
                          report.known_results + unshown_, report.known_results);
     tools_.pace.begin();
@@ -44,10 +46,12 @@ public:
 
 private:
   using outcome = tl::expected<void, refusal>;
-  using refusal_handler = std::function<void(const answer&)>;
+
+  /// An undo or a simulation has no record, and stops at any refusal.
+  bool is_import() const { return !plan_.record.import().empty(); }
 
   template <class Message>
-  void post(Message message, refusal_handler refused) {
+  void post(Message message, actors::answer_callback answered) {
     message.set_league(plan_.league);
     if constexpr (requires { message.mutable_season(); })
       message.set_season(plan_.season);
@@ -58,20 +62,21 @@ private:
         if (plan_.record.has_rules_before() && !std::exchange(has_begun_, true))
           *message.mutable_rules_before() = plan_.record.rules_before();
       }
-    // Equal commands, such as two deductions, differ by their positions.
-    client_.post(plan_.scope + '/' + std::to_string(++posted_), std::move(message),
-                 [this, refused = std::move(refused)](const answer& reply) {
+    // A second equal command, such as a repeated deduction, is not a retry of the first.
+    const auto earlier = posted_[command_id({}, number_of<Message>, message)]++;
+    client_.post(plan_.scope + (earlier == 0 ? "" : '/' + std::to_string(earlier)),
+                 std::move(message), [this, answered = std::move(answered)](const answer& reply) {
                    if (reply.code == UNAVAILABLE || reply.code == OVERLOADED)
                      client_.fail({reply.code, reply.text});
-                   else if (!reply.ok())
-                     refused(reply);
+                   else
+                     answered(reply);
                  });
   }
 
   /// Stops the import at any refusal but `tolerated`.
-  refusal_handler required(std::optional<ErrorCode> tolerated = {}) {
+  actors::answer_callback required(std::optional<ErrorCode> tolerated = {}) {
     return [this, tolerated](const answer& reply) {
-      if (reply.code != tolerated)
+      if (!reply.ok() && reply.code != tolerated)
         client_.fail({reply.code, reply.text});
     };
   }
@@ -81,7 +86,7 @@ private:
     for (; numbered_ < fixtures; ++numbered_)
       message.add_added(numbered_ + 1);
     post(std::move(message), [this](const answer& reply) {
-      is_upgrading_ = true;
+      is_upgrading_ = reply.code == UNSUPPORTED;
       required(UNSUPPORTED)(reply);
     });
     client_.wait();
@@ -96,29 +101,32 @@ private:
     if (!is_stopped())
       return;
     client_.wait();
-    client_.fail({UNAVAILABLE, "The import was stopped. Run the same command again to resume."});
+    client_.fail({UNAVAILABLE, "The season was stopped. Run the same command again to resume."});
   }
 
   template <class Message>
   void attempt(Message message, const import_command& command) {
     if constexpr (std::is_same_v<Message, ResultCreate>)
       keep_pace();
-    if constexpr (std::is_same_v<Message, ResultCreate> || std::is_same_v<Message, ResultCorrect>) {
-      // The oldest release knows a match only by its teams.
-      if (is_upgrading_) {
+    constexpr auto is_result
+      = std::is_same_v<Message, ResultCreate> || std::is_same_v<Message, ResultCorrect>;
+    // The oldest release knows a match only by its teams.
+    if constexpr (is_result)
+      if (is_upgrading_)
         message.clear_number();
-        if constexpr (std::is_same_v<Message, ResultCorrect>)
-          message.clear_revision();
-      }
-      if (unshown_ > 0 && !client_.failed() && message.has_score()) {
-        --unshown_;
-        tools_.display.advance(command.label);
-      }
-    }
+    if constexpr (std::is_same_v<Message, ResultCorrect>)
+      if (is_upgrading_)
+        message.clear_revision();
     post(std::move(message), [this, label = command.label, number = command.number](auto& reply) {
-      refused_.insert(number);
-      const auto text = label + ": " + reply.text;
-      faults_[{number, text}] = {league::import_code::in_doubt, text, 0, 0, label, reply.text};
+      if (reply.ok() && is_result && unshown_ > 0) {
+        --unshown_;
+        tools_.display.advance(label);
+      } else if (!reply.ok() && is_import()) {
+        refused_.insert(number);
+        faults_[{number, label + reply.text}] = refused_command(label, reply.text);
+      } else {
+        required()(reply);
+      }
     });
   }
 
@@ -129,7 +137,7 @@ private:
     }
     const auto changes = !step.opening.empty() || !step.commands.empty();
     has_changed_ = has_changed_ || changes;
-    if (changes && !plan_.record.import().empty()) {
+    if (changes && is_import()) {
       ImportRecord before;
       for (const auto& x : step.record.before())
         if (x.number() <= plan_.fixtures_before)
@@ -142,7 +150,7 @@ private:
       if (!client_.failed())
         std::visit([&](const auto& message) { attempt(message, x); }, x.message);
     // The last result makes a division draw further matches, a moment after it is answered.
-    return changes && !plan_.cup ? client_.settle() : client_.finish();
+    return changes && is_import() && !plan_.cup ? client_.settle() : client_.finish();
   }
 
   void add_report(const season_update& step) {
@@ -192,13 +200,15 @@ private:
   }
 
   outcome finish() {
+    if (!is_import())
+      return client_.settle();
     report_refusals();
     const auto known = read_known_season(client_, plan_.league, plan_.season);
     if (!known)
       return tl::unexpected{known.error()};
     const auto* begun = known->unfinished_import();
     const auto is_open = begun != nullptr && begun->import() == plan_.record.import();
-    if (!plan_.record.import().empty() && known->imports && (is_open || !said_.empty())) {
+    if (known->imports && (is_open || !said_.empty())) {
       ImportRecord end;
       end.set_finished(true);
       for (auto& [number, x] : said_)
@@ -214,7 +224,7 @@ private:
       return done;
     for (const auto& x : plan_.aliases)
       post(x, [](const answer&) {});
-    return client_.settle();
+    return client_.finish();
   }
 
   season_update& plan_;
@@ -222,7 +232,7 @@ private:
   season_client& client_;
   /// The highest number of a match that the import's record knows.
   uint32_t numbered_;
-  uint32_t posted_ = 0;
+  std::map<std::string, uint32_t> posted_;
   uint32_t played_ = 0;
   /// Results that the progress display still expects.
   uint32_t unshown_ = 0;
@@ -243,11 +253,9 @@ tl::expected<known_season, refusal> read_known_season(season_client& client,
   known_season out;
   std::optional<refusal> failure;
   auto is_upgrading = false;
-  const auto read = [&]<class Reply>(auto message, std::optional<Reply>& into) {
-    message.set_league(league);
-    if constexpr (requires { message.season(); })
-      message.set_season(season);
-    auto reply = failure ? tl::unexpected{*failure} : client.read<Reply>(std::move(message));
+  const auto read = [&]<class Reply, class Message>(const Message&, std::optional<Reply>& into) {
+    auto reply
+      = failure ? tl::unexpected{*failure} : client.read_about<Reply, Message>(league, season);
     if (reply)
       into = std::move(*reply);
     else if (reply.error().code == UNSUPPORTED)

@@ -1,4 +1,4 @@
-// Sends the plan of an import or an undo, for divisions and cups alike.
+// Sends the plan of an import, an undo or a simulated season, for divisions and cups alike.
 #pragma once
 
 #include "server/imports/import_plan.hpp"
@@ -16,7 +16,7 @@ struct sending_tools {
   nodes::pace& pace;
   progress& display;
   /// May be empty. Once it returns true, no more results are sent.
-  const std::function<bool()>& stop;
+  std::function<bool()> stop;
 };
 
 /// What the league has of a season and its teams.

@@ -15,12 +15,19 @@ namespace {
 template <class State>
 tl::expected<State, refusal> state_at(league_access& access, const std::string& address) {
   front::wait_for_records(access, address);
+  if (const auto last = access.store().last_position(address); last && *last == 0)
+    return State{};
   return read_state_of<State>(access.store(), address).map_error([](const auto&) {
     return refusal{UNAVAILABLE, league_unreadable()};
   });
 }
 
 } // namespace
+
+tl::expected<actors::TeamManagerState, refusal> read_team_manager(league_access& access,
+                                                                  const std::string& pyramid) {
+  return state_at<actors::TeamManagerState>(access, "team-manager/" + pyramid);
+}
 
 tl::expected<actors::FixtureManagerState, refusal> read_season_state(league_access& access,
                                                                      const std::string& league,
@@ -51,30 +58,26 @@ std::optional<refusal> rehearse_opening(const season_update& plan,
   return std::nullopt;
 }
 
-std::optional<refusal> rehearse_teams(league_access& access, const std::string& pyramid,
-                                      std::span<const season_update* const> plans) {
-  const auto league = state_at<actors::TeamManagerState>(access, "team-manager/" + pyramid);
-  if (!league)
-    return league.error();
-  for (const auto* plan : plans)
-    for (auto team : plan->teams) {
-      const auto* other = actors::find_team_named(*league, team.name());
-      other = other != nullptr ? other : actors::find_team(*league, team.team());
-      if (other == nullptr)
-        continue;
-      team.set_league(plan->league);
-      if (const auto made = actors::team_manager::decide(*league, team, {});
-          !made && made.error().code == ALREADY_EXISTS)
-        return refusal{
-          CONFLICT,
-          phrase("import.team-elsewhere",
-                 "{name} cannot be added to {division, division}, because {team} play in {actual, "
-                 "division}. Move them first, or give the team another name in the file.",
-                 {{"name", team.name()},
-                  {"division", plan->league},
-                  {"team", other->name()},
-                  {"actual", other->league()}})};
-    }
+std::optional<refusal> rehearse_teams(const season_update& plan,
+                                      const actors::TeamManagerState& league) {
+  for (auto team : plan.teams) {
+    const auto* other = actors::find_team_named(league, team.name());
+    other = other != nullptr ? other : actors::find_team(league, team.team());
+    if (other == nullptr)
+      continue;
+    team.set_league(plan.league);
+    if (const auto made = actors::team_manager::decide(league, team, {});
+        !made && made.error().code == ALREADY_EXISTS)
+      return refusal{
+        CONFLICT,
+        phrase("import.team-elsewhere",
+               "{name} cannot be added to {division, division}, because {team} play in {actual, "
+               "division}. Move them first, or give the team another name in the file.",
+               {{"name", team.name()},
+                {"division", plan.league},
+                {"team", other->name()},
+                {"actual", other->league()}})};
+  }
   return std::nullopt;
 }
 

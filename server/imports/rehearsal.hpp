@@ -2,14 +2,15 @@
 #pragma once
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "actors/league/team_manager/team_manager.pb.h"
 #include "nodes/access/league_access.hpp"
 #include "server/imports/import_plan.hpp"
 
-#include <span>
-
 namespace touchline::nodes {
 
-/// The state of a season, which must exist. Blocks.
+/// The state of a league's teams, and that of a season. Empty if there is none. Both block.
+tl::expected<actors::TeamManagerState, refusal> read_team_manager(league_access& access,
+                                                                  const std::string& pyramid);
 tl::expected<actors::FixtureManagerState, refusal> read_season_state(league_access& access,
                                                                      const std::string& league,
                                                                      const std::string& season);
@@ -19,8 +20,8 @@ tl::expected<actors::FixtureManagerState, refusal> read_season_state(league_acce
 std::optional<refusal> rehearse_opening(const season_update& plan,
                                         actors::FixtureManagerState& season);
 
-/// Refuses plans that would add a team of another division of `pyramid`, which must exist. Blocks.
-std::optional<refusal> rehearse_teams(league_access& access, const std::string& pyramid,
-                                      std::span<const season_update* const> plans);
+/// Refuses a plan that would add a team of another division.
+std::optional<refusal> rehearse_teams(const season_update& plan,
+                                      const actors::TeamManagerState& league);
 
 } // namespace touchline::nodes

@@ -3,9 +3,8 @@
 #include "actors/league/season_rules.hpp"
 #include "league/cup_files/cup_layout.hpp"
 #include "messages/league/pyramid.hpp"
-#include "server/imports/cups/cup_import_planner.hpp"
+#include "server/imports/cups/cup_import_plan.hpp"
 #include "server/imports/import_limits.hpp"
-#include "server/imports/plan_sender.hpp"
 #include "server/imports/rehearsal.hpp"
 #include "server/imports/reports/import_clashes.hpp"
 #include "server/imports/season_undo.hpp"
@@ -13,7 +12,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <set>
 #include <utility>
 
 namespace touchline::nodes {
@@ -52,6 +50,38 @@ std::string key_for_cup(const League& league, const std::string& pyramid, const 
       return key;
 }
 
+/// Gives a cup its league's teams and time zone, and a key of its own if it has a division's.
+tl::expected<known_season, refusal> place_cup(league_access& access, season_client& client,
+                                              const league::season_file& file,
+                                              import_target& target,
+                                              tl::expected<known_season, refusal> known) {
+  const std::string pyramid{pyramid_of(target.league)};
+  const auto league = read_league(access, pyramid);
+  const auto teams = read_team_manager(access, pyramid);
+  if (!league || !teams)
+    return tl::unexpected{league ? teams.error() : league.error()};
+  const auto& list = known->list;
+  target.time_zone = list ? actors::time_zone_of(list->rules()) : league->settings().time_zone();
+  const auto names_division
+    = !file.cup->division.empty() || (target.league == pyramid && !league->divisions().empty())
+      || std::ranges::count(league->divisions(), target.league, &Division::league) > 0;
+  if (list ? !list->has_cup() : names_division) {
+    target.league = key_for_cup(*league, pyramid, file.league);
+    known = read_known_season(client, target.league, target.season);
+  }
+  if (!known)
+    return known;
+  // Any of the league's teams can enter.
+  auto& all = known->teams.emplace();
+  for (const auto& x : teams->teams()) {
+    auto& names = *all.add_teams();
+    names.set_team(x.team());
+    names.set_name(x.name());
+    *names.mutable_aliases() = x.aliases();
+  }
+  return known;
+}
+
 } // namespace
 
 season_importer::season_importer(league_access& access, double per_second, progress& display,
@@ -62,75 +92,24 @@ season_importer::season_importer(league_access& access, double per_second, progr
     display_{display},
     stop_{std::move(stop)} {}
 
-tl::expected<void, refusal> season_importer::place_in_league(const league::season_file& file,
-                                                             destination& to) {
-  auto& target = to.target;
-  const std::string pyramid{pyramid_of(target.league)};
-  const auto league = read_league(access_, pyramid);
-  if (!league)
-    return tl::unexpected{league.error()};
-  const auto& list = to.known.list;
-  target.time_zone = list ? actors::time_zone_of(list->rules()) : league->settings().time_zone();
-  const auto names_division
-    = !file.cup->division.empty() || (target.league == pyramid && !league->divisions().empty())
-      || std::ranges::count(league->divisions(), target.league, &Division::league) > 0;
-  if (list ? !list->has_cup() : names_division) {
-    target.league = key_for_cup(*league, pyramid, file.league);
-    auto known = read_known_season(client_, target.league, target.season);
-    if (!known)
-      return tl::unexpected{known.error()};
-    to.known = std::move(*known);
-  }
-  // Any of the league's teams can enter.
-  Aliases all = to.known.teams.value_or(Aliases{});
-  std::set<std::string> keys;
-  for (const auto& x : all.teams())
-    keys.insert(x.team());
-  for (const auto* competitions : {&league->divisions(), &league->cups()})
-    for (const auto& competition : *competitions) {
-      if (pyramid_of(competition.league()) != pyramid)
-        continue;
-      AliasList question;
-      question.set_league(competition.league());
-      const auto teams = client_.read<Aliases>(std::move(question));
-      if (!teams)
-        return tl::unexpected{teams.error()};
-      for (const auto& x : teams->teams())
-        if (keys.insert(x.team()).second)
-          *all.add_teams() = x;
-    }
-  to.known.teams = std::move(all);
-  return {};
-}
-
-tl::expected<season_importer::destination, refusal> season_importer::find_destination(
-  const league::season_file& file, const import_choice& choice) {
+tl::expected<season_update, refusal> season_importer::preview(const league::season_file& file,
+                                                              const import_choice& choice,
+                                                              const std::string& file_name) {
   auto target = target_of(file, choice);
   if (!target)
     return tl::unexpected{refusal{INVALID_ARGUMENT, target.error()}};
   auto known = read_known_season(client_, target->league, target->season);
+  if (known && file.cup)
+    known = place_cup(access_, client_, file, *target, std::move(known));
   if (!known)
     return tl::unexpected{known.error()};
-  const auto is_cup_there = known->list && known->list->has_cup();
-  destination out{std::move(*target), std::move(*known), file.cup || is_cup_there};
-  if (file.cup)
-    if (auto done = place_in_league(file, out); !done)
-      return tl::unexpected{done.error()};
-  return out;
-}
-
-tl::expected<season_update, refusal> season_importer::preview(const league::season_file& file,
-                                                              const import_choice& choice,
-                                                              const std::string& file_name) {
-  const auto to = find_destination(file, choice);
-  if (!to)
-    return tl::unexpected{to.error()};
-  auto plan = to->is_cup ? plan_cup_import(file, to->target, to->known, choice, file_name)
-                         : plan_update(file, to->target, to->known, choice, file_name);
+  auto plan = file.cup || (known->list && known->list->has_cup())
+                ? plan_cup_import(file, *target, *known, choice, file_name)
+                : plan_update(file, *target, *known, choice, file_name);
   if (!plan)
     return plan;
-  name_import(to->known, *plan);
-  if (auto wrong = check_season_limits(access_, *plan, to->known))
+  name_import(*known, *plan);
+  if (auto wrong = check_season_limits(access_, *plan, *known))
     return tl::unexpected{std::move(*wrong)};
   return plan;
 }
@@ -142,10 +121,7 @@ tl::expected<season_update, refusal> season_importer::apply(season_update plan) 
     return tl::unexpected{done.error()};
   if (!plan.cup)
     return plan;
-  CupGet question;
-  question.set_league(plan.league);
-  question.set_season(plan.season);
-  auto cup = client_.read<Cup>(std::move(question));
+  auto cup = client_.read_about<Cup, CupGet>(plan.league, plan.season);
   if (!cup)
     return tl::unexpected{cup.error()};
   plan.cup = std::move(*cup);
@@ -170,11 +146,13 @@ tl::expected<played_season, refusal> season_importer::replay(
     return tl::unexpected{refusal{INVALID_ARGUMENT, plan->report.questions.front()}};
   if (plan->other_result && !choice.keep_recorded)
     return tl::unexpected{*plan->other_result};
-  const auto is_cup = plan->cup.has_value();
-  if (!is_cup)
-    if (auto done = prepare(plan->league, sponsors, rules); !done)
-      return tl::unexpected{done.error()};
-  auto update = apply(std::move(*plan));
+  season_plan league;
+  league.league = plan->league;
+  league.sponsors = sponsors;
+  league.rules = rules;
+  const auto ready
+    = plan->cup ? tl::expected<void, refusal>{} : prepare_league(client_, plan->league, league);
+  auto update = ready.and_then([&] { return apply(std::move(*plan)); });
   if (!update)
     return tl::unexpected{update.error()};
   played_season out;
@@ -182,47 +160,7 @@ tl::expected<played_season, refusal> season_importer::replay(
   out.recorded_before = update->report.known_results;
   out.report = std::move(update->report);
   out.cup = std::move(update->cup);
-  if (is_cup)
-    return out;
-  LeagueTableGet table;
-  table.set_league(update->league);
-  table.set_season(update->season);
-  auto rows = client_.read<LeagueTable>(std::move(table));
-  SponsorList deals;
-  deals.set_league(update->league);
-  auto paid = client_.read<Sponsors>(std::move(deals));
-  if (!rows || !paid)
-    return tl::unexpected{rows ? paid.error() : rows.error()};
-  out.table = std::move(*rows);
-  out.sponsors = std::move(*paid);
-  return out;
-}
-
-tl::expected<void, refusal> season_importer::prepare(const std::string& league,
-                                                     const std::vector<SponsorCreate>& sponsors,
-                                                     const LeagueRules& rules) {
-  for (auto message : sponsors) {
-    message.set_league(league);
-    client_.post(league, std::move(message), [this](const answer& reply) {
-      // A league that has played before has its sponsors.
-      if (!reply.ok() && reply.code != ALREADY_EXISTS)
-        client_.fail({reply.code, reply.text});
-    });
-  }
-  if (auto done = client_.finish(); !done)
-    return done;
-  TeamList query;
-  query.set_league(league);
-  auto known = client_.read<Teams>(std::move(query));
-  if (!known && known.error().code != NOT_FOUND)
-    return tl::unexpected{known.error()};
-  if (known && known->rules().SerializeAsString() == rules.SerializeAsString())
-    return {};
-  LeagueConfigure message;
-  message.set_league(league);
-  *message.mutable_rules() = rules;
-  client_.send(league, std::move(message));
-  return client_.finish();
+  return out.cup ? out : with_table(client_, *update, out);
 }
 
 tl::expected<update_report, refusal> season_importer::undo(const std::string& league,
@@ -254,7 +192,7 @@ tl::expected<update_report, refusal> season_importer::undo(const std::string& le
   if (auto done = send_plan(*plan, {client_, pace_, silent, stop_}); !done)
     return tl::unexpected{done.error()};
   if (!std::holds_alternative<SeasonRemove>(plan->opening.back()))
-    add_clash_notes_after_undo(access_, *plan);
+    add_clash_notes(access_, *plan, false);
   return std::move(plan->report);
 }
 

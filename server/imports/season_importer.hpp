@@ -6,11 +6,6 @@
 #include "nodes/access/league_access.hpp"
 #include "server/imports/divisions/season_update.hpp"
 #include "server/imports/season_player.hpp"
-#include "server/seasons/pace.hpp"
-#include "server/seasons/progress.hpp"
-#include "server/seasons/season_client.hpp"
-
-#include <tl/expected.hpp>
 
 #include <functional>
 #include <string>
@@ -62,22 +57,6 @@ public:
                                             const std::string& import);
 
 private:
-  /// A season of a file, where it goes, and what is there already.
-  struct destination {
-    import_target target;
-    known_season known;
-    /// The file is a cup, or goes into one.
-    bool is_cup = false;
-  };
-
-  tl::expected<destination, refusal> find_destination(const league::season_file& file,
-                                                      const import_choice& choice);
-  /// Gives a cup its league's teams and time zone, and a key of its own if it has a division's.
-  tl::expected<void, refusal> place_in_league(const league::season_file& file, destination& to);
-  tl::expected<void, refusal> prepare(const std::string& league,
-                                      const std::vector<SponsorCreate>& sponsors,
-                                      const LeagueRules& rules);
-
   league_access& access_;
   season_client client_;
   pace pace_;

@@ -1,20 +1,10 @@
-// Plays a season: says everything that its plan holds to the actors, in order, and waits until all
-// of it came to rest.
+// Plays whole seasons: the sponsors and the squad rules first, and the final table last.
 #pragma once
 
 #include "messages/league/clubs/sponsors.hpp"
-#include "messages/league/competitions/cups.hpp"
-#include "messages/league/competitions/tables.hpp"
-#include "messages/league/matches/fixtures.hpp"
-#include "server/imports/divisions/season_update.hpp"
-#include "server/seasons/pace.hpp"
-#include "server/seasons/progress.hpp"
-#include "server/seasons/season_client.hpp"
+#include "server/imports/plan_sender.hpp"
 #include "server/seasons/season_plan.hpp"
 
-#include <tl/expected.hpp>
-
-#include <functional>
 #include <vector>
 
 namespace touchline::nodes {
@@ -32,43 +22,17 @@ struct played_season {
   std::optional<Cup> cup;
 };
 
-/// Plays seasons on a league system, one after the other. Whatever was recorded before, in this
-/// process or an earlier one, is found and not played again.
-class season_player {
-public:
-  /// `per_second`: matches per second at most; 0 for as fast as it goes. Once `stop` says so no
-  /// more matches are sent, and the season ends with UNAVAILABLE.
-  season_player(league_access& access, double per_second, progress& display,
-                std::function<bool()> stop = {});
+/// Creates a division's sponsors and sets its squad rules, unless it has them.
+/// @param scope as for `command_id`
+tl::expected<void, refusal> prepare_league(season_client& client, const std::string& scope,
+                                           const season_plan& plan);
 
-  /// Records say from now on that this one sent what follows.
-  void speak_for(origin who) { client_.speak_for(std::move(who)); }
-
-  /// Plays a season from where it stands. Nothing is sent when a recorded result differs from the
-  /// plan's.
-  tl::expected<played_season, refusal> play(const season_plan& plan);
-
-private:
-  tl::expected<void, refusal> create_teams(const season_plan& plan);
-  tl::expected<void, refusal> create_sponsors(const season_plan& plan);
-  tl::expected<FixtureList, refusal> open_season(const season_plan& plan);
-  tl::expected<std::vector<ResultCreate>, refusal> open_results(const season_plan& plan,
-                                                                const FixtureList& list,
-                                                                played_season& out);
-  tl::expected<void, refusal> play_matches(const season_plan& plan, const FixtureList& list,
-                                           played_season& out);
-
-  template <class Message>
-  void send(const season_plan& plan, Message message, std::function<void()> accepted = {});
-
-  league_access& access_;
-  season_client client_;
-  pace pace_;
-  progress& display_;
-  std::function<bool()> stop_;
-};
+/// `played` with the division's table and sponsors.
+tl::expected<played_season, refusal> with_table(season_client& client, const season_update& plan,
+                                                played_season played);
 
 /// Plays seasons that are drawn from a seed, one after another, and stops at the first refusal.
+/// What was recorded before, in this process or an earlier one, is not played again.
 tl::expected<std::vector<played_season>, refusal> play_simulation(league_access& access,
                                                                   const configuration& config,
                                                                   const simulation& what,

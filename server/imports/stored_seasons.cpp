@@ -70,7 +70,7 @@ std::vector<league::plain_match> stored_seasons::matches_of(const league::season
                                                             const import_choice& choice) {
   AliasList question;
   question.set_league(league_);
-  const auto teams = league_teams(reads_.read<Aliases>(std::move(question)));
+  const auto teams = league_teams({reads_.read<Aliases>(std::move(question)), {}, {}});
   const auto found = league::match_teams(file.teams, teams, choice.teams).teams;
   const auto key_of = [&](league::team_index team) {
     const auto& at = found[team];

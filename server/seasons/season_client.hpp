@@ -78,6 +78,17 @@ public:
     return parse_reply<Reply>(reply);
   }
 
+  /// Sends a read about a division or cup, and about one of its seasons if the read has a season.
+  template <class Reply, class Message>
+  tl::expected<Reply, refusal> read_about(const std::string& league,
+                                          const std::string& season = {}) {
+    Message message;
+    message.set_league(league);
+    if constexpr (requires { message.season(); })
+      message.set_season(season);
+    return read<Reply>(std::move(message));
+  }
+
   /// Keeps a refusal for `finish`, unless there is one already.
   void fail(refusal why);
 

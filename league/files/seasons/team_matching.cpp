@@ -19,6 +19,7 @@ public:
     : teams_{teams},
       league_{league},
       said_{said},
+      candidates_(teams.size()),
       is_taken_(league.size()) {
     found_.teams.resize(teams.size());
     is_settled_.resize(teams.size());
@@ -26,16 +27,14 @@ public:
 
   team_matches match(const season_pairings& pairings) {
     take_what_was_said();
+    find_candidates();
     match_if([](const season_team& team, const league_team& known) {
       return team.name == known.name || has(known.aliases, team.name);
     });
     match_if(
       [](const season_team& team, const league_team& known) { return team.key == known.key; });
     match_if([](const season_team& team, const league_team& known) {
-      return name_words(team.name) == name_words(known.name)
-             || std::any_of(team.aliases.begin(), team.aliases.end(), [&](const auto& alias) {
-                  return alias == known.name || has(known.aliases, alias);
-                });
+      return name_words(team.name) == name_words(known.name) || shares_alias(team, known);
     });
     match_if(is_certain);
     match_if(is_shortened);
@@ -47,6 +46,31 @@ public:
 private:
   static bool has(const std::vector<std::string>& names, const std::string& name) {
     return std::find(names.begin(), names.end(), name) != names.end();
+  }
+
+  static bool shares_alias(const season_team& team, const league_team& known) {
+    return std::ranges::any_of(team.aliases, [&known](const auto& alias) {
+      return alias == known.name || has(known.aliases, alias);
+    });
+  }
+
+  // A cup's teams are looked for in the whole league, so names are compared only where they may
+  // fit.
+  void find_candidates() {
+    std::vector<name_letters> own;
+    own.reserve(teams_.size());
+    for (const auto& team : teams_)
+      own.emplace_back(team.name);
+    for (std::size_t known = 0; known < league_.size(); ++known) {
+      const auto& other = league_[known];
+      std::vector<name_letters> names{name_letters{other.name}};
+      for (const auto& alias : other.aliases)
+        names.emplace_back(alias);
+      for (std::size_t i = 0; i < teams_.size(); ++i)
+        if (std::ranges::any_of(names, [&](const auto& x) { return x.may_resemble(own[i]); })
+            || teams_[i].key == other.key || shares_alias(teams_[i], other))
+          candidates_[i].push_back(known);
+    }
   }
 
   static bool is_certain(const season_team& team, const league_team& known) {
@@ -81,11 +105,13 @@ private:
   // that of the two clubs' second teams.
   void match_by(const season_pairings& pairings) {
     std::set<std::pair<std::size_t, std::size_t>> possible;
-    for (std::size_t i = 0; i < teams_.size(); ++i)
-      for (std::size_t known = 0; known < league_.size(); ++known)
-        if (found_.teams[i] == known
-            || (!is_settled_[i] && !is_taken_[known] && resembles(teams_[i], league_[known])))
+    for (std::size_t i = 0; i < teams_.size() && !pairings.of_league.empty(); ++i) {
+      if (const auto known = found_.teams[i])
+        possible.emplace(i, *known);
+      for (const auto known : candidates_[i])
+        if (!is_settled_[i] && !is_taken_[known] && resembles(teams_[i], league_[known]))
           possible.emplace(i, known);
+    }
     std::map<std::string_view, std::vector<const dated_pairing*>> on_day;
     for (const auto& x : pairings.of_league)
       if (!x.date.empty())
@@ -142,8 +168,8 @@ private:
     std::vector<std::vector<std::size_t>> fits(teams_.size());
     std::vector<std::size_t> uses(league_.size());
     for (std::size_t i = 0; i < teams_.size(); ++i)
-      for (std::size_t known = 0; !is_settled_[i] && known < league_.size(); ++known)
-        if (!is_taken_[known] && test(teams_[i], league_[known])) {
+      for (const auto known : candidates_[i])
+        if (!is_settled_[i] && !is_taken_[known] && test(teams_[i], league_[known])) {
           fits[i].push_back(known);
           ++uses[known];
         }
@@ -158,7 +184,7 @@ private:
         continue;
       team_choice choice{{}, teams_[i].name, {}};
       std::vector<std::string> similar;
-      for (std::size_t known = 0; known < league_.size(); ++known)
+      for (const auto known : candidates_[i])
         if (!is_taken_[known] && resembles(teams_[i], league_[known])) {
           similar.push_back(in_quotes(league_[known].name));
           choice.similar.push_back(league_[known].name);
@@ -178,6 +204,8 @@ private:
   std::span<const season_team> teams_;
   std::span<const league_team> league_;
   const std::map<std::string, std::string>& said_;
+  /// For each team of the file, the league's teams that it may be.
+  std::vector<std::vector<std::size_t>> candidates_;
   std::vector<bool> is_taken_;
   std::vector<bool> is_settled_;
   team_matches found_;

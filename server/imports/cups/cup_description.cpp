@@ -138,22 +138,14 @@ tl::expected<FixtureList, phrase> read_cup_export(const league::season_file& fil
 
 void adopt_cup_export(const std::map<std::string, std::string>& keys, const std::string& league,
                       FixtureList& exported) {
-  const auto rekey = [&keys](std::string& key) {
-    if (const auto found = keys.find(key); found != keys.end())
-      key = found->second;
-  };
-  const auto rekey_teams = [&rekey](auto& list) {
-    for (auto& x : list)
-      rekey(*x.mutable_team());
-  };
+  const auto key_of
+    = [&keys](const std::string& key) { return keys.contains(key) ? keys.at(key) : key; };
+  const auto rekey = [&key_of](std::string& key) { key = key_of(key); };
   auto& rules = *exported.mutable_rules();
   rules.clear_pyramid();
   rules.clear_cup();
   rules.clear_fair_play();
-  rekey_teams(*rules.mutable_deductions());
-  rekey_teams(*rules.mutable_adjustments());
-  rekey_teams(*rules.mutable_withdrawn());
-  std::ranges::for_each(*rules.mutable_expelled(), rekey);
+  rekey_rules(key_of, rules);
   auto& format = *exported.mutable_cup()->mutable_format();
   const auto is_other_league = pyramid_of(exported.league()) != pyramid_of(league);
   for (auto& round : *format.mutable_rounds()) {

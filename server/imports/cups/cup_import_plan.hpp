@@ -2,13 +2,9 @@
 // holds the file's matches, and each is compared with the cup's when its turn comes.
 #pragma once
 
-#include "messages/league/competitions/cups.hpp"
 #include "server/imports/cups/cup_matching.hpp"
 #include "server/imports/divisions/season_update.hpp"
 
-#include <tl/expected.hpp>
-
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -44,6 +40,14 @@ struct cup_import_plan {
   /// Set if corrections may give the cup the file's draws. Plans the file again after them.
   decltype(season_update::next) again;
 };
+
+/// Compares a file with what the league knows. The file may also be a plain list of matches, if
+/// the cup exists. Fails if the cup's rules would not give the file's pairings.
+tl::expected<season_update, refusal> plan_cup_import(const league::season_file& file,
+                                                     const import_target& target,
+                                                     const known_season& known,
+                                                     const import_choice& choice,
+                                                     const std::string& file_name);
 
 /// The first step. It announces every change to the matches, which later steps make round by round.
 season_update first_cup_step(cup_import_plan plan);

@@ -1,5 +1,4 @@
-#include "server/imports/cups/cup_import_planner.hpp"
-
+// Compares a file with a cup's teams, rounds and draws. Declared in cup_import_plan.hpp.
 #include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/cup_files/group_order.hpp"
@@ -51,8 +50,7 @@ public:
       exported_ = std::move(*read);
       take_exported_teams();
     }
-    begin_report(file_name);
-    name_teams();
+    name_teams(file_name);
     if (!out_.update.report.questions.empty())
       return std::move(out_);
     rules_ = list_ ? list_->rules() : new_rules();
@@ -68,22 +66,6 @@ public:
   }
 
 private:
-  void begin_report(const std::string& file_name) {
-    auto& update = out_.update;
-    update.league = target_.league;
-    update.season = target_.season;
-    update.league_name = list_ ? list_->league_name() : file_.league;
-    update.record.set_file(file_name);
-    if (file_.cup)
-      update.report.notes = file_.notes;
-    std::ranges::copy(choice_.notes, std::back_inserter(update.report.notes));
-    update.report.left_out = file_.left_out;
-    update.cup.emplace();
-    if (const auto& stored = out_.known.imports)
-      update.fixtures_before = update.fixtures_after
-        = static_cast<uint32_t>(stored->fixtures_size());
-  }
-
   /// The export's list is complete and in seeding order. The matches name only some of its teams.
   void take_exported_teams() {
     std::vector<league::season_team> teams;
@@ -105,29 +87,21 @@ private:
   }
 
   /// cup.create makes a guest of each team that the league does not know.
-  void name_teams() {
-    auto& report = out_.update.report;
-    const auto known = league_teams(out_.known);
-    auto found = league::match_teams(file_.teams, known, choice_.teams);
-    if (!choice_.own_league || !choice_.teams.empty())
-      std::tie(report.questions, report.team_questions)
-        = std::pair{std::move(found.questions), std::move(found.choices)};
-    std::set<std::string> keys;
-    for (const auto& x : known)
-      keys.insert(x.key);
-    for (size_t i = 0; i < file_.teams.size(); ++i) {
-      const auto& own = file_.teams[i];
+  void name_teams(const std::string& file_name) {
+    // The notes on a plain list are about a division's table.
+    if (!file_.cup)
+      file_.notes.clear();
+    auto& update = out_.update = begin_plan(file_, target_, out_.known, choice_, file_name);
+    update.cup.emplace();
+    update.teams.clear();
+    new_teams_ = std::exchange(update.report.new_teams, {});
+    std::map<std::string, std::string> names;
+    for (const auto& x : league_teams(out_.known))
+      names[x.key] = x.name;
+    for (const auto& x : file_.teams) {
       auto& team = *teams_.Add();
-      if (const auto at = found.teams[i]) {
-        team.set_team(known[*at].key);
-        team.set_name(known[*at].name);
-        add_aliases(own, known[*at], out_.update);
-        continue;
-      }
-      team.set_team(take_free_key(own.key, keys));
-      team.set_name(own.name);
-      new_teams_.push_back(own.name);
-      add_aliases(own, {team.team(), team.name(), {}}, out_.update);
+      team.set_team(x.key);
+      team.set_name(names.try_emplace(x.key, x.name).first->second);
     }
   }
 

@@ -5,6 +5,7 @@
 #include "server/imports/cups/cup_import_plan.hpp"
 #include "server/imports/import_rules.hpp"
 #include "server/imports/match_planner.hpp"
+#include "server/imports/reports/report_phrases.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -165,10 +166,9 @@ private:
       = phrase("cup-file.draw-label", "the draw for round {round}", {{"round", stage_}});
     if (auto message = typed != missing.draws.end() ? *typed : repeated_draw(*recorded, list))
       return out.commands.push_back({std::move(*message), label});
-    const auto why = phrase("cup-file.draw-does-not-fit",
-                            "It does not fit the cup's format. Export the cup again.");
     out.report.left_out.push_back(
-      {league::import_code::in_doubt, label + ": " + why, 0, 0, label, why});
+      refused_command(label, phrase("cup-file.draw-does-not-fit",
+                                    "It does not fit the cup's format. Export the cup again.")));
   }
 
   /// A withdrawal awards these matches itself.

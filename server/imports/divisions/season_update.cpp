@@ -184,18 +184,10 @@ season_update plan_update(const league::season_file& file, const import_target& 
                           const known_season& known, const import_choice& choice,
                           const std::string& file_name, uint32_t planned_count) {
   update_draft draft{file, known, choice, planned_count};
-  auto& out = draft.out;
-  out.league = target.league;
-  out.season = target.season;
-  out.league_name = known.list ? known.list->league_name() : file.league;
-  out.report.notes = file.notes;
-  out.report.notes.insert(out.report.notes.end(), choice.notes.begin(), choice.notes.end());
-  out.report.left_out = file.left_out;
-  out.record.set_file(file_name);
+  add_departed_teams(draft.file);
+  auto& out = draft.out = begin_plan(draft.file, target, known, choice, file_name);
   if (target.rules.points_per_game)
     skip_unplayed_matches(draft);
-  add_departed_teams(draft.file);
-  plan_teams(draft.file, known, choice, out);
   if (!out.report.questions.empty())
     return std::move(out);
   read_fixtures(draft);
@@ -216,7 +208,6 @@ season_update plan_update(const league::season_file& file, const import_target& 
       phrase("import.missing-match",
              "{match} is missing from the fixture list. The season cannot be completed without it.",
              {{"match", x}}));
-  out.fixtures_before = static_cast<uint32_t>(draft.known_count);
   out.fixtures_after = static_cast<uint32_t>(draft.fixtures.size());
   if (!out.waiting.empty())
     plan_next_step(draft, file, target, later.size());

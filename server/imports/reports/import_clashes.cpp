@@ -45,33 +45,19 @@ std::vector<Clash> previewed_clashes(league_access& access, const season_update&
   return clashes_after(std::move(*season), changed);
 }
 
-changed_matches division_of(const season_update& update) {
-  return {.pyramid = std::string{pyramid_of(update.league)},
-          .season = update.season,
-          .divisions = {update.league}};
-}
-
-void add_notes(const std::vector<Clash>& warnings, update_report& report) {
-  for (const auto& x : warnings)
-    report.notes.push_back(league::warning_phrase(phrase::restored(x.text(), x.phrase())));
-}
-
 } // namespace
-
-void add_clash_notes_after_undo(league_access& access, season_update& undone) {
-  add_notes(read_clash_warnings(access, division_of(undone)), undone.report);
-}
 
 void add_clash_notes(league_access& access, season_update& update, bool is_preview) {
   auto& report = update.report;
-  if (!report.questions.empty() || (report.new_matches.empty() && report.moved.empty()))
+  const auto is_undo = update.record.import().empty();
+  if (!report.questions.empty() || (!is_undo && report.new_matches.empty() && report.moved.empty()))
     return;
-  // A cup's matches do not exist until their rounds are drawn.
-  if (update.cup && is_preview)
-    return;
-  add_notes(is_preview ? previewed_clashes(access, update, division_of(update))
-                       : read_clash_warnings(access, division_of(update)),
-            report);
+  const changed_matches changed{.pyramid = std::string{pyramid_of(update.league)},
+                                .season = update.season,
+                                .divisions = {update.league}};
+  for (const auto& x : is_preview ? previewed_clashes(access, update, changed)
+                                  : read_clash_warnings(access, changed))
+    report.notes.push_back(league::warning_phrase(phrase::restored(x.text(), x.phrase())));
 }
 
 } // namespace touchline::nodes

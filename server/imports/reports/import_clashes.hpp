@@ -6,11 +6,8 @@
 
 namespace touchline::nodes {
 
-/// Adds a note for each double booking in the division, if the import adds or moves matches. With
-/// `is_preview` they have not been added or moved yet. Blocks.
+/// Adds a note for each double booking, after an undo or if the import adds or moves matches. With
+/// `is_preview`, which is only for a division, they have not been added or moved yet. Blocks.
 void add_clash_notes(league_access& access, season_update& update, bool is_preview);
-
-/// Adds a note for each double booking in the division after an import was undone. Blocks.
-void add_clash_notes_after_undo(league_access& access, season_update& undone);
 
 } // namespace touchline::nodes

@@ -39,6 +39,10 @@ phrase reported_new_team(const phrase& question) {
                 {{"question", question}});
 }
 
+league::import_error refused_command(const phrase& label, const phrase& why) {
+  return {league::import_code::in_doubt, label + ": " + why, 0, 0, label, why};
+}
+
 phrase reported_no_time_zone() {
   return phrase(
     "import.no-time-zone",

@@ -1,6 +1,7 @@
 // Phrases that the reports of an import and of its undo share.
 #pragma once
 
+#include "league/files/season_match.hpp"
 #include "messages/league/values.hpp"
 #include "touchline/phrase.hpp"
 
@@ -20,6 +21,9 @@ phrase reported_other_name(const std::string& name, const std::string& team);
 
 /// A question about a team's name was not asked.
 phrase reported_new_team(const phrase& question);
+
+/// The entry for a command that the league refuses.
+league::import_error refused_command(const phrase& label, const phrase& why);
 
 /// Times with an offset could not be converted.
 phrase reported_no_time_zone();
