@@ -123,7 +123,8 @@ private:
     entry.facts.push_back({HistoryEntry::ROLLOVER, nullptr, history_copy(plan), {}, ended});
     for (const auto& division : plan.divisions())
       entry.leagues.push_back(division.league());
-    track(entry, {"rollover/" + ended, 0, 1});
+    // Each attempt has a value of its own, or the next one would count as an undo of the undo.
+    track(entry, {"rollover/" + ended, 0, rollovers_[ended] = record().position()});
     keep_in_seasons(entry, {ended, plan.next_season()});
   }
 
@@ -135,7 +136,7 @@ private:
                            {},
                            undone.season(),
                            task_.undo().reason()});
-    track(entry, {"rollover/" + undone.season(), 1, 0});
+    track(entry, {"rollover/" + undone.season(), rollovers_[undone.season()], 0});
     keep_in_seasons(entry, {undone.season(), undone.next_season()});
   }
 
@@ -184,6 +185,8 @@ private:
 
   history_value league_;
   actors::PyramidTask task_;
+  /// The position of the latest rollover that followed each season.
+  std::map<std::string, uint64_t> rollovers_;
 };
 
 // -- clubs and grounds ----------------------------------------------------------------------------
