@@ -218,6 +218,30 @@ private:
       list_id_ = entry.id;
     entry.mark
       = tracker_.note(entry.id, std::move(touched), is_undo_message(entry.cause.message()));
+    for (const auto& fact : entry.facts)
+      track_withdrawal(fact, entry.mark);
+  }
+
+  /// A cancellation may change other matches than its withdrawal did, so the tracker can miss it.
+  void track_withdrawal(const history_fact& fact, const std::shared_ptr<undo_mark>& mark) {
+    if (fact.kind == HistoryEntry::TEAM_WITHDRAWN && !season().rules().cup())
+      withdrawals_[fact.team] = mark;
+    else if (fact.kind == HistoryEntry::WITHDRAWAL_CANCELLED)
+      if (const auto cancelled = withdrawals_.extract(fact.team))
+        cancelled.mapped()->is_undone = true;
+  }
+
+  /// A withdrawal from a division can be undone even if its matches have changed since. The season
+  /// works those out again.
+  bool is_withdrawal_in_force(const history_entry& entry) const {
+    return std::ranges::any_of(withdrawals_, [&](auto& x) { return x.second == entry.mark; });
+  }
+
+  bool has_changed_since(const history_fact& fact) const {
+    const auto number = history_as<Fixture>(fact.after).number();
+    return present_revision(number)
+           && match_value(history_copy(season().fixtures(static_cast<int>(number) - 1)))
+                != match_value(fact.after);
   }
 
   void add_touched(const history_fact& fact, std::vector<touched_subject>& out) {
@@ -321,7 +345,7 @@ private:
   bool add_opposite(const history_entry& entry, const history_fact& fact,
                     SeasonRestore& out) const {
     if (is_match_change(fact.kind)) {
-      if (!fact.is_consequence)
+      if (!fact.is_consequence && !(is_withdrawal_in_force(entry) && has_changed_since(fact)))
         add_earlier_match(entry, fact, out);
       return true;
     }
@@ -407,7 +431,7 @@ private:
     if (entry.facts.empty() || entry.id < list_id_
         || !std::ranges::all_of(entry.facts,
                                 [&](auto& x) { return add_opposite(entry, x, command); })
-        || !is_still_undoable(tracker_, entry))
+        || !(is_withdrawal_in_force(entry) || is_still_undoable(tracker_, entry)))
       return;
     if (command.reopen())
       command.clear_matches();
@@ -437,6 +461,8 @@ private:
   uint64_t rules_value_ = 0;
   /// Of the entry that created or removed the fixture list last.
   std::string list_id_;
+  /// The entries of a division's withdrawals that are in force, by team.
+  std::map<std::string, std::shared_ptr<undo_mark>> withdrawals_;
   /// How often each adjustment is in force.
   std::map<std::string, uint64_t> adjustments_;
   /// By the change's number, and whether it is the undo of that change.

@@ -360,7 +360,7 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
   entry_counts counts;
   if (!message.replaces().empty())
     counts.placed = take_vacant_dates(state, team.team(), message.replaces(),
-                                      local_date(head.time_ms, time_zone_of(state.rules())), own);
+                                      local_date(head.time_ms, season_time_zone(state)), own);
   auto matches = changes_by_entry(state, message, std::move(own), counts);
   if (!index)
     *matches.add_joined() = team;

@@ -21,6 +21,15 @@ const slotsOf = (matches, team) =>
     .map(x => `${x.date} ${x.time} ${x.round}: ${x.home} v ${x.away}`.replace(team, '?'))
     .sort();
 
+async function importFile(league, body, division = 1) {
+  const reply = await fetch(`${front.base}/v1/imports?into=${league.key}.${division}&season=${season}&file=a.csv`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${server.tokens.op}`, 'content-type': 'text/csv' },
+    body
+  });
+  assert.ok(reply.ok, await reply.text());
+}
+
 async function assertOwnList(league, division, team) {
   const listed = pairings((await league.matches(division)).filter(playedBy(team)));
   await settles(async () => pairings((await league.team(division, team)).fixtures), listed, `the matches of ${team}`);
@@ -60,6 +69,16 @@ test('a match of a withdrawn team is a walkover when its result is removed, or w
   ]);
 });
 
+test('a withdrawal can be undone after one of its walkovers was corrected to a score', async () => {
+  const league = await create(['ash birch cedar']);
+  await league.withdraw(1, 'cedar', true);
+  const { number } = (await league.matches(1)).find(playedBy('cedar'));
+  await league.send('PUT', league.path(1, '/results'), { number, score: { home: 2, away: 2 } });
+  await league.undo('TEAM_WITHDRAWN');
+  assert.deepEqual(states(await league.matches(1)), ['PLAYED', ...Array(5).fill('SCHEDULED')]);
+  assert.equal((await league.entry('TEAM_WITHDRAWN')).state, 'UNDONE');
+});
+
 test('undoing an import leaves no match of a withdrawn team to be played', async () => {
   for (const [stand, state] of [
     [true, 'AWARDED'],
@@ -74,12 +93,7 @@ test('undoing an import leaves no match of a withdrawn team to be played', async
       0
     );
     const { date, home, away } = matches.find(playedBy('cedar'));
-    const reply = await fetch(`${front.base}/v1/imports?into=${league.key}.1&season=${season}&file=a.csv`, {
-      method: 'POST',
-      headers: { authorization: `Bearer ${server.tokens.op}`, 'content-type': 'text/csv' },
-      body: `date,home,away,score\n${date},${nameOf(home)},${nameOf(away)},2-1\n`
-    });
-    assert.ok(reply.ok, await reply.text());
+    await importFile(league, `date,home,away,score\n${date},${nameOf(home)},${nameOf(away)},2-1\n`);
     await league.withdraw(1, 'cedar', stand);
     await league.undo('FILE_IMPORTED');
     assert.deepEqual(states((await league.matches(1)).filter(playedBy('cedar'))), Array(4).fill(state));
@@ -94,7 +108,9 @@ test('a withdrawn team loses its matches after a split by walkover', async () =>
 });
 
 test('a team lists the matches of its present division only, with play-offs', async () => {
-  const league = await create(['ash birch damson', 'elm fir'], { promotion: { up: 1, play_offs: 2, down: 2 } });
+  const league = await create(['ash birch cedar damson', 'elm fir gorse'], {
+    promotion: { up: 1, play_offs: 2, down: 2 }
+  });
   const match = (await league.matches(1)).find(x => x.home === 'damson');
   await league.result(1, match, 1, 3);
   await league.move('damson', 2);
@@ -187,4 +203,24 @@ test('a team that has its matches already can still take the dates of one that m
   await league.move('denby', 2);
   await league.move('elm', 1, { replaces: 'denby' });
   assert.deepEqual(slotsOf(await league.matches(1), 'elm'), slots);
+});
+
+test('a copy of a division with withdrawn, moved and replaced teams has the same matches and table', async () => {
+  const league = await create(['ash birch denby', 'elm fir foxley gorse holly']);
+  await league.withdraw(2, 'foxley');
+  await league.withdraw(2, 'holly', true);
+  await league.move('denby', 2, { replaces: 'foxley' });
+  for (const division of [1, 2]) {
+    const { text } = await league.ask('GET', league.path(division, '/fixtures.csv'));
+    const copy = new SmallLeague(server, `copy${division}`);
+    await importFile(copy, text);
+    const brief = async (x, n) => [
+      (await x.matches(n)).map(y => `${y.date} ${y.home} ${y.away} ${y.state}`).sort(),
+      (await x.table(n)).rows.map(y => `${y.team} ${y.points}`).sort()
+    ];
+    await settles(() => brief(copy, 1), await brief(league, division), 'the copy');
+    const before = await league.matches(division);
+    await importFile(league, text, division);
+    assert.deepEqual(await league.matches(division), before);
+  }
 });

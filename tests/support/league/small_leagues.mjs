@@ -1,6 +1,7 @@
 // Small leagues on one real server, each with its own key, for tests of teams that come and go.
 import assert from 'node:assert/strict';
-import { serveArchive } from './two_divisions.mjs';
+import { writeFileSync } from 'node:fs';
+import { password, Server } from './privacy_league.mjs';
 import { eventually } from '../cluster/real_cluster.mjs';
 
 export const season = '2024-25';
@@ -13,8 +14,20 @@ export async function settles(read, expected, what) {
   await eventually(isSame, what).catch(async () => assert.deepEqual(await read(), expected, what));
 }
 
-/** @param {import('../front/real_front.mjs').RealFront} front */
-export const startServer = front => serveArchive(front, '2c41290-office.tar.xz');
+/**
+ * Starts an empty server without a rate limit, and signs `op` in.
+ * @param {import('../front/real_front.mjs').RealFront} front
+ */
+export async function startServer(front) {
+  const config = front.folder + '/front.conf';
+  writeFileSync(config, 'front {\nlimits { requests-per-second = 100000 }\n}\n');
+  await front.start('--config', config);
+  const server = new Server(front.base);
+  const code = /first\/(\S+)/u.exec(await front.firstLink())[1];
+  await server.must(undefined, 'POST', '/v1/first-account', { code, account: 'op', name: 'Op', password });
+  await server.signIn('op');
+  return server;
+}
 
 /** Divisions are named by their numbers, starting at 1. */
 export class SmallLeague {
