@@ -83,6 +83,8 @@ phrase label_of_field(const std::string& name) {
     {"down", phrase("history.label-down", "Teams relegated into this division")},
     {"play_offs", phrase("history.label-play-offs", "Play-off places")},
     {"rule_set", phrase("history.label-rule-set", "Rule set")},
+    {"shared_play_off", phrase("history.label-shared-play-off", "Teams in the shared play-off")},
+    {"relegated_total", phrase("history.label-relegated-total", "Teams relegated in total")},
     {"promoted", phrase("history.label-promoted", "Promotion places")},
     {"relegated", phrase("history.label-relegated", "Relegation places")},
     {"meetings", phrase("history.label-meetings", "Times that teams meet")},
