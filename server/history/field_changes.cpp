@@ -103,8 +103,7 @@ void add_field_changes(const history_fact& fact, const proto_message& before,
     google::protobuf::util::MessageDifferencer differencer;
     differencer.set_message_field_comparison(differencer.EQUIVALENT);
     if (field.name() == "revision" || field.name() == "league" || field.name() == "divisions"
-        || field.name() == "shared_cup"
-        || (fact.is_in_cup && field.name() == "ground_id")
+        || field.name() == "shared_cup" || (fact.is_in_cup && field.name() == "ground_id")
         || differencer.CompareWithFields(before, after, {&field}, {&field}))
       continue;
     const auto was = field_text(fact, before, field);

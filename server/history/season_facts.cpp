@@ -73,6 +73,19 @@ std::vector<const Item*> items_beyond(const google::protobuf::RepeatedPtrField<I
   return out;
 }
 
+/// The league has named other teams for a play-off. Their matches are all that the entry shows.
+void mark_as_drawn(std::vector<history_fact>& facts) {
+  std::erase_if(facts, [](const history_fact& fact) {
+    return is_match_change(fact.kind) ? history_as<Fixture>(fact.after).state() == REMOVED
+                                      : fact.kind != HistoryEntry::SEASON_REMOVED;
+  });
+  for (auto& fact : facts)
+    if (is_match_change(fact.kind)) {
+      fact.kind = HistoryEntry::PLAY_OFF_DRAWN;
+      fact.is_consequence = false;
+    }
+}
+
 /// Turns the change of a format into that of its first round that differs.
 void narrow_to_round(history_fact& fact) {
   const auto formats = std::pair{fact.before, fact.after};
@@ -110,6 +123,8 @@ void season_follower::take(const actors::FixtureManagerEvent& event,
 }
 
 void season_follower::end_record(uint32_t message, std::vector<history_fact>& facts) const {
+  if (message == number_of<SeasonPlaces>)
+    return mark_as_drawn(facts);
   const auto is_about_cup = std::ranges::any_of(facts, is_cup_change, &history_fact::kind);
   if (!is_about_cup || !state_.has_cup())
     return;

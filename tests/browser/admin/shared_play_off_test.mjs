@@ -23,22 +23,16 @@ test('a shared play-off is set up and played, and the next season started, in at
   const { page } = taps;
 
   await taps.tap('More');
-  await taps.tap('Settings');
+  await taps.tap(/^Settings/u);
   await taps.tap(/^Divisions/u);
   await taps.choose('shared-vale.1', '1 team from each');
   await sees(page, 'In total, 3 up and 3 down.');
-  await checkPage(page, 'shared-play-off-settings');
+  await checkPage(page, 'shared-play-off-settings', { whole: true });
   await taps.tap('Save');
 
   await taps.tap('This week');
-  await taps.fill(page.getByLabel(/Fen/u).and(page.locator('input')).first(), 0);
-  await taps.fill(
-    page
-      .getByLabel(/Thorpe/u)
-      .and(page.locator('input'))
-      .last(),
-    2
-  );
+  await taps.fill('Goals for Fen against Thorpe', 0);
+  await taps.fill('Goals for Thorpe against Fen', 2);
   await taps.tap('Start next season');
 
   const relegated = team => page.getByRole('group', { name: team });
