@@ -86,7 +86,7 @@ test('a cup tie does not take an open pitch from a league match, unless the cup 
   for (const [pitch, dates, expected] of [
     [three, undefined, ['0 10:30 Pitch 1', '0 10:30 Pitch 2', '1 10:30 Pitch 1']],
     ['', undefined, ['0 10:30 Pitch 1', '0 10:30 Pitch 2', '1 10:30 Pitch 1']],
-    [three, [sunday(0), sunday(1)], ['0 10:30 Pitch 2', '0 10:30 Pitch 2', '0 10:30 Pitch 1']]
+    [three, [sunday(0), sunday(1)], ['1 10:30 Pitch 1', '0 10:30 Pitch 2', '0 10:30 Pitch 1']]
   ]) {
     const league = await makeLeague([
       [0, one],
