@@ -82,11 +82,25 @@ void add_pitches(const std::string& name, const scheduling::ground& site,
     to.closed_pitches[name].push_back(day_ranges(dates));
 }
 
+/// A mended list keeps a match's pitch, so it must not know those that cannot be used.
+FixtureList without_lost_pitches(const LeagueSeason& season, const LeagueSeason::Entry& entry,
+                                 const ground_closures& closures) {
+  auto list = entry.list();
+  for (auto& x : *list.mutable_fixtures()) {
+    const auto day = plan_date(x.date());
+    if (const auto* ground = ground_of(season, entry, x);
+        day && ground && is_open(x)
+        && !closures.of(*ground).offers(pitch_at(*ground, entry.list(), x), *day))
+      x.clear_pitch();
+  }
+  return list;
+}
+
 void add_own_division(const LeagueSeason& season, const LeagueSeason::Entry& entry,
                       const ground_closures& closures, wished_season& out) {
   const auto& list = entry.list();
   if (!list.fixtures().empty())
-    out.now = list;
+    out.now = without_lost_pitches(season, entry, closures);
   for (const auto& x : list.teams()) {
     Fixture at_home;
     at_home.set_home(x.team());

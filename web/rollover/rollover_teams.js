@@ -11,6 +11,7 @@ import { Form, openAfterSave } from '../signed_in/forms.js';
 import { DivisionFinder } from '../signed_in/large_league.js';
 import { longestName } from '../setup/pasted_teams.js';
 import { Editing, InlineEditor, publishedName } from '../signed_in/setup_pieces.js';
+import { clubMateNotices } from './club_mates.js';
 import { relegatedTeams } from './relegated_teams.js';
 import { texts } from './texts/rollover.js';
 
@@ -180,6 +181,7 @@ export class RolloverTeams extends Component {
       { class: 'rollover-teams' },
       issues.slice(0, mostIssues).map(x => issueNotice(x, season.season)),
       hidden > 0 && hint(texts.moreIssues(hidden)),
+      clubMateNotices(plan, season).slice(0, mostIssues),
       relegatedTeams(plan, season.league.divisions, (team, league) => this.sendDown(team, league)),
       problem(this.state.wrong),
       el(DivisionFinder, { divisions, first: season.focus, draw }),

@@ -29,7 +29,7 @@ test('one of three pitches is closed for a month in at most 20 taps', async () =
   await taps.tap('Grounds');
   await taps.tap(/^Edit/u);
   await taps.tap('Add closed dates');
-  await taps.choose('What is closed', three);
+  await taps.choose('closed-0-pitch', three);
   await taps.fill('closed-0-start', sunday(0));
   await taps.fill('closed-0-end', sunday(3));
   await checkPage(page, 'close-a-pitch');
@@ -103,6 +103,10 @@ test('joined leagues get one name, their clubs and each team once', async () => 
   const issues = plan.issues.map(x => x.text).join('\n');
   assert.match(issues, /Northgate Reserves cannot/u);
   assert.doesNotMatch(issues, /Eastfield/u);
+  const keepApart = value => api('PATCH', '/v1/pyramids/one', { settings: { separate_club_teams: value } });
+  await keepApart(false);
+  await sees(await secretary.phone('/league/one/2025-26/rollover'), 'belong to the same club, and will play in');
+  await keepApart(true);
   await api('POST', rollover, {});
 
   const { league } = plan.divisions[1];

@@ -162,3 +162,30 @@ test('a draft for next season uses only the open pitches', async () => {
   const early = draft.lists.flatMap(x => x.fixtures).filter(x => x.home.startsWith('home') && x.date <= sunday(53));
   assert.ok(early.every(x => x.pitch === two));
 });
+
+test('a list that is mended from written rules counts only the open pitches', async () => {
+  const league = await makeLeague([
+    [0, three],
+    [0, one],
+    [0, two],
+    [1, three]
+  ]);
+  await close(league, closure(three));
+  const wishes = `days: Sunday 10:30\nfrom: ${sunday(0)}\nuntil: ${sunday(20)}`;
+  for (const division of [1, 4]) {
+    const path = `/v1/leagues/${league.key}.${division}/seasons/2099-00/fixtures`;
+    await api('POST', path, (await api('POST', `${path}/draft`, { wishes, seconds: 1 })).list);
+  }
+  assert.deepEqual(await clashesOf(league), []);
+});
+
+test('the preview of an import warns about a closed pitch', async () => {
+  const league = await makeLeague([[5, one]]);
+  await close(league, closure(three));
+  const reply = await fetch(`${front.base}/v1/imports?file=a.csv&into=${league.key}.1&season=2099-00&preview=true`, {
+    method: 'POST',
+    headers: { 'Content-Type': 'text/csv', Authorization: `Bearer ${server.tokens.op}` },
+    body: `Date,Time,Home,Away,Pitch\n${sunday(1)},10:30,home1,away1,Pitch 3\n`
+  });
+  assert.match(await reply.text(), /Park, Pitch 3 is closed on/u);
+});

@@ -188,6 +188,34 @@ BOOST_AUTO_TEST_CASE(a_pitch_in_another_case_is_the_same_pitch) {
   BOOST_TEST(found.matches(0).after().pitch() == "Low");
 }
 
+BOOST_AUTO_TEST_CASE(a_play_off_on_a_closed_pitch_keeps_its_date_after_the_season) {
+  auto season = league_of({2});
+  auto& ground = share_ground(season, {"a1"});
+  ground.clear_pitches();
+  ground.add_pitches("Top");
+  ground.add_pitches("Low");
+  ground.add_closed_pitches()->set_pitch("Top");
+  *ground.mutable_closed_pitches(0)->mutable_dates() = dates(sunday(35));
+  auto& match = add_match(season, "a1", "a2", sunday(35));
+  match.set_play_off(true);
+  match.set_pitch("Top");
+  match.set_time("15:00");
+  const auto found = rearrange(season, sunday(33));
+  BOOST_TEST_REQUIRE(found.matches_size() == 1);
+  const auto& after = found.matches(0).after();
+  BOOST_TEST((after.date() == sunday(35) && after.time() == "15:00" && after.pitch() == "Low"));
+}
+
+BOOST_AUTO_TEST_CASE(a_ground_is_closed_while_all_of_its_pitches_are) {
+  const auto days = [](int first, int last) {
+    return scheduling::date_range{day_of(sunday(first)), day_of(sunday(last))};
+  };
+  const scheduling::ground park{
+    2, {}, {{0, {days(1, 3), days(3, 6)}}, {1, {days(2, 4), days(6, 9)}}}};
+  for (auto day = days(0, 0).first; day < days(10, 10).first; day += std::chrono::days{1})
+    BOOST_TEST(scheduling::includes(park.closed_dates(), day) == park.is_closed(day));
+}
+
 BOOST_AUTO_TEST_CASE(a_match_goes_to_the_date_that_a_rule_fixes) {
   auto season = league_of({2});
   add_match(season, "a1", "a2", sunday(4));

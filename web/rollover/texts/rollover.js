@@ -9,6 +9,8 @@ export const texts = translated('rollover', {
   startedHelp: 'Open it to see its fixtures, or to start the season after it.',
   open: season => `Open ${season}`,
 
+  clubMates: (teams, division) =>
+    `${listed(teams)} belong to the same club, and will play in ${division} together. To keep them apart, move one of them.`,
   unfinishedCups: names =>
     `Still to be finished: ${listed(names)}. You can enter cup results after the next season has started.`,
   unfinished: 'The season is not over',

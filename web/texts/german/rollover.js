@@ -11,6 +11,8 @@ export const rollover = {
   startedHelp: 'Öffnen Sie sie, um ihren Spielplan zu sehen oder die folgende Saison zu starten.',
   open: season => `${season} öffnen`,
 
+  clubMates: (names, division) =>
+    `${listed(names)} gehören zum selben Verein und spielen künftig gemeinsam in ${division}. Um sie zu trennen, gruppieren Sie eine der Mannschaften um.`,
   unfinishedCups: names =>
     `Noch nicht beendet: ${listed(names)}. Pokalergebnisse können Sie auch nach dem Start der nächsten Saison eintragen.`,
   unfinished: 'Die Saison ist noch nicht beendet',
