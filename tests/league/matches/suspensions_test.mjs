@@ -49,7 +49,7 @@ class League extends IdentityLeague {
   /** Waits until the desk has heard of everything that the season has recorded. */
   async hears(competition = this.first) {
     const { number } = (await this.fixtures(competition)).findLast(x => x.score);
-    const report = { team: (await this.fixtures(competition))[number - 1].home, number, score: { home: 9, away: 9 } };
+    const report = { team: (await this.fixtures(competition))[number - 1].home, number, score: { home: 9, away: 8 } };
     const state = async () => (await this.op('POST', this.path(competition, '/reports'), report)).state;
     await becomes(state, 'RESULT_DISPUTED');
     await this.op('DELETE', this.path(competition, `/reports/${number}`));
@@ -70,7 +70,7 @@ describe("a team's move", () => {
     await x.suspend(x.first, { matches: 10, reason: 'Assault', this_competition_only: true });
     await x.move('ash', x.second);
     await x.judges('ash', 'ash.1', 7, 'Assault', x.second);
-    await x.result(x.second, 7, 1, 0);
+    await x.op('POST', x.path(x.second, '/results'), { number: 7, score: { award: 'TO_HOME' } });
     for (const key of [x.first, x.second]) await x.lists(key, '', ['ash ash.1 9']);
     await x.suspend(x.first, { matches: 2 });
     await x.lists(x.second, '', ['ash ash.1 2']);
@@ -144,7 +144,7 @@ describe('walkovers', () => {
     const x = await new League(server, 'awarded').open({ red_card_matches: 3 });
     await x.show(x.first, 1, 'RED');
     await x.result(x.first, 3, 0, 1);
-    await x.op('PUT', x.path(x.first, '/results/3'), { score: { award: 'TO_HOME' } });
+    await x.op('PUT', x.path(x.first, '/results'), { number: 3, score: { award: 'TO_HOME' } });
     await x.op('POST', x.path(x.first, '/withdrawals'), { team: 'elm', results_stand: true });
     await x.hears();
     await x.lists(x.first, '', ['ash ash.1 2']);
@@ -161,7 +161,7 @@ describe('yellow cards', () => {
       { yellow_card_steps: steps([5, 0]) },
       { yellow_card_reset: { round: 'Final' } }
     ])
-      assert.equal((await server.ask('op', 'PATCH', x.path(x.first, '/desk'), { rules })).status, 400);
+      assert.equal((await server.ask('op', 'PATCH', x.path(x.first, '/desk'), { rules })).status, 422);
     const { entries } = await x.op('GET', `/v1/pyramids/steps/seasons/${season}/history?league=${x.first}`);
     const { method, path, body } = entries.find(y => y.kind === 'DESK_RULES').undo;
     await x.op(method, path, JSON.parse(body));
