@@ -80,7 +80,9 @@ test('a later file brings new entrants, and a correction changes the next round'
   assert.equal(desk.json('import', corrected, '--preview')[0].kept.length, 1);
   const last = desk.import(corrected, '--corrections');
   assert.deepEqual([last.winner, last.corrected.length, last.moved.map(x => x.match)], ['Bay', 1, ['Fig v Cob']]);
-  assert.match(desk.run('undo-import', 'town-cup', '2026-27').stderr, /only if it created the cup/);
+  assert.match(desk.run('undo-import', 'town-cup', '2026-27').stdout, /1 result restored/);
+  const earlier = desk.import(sheet(desk, [...first, 'Round 2,08,Ash,Elm,', 'Round 2,08,Fig,Cob,']));
+  assert.deepEqual([earlier.rounds, earlier.kept, earlier.moved], [second.rounds, [], []]);
 });
 
 test('undoing the import that created a cup removes it', context => {

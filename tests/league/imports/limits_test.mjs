@@ -109,3 +109,11 @@ test('a fixture list that is too large for one command', async () => {
   );
   await assertRefused(into('glen.1'), csv(rows, 'date,home,away,ground'), /At most 1048576 bytes .* need \d{7}\. Split/);
 });
+
+test('spellings are not compared once a file has too many teams', async () => {
+  const rows = range(2000).map(i => `2026-09-05,Team ${2 * i},Team ${2 * i + 1},1-0,Round 1`);
+  const file = csv([...rows, '2026-09-12,Team 0 FC,Team 2,1-0,Round 2'], 'date,home,away,score,round');
+  // "Team 0 FC" would be Team 0, if it were compared with the 4,000 others.
+  await assertRefused([...into('wide.101'), ['kind', 'cup']], file, /4,?001 teams, and the limit is 256/);
+  await assertRefused(into('wide.1'), csv(rows.map(x => x.slice(0, -12))), /more than 128 teams/);
+});

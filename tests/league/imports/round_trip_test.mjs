@@ -1,0 +1,133 @@
+// An export that is imported again loses nothing. The fields of a match come from the API's schema,
+// so a new one fails this test until a match here has it and keeps it, or it is listed as not kept.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { eventually } from '../../support/cluster/real_cluster.mjs';
+import { ImportedLeague } from '../../support/league/imported_league.mjs';
+import { playedBy } from '../../support/league/small_leagues.mjs';
+import { startServer } from '../../support/league/town_league.mjs';
+
+/** The fields that a copy does not keep, with the reasons. */
+const notKept = {
+  number: 'A copy numbers undated matches and replays after the others.',
+  revision: 'It counts the changes to the match in its own season.',
+  listed: 'It is never in a response.',
+  listed_slot: 'It is never in a response.',
+  warnings: 'They are only in the response to a command.',
+  ground_id: "An ID belongs to one league. The ground's name is kept.",
+  reversed: "The copy's list has the match the way round that it is played.",
+  abandoned_on: 'A replay is exported as a match on its new date.',
+  cause: 'It follows from the withdrawals, moves and early end in the rules, which are kept.',
+  cause_team: 'As for cause.',
+  'former_score.award': 'A score that does not count has only goals.',
+  'former_score.shootout_home': 'As for former_score.award.',
+  'former_score.shootout_away': 'As for former_score.award.',
+  'former_score.extra_time': 'As for former_score.award.',
+  'former_score.ruling': 'As for former_score.award.'
+};
+
+const formats = ['fixtures.csv', 'fixtures.xlsx', 'fixtures'];
+
+let front;
+let server;
+let fields;
+/** The fields that had a value in a match that was copied. */
+const tried = new Set();
+
+before(async () => {
+  ({ front, server } = await startServer('import-round-trip'));
+  const { schemas } = (await server.must(undefined, 'GET', '/openapi.json')).components;
+  const fieldsOf = (schema, prefix) =>
+    Object.entries(schema.properties).flatMap(([name, field]) => {
+      const inner = schemas[(field.$ref ?? field.allOf?.[0].$ref)?.split('/').pop()];
+      if (notKept[prefix + name]) return [];
+      return inner?.properties ? fieldsOf(inner, `${prefix}${name}.`) : [prefix + name];
+    });
+  fields = fieldsOf(schemas.Fixture, '');
+});
+after(() => front.stop());
+
+const create = (...more) => ImportedLeague.create(server, ...more);
+const valueOf = (match, field) => field.split('.').reduce((x, name) => x?.[name], match);
+const isDefault = value => !value || ['SCHEDULED', 'BY_GOALS', 'NO_RULING'].includes(value);
+
+async function contentOf(league, number) {
+  const { fixtures, rules } = await league.send('GET', league.path(number, '/fixtures'));
+  const matches = fixtures.map(x => fields.filter(name => !isDefault(valueOf(x, name))).map(name => [name, valueOf(x, name)]));
+  for (const [name] of matches.flat()) tried.add(name);
+  const { moved, withdrawn, adjustments, ending } = rules;
+  return { matches: matches.map(x => x.join(' ')).sort(), moved, withdrawn, adjustments, ending };
+}
+
+/** Every format gives the same copy, and changes nothing in the competition that it came from. */
+async function assertRoundTrips(league, number, files = formats) {
+  const content = await contentOf(league, number);
+  for (const file of files) {
+    const copy = number > 100 ? await create() : await league.copy(number, file);
+    if (number > 100) await copy.import(number, await league.export(number, file));
+    assert.deepEqual(await contentOf(copy, number), content, file);
+    const report = await league.import(number, await league.export(number, file), { corrections: true });
+    assert.deepEqual([report.new_teams, report.kept, await contentOf(league, number)], [[], [], content], file);
+  }
+}
+
+const enter = (league, number, body) => league.send('POST', league.path(number, '/results'), body);
+
+test('a division with every kind of match, and two equal deductions', async () => {
+  const league = await create(['ash birch cedar damson']);
+  await league.change(1, 1, { time: '10:30', ground: 'The Rec', pitch: 'North', reason: 'Waterlogged' });
+  await league.change(1, 2, { postponed: true, reason: 'Snow' });
+  await enter(league, 1, { number: 3, score: { home: 2, away: 1 } });
+  await enter(league, 1, { number: 4, score: { award: 'TO_AWAY' } });
+  await enter(league, 1, { number: 5, score: { home: 1, away: 2 }, abandoned: 'TO_BE_REPLAYED' });
+  await enter(league, 1, { number: 6, score: { home: 1, away: 0 }, abandoned: 'STANDS' });
+  await enter(league, 1, { number: 7, abandoned: 'ANNULLED' });
+  const decider = { home: 'ash', away: 'birch', date: '2025-05-04', decider: true };
+  const { number } = await league.send('POST', league.path(1, '/fixtures/extra'), decider);
+  await enter(league, 1, { number, score: { home: 1, away: 1, extra_time: true, shootout_home: 4, shootout_away: 3 } });
+  const deduction = { team: 'ash', points: -3, date: '2024-10-05', reason: 'Ineligible player' };
+  for (const body of [deduction, deduction]) await league.send('POST', league.path(1, '/adjustments'), body);
+  await assertRoundTrips(league, 1);
+});
+
+test('teams that have moved out, moved in or withdrawn', async () => {
+  const league = await create(['ash birch cedar damson holly', 'elm fir gorse']);
+  await league.withdraw(1, 'holly');
+  await league.result(1, (await league.matches(1)).find(playedBy('damson')), 3, 0);
+  await league.move('damson', 2);
+  await league.withdraw(2, 'fir', true);
+  for (const division of [1, 2]) await assertRoundTrips(league, division, ['fixtures.csv', 'fixtures']);
+  const copy = await league.copy(1);
+  await copy.import(2, await league.export(2));
+  const { teams } = await copy.send('GET', `/v1/leagues/${copy.key}.2/teams`);
+  assert.ok(teams.some(x => x.team === 'damson'));
+});
+
+test("play-offs, and last season's export after promotion and relegation", async () => {
+  const league = await create(['ash birch cedar', 'elm fir gorse'], { promotion: { up: 1, play_offs: 2, down: 2 } });
+  const list = () => league.send('GET', league.path(2, '/fixtures'));
+  await eventually(async () => (await list()).rules.play_offs === 2, 'the rules');
+  for (const division of [1, 2]) await league.playOut(division);
+  await eventually(async () => (await list()).fixtures.at(-1).play_off, 'the final');
+  const { number } = (await list()).fixtures.at(-1);
+  await league.change(2, number, { date: '2025-05-20', time: '19:45', ground: 'County Ground' });
+  await enter(league, 2, { number, score: { home: 2, away: 1, extra_time: true } });
+  await eventually(async () => (await list()).complete, 'the end');
+  await league.send('POST', league.year + '/rollover', {});
+  for (const division of [1, 2]) await assertRoundTrips(league, division, ['fixtures.csv']);
+});
+
+test('a cup with groups', async () => {
+  const league = await create();
+  const teams = ['ash', 'birch', 'cedar', 'damson'].map(team => ({ team, name: team.toUpperCase() }));
+  const format = { draw: 'SEEDED_BRACKET', rounds: [{ groups: { count: 2, advance: 1 } }] };
+  await league.send('POST', league.path(101, '/cup'), { league_name: 'Vale Cup', teams, format, start: '2024-09-04' });
+  for (const { number } of await league.matches(101)) await enter(league, 101, { number, score: { home: 1, away: 0 } });
+  await league.change(101, 3, { ground: 'The Rec', pitch: 'North' });
+  await enter(league, 101, { number: 3, score: { award: 'TO_AWAY', ruling: 'DISQUALIFIED' } });
+  await assertRoundTrips(league, 101);
+});
+
+test('every field of a match was copied, or is listed as not kept', () => {
+  assert.deepEqual(fields.filter(x => !tried.has(x)), []);
+});
