@@ -157,9 +157,10 @@ struct season_match : match_slot {
   bool is_play_off = false;           ///< the file says so of this match by itself
   bool is_decider = false;            ///< in Touchline's own lists: between two tied teams
   std::optional<score> former_score;  ///< in the same: of an abandoned or void match
+  std::string ruling;                 ///< in the same: the name of a Score.Ruling, or empty
   std::string reason;                 ///< empty if the file does not say it
-  std::vector<goal> home_goals; ///< goals that count for the home team
-  std::vector<goal> away_goals; ///< goals that count for the away team
+  std::vector<goal> home_goals;       ///< goals that count for the home team
+  std::vector<goal> away_goals;       ///< goals that count for the away team
 
   /// True when the match has a score that goes into a table.
   bool counts() const noexcept {

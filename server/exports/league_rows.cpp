@@ -150,6 +150,10 @@ std::string former_score_cell(const Fixture& x) {
   return std::to_string(x.former_score().home()) + '-' + std::to_string(x.former_score().away());
 }
 
+std::string ruling_cell(const Fixture& x) {
+  return x.score().ruling() == Score::NO_RULING ? "" : Score::Ruling_Name(x.score().ruling());
+}
+
 std::string extra_time_cell(const Fixture& x) {
   return x.score().extra_time() ? "true" : "";
 }
@@ -234,6 +238,8 @@ sheet fixture_sheet(const FixtureList& list, bool played_only) {
                       [](const Fixture& x) { return x.postponed_from(); });
   add_optional_column(out, list, played_only, {"former_score", league::cell_kind::text, width},
                       former_score_cell);
+  add_optional_column(out, list, played_only, {"ruling", league::cell_kind::text, width},
+                      ruling_cell);
   if (list.has_cup())
     add_cup_columns(out, list, played_only);
   else

@@ -30,6 +30,10 @@ bool continue_season(imported_season& season, std::span<const imported_season> a
 void check_season(imported_season& season, const stored_seasons& stored,
                   league::interpretation& how);
 
+/// Adds a note for each double booking, after an undo or if the import adds or moves matches. With
+/// `is_preview`, which is only for a division, they have not been added or moved yet. Blocks.
+void add_clash_notes(league_access& access, season_update& update, bool is_preview);
+
 /// Warns of teams with two matches at once where `add_clash_notes` does not: in a replay, in the
 /// preview of a cup, and if both matches have been played.
 void warn_of_clashes(imported_season& season, bool only_played);

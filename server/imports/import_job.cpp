@@ -9,7 +9,6 @@
 #include "server/imports/import_check.hpp"
 #include "server/imports/import_limits.hpp"
 #include "server/imports/remembered_choices.hpp"
-#include "server/imports/reports/import_clashes.hpp"
 #include "server/imports/reports/report_phrases.hpp"
 
 #include <algorithm>

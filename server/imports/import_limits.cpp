@@ -9,9 +9,9 @@
 #include "league/files/season_label.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/header.hpp"
+#include "server/imports/import_teams.hpp"
 #include "server/imports/rehearsal.hpp"
 #include "server/seasons/optional_reads.hpp"
-#include "server/seasons/schedule_phrases.hpp"
 #include "server/seasons/team_manager_reads.hpp"
 
 #include <algorithm>
@@ -58,17 +58,17 @@ std::optional<phrase> check_command_size(const season_update& plan, Message mess
 
 void add_alias_problems(const season_update& plan, const known_season& known,
                         limit_problems& problems) {
-  const auto& teams = (known.teams ? *known.teams : Aliases::default_instance()).teams();
+  std::map<std::string, league::league_team> teams;
+  for (const auto& x : (plan.cup ? *plan.cup : Cup::default_instance()).teams())
+    teams[x.team()].name = x.name();
+  for (const auto& x : plan.teams)
+    teams[x.team()].name = x.name();
+  for (const auto& x : league_teams(known))
+    teams[x.key] = x;
   for (const auto& x : plan.aliases) {
-    const auto team = std::ranges::find(teams, x.team(), &TeamNames::team);
-    const auto created = std::ranges::find(plan.teams, x.team(), &TeamCreate::team);
-    const auto& name = team != teams.end()           ? team->name()
-                       : created != plan.teams.end() ? created->name()
-                                                     : x.team();
-    key_set added{x.add().begin(), x.add().end()};
-    added.erase(name);
-    problems.push_back(actors::check_alias_room(
-      name, team == teams.end() ? 0 : static_cast<size_t>(team->aliases_size()), added.size()));
+    const auto& team = teams[x.team()];
+    problems.push_back(
+      actors::check_alias_room(team.name, team.aliases.size(), static_cast<size_t>(x.add_size())));
   }
 }
 
@@ -115,8 +115,12 @@ key_set teams_in(const season_update& plan) {
 /// Teams stay registered from season to season unless they are relegated. The final tables are not
 /// known yet, so the relegated teams are taken to be those that the next season lacks.
 std::optional<refusal> check_registrations(const std::vector<const season_update*>& seasons,
+                                           const actors::TeamManagerState& teams,
                                            bool is_described) {
-  key_set registered{seasons.front()->registered.begin(), seasons.front()->registered.end()};
+  key_set registered;
+  for (const auto* x : actors::teams_under(teams, seasons.front()->league))
+    if (!x->relegated())
+      registered.insert(x->team());
   const season_update* previous = nullptr;
   for (const auto* plan : seasons) {
     const auto playing = teams_in(*plan);
@@ -169,7 +173,8 @@ std::optional<refusal> check_additions(league_access& access, const std::string&
                                             size->max_teams())}))
     return wrong;
   for (const auto& [key, seasons] : added.seasons) {
-    if (auto wrong = check_registrations(seasons, actors::find_division(league, key) != nullptr))
+    if (auto wrong
+        = check_registrations(seasons, *teams, actors::find_division(league, key) != nullptr))
       return wrong;
     for (const auto* plan : seasons)
       if (auto wrong = rehearse_teams(*plan, *teams))

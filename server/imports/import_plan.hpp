@@ -116,8 +116,6 @@ struct season_update {
   std::string league_name;
   /// Differs for each state of the season. The IDs of the commands begin with it.
   std::string scope;
-  /// The keys of the teams that are registered in the division before the import.
-  std::vector<std::string> registered;
   std::vector<TeamCreate> teams;
   /// Commands that must all succeed. They are rehearsed before anything is sent.
   std::vector<import_message> opening;
@@ -164,6 +162,11 @@ struct season_update {
 inline constexpr std::array match_change_lists{&update_report::new_matches, &update_report::moved,
                                                &update_report::called_off,  &update_report::results,
                                                &update_report::corrected,   &update_report::kept};
+
+/// Whether two messages are equal.
+inline bool has_same_bytes(const google::protobuf::Message& a, const google::protobuf::Message& b) {
+  return a.SerializeAsString() == b.SerializeAsString();
+}
 
 /// Sixteen hexadecimal digits that depend on every byte of a text.
 std::string digest_of(std::string_view text);

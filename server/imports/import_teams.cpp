@@ -51,7 +51,8 @@ void add_aliases(const league::season_team& own, const league::league_team& know
       continue;
     message.add_add(name);
     if (is_reported)
-      plan.report.other_names.push_back(reported_other_name(name, known.name));
+      plan.report.other_names.push_back(phrase("import.other-name", "{name} is treated as {team}",
+                                               {{"name", name}, {"team", known.name}}));
   }
   if (!message.add().empty())
     plan.aliases.push_back(std::move(message));
@@ -99,9 +100,6 @@ season_update begin_plan(league::season_file& file, const import_target& target,
     plan.report.questions = std::move(matches.questions);
     plan.report.team_questions = std::move(matches.choices);
   }
-  for (const auto& x : (known.teams ? *known.teams : Aliases::default_instance()).teams())
-    if (!x.former())
-      plan.registered.push_back(x.team());
   std::set<std::string> keys;
   for (const auto& x : teams)
     keys.insert(x.key);

@@ -128,6 +128,9 @@ ResultCreate result_of_row(const league::season_match& row, const Fixture& match
     return out;
   auto& score = *out.mutable_score();
   score.set_extra_time(row.extra_time.has_value());
+  if (Score::Ruling ruling{};
+      Score::Ruling_Parse(row.ruling, &ruling) && ruling != Score::NO_RULING)
+    score.set_ruling(ruling);
   if (row.extra_time)
     put_goals(*row.extra_time, score);
   if (row.shoot_out) {
@@ -236,7 +239,7 @@ void match_planner::report_outcome(const match_update& x, bool is_announced) {
   else if (changes_outcome(x))
     add(report.called_off, reported_slot(last_slot(stored)));
   else if (!has_same_score(x.stated, stored))
-    add(report.kept, stored.has_score() ? reported_outcome(stored) : reported_no_result());
+    add(report.kept, reported_outcome(stored));
   else if (stored.has_score())
     ++report.known_results;
   if (x.stated.has_score() && stored.has_score() && !has_same_score(x.stated, x.merged)

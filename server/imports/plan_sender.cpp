@@ -270,13 +270,10 @@ tl::expected<known_season, refusal> read_known_season(season_client& client,
   std::optional<Teams> members;
   if (is_upgrading)
     read(TeamList{}, members);
-  if (members) {
-    out.teams.emplace();
-    for (const auto& x : members->teams()) {
-      auto& names = *out.teams->add_teams();
-      names.set_team(x.team());
-      names.set_name(x.name());
-    }
+  for (const auto& x : (members ? *members : Teams::default_instance()).teams()) {
+    auto& names = *(out.teams ? *out.teams : out.teams.emplace()).add_teams();
+    names.set_team(x.team());
+    names.set_name(x.name());
   }
   if (out.list && !out.imports)
     *out.imports.emplace().mutable_fixtures() = out.list->fixtures();

@@ -24,13 +24,6 @@ bool is_checked(const Fixture& x, const SeasonRules& rules) {
   return is_in_bracket(x) && (rules.cup() || is_league_match(x));
 }
 
-/// Whether a stored or imported slot has everything that a row says about its date and time.
-template <class Slot>
-bool has_slot_of(const Slot& slot, const league::plain_match& x) {
-  return (!x.date || x.date.to_string() == slot.date())
-         && (x.time.empty() || x.time == slot.time());
-}
-
 } // namespace
 
 bool is_in_bracket(const Fixture& match) {
@@ -78,7 +71,7 @@ row_planner::row_planner(const std::string& key, const known_season& known,
       positions_.emplace(x.number(), positions_.size());
   if (known.imports)
     for (const auto& x : known.imports->said())
-      said_[x.number()] = &x;
+      said_[x.number()] = slot_of(x);
 }
 
 void row_planner::add(const league::season_match& match, team_keys teams, const Fixture* stored) {
@@ -93,11 +86,13 @@ void row_planner::add(const league::season_match& match, team_keys teams, const 
   if (stored == nullptr || at == positions_.end())
     return;
   row.stored = at->second;
-  const auto* said = said_[stored->number()];
+  const auto is_known = [&match](const MatchSlot& slot) {
+    return (!match.date || match.date.to_string() == slot.date())
+           && (match.time.empty() || match.time == slot.time());
+  };
   const auto was_postponed = match.date && match.date.to_string() == stored->postponed_from();
-  row.has_new_slot = !was_postponed && !has_slot_of(*stored, row.match)
-                     && !has_slot_of(stored->listed_slot(), row.match)
-                     && (said == nullptr || !has_slot_of(*said, row.match));
+  row.has_new_slot = !was_postponed && !is_known(slot_of(*stored))
+                     && !is_known(stored->listed_slot()) && !is_known(said_[stored->number()]);
 }
 
 void leave_out_row(const league::season_match& match, league::import_code code, const phrase& why,

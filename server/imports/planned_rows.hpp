@@ -34,7 +34,7 @@ private:
   bool rewards_shoot_outs_;
   /// Positions in `out_.season.matches`, and what earlier files said, by the match's number.
   std::map<uint32_t, size_t> positions_;
-  std::map<uint32_t, const Fixture*> said_;
+  std::map<uint32_t, MatchSlot> said_;
   league::planned_season out_;
 };
 

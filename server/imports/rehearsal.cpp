@@ -8,6 +8,8 @@
 #include "nodes/records/stored_state.hpp"
 #include "server/seasons/schedule_phrases.hpp"
 
+#include <set>
+
 namespace touchline::nodes {
 
 namespace {
@@ -51,10 +53,16 @@ std::optional<refusal> rehearse_opening(const season_update& plan,
       actors::fixture_manager::apply(season, event);
     return std::nullopt;
   };
-  for (const auto& x : plan.opening)
-    // Additions come last. Each copies the season, and the first stands for all of them.
-    if (auto wrong = std::visit(rehearse, x); wrong || std::holds_alternative<FixtureAdd>(x))
+  std::set<std::string> tried;
+  for (const auto& x : plan.opening) {
+    // Each addition copies the season, and can be refused only because of its teams.
+    if (const auto* added = std::get_if<FixtureAdd>(&x); added != nullptr
+                                                         && !tried.insert(added->home()).second
+                                                         && !tried.insert(added->away()).second)
+      continue;
+    if (auto wrong = std::visit(rehearse, x))
       return wrong;
+  }
   return std::nullopt;
 }
 

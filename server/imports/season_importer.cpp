@@ -4,9 +4,9 @@
 #include "league/cup_files/cup_layout.hpp"
 #include "messages/league/pyramid.hpp"
 #include "server/imports/cups/cup_import_plan.hpp"
+#include "server/imports/import_check.hpp"
 #include "server/imports/import_limits.hpp"
 #include "server/imports/rehearsal.hpp"
-#include "server/imports/reports/import_clashes.hpp"
 #include "server/imports/season_undo.hpp"
 #include "server/seasons/league_season.hpp"
 

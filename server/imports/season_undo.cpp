@@ -37,12 +37,8 @@ std::string decided_team(const SeasonRules& imported, const SeasonRules& now) {
   return now.mergers_size() > imported.mergers_size() ? now.mergers().rbegin()->duplicate() : "";
 }
 
-bool is_same_message(const google::protobuf::Message& a, const google::protobuf::Message& b) {
-  return a.SerializeAsString() == b.SerializeAsString();
-}
-
 bool has_draw(const CupSetup& cup, const RecordedDraw& draw) {
-  return std::ranges::any_of(cup.draws(), [&draw](auto& x) { return is_same_message(x, draw); });
+  return std::ranges::any_of(cup.draws(), [&draw](auto& x) { return has_same_bytes(x, draw); });
 }
 
 /// Whether the season, and no person or file, has voided or awarded a match.
@@ -217,7 +213,7 @@ private:
              reported_slot(slot_of(merged)));
     else if (!has_same_slot(x, merged))
       report(out_.report.moved, x, reported_slot(slot_of(x)), reported_slot(slot_of(merged)));
-    if (!is_same_message(x, merged))
+    if (!has_same_bytes(x, merged))
       put_back(x, std::move(merged));
   }
 
@@ -276,7 +272,7 @@ private:
       restore_cup();
     else
       expel_teams();
-    if (!is_same_message(actors::without_import(season_.rules(), import_), season_.rules()))
+    if (!has_same_bytes(actors::without_import(season_.rules(), import_), season_.rules()))
       out_.report.notes.push_back(phrase(
         "import.undo-decisions",
         "Points adjustments, withdrawals and rule changes from this import are also undone."));
@@ -296,9 +292,9 @@ private:
         message.set_stage(x->stage());
         out_.opening.emplace_back(std::move(message));
       }
-    if (is_same_message(before.format(), cup_after().format()))
+    if (has_same_bytes(before.format(), cup_after().format()))
       return;
-    if (!is_same_message(season_.cup().format(), cup_after().format()))
+    if (!has_same_bytes(season_.cup().format(), cup_after().format()))
       return out_.report.notes.push_back(
         phrase("cup-file.undo-format-kept",
                "The cup keeps its format, which was changed after the import."));

@@ -67,7 +67,7 @@ bool is_same_slot(const MatchSlot& a, const MatchSlot& b) {
 /// Whether a list has a match neither where it is nor where the list before had it.
 bool stands_elsewhere(const Fixture& known, const Fixture& listed) {
   const auto slot = slot_of(listed);
-  if (is_void(known) || is_same_slot(slot_of(known), slot))
+  if (is_void(known) || slot.date().empty() || is_same_slot(slot_of(known), slot))
     return false;
   return !is_same_slot(known.has_listed_slot() ? known.listed_slot() : slot_of(known), slot);
 }

@@ -143,6 +143,7 @@ void add_own_score(const located_json& goals, json_cells& into) {
   if (auto kicks = pair_of_numbers(goals, "shootout_home", "shootout_away"); kicks != "0-0")
     into["shootout"] = std::move(kicks);
   into["extra_time"] = json_text(goals, "extra_time");
+  into["ruling"] = json_text(goals, "ruling");
   const auto to = json_text(goals, "award");
   into["award"] = to == "TO_HOME"     ? "home"
                   : to == "TO_AWAY"   ? "away"
@@ -301,7 +302,8 @@ tl::expected<text_table, import_error> read_own_list(std::string_view text,
                              {pitch, "pitch"},
                              {cup_round, "stage"},
                              {decider, "decider"},
-                             {former_score, "former_score"}};
+                             {former_score, "former_score"},
+                             {ruling, "ruling"}};
   auto table
     = json_tabulator{text, "a fixture list of Touchline"}.tabulate(own_matches(document), fields);
   if (!table || document.find("rules") == nullptr)

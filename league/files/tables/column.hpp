@@ -50,7 +50,8 @@ enum class column : std::uint8_t {
   goals_against,
   home_points, ///< of Touchline's own lists: points adjustments; so is the next one
   away_points,
-  decider, ///< of Touchline's own lists; so are the next two
+  decider, ///< of Touchline's own lists; so are the next three
+  ruling,
   postponed_from,
   former_score,
 };

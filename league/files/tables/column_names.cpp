@@ -150,6 +150,7 @@ constexpr auto known_fields = std::to_array<column_field>({
   {column::cup_round, "cup_round", "cupround", false},
   {column::pitch, "pitch", "pitch", false},
   {column::decider, "decider", "decider", false},
+  {column::ruling, "ruling", "ruling", false},
   {column::postponed_from, "postponed_from", "postponedfrom", false},
   {column::former_score, "former_score", "formerscore", false},
   {column::home_points, home_points_heading, "homeadjustment", false},

@@ -297,6 +297,7 @@ private:
       = sheet_.has(column::award) ? std::string{cell(column::reason)} : label(column::reason);
     match_.is_play_off = read_yes_or_no(cell(column::play_off)).value_or(false);
     match_.is_decider = read_yes_or_no(cell(column::decider)).value_or(false);
+    match_.ruling = label(column::ruling);
     match_.former_score = goals_in(column::former_score);
   }
 

@@ -1,6 +1,6 @@
-#include "server/imports/cups/cup_description.hpp"
-
+// A file's cup in the catalogue's terms. Declared in cup_import_plan.hpp.
 #include "messages/league/pyramid.hpp"
+#include "server/imports/cups/cup_import_plan.hpp"
 #include "server/imports/import_rules.hpp"
 #include "server/imports/match_merge.hpp"
 
@@ -125,15 +125,6 @@ SeasonRules rules_of_new_cup(const league::season_file& file, const import_targe
     for (const auto x : found.tie_breaks)
       out.add_tie_breaks(static_cast<TieBreak>(static_cast<int>(x) + 1));
   return out;
-}
-
-tl::expected<FixtureList, phrase> read_cup_export(const league::season_file& file) {
-  auto list = parse_exported(file);
-  if (!list || !list->has_cup() || static_cast<size_t>(list->teams_size()) > cups::max_cup_teams)
-    return tl::unexpected{phrase("cup-file.export-unreadable",
-                                 "The cup's format and draws in this file cannot be read. Export "
-                                 "the cup again, and do not change its season rules.")};
-  return std::move(*list);
 }
 
 void adopt_cup_export(const std::map<std::string, std::string>& keys, const std::string& league,

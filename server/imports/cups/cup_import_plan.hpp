@@ -2,6 +2,7 @@
 // holds the file's matches, and each is compared with the cup's when its turn comes.
 #pragma once
 
+#include "league/cup_files/cup_layout.hpp"
 #include "server/imports/cups/cup_matching.hpp"
 #include "server/imports/divisions/season_update.hpp"
 
@@ -40,6 +41,22 @@ struct cup_import_plan {
   /// Set if corrections may give the cup the file's draws. Plans the file again after them.
   decltype(season_update::next) again;
 };
+
+/// The format and draws of a cup that was read from another program's file.
+/// @param teams for each of the file's
+cup_description describe_cup(const league::season_file& file, const league::cup_layout& layout,
+                             const google::protobuf::RepeatedPtrField<TeamRef>& teams);
+
+/// The rules of a new cup: the points and tie-breaks that the file suggests, unless the caller has
+/// chosen others.
+SeasonRules rules_of_new_cup(const league::season_file& file, const import_target& target,
+                             const import_choice& choice,
+                             const google::protobuf::RepeatedPtrField<TeamRef>& teams);
+
+/// Gives the teams that an export's rules and format name the keys that they have in `league`, and
+/// removes what belongs only to the league that it came from.
+void adopt_cup_export(const std::map<std::string, std::string>& keys, const std::string& league,
+                      FixtureList& exported);
 
 /// Compares a file with what the league knows. The file may also be a plain list of matches, if
 /// the cup exists. Fails if the cup's rules would not give the file's pairings.

@@ -2,11 +2,10 @@
 #include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/cup_files/group_order.hpp"
-#include "server/imports/cups/cup_description.hpp"
+#include "server/imports/cups/cup_import_plan.hpp"
 #include "server/imports/import_rules.hpp"
 #include "server/imports/import_teams.hpp"
 #include "server/imports/local_times.hpp"
-#include "server/imports/planned_rows.hpp"
 #include "server/imports/reports/report_phrases.hpp"
 
 #include <algorithm>
@@ -19,10 +18,6 @@ namespace touchline::nodes {
 namespace {
 
 using key_pairs = std::set<std::pair<std::string, std::string>>;
-
-bool has_same_bytes(const google::protobuf::Message& a, const google::protobuf::Message& b) {
-  return a.SerializeAsString() == b.SerializeAsString();
-}
 
 int rounds_in_section(const CupFormat& format, CupSection section) {
   return static_cast<int>(std::ranges::count(format.rounds(), section, &CupRound::section));
@@ -44,10 +39,13 @@ public:
 
   tl::expected<cup_import_plan, phrase> plan(const std::string& file_name) {
     if (file_.cup && !file_.exported.empty()) {
-      auto read = read_cup_export(file_);
-      if (!read)
-        return tl::unexpected{read.error()};
-      exported_ = std::move(*read);
+      exported_ = parse_exported(file_);
+      if (!exported_ || !exported_->has_cup()
+          || std::cmp_greater(exported_->teams_size(), cups::max_cup_teams))
+        return tl::unexpected{
+          phrase("cup-file.export-unreadable",
+                 "The cup's format and draws in this file cannot be read. Export "
+                 "the cup again, and do not change its season rules.")};
       take_exported_teams();
     }
     name_teams(file_name);

@@ -1,7 +1,7 @@
-#include "server/imports/divisions/fixture_matching.hpp"
-
+// Which match of a division each match of a file is. Declared in update_draft.hpp.
 #include "actors/league/calendar.hpp"
 #include "actors/league/season_rules.hpp"
+#include "server/imports/divisions/update_draft.hpp"
 
 #include <algorithm>
 #include <cstdlib>

@@ -2,6 +2,7 @@
 #include "server/imports/divisions/update_draft.hpp"
 #include "server/imports/match_merge.hpp"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -27,7 +28,8 @@ public:
     });
     list_stored_matches(moves);
     const auto alone = list_new_matches();
-    out_.lacks_dates = !draft_.known.list && list_.fixtures().empty();
+    out_.lacks_dates
+      = !draft_.known.list && std::ranges::count(list_.fixtures(), SCHEDULED, &Fixture::state) == 0;
     if (out_.lacks_dates)
       out_.report.questions.push_back(
         phrase("import.no-dates",
@@ -57,8 +59,10 @@ private:
     const auto [home, away] = listed_teams(x);
     auto& at_home = met_[{home, away}];
     const auto all = at_home + met_[{away, home}];
-    if ((meetings <= 2 && at_home > 0) || all >= (meetings == 1 ? 1 : most) || x.date().empty()
-        || listed_slot(x).date().empty() || draft_.is_over() || draft_.is_divided()) {
+    const auto lacks_date = x.number() > 0 ? x.date().empty() || listed_slot(x).date().empty()
+                                           : x.date().empty() && !lists_undated_;
+    if ((meetings <= 2 && at_home > 0) || all >= (meetings == 1 ? 1 : most) || lacks_date
+        || is_closed_) {
       // A later meeting would be taken for this one.
       if (x.number() > 0)
         at_home = most;
@@ -75,6 +79,7 @@ private:
     if (x.number() == 0)
       listed.set_reason(x.reason());
     put_slot(slot, listed);
+    listed.set_state(slot.date().empty() ? POSTPONED : SCHEDULED);
   }
 
   void list_stored_matches(const std::map<uint32_t, match_update*>& moves) {
@@ -112,6 +117,12 @@ private:
   update_draft& draft_;
   season_update& out_;
   FixtureListGenerate list_;
+  /// No list is accepted. That includes one whose split has no place for a team that moved out.
+  bool is_closed_
+    = draft_.is_over() || draft_.is_divided()
+      || (draft_.season.rules().has_split() && !draft_.season.rules().moved().empty());
+  bool lists_undated_
+    = std::ranges::count(draft_.fixtures, "", &Fixture::date) > max_single_commands;
   uint32_t number_ = static_cast<uint32_t>(draft_.known_count);
   std::map<std::pair<std::string, std::string>, uint32_t> met_;
 };

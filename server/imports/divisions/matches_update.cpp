@@ -1,5 +1,6 @@
 // Decides which matches of a division a file adds, replaces, merges or skips. Declared in
 // update_draft.hpp.
+#include "actors/league/fixture_manager/season_course.hpp"
 #include "server/imports/cups/cup_matching.hpp"
 #include "server/imports/divisions/season_split.hpp"
 #include "server/imports/divisions/update_draft.hpp"
@@ -42,6 +43,7 @@ public:
       planner_.add(updates[i] ? *updates[i] : merge(rows_[i].first, *rows_[i].second));
     annul_drawn_matches();
     order_commands();
+    postpone_together();
   }
 
 private:
@@ -233,6 +235,29 @@ private:
     for (const auto& x : {last, draft_.end})
       if (x)
         commands.push_back(*x);
+  }
+
+  /// The single commands still follow. They find nothing left to do, unless these were refused.
+  void postpone_together() {
+    std::set<uint32_t> seen;
+    std::map<std::string, std::vector<FixturesChange>> by_reason;
+    for (const auto& x : out_.commands)
+      if (const auto* update = std::get_if<FixtureUpdate>(&x.message);
+          seen.insert(x.number).second && update != nullptr && update->postponed()) {
+        auto& batches = by_reason[update->reason()];
+        if (batches.empty() || batches.back().matches_size() == actors::max_matches_per_decision)
+          batches.emplace_back().set_reason(update->reason());
+        auto& change = *batches.back().add_matches();
+        change.set_number(x.number);
+        change.set_postpone(true);
+        if (update->has_revision())
+          change.set_revision(update->revision());
+      }
+    for (const auto& [reason, batches] : by_reason)
+      for (const auto& x : batches)
+        if (x.matches_size() > max_single_commands)
+          out_.commands.insert(out_.commands.begin(),
+                               {x, phrase("import.postponements-label", "postponements")});
   }
 
   update_draft& draft_;

@@ -331,11 +331,9 @@ private:
         continue;
       ImportRecord message;
       message.add_moved(team);
-      const auto text
-        = phrase("import.team-moved", "The file records that {team} moved to another division.",
-                 {{"team", name_of(team)}});
+      note(phrase("import.team-moved", "The file records that {team} moved to another division.",
+                  {{"team", name_of(team)}}));
       draft_.departures.push_back({team, {std::move(message), name_of(team)}});
-      note(text);
       // It is registered with the division that it has joined.
       std::erase_if(out_.teams, [&team](const TeamCreate& x) { return x.team() == team; });
     }

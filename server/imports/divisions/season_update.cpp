@@ -3,7 +3,6 @@
 #include "actors/league/season_rules.hpp"
 #include "league/cup_files/cup_layout.hpp"
 #include "server/imports/cups/cup_matching.hpp"
-#include "server/imports/divisions/fixture_matching.hpp"
 #include "server/imports/divisions/update_draft.hpp"
 #include "server/imports/import_rules.hpp"
 #include "server/imports/import_teams.hpp"
@@ -32,13 +31,12 @@ void swap_sides(season_match& match) {
 
 /// A season on points per game is over: what was not played will not be.
 void skip_unplayed_matches(update_draft& draft) {
+  const auto why = phrase(
+    "import.skipped-points-per-game",
+    "The season is decided on points per game, so matches without a result are not played.");
   for (const auto& x : draft.file.matches)
     if (!x.counts())
-      draft.skip(
-        x,
-        phrase(
-          "import.skipped-points-per-game",
-          "The season is decided on points per game, so matches without a result are not played."));
+      draft.skip(x, why);
   std::erase_if(draft.file.matches, [](auto& x) { return !x.counts(); });
 }
 
@@ -141,11 +139,12 @@ void find_matches(update_draft& draft) {
   for (size_t i = 0; i < draft.file.matches.size(); ++i)
     if (auto& match = draft.file.matches[i];
         draft.is_exchanged(i) && draft.fixture_of[i]->reversed()) {
-      const auto listed = draft.name_of(match);
+      const auto listed
+        = match_title(draft.season.teams(), match_to_draw({match, draft.teams_of(match)}));
       swap_sides(match);
-      draft.out.report.notes.push_back(
-        phrase("import.reversed", "{listed} has been reversed, so it is imported as {match}.",
-               {{"listed", listed}, {"match", draft.name_of(match)}}));
+      draft.out.report.notes.push_back(phrase(
+        "import.reversed", "{listed} has been reversed, so it is imported as {match}.",
+        {{"listed", listed}, {"match", match_title(draft.season.teams(), *draft.fixture_of[i])}}));
     }
 }
 

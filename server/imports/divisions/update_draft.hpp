@@ -4,11 +4,16 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "server/imports/match_planner.hpp"
 
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace touchline::nodes {
+
+/// Each command for a single match copies the season. More undated or postponed matches than this
+/// therefore go into a few commands, which a leader of an earlier release may refuse.
+inline constexpr int max_single_commands = 64;
 
 struct update_draft {
   /// Its teams get the keys that the league has for them.
@@ -32,10 +37,6 @@ struct update_draft {
 
   std::pair<std::string, std::string> teams_of(const league::season_match& x) const {
     return {file.teams[x.home].key, file.teams[x.away].key};
-  }
-
-  std::string name_of(const league::season_match& x) const {
-    return file.team_name(x.home) + " v " + file.team_name(x.away);
   }
 
   bool is_divided() const { return season.rules().has_split() && !season.rules().groups().empty(); }
@@ -65,6 +66,17 @@ struct update_draft {
     out.report.skipped.emplace_back(match.place, std::move(reason));
   }
 };
+
+/// For each match of the file its place among the fixtures; nothing for a new one. The fixture may
+/// have the other team as its hosts.
+/// @param file with the keys that the league has for its teams
+std::vector<std::optional<size_t>> match_fixtures(const league::season_file& file,
+                                                  std::span<const Fixture> fixtures,
+                                                  const SeasonRules& rules);
+
+/// The few matches that a list lacks, as "Ash v Cob"; none when it is whole, or far from it.
+std::vector<std::string> missing_matches(std::span<const Fixture> fixtures,
+                                         const FixtureList& season);
 
 /// Plans the changes to the rules, and what the file says that the league decided: points,
 /// withdrawals, moves and an early end. An export's matches are rewound to before those decisions.

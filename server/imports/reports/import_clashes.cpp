@@ -1,7 +1,7 @@
-#include "server/imports/reports/import_clashes.hpp"
-
+// Warnings about the double bookings of an import. Declared in import_check.hpp.
 #include "league/files/checks/plan_check.hpp"
 #include "messages/league/pyramid.hpp"
+#include "server/imports/import_check.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/league_season.hpp"
 

@@ -11,11 +11,8 @@ phrase reported_outcome(const Fixture& match) {
     return phrase("import.postponed", "postponed");
   if (match.state() == ABANDONED)
     return phrase("import.abandoned", "abandoned");
-  return match.state() == VOID ? phrase("import.void", "void") : reported_no_result();
-}
-
-phrase reported_no_result() {
-  return phrase("import.no-result", "no result");
+  return match.state() == VOID ? phrase("import.void", "void")
+                               : phrase("import.no-result", "no result");
 }
 
 phrase reported_slot(const MatchSlot& slot) {
@@ -27,11 +24,6 @@ phrase reported_slot(const MatchSlot& slot) {
   if (date.empty())
     return phrase("import.no-date", "no date{details}", {{"details", details}});
   return phrase("import.date", "{date, date}{details}", {{"date", date}, {"details", details}});
-}
-
-phrase reported_other_name(const std::string& name, const std::string& team) {
-  return phrase("import.other-name", "{name} is treated as {team}",
-                {{"name", name}, {"team", team}});
 }
 
 phrase reported_new_team(const phrase& question) {

@@ -10,14 +10,8 @@ namespace touchline::nodes {
 /// The score, "postponed", "void", "abandoned" or "no result".
 phrase reported_outcome(const Fixture& match);
 
-/// Stands in for the score of a match that has none.
-phrase reported_no_result();
-
 /// "2026-09-05 15:00, Northgate Park, Pitch 2".
 phrase reported_slot(const MatchSlot& slot);
-
-/// A name in the file is read as a team that the league knows under another.
-phrase reported_other_name(const std::string& name, const std::string& team);
 
 /// A question about a team's name was not asked.
 phrase reported_new_team(const phrase& question);

@@ -40,16 +40,12 @@ void add_list(std::string& out, const List& list, const std::string& title) {
     out += "  and " + std::to_string(list.size() - shown_lines) + " more\n";
 }
 
-/// An empty string stands for a text that needs no translation.
-nlohmann::json phrases_of(const std::vector<phrase>& list) {
-  auto out = nlohmann::json::array();
+/// Sets `name` and `name_phrases`, in which an empty string stands for a text without translation.
+void put_phrases(nlohmann::json& into, const std::string& name, const std::vector<phrase>& list) {
+  into[name] = std::vector<std::string>(list.begin(), list.end());
+  auto& phrases = into[name + "_phrases"] = nlohmann::json::array();
   for (const auto& x : list)
-    out.push_back(x.json());
-  return out;
-}
-
-nlohmann::json texts_of(const std::vector<phrase>& list) {
-  return std::vector<std::string>(list.begin(), list.end());
+    phrases.push_back(x.json());
 }
 
 nlohmann::json json_of(const std::vector<match_change>& list) {
@@ -126,8 +122,6 @@ nlohmann::json update_json(const season_update& update) {
                      {"season", update.season},
                      {"league_name", update.league_name},
                      {"new_teams", x.new_teams},
-                     {"other_names", texts_of(x.other_names)},
-                     {"other_names_phrases", phrases_of(x.other_names)},
                      {"new_matches", json_of(x.new_matches)},
                      {"moved", json_of(x.moved)},
                      {"called_off", json_of(x.called_off)},
@@ -135,11 +129,10 @@ nlohmann::json update_json(const season_update& update) {
                      {"corrected", json_of(x.corrected)},
                      {"kept", json_of(x.kept)},
                      {"left_out", std::move(left_out)},
-                     {"notes", texts_of(x.notes)},
-                     {"notes_phrases", phrases_of(x.notes)},
-                     {"questions", texts_of(x.questions)},
-                     {"questions_phrases", phrases_of(x.questions)},
                      {"team_questions", std::move(team_questions)}};
+  put_phrases(out, "other_names", x.other_names);
+  put_phrases(out, "notes", x.notes);
+  put_phrases(out, "questions", x.questions);
   if (update.cup)
     out.update(nlohmann::json(cup_result_json(*update.cup)));
   return out;

@@ -117,3 +117,19 @@ test('spellings are not compared once a file has too many teams', async () => {
   await assertRefused([...into('wide.101'), ['kind', 'cup']], file, /4,?001 teams, and the limit is 256/);
   await assertRefused(into('wide.1'), csv(rows.map(x => x.slice(0, -12))), /more than 128 teams/);
 });
+
+test('many undated or postponed matches take few commands', async () => {
+  const rows = date => range(14).flatMap(i => range(13).map(j => `${date(i, j)},${teamName(i)},${teamName((i + j + 1) % 14)}`));
+  const dateOf = (i, j) => new Date(Date.UTC(2026, 7, 1 + 14 * j + i)).toISOString().slice(0, 10);
+  const files = {
+    few: csv(rows((i, j) => (j === 0 ? dateOf(i, j) : 'TBC'))),
+    off: csv(rows(dateOf).map((x, i) => `${x},${i < 14 ? '' : 'postponed'}`), 'date,home,away,state')
+  };
+  for (const [key, file] of Object.entries(files)) {
+    await accepted(into(`${key}.1`), file);
+    const { fixtures } = await server.must('op', 'GET', `/v1/leagues/${key}.1/seasons/2026-27/fixtures`);
+    assert.equal(fixtures.filter(x => x.state === 'POSTPONED' && x.date === '').length, 168);
+    const { entries } = await server.must('op', 'GET', `/v1/pyramids/${key}/seasons/2026-27/history`);
+    assert.ok(entries.length < 5, `${entries.length} changes`);
+  }
+});

@@ -14,7 +14,9 @@ after(() => front.stop());
 
 const create = (...more) => ImportedLeague.create(server, ...more);
 const lineOf = x =>
-  [x.home, x.away, x.date, x.time, x.ground, x.pitch, x.score && `${x.score.home}-${x.score.away}`].filter(Boolean).join(' ');
+  [x.home, x.away, x.date, x.time, x.ground, x.pitch, x.score && `${x.score.home}-${x.score.away}`]
+    .filter(Boolean)
+    .join(' ');
 const linesOf = async (league, number) => (await league.matches(number)).map(lineOf);
 
 /** The same two matches as a division and as a cup. `first` is "date,time,ground,pitch,score". */
@@ -22,7 +24,8 @@ const kinds = [
   { name: 'division', number: 1, options: { kind: 'division' } },
   { name: 'cup', number: 101, options: { kind: 'cup' } }
 ];
-const fileOf = first => `Round,Home,Away,Date,Time,Ground,Pitch,Score\nSemi-finals,Ash,Birch,${first}\nSemi-finals,Cedar,Damson,2025-02-05,,,,\n`;
+const fileOf = first =>
+  `Round,Home,Away,Date,Time,Ground,Pitch,Score\nSemi-finals,Ash,Birch,${first}\nSemi-finals,Cedar,Damson,2025-02-05,,,,\n`;
 
 for (const { name, number, options } of kinds) {
   const start = async () => {
@@ -36,7 +39,10 @@ for (const { name, number, options } of kinds) {
     const { league, load, first } = await start();
     await league.change(number, 1, { date: '2025-02-19' });
     const report = await load('2025-02-05,19:00,Far,,');
-    assert.deepEqual([await first(), report.moved.length, report.kept.length], ['ash birch 2025-02-19 19:00 Far', 1, 1]);
+    assert.deepEqual(
+      [await first(), report.moved.length, report.kept.length],
+      ['ash birch 2025-02-19 19:00 Far', 1, 1]
+    );
     await league.change(number, 1, { ground: 'Low' });
     await load('2025-02-05,20:00,Far,East,');
     assert.equal(await first(), 'ash birch 2025-02-19 20:00 Low');
@@ -96,20 +102,25 @@ test("a cup's undo takes back a round with its entrants, unless a later result d
 
   await load(first('1-0')[0], first('')[1]);
   await league.result(101, { number: 2, date: '2025-02-05' }, 1, 0);
-  const final = (await league.matches(101)).at(-1);
-  await league.result(101, final, 3, 0);
+  await league.send('POST', league.path(101, '/cup/draws'), {});
+  await league.result(101, (await league.matches(101)).at(-1), 3, 0);
   assert.equal((await league.tryImport(101, undefined, { undo: 'newest' })).status, 409);
   assert.equal((await league.matches(101)).at(-1).score.home, 3);
 });
 
 test('a play-off result is corrected like any other', async () => {
   const league = await create(['ash birch cedar', 'elm fir gorse'], { promotion: { up: 1, play_offs: 2, down: 2 } });
-  await eventually(async () => (await league.send('GET', league.path(2, '/fixtures'))).rules.play_offs === 2, 'the rules');
+  await eventually(
+    async () => (await league.send('GET', league.path(2, '/fixtures'))).rules.play_offs === 2,
+    'the rules'
+  );
   await league.playOut(2);
   const final = async () => (await league.matches(2)).find(x => x.play_off);
   await eventually(final, 'the final');
   await league.result(2, await final(), 7, 0);
-  const file = Buffer.from(await league.export(2)).toString().replace(',7,0,', ',0,7,');
+  const file = Buffer.from(await league.export(2))
+    .toString()
+    .replace(',7,0,', ',0,7,');
   assert.equal((await league.import(2, file)).kept.length, 1);
   assert.equal((await league.import(2, file, { corrections: true })).corrected.length, 1);
   assert.equal((await final()).score.away, 7);
@@ -137,7 +148,11 @@ test("another division's team is refused before anything is saved", async () => 
     assert.match(body.detail, /because Elm play in/);
   }
   const twice = 'Date,Home,Away,Division\n2025-03-22,Oak,Yew,East\n2025-03-22,Oak,Box,West\n';
-  const query = [['file', '2024-25.csv'], ['into', `East=${league.key}.3`], ['into', `West=${league.key}.4`]];
+  const query = [
+    ['file', '2024-25.csv'],
+    ['into', `East=${league.key}.3`],
+    ['into', `West=${league.key}.4`]
+  ];
   assert.match((await postImport(server, query, twice)).body.detail, /Oak are in both East and West/);
   assert.equal(await recordsOf(server), records);
   await league.import(1, 'Date,Home,Away\n2025-03-22,Oak,Damson\n');

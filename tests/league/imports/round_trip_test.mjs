@@ -53,10 +53,12 @@ const isDefault = value => !value || ['SCHEDULED', 'BY_GOALS', 'NO_RULING'].incl
 
 async function contentOf(league, number) {
   const { fixtures, rules } = await league.send('GET', league.path(number, '/fixtures'));
-  const matches = fixtures.map(x => fields.filter(name => !isDefault(valueOf(x, name))).map(name => [name, valueOf(x, name)]));
+  const matches = fixtures.map(x =>
+    fields.filter(name => !isDefault(valueOf(x, name))).map(name => [name, valueOf(x, name)])
+  );
   for (const [name] of matches.flat()) tried.add(name);
-  const { moved, withdrawn, adjustments, ending } = rules;
-  return { matches: matches.map(x => x.join(' ')).sort(), moved, withdrawn, adjustments, ending };
+  const { moved, withdrawn, adjustments, ending, split } = rules;
+  return { matches: matches.map(x => x.join(' ')).sort(), moved, withdrawn, adjustments, ending, split };
 }
 
 /** Every format gives the same copy, and changes nothing in the competition that it came from. */
@@ -103,6 +105,15 @@ test('teams that have moved out, moved in or withdrawn', async () => {
   assert.ok(teams.some(x => x.team === 'damson'));
 });
 
+test('a division that will split, after a team has moved out', async () => {
+  const league = await create(['ash birch cedar damson holly', 'elm fir']);
+  await league.send('PATCH', league.path(1), { rules: { split: { sizes: [2, 3] } } });
+  await league.move('holly', 2);
+  await assertRoundTrips(league, 1, ['fixtures.csv']);
+  const [{ home, away }] = await league.matches(1);
+  assert.equal((await league.import(1, `Date,Home,Away\n2024-09-03,${home},${away}\n`)).moved.length, 1);
+});
+
 test("play-offs, and last season's export after promotion and relegation", async () => {
   const league = await create(['ash birch cedar', 'elm fir gorse'], { promotion: { up: 1, play_offs: 2, down: 2 } });
   const list = () => league.send('GET', league.path(2, '/fixtures'));
@@ -128,6 +139,20 @@ test('a cup with groups', async () => {
   await assertRoundTrips(league, 101);
 });
 
+test('a cup tie that was overturned after the next round', async () => {
+  const league = await create();
+  const teams = ['ash', 'birch', 'cedar', 'damson'].map(team => ({ team, name: team.toUpperCase() }));
+  const format = { draw: 'SEEDED_BRACKET' };
+  await league.send('POST', league.path(101, '/cup'), { league_name: 'Vale Cup', teams, format, start: '2024-09-04' });
+  for (const number of [1, 2, 3]) await enter(league, 101, { number, score: { home: 1, away: 0 } });
+  const score = { award: 'TO_AWAY', ruling: 'LATER_RESULT_STANDS' };
+  await league.send('PUT', league.path(101, '/results'), { number: 2, score, confirm: true });
+  await assertRoundTrips(league, 101, ['fixtures.csv']);
+});
+
 test('every field of a match was copied, or is listed as not kept', () => {
-  assert.deepEqual(fields.filter(x => !tried.has(x)), []);
+  assert.deepEqual(
+    fields.filter(x => !tried.has(x)),
+    []
+  );
 });

@@ -124,6 +124,7 @@ export const texts = translated('imports', {
       cup_round: 'Cup round',
       play_off: 'Play-off (yes or no)',
       decider: 'Decider (yes or no)',
+      ruling: 'Ruling on a cup tie',
       postponed_from: 'Date before the postponement',
       former_score: 'Score that does not count',
       stage: 'Stage',

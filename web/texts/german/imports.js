@@ -130,6 +130,7 @@ export const imports = {
       cup_round: 'Pokalrunde',
       play_off: 'Play-off (ja oder nein)',
       decider: 'Entscheidungsspiel (ja oder nein)',
+      ruling: 'Urteil zu einer Pokalpaarung',
       postponed_from: 'Termin vor der Absetzung',
       former_score: 'Nicht gewertetes Ergebnis',
       stage: 'Phase',
