@@ -192,6 +192,8 @@ std::string rules_cell(const FixtureList& list) {
     team.set_name(x.name());
   }
   *season.mutable_rules() = list.rules();
+  for (const auto& team : list.promotion().skipped())
+    season.mutable_promotion()->add_skipped(team);
   if (list.has_cup()) {
     *season.mutable_cup() = list.cup();
     season.set_league(list.league());

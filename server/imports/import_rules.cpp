@@ -40,6 +40,8 @@ void take_keys(const league::season_file& file, FixtureList& list) {
   const auto key_of = [&keys](const std::string& key) { return keys[key]; };
   rekey(key_of, *list.mutable_teams(), [](auto& x) { return x.mutable_team(); });
   rekey_rules(key_of, *list.mutable_rules());
+  for (auto& team : *list.mutable_promotion()->mutable_skipped())
+    team = key_of(team);
 }
 
 /// Adds the season's entries about the teams that the written ones are not about.
@@ -230,6 +232,7 @@ tl::expected<FixtureList, phrase> read_exported(const league::season_file& file)
     rules.clear_deciders();
     rules.clear_points_per_game();
     rules.set_start_year(file.start_year);
+    list.clear_promotion();
   }
   if (auto known = actors::to_league_rules(rules, list.teams()); !known)
     return tl::unexpected{known.error()};

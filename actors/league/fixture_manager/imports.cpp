@@ -57,15 +57,33 @@ decided<event> take_rules_back(const state& now, const SeasonImport& import,
   return go_on(now, std::move(result), now.rules().cup());
 }
 
-/// A copy of a season repeats the moves of its teams, but not their registration elsewhere.
-decided<event> move_teams_out(const state& now, const ImportRecord& message) {
+std::optional<refusal> check_creating_copy(const state& now, const ImportRecord& message) {
   const auto import = std::ranges::find(now.imports(), message.import(), &SeasonImport::import);
   if (import == now.imports().end() || import->has_rules_before() || import->has_rules_after()
       || now.rules().cup())
-    return refuse(CONFLICT, "`moved` is allowed only while an import is creating a division's "
-                            "season. Use team.move instead.");
-  if (auto over = check_running(now))
-    return tl::unexpected{*over};
+    return refusal{CONFLICT, "`moved` and `skipped` are allowed only while an import is creating a "
+                             "division's season. Use team.move to move a team."};
+  return check_running(now);
+}
+
+/// A copy of a season draws the same play-offs, although its league may not have the same clubs.
+decided<event> skip_in_play_offs(const state& now, const ImportRecord& message) {
+  if (auto wrong = check_creating_copy(now, message))
+    return tl::unexpected{*wrong};
+  event fact;
+  auto& places = *fact.mutable_division()->mutable_promotion() = now.division().promotion();
+  places.set_imported(true);
+  places.clear_skipped();
+  for (const auto& x : now.teams())
+    if (std::ranges::count(message.skipped(), x.team()) > 0)
+      places.add_skipped(x.team());
+  return decision<event>{}.record(std::move(fact));
+}
+
+/// A copy of a season repeats the moves of its teams, but not their registration elsewhere.
+decided<event> move_teams_out(const state& now, const ImportRecord& message) {
+  if (auto wrong = check_creating_copy(now, message))
+    return tl::unexpected{*wrong};
   const std::set<std::string> teams{message.moved().begin(), message.moved().end()};
   decision<event> result;
   for (const auto& team : teams) {
@@ -196,6 +214,8 @@ decided<event> fixture_manager::decide(const state& now, const ImportRecord& mes
     return refuse(INVALID_ARGUMENT, *wrong);
   if (!message.moved().empty())
     return move_teams_out(now, message);
+  if (!message.skipped().empty())
+    return skip_in_play_offs(now, message);
   const auto is_unknown = [&now](uint32_t number) {
     return number < 1 || number > static_cast<uint32_t>(now.fixtures_size());
   };

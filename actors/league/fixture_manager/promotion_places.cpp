@@ -86,8 +86,9 @@ keys marked_promoted(const state& now, const InfoSeasonCompleted& outcome) {
 
 decided<event> take_promotion_places(const state& now, PromotionPlaces places) {
   const auto& before = now.division().promotion();
-  // The league decided this from facts that a result may have overtaken.
-  if (has_play_off_result(now))
+  // The league decided this from facts that a result or an import may have overtaken.
+  places.set_imported(before.imported());
+  if (has_play_off_result(now) || before.imported())
     *places.mutable_skipped() = before.skipped();
   decision<event> result;
   if (!season_exists(now) || now.rules().cup() || !now.next_season().empty()
@@ -161,6 +162,8 @@ std::optional<PromotionMarks> promotion_marks(const state& now) {
   const auto& places = now.division().promotion();
   PromotionMarks marks;
   marks.set_shared_cup(places.shared_cup());
+  if (has_play_offs(now))
+    *marks.mutable_skipped() = places.skipped();
   if (now.rules().ending() == WITHOUT_RESULT)
     return marks;
   const auto outcome = league_outcome(now);

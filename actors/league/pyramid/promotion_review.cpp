@@ -225,7 +225,8 @@ private:
     *places.mutable_skipped() = places.barred();
     if (places.shared_play_off() > 0)
       places.mutable_skipped()->MergeFrom(season.outcome().withdrawn());
-    if (season.play_off_started()
+    places.set_imported(season.outcome().promotion().imported());
+    if (places.imported() || season.play_off_started()
         || (places.shared_play_off() > 0 && season_in(cup_).play_off_started()))
       *places.mutable_skipped() = season.outcome().promotion().skipped();
     return places;

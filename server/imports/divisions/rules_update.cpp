@@ -85,6 +85,10 @@ private:
       file_.meetings = usual_meetings(*exported_);
     if (known_.list)
       return;
+    if (ImportRecord record; !list->promotion().skipped().empty()) {
+      *record.mutable_skipped() = list->promotion().skipped();
+      out_.commands.push_back({std::move(record), season_.league_name()});
+    }
     auto own = without_decisions(*exported_);
     // The last section of a split gave up a place for each team that moved out.
     if (!own.split().sizes().empty())

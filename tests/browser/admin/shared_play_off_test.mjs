@@ -31,6 +31,7 @@ test('a shared play-off is set up and played, and the next season started, in at
   await taps.tap('Save');
 
   await taps.tap('This week');
+  await taps.tap('Enter results');
   await taps.fill('Goals for Fen against Thorpe', 0);
   await taps.fill('Goals for Thorpe against Fen', 2);
   await taps.tap('Start next season');

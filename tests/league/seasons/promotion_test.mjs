@@ -1,6 +1,7 @@
 // Teams that are barred from promotion, play-offs that parallel divisions share, and where relegated teams go.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { postImport } from '../../support/league/import_requests.mjs';
 import { RankedLeague, year } from '../../support/league/ranked_league.mjs';
 import { startServer } from '../../support/league/town_league.mjs';
 
@@ -43,6 +44,12 @@ test('behind barred champions, the runners-up go up and positions 3 to 6 play of
   await league.win(2, 'holt>elm holt>elm fen>glen fen>glen fen>holt');
   await league.expect(() => marks(league, 2), ['dale fen', 'elm fen glen holt', 'reserves']);
   assert.deepEqual(await league.issues(), ['PROMOTION_PASSED_ON']);
+
+  // A copy has the same play-offs, although its league has no clubs.
+  const { text } = await server.ask('op', 'GET', `${league.at(2)}/fixtures.csv`);
+  await postImport(server, Object.entries({ file: 'two.csv', into: 'copy.2', season: year }), text);
+  await league.expect(() => marks(new RankedLeague(send, 'copy'), 2), ['dale fen', 'elm fen glen holt', 'reserves']);
+
   await send('POST', `${league.path}/seasons/${year}/rollover`, {});
   const { teams } = await send('GET', '/v1/leagues/barred.1/seasons/2026-27/fixtures');
   assert.deepEqual(

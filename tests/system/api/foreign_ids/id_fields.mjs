@@ -11,7 +11,7 @@ const textIds = {
   person: words('person other ids also'),
   team: words(`
     team teams from_team to_team with home away teams_without_goals add_teams remove_teams
-    cause_team duplicate entrants expelled leave loser merged_team moved order reinstated replaces stay
+    cause_team duplicate entrants expelled leave loser merged_team moved order reinstated replaces skipped stay
     winner withdrawn_team`),
   player: words('player players'),
   sponsor: words('sponsor sponsors'),
