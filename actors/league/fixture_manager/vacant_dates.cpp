@@ -41,13 +41,18 @@ std::vector<const Fixture*> vacancies_of(const FixtureManagerState& season, cons
   return result;
 }
 
-/// Whether a match can change ends without making its two teams' home matches less even.
+/// A new match against a team that has left needs a date too, in case that team is replaced next.
+bool needs_date(const FixtureManagerState& season, const Fixture& match) {
+  return is_open(match) || std::cmp_greater(match.number(), season.fixtures_size());
+}
+
+/// Whether a match can be reversed without making its two teams' home matches less even.
 bool can_reverse(const Fixture& match, const std::vector<Fixture>& matches) {
   int lead = 0;
   for (const auto& x : matches)
-    if (!is_void(x) && has_same_teams(x, match))
+    if ((!is_void(x) || is_held_by_departure(x)) && has_same_teams(x, match))
       lead += x.home() == match.home() ? 1 : -1;
-  return lead > 0;
+  return lead > 0 && !match.has_score();
 }
 
 /// The opponent keeps its ground and pitch. The team plays at its own ground.
@@ -63,7 +68,10 @@ void move_to_vacancy(const FixtureManagerState& season, const Fixture& vacancy,
   }
   if (vacancy.home() == opponent)
     set_venue(match, vacancy.ground(), vacancy.ground_id(), vacancy.pitch());
-  set_new_date(match, vacancy.date());
+  if (is_open(match))
+    set_new_date(match, vacancy.date());
+  else
+    match.set_date(vacancy.date());
   match.set_time(vacancy.time());
   match.set_round(vacancy.round());
 }
@@ -87,12 +95,13 @@ int take_vacant_dates(const FixtureManagerState& season, const std::string& team
                       std::vector<Fixture>& matches) {
   auto vacancies = vacancies_of(season, team, replaced, today);
   std::set<uint32_t> placed;
-  // Matches that are at the right end already go first.
+  // Matches that need not be reversed go first.
   for (const auto may_reverse : {false, true})
     std::erase_if(vacancies, [&](const Fixture* vacancy) {
       const auto& opponent = opponent_of(*vacancy, replaced);
       const auto found = std::ranges::find_if(matches, [&](const Fixture& x) {
-        return is_open(x) && opponent_of(x, team) == opponent && !placed.contains(x.number())
+        return needs_date(season, x) && opponent_of(x, team) == opponent
+               && !placed.contains(x.number())
                && ((x.home() == opponent) == (vacancy->home() == opponent)
                    || (may_reverse && can_reverse(x, matches)));
       });
@@ -103,7 +112,8 @@ int take_vacant_dates(const FixtureManagerState& season, const std::string& team
       return true;
     });
   postpone_displaced(matches, placed);
-  return static_cast<int>(placed.size());
+  return static_cast<int>(std::ranges::count_if(
+    matches, [&placed](const Fixture& x) { return is_open(x) && placed.contains(x.number()); }));
 }
 
 } // namespace touchline::actors

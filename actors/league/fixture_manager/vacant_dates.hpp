@@ -8,10 +8,10 @@
 
 namespace touchline::actors {
 
-/// Gives the open `matches` of `team` the rounds, dates and times of the matches that `replaced`
-/// will not play, and says how many it has dated. A date is not free if it is before both `today`
-/// and the division's latest result, or if the opponent has another match on it. Any other match of
-/// `team` on one of those dates is postponed. Revisions stay as they are.
+/// Gives the open and new `matches` of `team` the rounds, dates and times of the matches that
+/// `replaced` will not play, and says how many open ones it has dated. A date is not free if it is
+/// before both `today` and the division's latest result, or if the opponent has another match on
+/// it. Any other match of `team` on one of those dates is postponed. Revisions stay as they are.
 int take_vacant_dates(const FixtureManagerState& season, const std::string& team,
                       const std::string& replaced, const std::string& today,
                       std::vector<Fixture>& matches);

@@ -51,7 +51,7 @@ test('a team folds, and another moves down and takes its dates', async () => {
   await taps.tap('Edit Denby United');
   await taps.tap('Move to another division');
   await taps.choose('division', 'Division One');
-  assert.equal(await page.locator('[name=replaces] option:checked').innerText(), "Take Foxley's place");
+  assert.equal(await page.locator('[name=replaces] option:checked').innerText(), 'Take Foxley’s place');
   await taps.tap('Preview move');
   await sees(page, '6 matches on the dates left free by Foxley');
   await checkPage(page, 'replacement-preview-phone', { whole: true });
@@ -73,9 +73,9 @@ test("a new team takes a folded team's dates", async () => {
   await taps.tap('Add teams to Division One');
   await taps.fill('clubs', 'Kingsley');
   await taps.tap(taps.page.locator('main button[type=submit]'));
-  await sees(taps.page, "Take Hatton's place");
+  await sees(taps.page, 'Take Hatton’s place');
   await checkPage(taps.page, 'replacement-new-team-phone', { whole: true });
-  await taps.tap("Take Hatton's place");
+  await taps.tap('Take Hatton’s place');
   await sees(taps.page, 'Kingsley have joined Division One');
   taps.assertAtMost(20);
   assert.deepEqual(await slotsOf('kingsley'), slots);

@@ -170,6 +170,16 @@ test("before the first result, a team takes a folded team's dates and nothing vo
   }
 });
 
+test('two replacements meet on the dates of the two teams that folded', async () => {
+  const league = await create(['ash birch cedar denby', 'elm fir foxley hatton']);
+  const dates = async () => (await league.matches(2)).map(x => x.date).sort();
+  const listed = await dates();
+  for (const team of ['foxley', 'hatton']) await league.withdraw(2, team);
+  await league.move('denby', 2, { replaces: 'foxley' });
+  await league.move('cedar', 2, { replaces: 'hatton' });
+  assert.deepEqual(await dates(), listed);
+});
+
 test('a new team takes the dates that are left, and a team that is reinstated needs new ones', async () => {
   const league = await create(['elm fir foxley gorse']);
   const listed = await league.matches(1);

@@ -38,8 +38,8 @@ export const texts = translated('teams', {
 
   move: 'Move to another division',
   moveTo: 'New division',
-  dates: 'Dates of its matches',
-  takePlace: team => `Take ${team}'s place`,
+  dates: 'Match dates',
+  takePlace: team => `Take ${team}’s place`,
   findDatesLater: 'Find dates afterwards',
   reason: 'Reason (optional)',
   previewMove: 'Preview move',

@@ -40,7 +40,7 @@ export const teams = {
 
   move: 'In andere Staffel umgruppieren',
   moveTo: 'Neue Staffel',
-  dates: 'Termine ihrer Spiele',
+  dates: 'Spieltermine',
   takePlace: team => `Platz von ${team} übernehmen`,
   findDatesLater: 'Termine danach suchen',
   reason: 'Grund (optional)',
