@@ -36,6 +36,10 @@ void supersede(Fixture& x) {
   x.set_reason("An earlier result or the draw changed");
 }
 
+bool was_played(const Fixture& x) {
+  return has_own_result(x) || (is_superseded(x) && x.has_former_score());
+}
+
 void bring_back(Fixture& x) {
   const auto was_void = x.state() == VOID;
   reopen(x);
@@ -169,11 +173,17 @@ private:
         continue;
       if (is_scheduled(x)) {
         take_slot(x, x.home() == added.home(), added);
-      } else if (has_own_result(x) || (is_superseded(x) && x.has_former_score())) {
+      } else if (was_played(x)) {
         postpone(added);
         added.clear_postponed_from();
       }
     }
+  }
+
+  bool replaces_played_match(const Fixture& match) const {
+    return std::ranges::any_of(cup_.fixtures(), [&match](const Fixture& x) {
+      return place_in_cup(x) == place_in_cup(match) && was_played(x);
+    });
   }
 
   void take_arranged_slot(Fixture& match) {
@@ -207,7 +217,8 @@ private:
         bring_back(match);
         returned_.insert(match.number());
         match.set_round(wanted.round());
-        if (!match.has_score() && !match.has_listed_slot() && !is_void(match))
+        if (!match.has_score() && !match.has_listed_slot() && !is_void(match)
+            && !replaces_played_match(match))
           take_slot(wanted, true, match);
         take_arranged_slot(match);
         continue;

@@ -52,15 +52,15 @@ after(() => secretary.stop());
 test('a whole bracket of 13 teams, with a plate and clubs kept apart, takes at most 20 taps', async () => {
   const taps = await Taps.start(secretary);
   const { page } = taps;
-  for (const name of ['More', 'Cups', 'Create cup']) await taps.tap(name);
-  await taps.fill('Cup name', 'Vale Cup');
+  for (const name of ['More', /^Cups/u, 'Create cup']) await taps.tap(name);
+  await taps.fill('name', 'Vale Cup');
   await taps.tick('Division Two North', false);
   await taps.tick('Division Two South', false);
   await taps.tap('Further options');
   await taps.tick('Plate for teams that go out first');
-  await taps.choose('Pairings', 'Draw the whole bracket once');
+  await taps.choose('draw', 'Draw the whole bracket once');
   await taps.tick('Keep a club’s teams apart');
-  await taps.choose('Keep them apart', 'Until the semi-finals');
+  await taps.choose('apartUntil', 'Until the semi-finals');
   await checkPage(page, 'cup-apart-options', { whole: true });
   await taps.tap('Create cup', page.locator('form'));
   await taps.tap(page.getByRole('button', { name: /^Draw at random/u }));
@@ -109,8 +109,8 @@ test('an overturned tie keeps the later result, and the pages show the ruling an
   const page = await secretary.phone(`${address(103)}/match/2`);
   const taps = new Taps(page);
   await taps.tap('Overturn result');
-  await taps.choose('Awarded to', 'Elmstead');
-  await taps.choose('Denby have since lost to Ashford', 'Keep that result: Ashford stay through');
+  await taps.choose('award', 'Elmstead');
+  await taps.choose('later-result', 'Keep that result: Ashford stay through');
   await checkPage(page, 'cup-ruling', { whole: true });
   await taps.tap('Award match');
   await page

@@ -98,15 +98,24 @@ test('an overturned tie can keep the later result, and that is undone like any c
 
   // Only Bay's third-place match goes. Ash are still in the final, and Cove in the plate.
   await town.send(...overturn('LATER_RESULT_STANDS', true));
-  const third = (await town.matches()).find(x => x.stage === 4);
   assert.deepEqual(
     await live(town),
-    before.filter(x => x !== `${third.home}:${third.away}`)
+    before.filter(x => !['bay:glen', 'glen:bay'].includes(x))
   );
   assert.equal((await cupOf(town)).third, 'glen');
   assert.equal(await refused(...overturn(undefined, true, 2)), 'cup.kept-result-changes');
   assert.match((await undoLatest(town)).text, /disqualified, and the later result stands/u);
   assert.deepEqual(await live(town), before);
+});
+
+test('a match that replaces a played one has no date, also when an undo brings it back', async () => {
+  const town = await newCup('undated', 'ash bay cove dale', { draw: 'SEEDED_BRACKET' });
+  await play(town);
+  for (const number of [1, 2])
+    await town.send('PUT', `${town.cup}/results`, { number, score: { award: 'TO_AWAY' }, confirm: true });
+  await undoLatest(town);
+  const final = (await town.matches()).findLast(isLive);
+  assert.deepEqual([final.state, final.date], ['POSTPONED', '']);
 });
 
 test('a cup with byes plays for every place, through a withdrawal and its undo', async () => {
