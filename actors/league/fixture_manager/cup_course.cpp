@@ -36,7 +36,7 @@ void supersede(Fixture& x) {
   x.set_reason("An earlier result or the draw changed");
 }
 
-bool was_played(const Fixture& x) {
+bool has_or_had_result(const Fixture& x) {
   return has_own_result(x) || (is_superseded(x) && x.has_former_score());
 }
 
@@ -173,7 +173,7 @@ private:
         continue;
       if (is_scheduled(x)) {
         take_slot(x, x.home() == added.home(), added);
-      } else if (was_played(x)) {
+      } else if (has_or_had_result(x)) {
         postpone(added);
         added.clear_postponed_from();
       }
@@ -182,7 +182,7 @@ private:
 
   bool replaces_played_match(const Fixture& match) const {
     return std::ranges::any_of(cup_.fixtures(), [&match](const Fixture& x) {
-      return place_in_cup(x) == place_in_cup(match) && was_played(x);
+      return place_in_cup(x) == place_in_cup(match) && has_or_had_result(x);
     });
   }
 
