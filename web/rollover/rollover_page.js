@@ -72,12 +72,14 @@ class Rollover extends Component {
     const path = /** @type {const} */ (`${seasonPath(this.props.where)}/rollover/choices`);
     const choices = await ask({ method: 'GET', path });
     if (!choices.ok) return this.setState({ wrong: choices.body.detail });
-    const { next_season, placements, fixtures } = choices.body;
+    const { next_season, placements, fixtures, start, end } = choices.body;
     const meetings = Object.fromEntries(fixtures.filter(x => x.meetings > 0).map(x => [x.league, x.meetings]));
+    // The page itself saves dates in the calendar, which the undo keeps.
+    this.setState({ meetings, dates: { ...(start && { start }), ...(end && { end }) } });
     const outcome = await this.preview({ next_season, placements });
-    if (outcome.ok) return this.setState({ meetings, earlier: placements.length > 0 ? texts.remembered : '' });
+    if (outcome.ok) return this.setState({ earlier: placements.length > 0 ? texts.remembered : '' });
     if (placements.length === 0) return this.setState({ wrong: outcome.body.detail });
-    this.setState({ meetings, earlier: texts.notRemembered(outcome.body.detail) });
+    this.setState({ earlier: texts.notRemembered(outcome.body.detail) });
     return this.show({ next_season });
   }
 

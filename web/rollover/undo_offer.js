@@ -8,12 +8,13 @@ import { divisionsOf, readLeagueSeason } from '../signed_in/league_season.js';
 import { texts } from './texts/rollover.js';
 
 /**
- * Whether none of a season's divisions has a result. False while that is loading.
+ * Whether a season was started by hand and none of its divisions has a result. False while loading.
  * @param {import('../signed_in/league_season.js').Where} where
  */
-export function isUnplayed(where) {
+export function mayUndoStart(where) {
   const season = readLeagueSeason(where).data;
-  return Boolean(season) && divisionsOf(season).every(x => x.fixtures.every(y => !y.score));
+  if (!season || season.league.automatic_rollover) return false;
+  return divisionsOf(season).every(x => x.fixtures.every(y => !y.score));
 }
 
 /** The league's latest season before this one; undefined if it has none. */
@@ -37,7 +38,7 @@ export const undoAddress = (where, match) => toLeague(where, 'rollover', 'undo')
  * @param {number} [match]
  */
 export const undoButton = (where, next, match) =>
-  isUnplayed({ ...where, season: next }) && linkButton(texts.undo.submit(next), undoAddress(where, match));
+  mayUndoStart({ ...where, season: next }) && linkButton(texts.undo.submit(next), undoAddress(where, match));
 
 /**
  * Says that a competition's season is closed, if it is.
@@ -55,7 +56,7 @@ export function closedNotice({ where, entry }, match) {
 /** For the form that removes one division's season: the better way, if there is one. */
 export function undoInstead(where) {
   const season = seasonBefore(where);
-  if (!season || !isUnplayed(where)) return null;
+  if (!season || !mayUndoStart(where)) return null;
   const href = undoAddress({ league: where.league, season });
   return hint(texts.undo.insteadOfRemoving, ' ', a({ href }, texts.undo.submit(where.season)));
 }

@@ -14,7 +14,7 @@ import { OtherActions } from './other_actions.js';
 import { PublicSwitch } from '../joining/public_switch.js';
 import { RetentionPage } from '../people/retention.js';
 import { SeasonEnding, unfinishedDivisions } from '../rollover/season_ending.js';
-import { isUnplayed, seasonBefore, undoAddress } from '../rollover/undo_offer.js';
+import { mayUndoStart, seasonBefore, undoAddress } from '../rollover/undo_offer.js';
 import { isRemoved } from '../rollover/undo_page.js';
 import { hasLaterSeason } from '../shared/later_season.js';
 import { page } from '../signed_in/setup_pieces.js';
@@ -76,7 +76,8 @@ export function SettingsPage({ where }) {
       instead(source, texts.theSettings) ?? el(subPages[name], { where, season: source.data, key: name }),
       p({}, a({ class: 'more', href: toLeague(where, 'settings') }, texts.back))
     );
-  const undo = seasonBefore(where) && !hasLaterSeason(where) && !isRemoved(where) && isUnplayed(where) ? ['undo'] : [];
+  const undo =
+    seasonBefore(where) && !hasLaterSeason(where) && !isRemoved(where) && mayUndoStart(where) ? ['undo'] : [];
   return page(
     texts.title,
     el(PublicSwitch, { where }),

@@ -21,7 +21,7 @@ async function refusalOf(...request) {
 }
 
 /** Ivybridge beat Kingsley, and win the division. */
-const correction = league => ['PUT', league.path(2, last, '/results/6'), { score: { home: 0, away: 1 } }];
+const correction = league => ['PUT', league.path(2, last, '/results'), { number: 6, score: { home: 0, away: 1 } }];
 
 test('the undo takes back cups, desks and carried suspensions, and the next attempt follows a correction', async () => {
   const league = await new FinishedLeague(api, 'vale').create();
