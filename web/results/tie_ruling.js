@@ -34,11 +34,11 @@ export function tieRuling({ match, division }, award, chosen, change) {
         change,
         options: [
           [usual, words.replay(winner)],
-          [keep, words.keep(conqueror.name)]
+          [keep, words.keep]
         ]
       }),
-    ruling === keep
-      ? p({ class: 'quiet' }, words.keepHelp(winner, loser))
+    conqueror && ruling === keep
+      ? p({ class: 'quiet' }, words.keepHelp(conqueror.name, winner, loser))
       : losersPlayOn &&
         checkField({
           label: words.disqualify(loser),

@@ -85,6 +85,10 @@ private:
     if (x.source == slot_source::winner && has_both_teams(x.from_round, x.from))
       return phrase("cup.side-either", "{first} or {second}",
                     {{"first", name_of(x.candidates[0])}, {"second", name_of(x.candidates[1])}});
+    if (!is_winner && x.candidates.size() == 1
+        && cups::filters_plate_entry(model_.state.format, x.from_round))
+      return phrase("cup.side-if-beaten", "{team}, if they lose their first match",
+                    {{"team", name_of(x.candidates[0])}});
     if (x.source == slot_source::winner || x.source == slot_source::loser)
       return phrase("cup.side-of-tie",
                     "{winner, select, true {Winner} other {Loser}}, {round} tie {tie}",

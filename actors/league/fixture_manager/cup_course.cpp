@@ -24,7 +24,10 @@ auto place_in_cup(const Fixture& x) {
 }
 
 /// A match that was played stays in the list as void, so that its cards and its score are not lost.
+/// One that was abandoned is marked as abandoned on its own date, so that it can return as such.
 void supersede(Fixture& x) {
+  if (x.state() == ABANDONED)
+    x.set_abandoned_on(x.date());
   if (has_own_result(x))
     *x.mutable_former_score() = x.score();
   else if (x.state() == VOID)
@@ -49,6 +52,10 @@ void bring_back(Fixture& x) {
     x.clear_state();
   } else if (was_void) {
     x.set_state(VOID);
+  }
+  if (!is_void(x) && !x.date().empty() && x.abandoned_on() == x.date()) {
+    x.set_state(ABANDONED);
+    x.clear_abandoned_on();
   }
 }
 
@@ -217,7 +224,7 @@ private:
         bring_back(match);
         returned_.insert(match.number());
         match.set_round(wanted.round());
-        if (!match.has_score() && !match.has_listed_slot() && !is_void(match)
+        if (is_open(match) && match.state() != ABANDONED && !match.has_listed_slot()
             && !replaces_played_match(match))
           take_slot(wanted, true, match);
         take_arranged_slot(match);

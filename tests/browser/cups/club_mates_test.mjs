@@ -110,10 +110,13 @@ test('an overturned tie keeps the later result, and the pages show the ruling an
   const taps = new Taps(page);
   await taps.tap('Overturn result');
   await taps.choose('award', 'Elmstead');
-  await taps.choose('later-result', 'Keep that result: Ashford stay through');
+  await taps.choose('later-result', 'Keep that result');
   await checkPage(page, 'cup-ruling', { whole: true });
   await taps.tap('Award match');
-  await page.getByRole('listitem').filter({ hasText: /^Denby v Calder \(Match for 3rd place\) is cancelled/u }).waitFor();
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: /^Denby v Calder \(Match for 3rd place\) is cancelled/u })
+    .waitFor();
   await checkPage(page, 'cup-ruling-consequences', { whole: true });
   await taps.tap('Confirm change');
   await sees(page, 'Denby were disqualified, and the result of their next tie stands');

@@ -118,6 +118,17 @@ test('a match that replaces a played one has no date, also when an undo brings i
   assert.deepEqual([final.state, final.date], ['POSTPONED', '']);
 });
 
+test('an abandoned match is still abandoned when an undo brings it back', async () => {
+  const town = await newCup('abandoned', 'ash bay cove dale', { draw: 'SEEDED_BRACKET' });
+  await play(town, x => x.stage === 1);
+  await town.send('POST', `${town.cup}/results`, { number: 3, abandoned: 'TO_BE_REPLAYED' });
+  const final = async () => ({ ...(await town.matches()).findLast(isLive), revision: 0 });
+  const before = await final();
+  await town.send('PUT', `${town.cup}/results`, { number: 1, score: { award: 'TO_AWAY' }, confirm: true });
+  await undoLatest(town);
+  assert.deepEqual(await final(), before);
+});
+
 test('a cup with byes plays for every place, through a withdrawal and its undo', async () => {
   const town = await newCup('places', 'ash bay cove dale elm fir glen', { draw: 'SEEDED_BRACKET', every_place: true });
   const { stages, format } = await play(town, x => x.stage === 1);

@@ -45,7 +45,7 @@ const laterRound = stage =>
   section(
     { class: 'cup-later', key: stage.stage },
     h2({}, stageName(stage)),
-    ol({}, ...stage.ties.map(x => li({ key: x.number }, versus(sideName(x.home), sideName(x.away))))),
+    ol({}, ...stage.ties.map(x => li({ key: x.number }, sideName(x.home), div({}, versus('', sideName(x.away)))))),
     stage.byes.length > 0 && p({ class: 'quiet' }, words.byes(stage.byes.map(sideName)))
   );
 
@@ -92,7 +92,7 @@ export class DrawForm extends Component {
   get laterRounds() {
     const { cup, stage } = this.props;
     if (!this.drawn || cup.format.draw !== 'DRAWN_BRACKET') return [];
-    const { stages } = this.preview.outcome.body;
+    const stages = this.preview.outcome?.body.stages ?? [];
     return stages.filter((x, i) => x.stage !== stage.stage && x.ties.length > 0 && !cup.stages[i].drawn);
   }
 
@@ -117,7 +117,7 @@ export class DrawForm extends Component {
     const { season, cup, stage, isByHand, done, close } = this.props;
     const { drawn, displaced } = this;
     const moves = displaced.matches.length;
-    const meetings = this.preview.outcome.body.not_kept_apart.filter(x => !cup.stages[x.stage - 1].drawn);
+    const meetings = (this.preview.outcome?.body.not_kept_apart ?? []).filter(x => !cup.stages[x.stage - 1].drawn);
     const confirm = meetings.length > 0 ? words.confirmAnyway : words.confirm;
     return el(
       Form,

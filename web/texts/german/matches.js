@@ -121,8 +121,9 @@ export const matches = {
     ruling: {
       later: (loser, conqueror) => `${loser} hat inzwischen gegen ${conqueror} verloren`,
       replay: winner => `Diese Begegnung mit ${winner} neu ansetzen`,
-      keep: conqueror => `Ergebnis behalten: ${conqueror} bleibt weiter`,
-      keepHelp: (winner, loser) => `${winner} rückt nicht nach, und ${loser} bestreitet kein weiteres Spiel.`,
+      keep: 'Dieses Ergebnis behalten',
+      keepHelp: (conqueror, winner, loser) =>
+        `${conqueror} bleibt im Wettbewerb. ${winner} rückt nicht nach, und ${loser} bestreitet kein weiteres Spiel.`,
       disqualify: loser => `${loser} von der Trostrunde und allen Platzierungsspielen ausschließen`
     },
     save: 'Ergebnis speichern',
