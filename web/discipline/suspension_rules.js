@@ -1,6 +1,6 @@
 // Settings: how yellow cards and walkovers affect suspensions in each division and cup.
-import { action, checkField, hint, numberField, pair, selectField } from '../components/controls.js';
-import { Component, div, el, fieldset, legend } from '../components/elements.js';
+import { action, checkField, numberField, pair, selectField } from '../components/controls.js';
+import { Component, div, el, fieldset, legend, p } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { readCup } from '../shared/league_data.js';
 import { leaguePath } from '../shared/route.js';
@@ -16,6 +16,7 @@ import { texts as disciplineTexts } from './texts/discipline.js';
 const texts = disciplineTexts.rules;
 const mostSteps = 10;
 const count = { pattern: '0*[1-9][0-9]*', maxlength: 3, required: true };
+const note = text => p({ class: 'quiet' }, text);
 
 /**
  * A single limit is shown as one step.
@@ -27,12 +28,16 @@ function stepsOf({ yellow_card_steps, yellow_cards }) {
 }
 
 /**
- * The rules that stand for these steps. One step of one match is the usual limit.
+ * The rules that stand for these steps, or none if they are unchanged. One step of one match is the
+ * usual limit, except in a cup, where only steps of its own override its divisions'.
  * @param {StepDraft[]} drafts
+ * @param {import('../signed_in/competition_rules.js').RulesFormProperties} properties
  */
-function rulesOfSteps(drafts) {
+function rulesOfSteps(drafts, { competition, rules }) {
   const steps = drafts.map(x => ({ cards: Number(x.cards), matches: Number(x.matches) }));
-  if (steps.length > 1 || steps[0]?.matches > 1) return { yellow_card_steps: { steps } };
+  const textOf = all => all.map(x => `${x.cards} ${x.matches}`).join();
+  if (textOf(steps) === textOf(stepsOf(rules))) return {};
+  if (steps.length > (competition.isCup ? 0 : 1) || steps[0]?.matches > 1) return { yellow_card_steps: { steps } };
   return { yellow_card_steps: {}, yellow_cards: steps[0]?.cards ?? 0 };
 }
 
@@ -73,7 +78,12 @@ class SuspensionRulesForm extends Component {
   save() {
     const { where, name } = this.props.competition;
     const { cards, steps, round, walkovers } = this.state;
-    const rules = { cards, ...rulesOfSteps(steps), yellow_card_reset: { round }, conceded_walkovers_serve: walkovers };
+    const rules = {
+      cards,
+      ...rulesOfSteps(steps, this.props),
+      yellow_card_reset: { round },
+      conceded_walkovers_serve: walkovers
+    };
     return send({ method: 'PATCH', path: `${leaguePath(where)}desk`, body: { rules }, label: texts.editOf(name) });
   }
 
@@ -84,7 +94,7 @@ class SuspensionRulesForm extends Component {
       numberField({
         ...count,
         name: `${name}-${i}`,
-        label: texts[name],
+        label: texts[name](i + 1),
         value: steps[i][name],
         change: value => change(steps.map((x, at) => (at === i ? { ...x, [name]: value } : x)))
       });
@@ -92,7 +102,7 @@ class SuspensionRulesForm extends Component {
       { class: 'group stack' },
       legend({}, texts.steps),
       ...steps.map((_, i) => pair(field(i, 'cards'), field(i, 'matches'))),
-      hint(steps.length > 0 ? texts.stepsNote : texts.noSteps),
+      note(steps.length > 0 ? texts.stepsNote : texts.noSteps),
       div(
         { class: 'button-row' },
         steps.length < mostSteps && action(texts.addStep, () => change([...steps, stepAfter(steps)]), 'small'),
@@ -113,9 +123,9 @@ class SuspensionRulesForm extends Component {
       checkField(bound('cards', texts.recordCards, cards)),
       cards && this.stepFields(steps),
       cards && selectField({ ...bound('round', texts.reset, round), options: [...rounds], note: texts.resetNote }),
-      cards && competition.isCup && hint(texts.cupNote),
+      cards && competition.isCup && note(texts.cupNote),
       checkField(bound('walkovers', texts.walkovers, walkovers)),
-      hint(texts.walkoversNote)
+      note(texts.walkoversNote)
     );
   }
 }

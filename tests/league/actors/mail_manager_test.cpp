@@ -526,6 +526,24 @@ BOOST_AUTO_TEST_CASE(each_day_results_are_looked_at_and_each_monday_everybody_ge
   BOOST_TEST(all.letters(all.letters_size() - 2).to() == "2026-12-22");
 }
 
+BOOST_AUTO_TEST_CASE(the_daily_check_takes_todays_date_in_the_leagues_time_zone) {
+  post x;
+  InfoTimeZoneSet zone;
+  zone.set_time_zone("Pacific/Pago_Pago");
+  BOOST_TEST(x.send(zone) == "ok");
+  x.subscribe("en/ash", {"ash"});
+  x.pass_day();
+  x.invite("en/ash");
+  x.now_ms += minute;
+  x.report(x.take(), DELIVERED);
+  // It is Monday in UTC, but still Sunday in Pago Pago, so there is no weekly summary yet.
+  x.pass_day();
+  const auto look = x.take();
+  BOOST_TEST(look.from() == "2026-12-12");
+  BOOST_TEST(look.to() == "2026-12-13");
+  BOOST_TEST(x.take().letter() == 0u);
+}
+
 BOOST_AUTO_TEST_CASE(an_account_that_gets_no_mail_any_more_is_forgotten) {
   post x;
   x.subscribe("en/ash", {"ash"});
