@@ -1,0 +1,43 @@
+// Every action of the random tester. docs/developer/testing.md says how to add one.
+import { actions as clubs } from './clubs.mjs';
+import { actions as cups } from './cups.mjs';
+import { actions as discipline } from './discipline.mjs';
+import { actions as files } from './files.mjs';
+import { actions as history } from './history.mjs';
+import { actions as joining } from './joining.mjs';
+import { actions as matches } from './matches.mjs';
+import { actions as operations } from './operations.mjs';
+import { actions as players } from './players.mjs';
+import { actions as rollover } from './rollover.mjs';
+import { actions as rules } from './rules.mjs';
+import { actions as schedule } from './schedule.mjs';
+import { actions as seasonEnd } from './season_end.mjs';
+import { actions as teams } from './teams.mjs';
+
+/**
+ * @typedef {object} Action
+ * @property {(league: import('../league.mjs').League) => Promise<boolean>} run Returns whether it was accepted.
+ * @property {number} weight How often it is chosen during a season. With 0, only the runner's plan names it.
+ * @property {boolean} [beforeSeason] It is also chosen before the first result.
+ * @property {boolean} [afterSeason] It is also chosen after the last result.
+ * @property {boolean} [isCompound] Undoing its last entry in the history would not restore the league.
+ * @property {string[]} [undoLeaves] Fields that may still differ after it has been undone.
+ */
+
+/** @type {Record<string, Action>} */
+export const actions = {
+  ...clubs,
+  ...cups,
+  ...discipline,
+  ...files,
+  ...history,
+  ...joining,
+  ...matches,
+  ...operations,
+  ...players,
+  ...rollover,
+  ...rules,
+  ...schedule,
+  ...seasonEnd,
+  ...teams
+};

@@ -1,0 +1,114 @@
+// What clubs do with their own accounts: reports, confirmations and requests to rearrange.
+import { accountPath } from '../../../support/league/privacy_league.mjs';
+import { anyDate, anyMatch, anyScore } from '../choices.mjs';
+import { invariant } from '../findings.mjs';
+import { isLeagueMatch, playingTeams, teamsOf } from '../model/matches.mjs';
+import { differences, only, unless } from '../model/values.mjs';
+import { today } from '../servers/clock.mjs';
+import { changeMatch, doesWhatItSays } from './matches.mjs';
+
+const oneReportWaits = invariant("one club's report is not a result");
+const disputesWait = invariant('reports that differ are left to the league');
+const requestWaits = invariant('a request changes no match until it is granted');
+const actsForOwnTeams = invariant('a club acts only for its own team');
+
+/** The account of a team, which is invited and signs in when it is first needed. */
+async function officialOf({ client, homes }, team) {
+  const account = `${homes[team].split('.')[0]}/${team}`;
+  if (client.tokens.has(account)) return account;
+  const { invitation_code } = await client.must('POST', accountPath(account, '/invitations'), {});
+  await client.activate(account, invitation_code);
+  return account;
+}
+
+async function sendAs(league, team, key, rest, body) {
+  return league.send('POST', league.path(key, rest), { team, ...body }, await officialOf(league, team));
+}
+
+const reportsOn = (league, { key, match }) => league.now[key].desk.reports.find(x => x.number === match.number);
+const allMatches = league => league.competitions.map(league.matches);
+
+function scheduledMatch(league, fits) {
+  const isPlaying = (x, key) => teamsOf(x).every(team => playingTeams(league.list(key)).includes(team));
+  const isDue = (x, key) => x.state === 'SCHEDULED' && x.date && isLeagueMatch(x) && isPlaying(x, key);
+  return anyMatch(league, (x, key) => isDue(x, key) && fits({ key, match: x }), league.divisions);
+}
+
+async function report(league) {
+  const chosen = scheduledMatch(league, x => x.match.date <= today && !reportsOn(league, x));
+  const [{ key, match }, before] = [chosen, allMatches(league)];
+  const body = { number: match.number, score: anyScore(league) };
+  if (!(await sendAs(league, league.random.pick(teamsOf(match)), key, '/reports', body)).ok) return false;
+  await league.check(oneReportWaits, () => [
+    ...differences(before, allMatches(league)),
+    ...differences('ONE_REPORT', reportsOn(league, chosen)?.state)
+  ]);
+  return true;
+}
+
+/** A match that one club has reported, with that score and the other team. */
+function awaitingReport(league) {
+  const chosen = scheduledMatch(league, x => reportsOn(league, x)?.state === 'ONE_REPORT');
+  const { home, away } = reportsOn(league, chosen);
+  return { ...chosen, team: chosen.match[home ? 'away' : 'home'], score: only((home ?? away).score, ['home', 'away']) };
+}
+
+async function confirm(league) {
+  const { key, match, team, score } = awaitingReport(league);
+  const command = ['POST', '/reports', { team, number: match.number, score }, await officialOf(league, team)];
+  return changeMatch(league, { key, match }, command, { state: 'PLAYED', score });
+}
+
+async function dispute(league) {
+  const [{ key, match, team, score }, before] = [awaitingReport(league), allMatches(league)];
+  const body = { number: match.number, score: { ...score, home: score.home + 1 } };
+  if (!(await sendAs(league, team, key, '/reports', body)).ok) return false;
+  await league.check(disputesWait, () => [
+    ...differences(before, allMatches(league)),
+    ...differences('REPORTS_DIFFER', reportsOn(league, { key, match })?.state)
+  ]);
+  return true;
+}
+
+async function reportForOpponents(league) {
+  const { key, match } = scheduledMatch(league, () => true);
+  const body = { team: match.away, number: match.number, score: anyScore(league) };
+  const reply = await sendAs(league, match.home, key, '/reports', body);
+  league.expect(actsForOwnTeams, unless(reply.status === 403, reply.line));
+  return true;
+}
+
+async function requestNewDate(league) {
+  const [{ key, match }, before] = [scheduledMatch(league, () => true), allMatches(league)];
+  const [team, opponents] = league.random.shuffled(teamsOf(match));
+  const wish = league.random.chance(0.7) ? { date: anyDate(league), time: '11:00' } : { postponed: true };
+  const reply = await sendAs(league, team, key, '/requests', { number: match.number, ...wish, reason: 'Wedding' });
+  if (!reply.ok) return false;
+  const consent = { agrees: league.random.chance(0.5) };
+  const { ok } = await sendAs(league, opponents, key, `/requests/${reply.json.request}/consent`, consent);
+  await league.check(requestWaits, () => differences(before, allMatches(league)));
+  return ok;
+}
+
+async function answerRequest(league) {
+  const open = league.divisions.flatMap(key =>
+    league.list(key).requests.flatMap(x => (x.state === 'OPEN' && league.match(key, x.number) ? [{ key, ...x }] : []))
+  );
+  const { key, request, number, date, time, postponed } = league.random.pick(open);
+  const [match, granted] = [league.match(key, number), league.random.chance(0.7)];
+  const asked = postponed ? { state: 'POSTPONED' } : { state: match.score ? match.state : 'SCHEDULED', date, time };
+  const command = ['POST', `/requests/${request}/answer`, { granted }];
+  if (!(await changeMatch(league, { key, match }, command, granted ? asked : match))) return false;
+  const state = () => league.list(key).requests.find(x => x.request === request)?.state;
+  await league.check(doesWhatItSays, () => differences(granted ? 'GRANTED' : 'DECLINED', state()));
+  return true;
+}
+
+export const actions = {
+  'report a score': { weight: 4, run: report },
+  'confirm a report': { weight: 3, undoLeaves: ['reports'], run: confirm },
+  'dispute a report': { weight: 1, run: dispute },
+  "try to send the opponents' report": { weight: 1, run: reportForOpponents },
+  'ask to rearrange': { weight: 2, run: requestNewDate },
+  'answer a request': { weight: 2, undoLeaves: ['requests', 'consents'], run: answerRequest }
+};

@@ -1,0 +1,143 @@
+// Results, and changes to the date, place or state of matches.
+import { anyDate, anyScore, playedMatch, unplayedMatch } from '../choices.mjs';
+import { invariant } from '../findings.mjs';
+import { cup } from '../league.mjs';
+import { isOpen, pairKey, teamsOf } from '../model/matches.mjs';
+import { differences, only } from '../model/values.mjs';
+
+export const doesWhatItSays = invariant('a change does what it says');
+const leavesOthersAlone = invariant('a change leaves other matches alone');
+
+/** A level knock-out match is refused without a shoot-out, and any other match with one. */
+const endings = [{}, { shootout_home: 4, shootout_away: 3 }];
+
+/** The fields of a result that identify its match, with a date if the match needs one. */
+function playedOn(league, { number, date, state }) {
+  return { number, date: date && state !== 'ABANDONED' ? '' : anyDate(league) };
+}
+
+/**
+ * Sends a command about one match, which must then have the `wanted` fields. No other league match may change,
+ * although a result can complete the regular season and so add the matches after a split.
+ * @param {[method: string, pathBelowSeason: string, body?: object, account?: string]} command
+ */
+export async function changeMatch(league, { key, match }, [method, rest, ...more], wanted) {
+  const groups = () => league.list(key).rules.groups.length;
+  const [groupsBefore, last] = [groups(), league.matches(key).at(-1).number];
+  const isExpected = x => x.number === match.number || (x.number > last && groups() > groupsBefore);
+  const others = () =>
+    league.divisions.map(x => league.matches(x).filter(y => !y.play_off && !(x === key && isExpected(y))));
+  const before = others();
+  if (!(await league.send(method, league.path(key, rest), ...more)).ok) return false;
+  // A void match that gets a date or a result is an extra meeting.
+  if (match.state === 'VOID') league.irregular.add(`${key} ${pairKey(teamsOf(match))}`);
+  await league.check(doesWhatItSays, () => {
+    const after = league.match(key, match.number);
+    const found = only(after, Object.keys(wanted));
+    if (wanted.score) found.score = only(after?.score, Object.keys(wanted.score));
+    return differences(wanted, found);
+  });
+  await league.check(leavesOthersAlone, () => differences(before, others()));
+  return true;
+}
+
+export async function enterScore(league, chosen, method = 'POST') {
+  const { key, match } = chosen;
+  const score = anyScore(league);
+  const scorers = league.players(match.home).slice(0, Math.min(score.home, league.random.below(3)));
+  const goals = scorers.map(x => ({ team: x.team, player: x.name }));
+  for (const ending of endings.slice(0, key === cup || match.play_off ? 2 : 1)) {
+    const body = { ...playedOn(league, match), score: { ...score, ...ending }, goals };
+    if (await changeMatch(league, chosen, [method, '/results', body], { state: 'PLAYED', score })) return true;
+  }
+  return false;
+}
+
+/** Enters a result for each of `matches`, and reads only after the last. */
+export async function playOpenMatches(league, key, matches = league.matches(key)) {
+  for (const match of matches.filter(isOpen)) {
+    const [played, score] = [playedOn(league, match), anyScore(league)];
+    for (const ending of endings) {
+      const body = { ...played, score: { ...score, ...ending } };
+      if ((await league.client.call('POST', league.path(key, '/results'), body)).ok) break;
+    }
+  }
+  await league.read();
+}
+
+const awards = [
+  { award: 'TO_HOME' },
+  { award: 'TO_HOME', home: 3 },
+  { award: 'TO_AWAY' },
+  { award: 'TO_AWAY', away: 3 },
+  { award: 'TO_NOBODY' }
+];
+
+export function award(league, chosen, method = 'POST', score = league.random.pick(awards)) {
+  const command = [method, '/results', { number: chosen.match.number, score }];
+  return changeMatch(league, chosen, command, { state: 'AWARDED', score: only(score, ['award']) });
+}
+
+function removeResult(league) {
+  const chosen = playedMatch(league);
+  const { key, match } = chosen;
+  // A withdrawn team's match becomes a walkover instead.
+  const withdrawn = key === cup ? league.now.cup.withdrawn : league.list(key).rules.withdrawn;
+  const mayBeAwarded = withdrawn.some(x => key === cup || teamsOf(match).includes(x.team));
+  return changeMatch(league, chosen, ['DELETE', `/results/${match.number}`], mayBeAwarded ? {} : { score: undefined });
+}
+
+function abandon(league) {
+  const chosen = unplayedMatch(league);
+  const abandoned = league.random.pick(['STANDS', 'TO_BE_REPLAYED']);
+  const body = { ...playedOn(league, chosen.match), score: { home: 1, away: 0 }, abandoned };
+  return changeMatch(league, chosen, ['POST', '/results', body], body.date ? {} : { state: 'ABANDONED' });
+}
+
+const places = [{}, { ground: 'Far Field' }, { ground: 'The Rec', ground_id: 'the-rec', pitch: '2' }];
+
+function anySlot(league) {
+  return { date: anyDate(league), time: league.random.pick(['10:30', '19:45']), ...league.random.pick(places) };
+}
+
+export function moveMatch(league, chosen, slot = anySlot(league)) {
+  const command = ['PATCH', `/fixtures/${chosen.match.number}`, slot];
+  return changeMatch(league, chosen, command, { state: 'SCHEDULED', ...slot });
+}
+
+function postpone(league) {
+  const chosen = unplayedMatch(league);
+  const command = ['PATCH', `/fixtures/${chosen.match.number}`, { postponed: true }];
+  return changeMatch(league, chosen, command, { state: 'POSTPONED', date: '' });
+}
+
+const batchOf = ({ match }, change) => ['POST', '/fixtures/changes', { matches: [{ number: match.number, ...change }] }];
+
+function reverse(league) {
+  const chosen = unplayedMatch(league);
+  const wanted = { home: chosen.match.away, away: chosen.match.home };
+  return changeMatch(league, chosen, batchOf(chosen, { reverse: true }), wanted);
+}
+
+function makeVoid(league) {
+  const chosen = unplayedMatch(league, league.divisions);
+  return changeMatch(league, chosen, batchOf(chosen, { make_void: true }), { state: 'VOID' });
+}
+
+export const actions = {
+  'enter a result': { weight: 14, run: league => enterScore(league, unplayedMatch(league)) },
+  'correct a result': { weight: 5, afterSeason: true, run: league => enterScore(league, playedMatch(league), 'PUT') },
+  'remove a result': {
+    weight: 3,
+    afterSeason: true,
+    // A result that was entered ahead of its date starts to count towards a suspension once it has been removed.
+    undoLeaves: ['suspensions'],
+    run: removeResult
+  },
+  'award a match': { weight: 4, run: league => award(league, unplayedMatch(league)) },
+  'abandon a match': { weight: 2, run: abandon },
+  'postpone a match': { weight: 4, run: postpone },
+  'move a match': { weight: 6, run: league => moveMatch(league, unplayedMatch(league)) },
+  'reverse a match': { weight: 3, run: reverse },
+  'void a match': { weight: 2, run: makeVoid }
+};

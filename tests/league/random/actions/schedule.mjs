@@ -1,0 +1,72 @@
+// Changes to the dates and pitches of the whole league.
+import { anyDate, anyMatch, unplayedMatch } from '../choices.mjs';
+import { invariant } from '../findings.mjs';
+import { leaguePath } from '../league.mjs';
+import { describe, slotFields } from '../model/matches.mjs';
+import { differences, only } from '../model/values.mjs';
+import { today } from '../servers/clock.mjs';
+
+const closedPitchIsFree = invariant('no match stays on a closed pitch');
+const pitchChangesFirst = invariant('a match changes pitch before it changes date');
+const othersStay = invariant('finding new dates leaves matches without a clash alone');
+
+const rec = 'the-rec';
+
+async function postponeDay(league) {
+  const date = unplayedMatch(league).match.date || anyDate(league);
+  const changesOf = key =>
+    league
+      .matches(key)
+      .filter(x => x.date === date && x.state === 'SCHEDULED')
+      .map(x => ({ number: x.number, postpone: true }));
+  const divisions = league.competitions
+    .map(key => ({ league: key, matches: changesOf(key) }))
+    .filter(x => x.matches.length > 0);
+  return (await league.send('POST', league.seasonPath('/changes'), { divisions, close: [{ start: date }] })).ok;
+}
+
+const everyMatch = league => league.competitions.flatMap(key => league.matches(key).map(x => ({ key, ...x })));
+
+const clashesOf = (league, { key, number }) =>
+  league.now.clashes.filter(x => x.matches.some(y => y.league === key && y.number === number));
+
+/** Applies the proposed dates, and returns the proposal, or nothing if it has no changes. */
+async function rearrange(league) {
+  const plan = await league.client.call('POST', league.seasonPath('/rearrangement'), { start: `${league.year}-09-01` });
+  if (!plan.ok || plan.json.matches.length === 0) return undefined;
+  const settled = everyMatch(league).filter(x => x.state === 'SCHEDULED' && x.date && clashesOf(league, x).length === 0);
+  if (!(await league.sendValid('POST', league.seasonPath('/changes'), plan.json.change)).ok) return undefined;
+  const slotOf = x => only(x, slotFields);
+  await league.check(othersStay, () =>
+    settled.flatMap(x => differences(slotOf(x), slotOf(league.match(x.key, x.number)), [], `${x.key} ${x.number}`))
+  );
+  return plan.json;
+}
+
+/** Whether a match is still to be played at The Rec. */
+function isAtRec({ now }, key, match) {
+  const homeTeams = now.grounds.find(x => x.ground_id === rec).teams;
+  const isAtHome = !match.ground && homeTeams.includes(key.startsWith('vale.') ? match.home : `dale/${match.home}`);
+  return match.state === 'SCHEDULED' && match.date > today && (match.ground_id === rec || isAtHome);
+}
+
+/** Closes the pitch of one match on its date, which reopens any other, and finds new dates. */
+async function closePitch(league) {
+  const { key, match } = anyMatch(league, (x, competition) => x.pitch && isAtRec(league, competition, x));
+  const { number, date, pitch } = match;
+  const onThatDate = () => everyMatch(league).filter(x => x.date === date && isAtRec(league, x.key, x));
+  const isAlone = onThatDate().length === 1 && clashesOf(league, { key, number }).length === 0;
+  const ground = { closed_pitches: [{ pitch, dates: { start: date } }] };
+  if (!(await league.sendValid('PATCH', `${leaguePath}/grounds/${rec}`, { ground })).ok) return false;
+  const plan = await rearrange(league);
+  if (plan?.problems.length > 0) return true;
+  await league.check(closedPitchIsFree, () => onThatDate().flatMap(x => (x.pitch === pitch ? [describe(x)] : [])));
+  if (isAlone) await league.check(pitchChangesFirst, () => differences(date, league.match(key, number).date));
+  return true;
+}
+
+export const actions = {
+  'postpone a match day': { weight: 1, run: postponeDay },
+  'find new dates': { weight: 2, run: async league => Boolean(await rearrange(league)) },
+  'close a pitch': { weight: 2, isCompound: true, run: closePitch }
+};

@@ -1,0 +1,72 @@
+// Playing a season to its end.
+import { invariant } from '../findings.mjs';
+import { cup } from '../league.mjs';
+import { isPlayedOut, positionFaults } from '../model/cups.mjs';
+import { isOpen, wrongMeetings } from '../model/matches.mjs';
+import { splitFaults } from '../model/tables.mjs';
+import { unless } from '../model/values.mjs';
+import { draw, stagesToDraw } from './cups.mjs';
+import { playOpenMatches } from './matches.mjs';
+import { checkQualifiers, playSharedPlayOff } from './play_offs.mjs';
+
+const canBeFinished = invariant('a competition can be finished');
+const splitFollowsTable = invariant('a split follows the table');
+const cupHasWinner = invariant('a cup has one winner');
+const everyTeamIsPlaced = invariant('a cup for every place gives each team one');
+const auditPasses = invariant('the audit passes');
+
+/** More than any competition needs for its rounds, replays and play-offs. */
+const maxBatches = 30;
+
+async function playBatch(league, key) {
+  const hasSplit = () => league.list(key).rules.groups.length > 0;
+  const hadSplit = hasSplit();
+  await playOpenMatches(league, key);
+  if (!hadSplit && hasSplit()) await league.check(splitFollowsTable, () => splitFaults(league.list(key)));
+}
+
+/** A division from which the secretary has removed meetings can only end early, and only once every team has played. */
+function endShortSeason(league, key) {
+  const idle = league.now[key].table.rows.find(x => x.played === 0);
+  if (!idle) return league.send('POST', league.path(key, '/end'), { how: 'AS_IT_STANDS' });
+  return league.send('POST', league.path(key, '/withdrawals'), { team: idle.team, results_stand: false });
+}
+
+/** Returns false if there was nothing to do. */
+async function advance(league, key) {
+  await checkQualifiers(league, key);
+  const list = league.list(key);
+  if (list.fixtures.some(isOpen)) await playBatch(league, key);
+  else if (key === cup && stagesToDraw(league).length > 0) await draw(league);
+  else if (key !== cup && !list.complete && wrongMeetings(list).some(x => x.tooFew)) await endShortSeason(league, key);
+  else return false;
+  return true;
+}
+
+async function finish(league) {
+  for (const key of [cup, ...league.divisions]) {
+    for (let batch = 0; batch < maxBatches; ++batch) if (!(await advance(league, key))) break;
+  }
+  await playSharedPlayOff(league);
+  await league.check(canBeFinished, () => league.competitions.filter(key => !league.list(key).complete));
+  const { winner, withdrawn, format } = league.now.cup;
+  const isForfeited = withdrawn.length > 0 || league.matches(cup).some(x => x.score?.award === 'TO_NOBODY');
+  league.expect(cupHasWinner, unless(winner || isForfeited, 'no winner'));
+  if (format.every_place && isPlayedOut(league.now.cup))
+    league.expect(everyTeamIsPlaced, positionFaults(league.now.cup));
+  league.expect(auditPasses, (await league.server.run('audit')).problems);
+  return true;
+}
+
+async function endEarly(league) {
+  const key = league.random.pick(league.divisions.filter(x => !league.list(x).complete));
+  // Few seasons have a split, and ending one early would leave it untested.
+  if (league.list(key).rules.split && league.random.chance(0.8)) return false;
+  const how = league.random.pick(['AS_IT_STANDS', 'ON_POINTS_PER_GAME']);
+  return (await league.send('POST', league.path(key, '/end'), { how })).ok;
+}
+
+export const actions = {
+  'end a division early': { weight: 0, run: endEarly },
+  'play all remaining matches': { weight: 0, isCompound: true, run: finish }
+};

@@ -1,0 +1,165 @@
+// The league under test, as its secretary sees it: what the server shows now, and ways to change and check it.
+import { pause } from '../../support/cluster/real_cluster.mjs';
+import { Client, secretary } from './client.mjs';
+import { Faults, invariant } from './findings.mjs';
+import { differences, indexed, only, unless } from './model/values.mjs';
+import { Random } from './random.mjs';
+
+export const leaguePath = '/v1/pyramids/vale';
+export const cup = 'vale.101';
+
+const flowsFinish = invariant('flows finish');
+const isAccepted = invariant('a valid command is accepted');
+const refusalChangesNothing = invariant('a refusal changes nothing');
+
+/** Entities hear of each other's changes a moment later, so a check gets these pauses before it counts as broken. */
+const retryPausesMs = [50, 500, 2500];
+
+export class League {
+  client = new Client();
+  faults = new Faults();
+  year = 2026;
+  /** The keys of the divisions, from the top. */
+  divisions = [];
+  /** The division in which the tester has put each team. */
+  homes = {};
+  /** The teams, and pairs of teams, whose number of matches the secretary has changed on purpose this season. */
+  irregular = new Set();
+  /** All reads, as they were after the last command. */
+  now = {};
+  /** The last season as it ended, and the manual placings, while the start of this one can be undone. */
+  rollover;
+  step = 0;
+  action = 'set-up';
+  #names = 0;
+
+  /** @param {import('./findings.mjs').Coverage} coverage */
+  constructor(seed, server, coverage) {
+    this.random = new Random(seed);
+    this.server = server;
+    this.coverage = coverage;
+  }
+
+  get season() {
+    return `${this.year}-${(this.year + 1) % 100}`;
+  }
+
+  get competitions() {
+    return [...this.divisions, cup];
+  }
+
+  /** An address of one competition's season. */
+  path = (key, rest = '') => `/v1/leagues/${key}/seasons/${this.season}${rest}`;
+
+  /** An address of the whole league's season. */
+  seasonPath = (rest = '') => `${leaguePath}/seasons/${this.season}${rest}`;
+
+  teamPath = (team, rest = '') => `/v1/leagues/${this.homes[team]}/teams/${team}${rest}`;
+
+  list = key => this.now[key].fixtures;
+  matches = key => this.list(key).fixtures;
+  match = (key, number) => this.matches(key).find(x => x.number === number);
+
+  /** The players of one team or of all, each with their `team`. */
+  players(team) {
+    const teams = Object.values(this.now.teams).filter(x => !team || x.team === team);
+    return teams.flatMap(x => x.squad.map(player => ({ ...player, team: x.team })));
+  }
+
+  async history(limit) {
+    return (await this.client.must('GET', this.seasonPath(`/history?limit=${limit}`))).entries;
+  }
+
+  /** A name that is not in use, and not similar to any other. */
+  newName(word) {
+    const letters = Array.from({ length: 5 }, () => this.random.pick('bcdfgklmnprstvz')).join('');
+    return `${word} ${letters[0].toUpperCase()}${letters.slice(1)}${++this.#names}`;
+  }
+
+  async readCompetition(key) {
+    const parts = ['fixtures', 'table', 'stats', 'desk'].map(x => this.client.get(this.path(key, `/${x}`)));
+    const [list, table, stats, desk] = await Promise.all(parts);
+    const fixtures = (list.fixtures ?? []).filter(x => x.state !== 'REMOVED');
+    return { fixtures: { ...list, fixtures }, table, stats, desk };
+  }
+
+  async #readTeams(key) {
+    const keys = (await this.client.must('GET', `/v1/leagues/${key}/teams`)).teams.map(x => x.team).sort();
+    const teams = await Promise.all(keys.map(x => this.client.must('GET', `/v1/leagues/${key}/teams/${x}`)));
+    for (const { squad } of teams) squad.sort((a, b) => a.shirt_number - b.shirt_number);
+    return teams;
+  }
+
+  async settle() {
+    const flows = await this.client.settle(this.faults.has(flowsFinish) ? 0 : undefined);
+    this.expect(flowsFinish, flows.map(JSON.stringify));
+  }
+
+  /** Waits for the effects of all commands, and reads everything into `now`. */
+  async read() {
+    await this.settle();
+    const [whole, bracket, competitions, teams] = await Promise.all([
+      this.client.must('GET', this.seasonPath()),
+      this.client.get(this.path(cup, '/cup')),
+      Promise.all(this.competitions.map(async key => [key, await this.readCompetition(key)])),
+      Promise.all(this.divisions.map(key => this.#readTeams(key)))
+    ]);
+    this.now = {
+      ...only(whole, ['clubs', 'grounds', 'calendar', 'clashes']),
+      ...Object.fromEntries(competitions),
+      cup: bracket,
+      settings: whole.league.settings,
+      paths: whole.league.divisions.flatMap(x => (x.promotion ? [{ from: x.league, ...x.promotion }] : [])),
+      lists: Object.fromEntries(this.divisions.map((key, i) => [key, teams[i].map(x => x.team)])),
+      teams: indexed(teams.flat(), 'team')
+    };
+  }
+
+  /** Records that an invariant was checked. It is broken if there are any `problems`. */
+  expect(name, problems) {
+    this.coverage.addCheck(name);
+    if (problems.length === 0) return;
+    this.client.log.push(`# BROKEN ${name}: ${problems.slice(0, 8).join('; ')}`);
+    this.faults.add(name, { step: this.step, action: this.action, problems });
+  }
+
+  /**
+   * Like `expect`, for an invariant about reads, which may be late. `findProblems` must not make random choices.
+   * @param {() => string[] | Promise<string[]>} findProblems
+   */
+  async check(name, findProblems) {
+    let problems = await findProblems();
+    for (const ms of retryPausesMs) {
+      if (problems.length === 0 || this.faults.has(name)) break;
+      await pause(ms);
+      await this.read();
+      problems = await findProblems();
+    }
+    this.expect(name, problems);
+  }
+
+  /** Checks that all reads are as they were `before`, apart from the `ignored` fields. */
+  checkUnchanged(name, before, ignored = []) {
+    return this.check(name, () => differences(before, this.now, ignored));
+  }
+
+  /** Sends a command, confirms its consequences in a cup, and reads everything again. */
+  async send(method, path, body, account = secretary) {
+    const before = this.now;
+    let reply = await this.client.call(method, path, body, account);
+    if (reply.json?.phrase?.code === 'cup.confirm-consequences' && !Buffer.isBuffer(body)) {
+      const confirmed = body ? [path, { ...body, confirm: true }] : [`${path}?confirm=true`, undefined];
+      reply = await this.client.call(method, ...confirmed, account);
+    }
+    await this.read();
+    if (!reply.ok) await this.checkUnchanged(refusalChangesNothing, before);
+    return reply;
+  }
+
+  /** Sends a command that the server has no reason to refuse. */
+  async sendValid(...command) {
+    const reply = await this.send(...command);
+    this.expect(isAccepted, unless(reply.ok, reply.line.replace(/^(.{200}).*( -> )/s, '$1$2')));
+    return reply;
+  }
+}

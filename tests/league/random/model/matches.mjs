@@ -1,0 +1,66 @@
+// Who plays in a fixture list, and which matches they must have. `list` is the answer of fixturelist.get.
+import { indexed, pairsOf, without } from './values.mjs';
+
+export const slotFields = ['date', 'time', 'ground', 'ground_id', 'pitch'];
+
+export const teamsOf = match => [match.home, match.away];
+export const involves = (match, team) => teamsOf(match).includes(team);
+export const isOpen = match => !match.score && match.state !== 'VOID';
+export const isLeagueMatch = match => !match.play_off && !match.decider;
+export const pairKey = teams => [...teams].sort().join(' v ');
+export const namesIn = list => indexed(list.teams, 'team', x => x.name);
+export const describe = x => `match ${x.number}, ${x.home} v ${x.away}, is ${x.state} (${x.cause})`;
+
+/** The teams whose matches count. */
+export function activeTeams({ teams, rules }) {
+  const expunged = rules.withdrawn.filter(x => !x.results_stand).map(x => x.team);
+  const gone = [...expunged, ...rules.mergers.map(x => x.duplicate), ...rules.moved, ...rules.expelled];
+  return teams.map(x => x.team).filter(x => !gone.includes(x));
+}
+
+/** The active teams that have not withdrawn. */
+export const playingTeams = list =>
+  without(
+    activeTeams(list),
+    list.rules.withdrawn.map(x => x.team)
+  );
+
+/** A team that has left has nothing to play, and no match is void for a departure that was reversed. */
+export function departureFaults(list) {
+  const playing = playingTeams(list);
+  const isVoidForDeparture = x => x.state === 'VOID' && ['TEAM_WITHDREW', 'TEAM_MOVED'].includes(x.cause);
+  const isWrong = x => (teamsOf(x).every(team => playing.includes(team)) ? isVoidForDeparture(x) : isOpen(x));
+  return list.fixtures.filter(isWrong).map(describe);
+}
+
+/** How often two teams must meet, including their matches after a split. */
+function meetingsOf({ rules }, pair) {
+  const shareSection = rules.split && rules.groups.some(x => pair.every(team => x.teams.includes(team)));
+  return (rules.meetings || 2) + (shareSection ? rules.split.meetings || 1 : 0);
+}
+
+/**
+ * The pairs of active teams that have too few or too many matches. A match that the league voided by itself, or by
+ * ending the season, takes the place of a meeting. Two teams that have both withdrawn need not meet.
+ */
+export function wrongMeetings(list) {
+  const playing = playingTeams(list);
+  const isCalledOff = x => x.state === 'VOID' && ['NO_CAUSE', 'SEASON_ENDED'].includes(x.cause);
+  return pairsOf(activeTeams(list))
+    .filter(pair => pair.some(team => playing.includes(team)))
+    .map(pair => {
+      const matches = list.fixtures.filter(x => isLeagueMatch(x) && pairKey(teamsOf(x)) === pairKey(pair));
+      const [wanted, live] = [meetingsOf(list, pair), matches.filter(x => x.state !== 'VOID').length];
+      const text = `${pairKey(pair)} should meet ${wanted} times: ${matches.map(describe).join('; ')}`;
+      return { pair, text, tooFew: live + matches.filter(isCalledOff).length < wanted, tooMany: live > wanted };
+    })
+    .filter(x => x.tooFew || x.tooMany);
+}
+
+/** The matches that count, in a form that does not depend on keys or numbers. */
+export function byNames(list, fields) {
+  const names = namesIn(list);
+  return list.fixtures
+    .filter(x => x.state !== 'VOID' && !x.decider)
+    .map(x => JSON.stringify([names[x.home], names[x.away], ...fields.map(field => x[field])]));
+}

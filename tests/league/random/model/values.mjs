@@ -1,0 +1,38 @@
+// Comparisons of JSON values and lists.
+
+const isObject = x => typeof x === 'object' && x !== null && !Array.isArray(x);
+const shown = x => String(JSON.stringify(x)).slice(0, 250);
+
+/** One line for each place where two values differ, apart from the fields named in `ignored`. */
+export function differences(wanted, found, ignored = [], at = '') {
+  const below = key => differences(wanted[key], found[key], ignored, `${at}/${key}`);
+  if (isObject(wanted) && isObject(found))
+    return Object.keys({ ...wanted, ...found })
+      .filter(x => !ignored.includes(x))
+      .flatMap(below);
+  if (Array.isArray(wanted) && Array.isArray(found) && wanted.length === found.length)
+    return wanted.flatMap((_, index) => below(index));
+  return wanted === found ? [] : [`${at}: expected ${shown(wanted)}, found ${shown(found)}`];
+}
+
+/** The items of `all` that remain when each of `removed` is taken out once. */
+export function without(all, removed) {
+  const rest = [...all];
+  for (const item of removed) if (rest.includes(item)) rest.splice(rest.indexOf(item), 1);
+  return rest;
+}
+
+/** Like `differences`, for lists of strings whose order does not matter. */
+export const listDifferences = (wanted, found) => [
+  ...without(wanted, found).map(x => `missing: ${x}`),
+  ...without(found, wanted).map(x => `unexpected: ${x}`)
+];
+
+export const only = (object, fields) => Object.fromEntries(fields.map(x => [x, object?.[x]]));
+
+/** An object with one entry for each item. */
+export const indexed = (items, field, valueOf = x => x) => Object.fromEntries(items.map(x => [x[field], valueOf(x)]));
+
+export const pairsOf = items => items.flatMap((a, i) => items.slice(i + 1).map(b => [a, b]));
+
+export const unless = (isRight, problem) => (isRight ? [] : [problem]);

@@ -1,0 +1,28 @@
+// A few fixed seeds of the random tester. tools/random-leagues.mjs plays others.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { actions } from './actions/all.mjs';
+import { Coverage } from './findings.mjs';
+import { Run, settingOf } from './runner.mjs';
+
+/** Together they must use every action and invariant. If a change leaves a gap, choose other seeds. */
+const seeds = [1, 2, 3, 5];
+const steps = 40;
+
+const coverage = new Coverage();
+
+test('random seasons keep every invariant', { concurrency: 2 }, t =>
+  Promise.all(
+    seeds.map(seed => {
+      const { layout, isCluster } = settingOf(seed);
+      return t.test(`seed ${seed}: ${layout}, on ${isCluster ? 'three nodes' : 'one server'}`, async () => {
+        const report = await new Run(seed, { steps, coverage }).play();
+        assert.ok(!report, report);
+      });
+    })
+  )
+);
+
+test('every action was accepted, and every invariant was checked', () => {
+  assert.deepEqual(coverage.gaps(Object.keys(actions)), []);
+});
