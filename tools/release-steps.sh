@@ -9,6 +9,10 @@ part properties tools/properties
 for seed in 1 2 3; do
   part linearizability "$build && tools/linearizability.mjs --seed $seed --rounds 40"
 done
+# Each part starts at a random seed, so the parts differ only in their comments.
+for number in 1 2 3 4 5; do
+  part leagues "$build && tools/random-leagues.mjs --seeds 10 # part $number"
+done
 part upgrade-0.2.0 "$build && old=\$(tools/build-release 2c41290) && tools/upgrade-trial \"\$old\""
 part upgrade-0.3.0 "$build && old=\$(tools/build-release 6b91ff90) && tools/upgrade-trial \"\$old\""
 for ((first = 1; first <= 10000; first += 100)); do

@@ -53,7 +53,8 @@ function placementsFor(league, plan) {
 /** The plan, and the manual placings that it needed. */
 async function planRollover(league) {
   const preview = placements => league.client.must('POST', league.seasonPath('/rollover/preview'), { placements });
-  let placements = league.rollover?.placements ?? [];
+  const newTeams = () => (league.random.chance(0.5) ? [{ name: league.newName('Fresh'), to_league: 'vale.2' }] : []);
+  let placements = league.rollover?.placements ?? newTeams();
   let plan = await preview(placements);
   for (let i = 1; i < maxPreviews && blocksOf(plan).length > 0; ++i)
     plan = await preview((placements = placementsFor(league, plan)));
@@ -88,7 +89,7 @@ async function checkPlan(league, plan, placements) {
       keepsClubsApart,
       teams.filter(x => sharesDivision(now, teams, x)).map(x => `${x.team} in ${x.to_league}`)
     );
-  const isByTable = placements.length === 0 && plan.issues.every(x => x.kind === 'PROMOTION_PASSED_ON');
+  const isByTable = placements.every(x => !x.team) && plan.issues.every(x => x.kind === 'PROMOTION_PASSED_ON');
   if (isByTable) await checkPromotions(league, teams);
 }
 
