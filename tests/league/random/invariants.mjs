@@ -3,7 +3,16 @@ import { visitor } from './client.mjs';
 import { invariant } from './findings.mjs';
 import { cup } from './league.mjs';
 import { earlyMeetings, mainStages, tieFaults } from './model/cups.mjs';
-import { activeTeams, departureFaults, describe, involves, isLeagueMatch, isOpen, pairKey, wrongMeetings } from './model/matches.mjs';
+import {
+  activeTeams,
+  departureFaults,
+  describe,
+  involves,
+  isLeagueMatch,
+  isOpen,
+  pairKey,
+  wrongMeetings
+} from './model/matches.mjs';
 import { tableFaults } from './model/tables.mjs';
 import { differences, indexed, listDifferences, without } from './model/values.mjs';
 import { viewFaults } from './model/views.mjs';

@@ -47,7 +47,10 @@ async function createLeague(league, key, settings, divisions) {
   for (const { league: division } of divisions)
     for (const name of teamNames[league.divisions.indexOf(division)]) teams.push(await addTeam(league, division, name));
   const own = wanted => wanted.filter(x => teams.includes(x));
-  for (const [name, club] of Object.entries({ Ash: own(['ash', 'ash-reserves']), Birch: own(['birch', 'birch-reserves']) }))
+  for (const [name, club] of Object.entries({
+    Ash: own(['ash', 'ash-reserves']),
+    Birch: own(['birch', 'birch-reserves'])
+  }))
     if (club.length > 0) await client.must('POST', `${path}/clubs`, { name, teams: club });
   const ground = { name: 'The Rec', pitches: ['1', '2'], teams: own(['ash', 'ash-reserves', 'elm']) };
   await client.must('POST', `${path}/grounds`, ground);

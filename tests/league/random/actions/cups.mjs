@@ -70,7 +70,10 @@ const playedTies = league =>
 
 function awardToLoser(league, tie, ruling) {
   const match = tie.matches.findLast(x => x.score);
-  return award(league, { key: cup, match }, 'PUT', { award: match.home === tie.winner ? 'TO_AWAY' : 'TO_HOME', ruling });
+  return award(league, { key: cup, match }, 'PUT', {
+    award: match.home === tie.winner ? 'TO_AWAY' : 'TO_HOME',
+    ruling
+  });
 }
 
 async function disqualify(league) {

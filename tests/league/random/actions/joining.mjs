@@ -22,8 +22,11 @@ async function join(league) {
 async function separateAndJoin(league) {
   if (!league.divisions.includes(joinedDivision)) throw new NothingToChoose();
   const before = only(league.now, ['clubs', 'grounds']);
-  if (!(await league.sendValid('DELETE', `${leaguePath}/joined-leagues/dale`)).ok || !(await join(league))) return false;
-  await league.check(joiningKeepsMatches, () => differences(before, only(league.now, ['clubs', 'grounds']), ['revision']));
+  if (!(await league.sendValid('DELETE', `${leaguePath}/joined-leagues/dale`)).ok || !(await join(league)))
+    return false;
+  await league.check(joiningKeepsMatches, () =>
+    differences(before, only(league.now, ['clubs', 'grounds']), ['revision'])
+  );
   return true;
 }
 

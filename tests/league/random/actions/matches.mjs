@@ -111,7 +111,11 @@ function postpone(league) {
   return changeMatch(league, chosen, command, { state: 'POSTPONED', date: '' });
 }
 
-const batchOf = ({ match }, change) => ['POST', '/fixtures/changes', { matches: [{ number: match.number, ...change }] }];
+const batchOf = ({ match }, change) => [
+  'POST',
+  '/fixtures/changes',
+  { matches: [{ number: match.number, ...change }] }
+];
 
 function reverse(league) {
   const chosen = unplayedMatch(league);

@@ -104,7 +104,9 @@ async function checkNewSeason(league, teams, old, suspended) {
     teams.flatMap(x => differences(oldSquad(x), league.now.teams[x.team]?.squad, ignored(x), x.team))
   );
   await league.check(keepsSuspensions, () => {
-    const players = teams.flatMap(x => league.players(x.team).filter((_, i) => suspended.includes(oldSquad(x)[i]?.player)));
+    const players = teams.flatMap(x =>
+      league.players(x.team).filter((_, i) => suspended.includes(oldSquad(x)[i]?.player))
+    );
     return players.map(x => x.player).filter(x => !suspendedPlayers(league).includes(x));
   });
 }
@@ -157,7 +159,10 @@ async function undoRollover(league) {
   const path = `${leaguePath}/seasons/${season}/rollover/undo`;
   const preview = await league.send('POST', path, { preview: true });
   const hasResult = league.competitions.some(key => league.matches(key).some(x => x.score));
-  league.expect(undoNeedsReason, unless(preview.ok || hasResult || ended.divisions.includes(joinedDivision), preview.line));
+  league.expect(
+    undoNeedsReason,
+    unless(preview.ok || hasResult || ended.divisions.includes(joinedDivision), preview.line)
+  );
   if (!preview.ok) return false;
   await league.client.must('POST', path, { fingerprint: preview.json.fingerprint });
   const removedPaths = league.competitions.map(key => league.path(key, '/fixtures'));

@@ -34,7 +34,9 @@ const clashesOf = (league, { key, number }) =>
 async function rearrange(league) {
   const plan = await league.client.call('POST', league.seasonPath('/rearrangement'), { start: `${league.year}-09-01` });
   if (!plan.ok || plan.json.matches.length === 0) return undefined;
-  const settled = everyMatch(league).filter(x => x.state === 'SCHEDULED' && x.date && clashesOf(league, x).length === 0);
+  const settled = everyMatch(league).filter(
+    x => x.state === 'SCHEDULED' && x.date && clashesOf(league, x).length === 0
+  );
   if (!(await league.sendValid('POST', league.seasonPath('/changes'), plan.json.change)).ok) return undefined;
   const slotOf = x => only(x, slotFields);
   await league.check(othersStay, () =>

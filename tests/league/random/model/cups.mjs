@@ -54,6 +54,14 @@ export function isPlayedOut({ complete, withdrawn, stages }) {
 /** For a cup that was played for every place. */
 export function positionFaults({ teams, positions, winner, runner_up }) {
   const placed = positions.map(x => x.team);
-  const wanted = { teams: teams.map(x => x.team).sort(), positions: teams.map((_, i) => i + 1), top: [winner, runner_up] };
-  return differences(wanted, { teams: [...placed].sort(), positions: positions.map(x => x.position), top: placed.slice(0, 2) });
+  const wanted = {
+    teams: teams.map(x => x.team).sort(),
+    positions: teams.map((_, i) => i + 1),
+    top: [winner, runner_up]
+  };
+  return differences(wanted, {
+    teams: [...placed].sort(),
+    positions: positions.map(x => x.position),
+    top: placed.slice(0, 2)
+  });
 }
