@@ -11,6 +11,7 @@ import {
   isLeagueMatch,
   isOpen,
   pairKey,
+  usualMeetings,
   wrongMeetings
 } from './model/matches.mjs';
 import { tableFaults } from './model/tables.mjs';
@@ -20,9 +21,11 @@ import { viewFaults } from './model/views.mjs';
 const inEachDivision = findProblems => league =>
   league.divisions.flatMap(key => findProblems(league.list(key), league, key).map(x => `${key}: ${x}`));
 
-function meetingFaults(list, { irregular }, key) {
+function meetingFaults(list, { irregular, fewestMeetings, path }, key) {
+  const fewest = Math.min(fewestMeetings.get(path(key)) ?? Infinity, usualMeetings(list));
+  fewestMeetings.set(path(key), fewest);
   const isIrregular = ({ pair }) => [...pair, pairKey(pair)].some(x => irregular.has(`${key} ${x}`));
-  return wrongMeetings(list).flatMap(x => (isIrregular(x) ? [] : [x.text]));
+  return wrongMeetings(list, fewest).flatMap(x => (isIrregular(x) ? [] : [x.text]));
 }
 
 function membershipFaults(list, { homes, now }, key) {

@@ -25,6 +25,8 @@ export class League {
   homes = {};
   /** The teams, and pairs of teams, whose number of matches the secretary has changed on purpose this season. */
   irregular = new Set();
+  /** The lowest number of meetings that each division's rules have had, by the season's address. */
+  fewestMeetings = new Map();
   /** All reads, as they were after the last command. */
   now = {};
   /** The last season as it ended, and the manual placings, while the start of this one can be undone. */

@@ -4,6 +4,7 @@ import { invariant } from '../findings.mjs';
 import { cup } from '../league.mjs';
 import { activeTeams, describe, involves, isOpen, pairKey, playingTeams, teamsOf } from '../model/matches.mjs';
 import { listDifferences, without } from '../model/values.mjs';
+import { today } from '../servers/clock.mjs';
 import { suspensions } from './discipline.mjs';
 
 const moveKeepsSquads = invariant('a move keeps squads');
@@ -86,14 +87,14 @@ function fillVacancy(league) {
   return move(league, team, vacancy.key, { replaces: vacancy.team });
 }
 
-/** A team folds, and a new one takes its dates. */
+/** A team folds, and a new one takes its future dates. */
 async function replace(league) {
   const folded = teamThatCanLeave(league);
   const { key } = folded;
   const datesOf = team =>
     league
       .matches(key)
-      .filter(x => x.state === 'SCHEDULED' && x.date && involves(x, team))
+      .filter(x => x.state === 'SCHEDULED' && x.date > today && involves(x, team))
       .filter(x => teamsOf(x).every(y => playingTeams(league.list(key)).includes(y)))
       .filter(x => ![...teamsOf(x), pairKey(teamsOf(x))].some(y => league.irregular.has(`${key} ${y}`)))
       .map(x => `${x.date} ${x.time} ${x.home === team ? `v ${x.away}` : `at ${x.home}`}`);

@@ -33,27 +33,36 @@ export function departureFaults(list) {
   return list.fixtures.filter(isWrong).map(describe);
 }
 
-/** How often two teams must meet, including their matches after a split. */
-function meetingsOf({ rules }, pair) {
+export const usualMeetings = ({ rules }) => rules.meetings || 2;
+
+function meetingsAfterSplit({ rules }, pair) {
   const shareSection = rules.split && rules.groups.some(x => pair.every(team => x.teams.includes(team)));
-  return (rules.meetings || 2) + (shareSection ? rules.split.meetings || 1 : 0);
+  return shareSection ? rules.split.meetings || 1 : 0;
 }
 
 /**
  * The pairs of active teams that have too few or too many matches. A match that the league voided by itself, or by
  * ending the season, takes the place of a meeting. Two teams that have both withdrawn need not meet.
+ * @param {number} fewest The lowest number of meetings that the season's rules have had. Raising the number restores
+ *   the matches that lowering it voided, but does not add any.
  */
-export function wrongMeetings(list) {
+export function wrongMeetings(list, fewest = usualMeetings(list)) {
   const playing = playingTeams(list);
-  const isCalledOff = x => x.state === 'VOID' && ['NO_CAUSE', 'SEASON_ENDED'].includes(x.cause);
+  const isVoidFor = (x, ...causes) => x.state === 'VOID' && causes.includes(x.cause);
+  const judge = pair => {
+    const matches = list.fixtures.filter(x => isLeagueMatch(x) && pairKey(teamsOf(x)) === pairKey(pair));
+    const canRestore = matches.some(x => isVoidFor(x, 'FEWER_MEETINGS'));
+    const [least, most] = [canRestore ? usualMeetings(list) : fewest, usualMeetings(list)].map(
+      x => x + meetingsAfterSplit(list, pair)
+    );
+    const live = matches.filter(x => x.state !== 'VOID').length;
+    const calledOff = matches.filter(x => isVoidFor(x, 'NO_CAUSE', 'SEASON_ENDED')).length;
+    const text = `${pairKey(pair)} should meet ${most} times: ${matches.map(describe).join('; ')}`;
+    return { pair, text, tooFew: live + calledOff < least, tooMany: live > most };
+  };
   return pairsOf(activeTeams(list))
     .filter(pair => pair.some(team => playing.includes(team)))
-    .map(pair => {
-      const matches = list.fixtures.filter(x => isLeagueMatch(x) && pairKey(teamsOf(x)) === pairKey(pair));
-      const [wanted, live] = [meetingsOf(list, pair), matches.filter(x => x.state !== 'VOID').length];
-      const text = `${pairKey(pair)} should meet ${wanted} times: ${matches.map(describe).join('; ')}`;
-      return { pair, text, tooFew: live + matches.filter(isCalledOff).length < wanted, tooMany: live > wanted };
-    })
+    .map(judge)
     .filter(x => x.tooFew || x.tooMany);
 }
 
