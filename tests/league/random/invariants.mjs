@@ -73,8 +73,8 @@ async function publicViewFaults({ client, competitions, matches, path, season, s
 const standing = {
   [invariant('tables follow from results')]: inEachDivision((list, { now }, key) => tableFaults(list, now[key].table)),
   [invariant('matches follow departures')]: inEachDivision(departureFaults),
-  [invariant('a season that has ended has nothing to play')]: inEachDivision(({ rules, fixtures }) =>
-    fixtures.filter(x => rules.ending !== 'PLAYED_OUT' && isLeagueMatch(x) && isOpen(x)).map(describe)
+  [invariant('a complete season has nothing to play')]: inEachDivision(({ complete, fixtures }) =>
+    fixtures.filter(x => complete && isLeagueMatch(x) && isOpen(x)).map(describe)
   ),
   [invariant('every pair of active teams has its meetings')]: inEachDivision(meetingFaults),
   [invariant('each team is in one division')]: inEachDivision(membershipFaults),

@@ -124,7 +124,7 @@ export class Run {
   }
 
   /**
-   * @param {string} [logFolder] Gets the file SEED.log with all commands.
+   * @param {string} [logFolder] Gets all commands as SEED.log, and the server's log as SEED-server.log.
    * @returns {Promise<string>} The broken invariants, or an empty text if the seed holds.
    */
   async play(logFolder) {
@@ -134,10 +134,10 @@ export class Run {
       league.expect(runsToEnd, []);
     } catch (error) {
       league.expect(runsToEnd, [error.stack, `The last command was: ${league.client.log.at(-1)}`]);
-    } finally {
-      await this.stop();
     }
-    if (logFolder) writeFileSync(path.join(logFolder, `${seed}.log`), `${league.client.log.join('\n')}\n`);
+    const logs = { [`${seed}.log`]: `${league.client.log.join('\n')}\n`, [`${seed}-server.log`]: this.server.log() };
+    await this.stop();
+    if (logFolder) for (const [name, text] of Object.entries(logs)) writeFileSync(path.join(logFolder, name), text);
     return league.faults.size > 0 ? league.faults.report(seed, this.steps) : '';
   }
 

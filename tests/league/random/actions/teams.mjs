@@ -87,21 +87,30 @@ function fillVacancy(league) {
   return move(league, team, vacancy.key, { replaces: vacancy.team });
 }
 
+/** A replacement does not copy an extra or a reversed meeting, or an opponent's double booking. */
+function isPlain(league, key, match) {
+  const pair = pairKey(teamsOf(match));
+  const isInWay = x => x !== match && x.date === match.date && teamsOf(match).some(team => involves(x, team));
+  return (
+    teamsOf(match).every(x => playingTeams(league.list(key)).includes(x)) &&
+    ![...teamsOf(match), pair].some(x => league.irregular.has(`${key} ${x}`)) &&
+    !league.matches(key).some(x => x.state !== 'VOID' && (isInWay(x) || (x.reversed && pairKey(teamsOf(x)) === pair)))
+  );
+}
+
 /** A team folds, and a new one takes its future dates. */
 async function replace(league) {
   const folded = teamThatCanLeave(league);
   const { key } = folded;
-  const datesOf = team =>
+  const datesOf = (team, fits) =>
     league
       .matches(key)
-      .filter(x => x.state === 'SCHEDULED' && x.date > today && involves(x, team))
-      .filter(x => teamsOf(x).every(y => playingTeams(league.list(key)).includes(y)))
-      .filter(x => ![...teamsOf(x), pairKey(teamsOf(x))].some(y => league.irregular.has(`${key} ${y}`)))
+      .filter(x => x.state === 'SCHEDULED' && x.date > today && involves(x, team) && fits(x))
       .map(x => `${x.date} ${x.time} ${x.home === team ? `v ${x.away}` : `at ${x.home}`}`);
-  const dates = datesOf(folded.team);
+  const dates = datesOf(folded.team, x => isPlain(league, key, x));
   if (!(await withdraw(league, folded))) return false;
   const team = await enterLate(league, key, { replaces: folded.team });
-  if (team) await league.check(replacementTakesDates, () => without(dates, datesOf(team)));
+  if (team) await league.check(replacementTakesDates, () => without(dates, datesOf(team, isOpen)));
   return Boolean(team);
 }
 

@@ -42,6 +42,11 @@ export class SingleServer {
     this.#front.data = this.newFolder();
   }
 
+  /** What the server has logged. */
+  log() {
+    return this.#front.said;
+  }
+
   stop() {
     return this.#front.stop();
   }

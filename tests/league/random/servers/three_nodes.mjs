@@ -1,4 +1,6 @@
 // A cluster of three nodes, of which one can be down.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { eventually, RealCluster } from '../../../support/cluster/real_cluster.mjs';
 import { environmentForToday } from './clock.mjs';
 import { endProcess, runCommand, unlimitedRequests } from './commands.mjs';
@@ -51,6 +53,12 @@ export class ThreeNodes {
       return problems.length === 0 && JSON.parse(output).every(isStable);
     }, 'every partition has a leader');
     await eventually(() => this.#cluster.isReady(this.gateway), `node ${this.gateway} is ready`);
+  }
+
+  /** What the nodes have logged. */
+  log() {
+    const logOf = id => readFileSync(path.join(this.#cluster.folder, `node-${id}.log`), 'utf8');
+    return [...this.#cluster.nodes.keys()].map(id => `# Node ${id}\n${logOf(id)}`).join('\n');
   }
 
   stop() {
