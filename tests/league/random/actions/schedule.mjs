@@ -45,16 +45,16 @@ async function rearrange(league) {
   return plan.json;
 }
 
-/** Whether a match is still to be played at The Rec. */
 function isAtRec({ now }, key, match) {
   const homeTeams = now.grounds.find(x => x.ground_id === rec).teams;
   const isAtHome = !match.ground && homeTeams.includes(key.startsWith('vale.') ? match.home : `dale/${match.home}`);
-  return match.state === 'SCHEDULED' && match.date > today && (match.ground_id === rec || isAtHome);
+  return match.state !== 'VOID' && (match.ground_id === rec || isAtHome);
 }
 
 /** Closes the pitch of one match on its date, which reopens any other, and finds new dates. */
 async function closePitch(league) {
-  const { key, match } = anyMatch(league, (x, competition) => x.pitch && isAtRec(league, competition, x));
+  const isDue = x => x.state === 'SCHEDULED' && x.date > today;
+  const { key, match } = anyMatch(league, (x, competition) => isDue(x) && x.pitch && isAtRec(league, competition, x));
   const { number, date, pitch } = match;
   const onThatDate = () => everyMatch(league).filter(x => x.date === date && isAtRec(league, x.key, x));
   const isAlone = onThatDate().length === 1 && clashesOf(league, { key, number }).length === 0;
@@ -62,7 +62,9 @@ async function closePitch(league) {
   if (!(await league.sendValid('PATCH', `${leaguePath}/grounds/${rec}`, { ground })).ok) return false;
   const plan = await rearrange(league);
   if (plan?.problems.length > 0) return true;
-  await league.check(closedPitchIsFree, () => onThatDate().flatMap(x => (x.pitch === pitch ? [describe(x)] : [])));
+  await league.check(closedPitchIsFree, () =>
+    onThatDate().flatMap(x => (isDue(x) && x.pitch === pitch ? [describe(x)] : []))
+  );
   if (isAlone) await league.check(pitchChangesFirst, () => differences(date, league.match(key, number).date));
   return true;
 }

@@ -12,6 +12,9 @@ const leavingKeepsSuspensions = invariant('a move or a withdrawal keeps suspensi
 const noVoidMatches = invariant('a team that leaves before the first result leaves no void matches');
 const replacementTakesDates = invariant("a replacement takes the folded team's dates");
 
+/** Larger divisions only make a run slower. */
+const maxTeams = 8;
+
 /** Smaller divisions could not promote and relegate. */
 const canLoseTeam = (league, key) => activeTeams(league.list(key)).length > 3;
 
@@ -55,7 +58,8 @@ async function enterLate(league, key, more = {}) {
 }
 
 async function enterAnyDivision(league) {
-  return Boolean(await enterLate(league, league.random.pick(league.divisions.filter(x => !league.list(x).complete))));
+  const hasRoom = key => !league.list(key).complete && activeTeams(league.list(key)).length < maxTeams;
+  return Boolean(await enterLate(league, league.random.pick(league.divisions.filter(hasRoom))));
 }
 
 async function move(league, team, target, more = {}) {

@@ -12,6 +12,11 @@ export function differences(wanted, found, ignored = [], at = '') {
       .flatMap(below);
   if (Array.isArray(wanted) && Array.isArray(found) && wanted.length === found.length)
     return wanted.flatMap((_, index) => below(index));
+  // In lists of matches that differ in length, the numbers show which match is meant.
+  if ([wanted, found].every(list => Array.isArray(list) && list.every(x => x?.number > 0)))
+    return differences(indexed(wanted, 'number'), indexed(found, 'number'), ignored, `${at}/number`).concat(
+      `${at}: expected ${wanted.length} items, found ${found.length}`
+    );
   return wanted === found ? [] : [`${at}: expected ${shown(wanted)}, found ${shown(found)}`];
 }
 
