@@ -130,6 +130,6 @@ test('many undated or postponed matches take few commands', async () => {
     const { fixtures } = await server.must('op', 'GET', `/v1/leagues/${key}.1/seasons/2026-27/fixtures`);
     assert.equal(fixtures.filter(x => x.state === 'POSTPONED' && x.date === '').length, 168);
     const { entries } = await server.must('op', 'GET', `/v1/pyramids/${key}/seasons/2026-27/history`);
-    assert.ok(entries.length < 5, `${entries.length} changes`);
+    assert.deepEqual(entries.filter(x => x.kind !== 'TEAM').slice(3), []);
   }
 });
