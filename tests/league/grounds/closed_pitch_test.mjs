@@ -180,12 +180,12 @@ test('a list that is mended from written rules counts only the open pitches', as
 });
 
 test('the preview of an import warns about a closed pitch', async () => {
-  const league = await makeLeague([[5, one]]);
+  const league = await makeLeague([[5, three]]);
   await close(league, closure(three));
   const reply = await fetch(`${front.base}/v1/imports?file=a.csv&into=${league.key}.1&season=2099-00&preview=true`, {
     method: 'POST',
     headers: { 'Content-Type': 'text/csv', Authorization: `Bearer ${server.tokens.op}` },
-    body: `Date,Time,Home,Away,Pitch\n${sunday(1)},10:30,home1,away1,Pitch 3\n`
+    body: `Date,Time,Home,Away\n${sunday(1)},10:30,home1,away1\n`
   });
-  assert.match(await reply.text(), /Park, Pitch 3 is closed on/u);
+  assert.match((await reply.json()).notes.join(), /Park, Pitch 3 is closed on/u);
 });
