@@ -56,7 +56,8 @@ test('a league is joined with the password of its administrator', async () => {
   await tap('Join leagues');
   await page.getByRole('button', { name: 'Separate Under 16' }).waitFor();
   const { divisions } = await get('/v1/pyramids/u14/league');
-  assert.deepEqual(divisions[1].promotion, { league: 'u14', up: 1, play_offs: 0, down: 1 });
+  const { league, up, play_offs, down } = divisions[1].promotion;
+  assert.deepEqual([league, up, play_offs, down], ['u14', 1, 0, 1]);
 });
 
 test('the switch makes the league and its joined division public, and private again', async () => {
@@ -76,12 +77,10 @@ test('the switch makes the league and its joined division public, and private ag
 });
 
 test('one invitation covers a club’s teams in two divisions, and can be handed over', async () => {
-  await server.must('op', 'POST', '/v1/pyramids/u14/clubs', {
-    name: 'Oak',
-    teams: ['oak', 'u16/oak']
-  });
+  const { clubs } = await get('/v1/pyramids/u14/clubs');
+  assert.deepEqual(clubs.find(x => x.name === 'Oak United').teams, ['oak', 'u16/oak'], 'found by the join');
   await open('people');
-  await tap('Invite an official of Oak');
+  await tap('Invite an official of Oak United');
   await page.fill('input[name=name]', 'Jo Smith');
   await tap('Create link');
   const link = await page.inputValue('.invitation input');
@@ -105,8 +104,8 @@ test('one invitation covers a club’s teams in two divisions, and can be handed
   assert.match(handedOver.account, /^u14\/official-\d+$/u);
   assert.equal(handedOver.active, false);
 
-  await tap('Create links for 6 clubs without an official');
-  await sees('6 links to send');
+  await tap('Create links for 3 clubs without an official');
+  await sees('3 links to send');
   await page.getByText('No official yet').first().waitFor({ state: 'detached' });
 });
 
