@@ -5,7 +5,7 @@ import { texts } from '../components/language.js';
 import { loadStyle } from '../components/load_style.js';
 import { empty, heading } from '../components/pieces.js';
 import { adminPart, later, loadingPage } from '../shared/lazy.js';
-import { hidesResults, isCup, keyOfSeason } from '../shared/league_data.js';
+import { hidesResults, isCup, leagueEntry } from '../shared/league_data.js';
 import { go, leaguePath, replace, to, toLeague } from '../shared/route.js';
 import { StartPage, afterSignIn } from '../shared/start.js';
 import { TablePage } from '../tables/table_page.js';
@@ -109,11 +109,8 @@ function OfficePage({ where, office }) {
 
 /** @param {{where: import('../shared/route.js').Where, office: any, site?: Api.Site}} properties */
 export function Page({ where, office, site }) {
-  const league = keyOfSeason(where);
-  if (league !== where.league) {
-    queueMicrotask(() => replace(toLeague({ ...where, league }, where.page, ...where.rest) + location.search));
-    return loadingPage();
-  }
+  if (leagueEntry(where.league)?.seasons.includes(where.season) === false)
+    import('./joined_address.js').then(x => x.followSeason());
   if (isSignedInPage(where)) return el(OfficePage, { where, office });
   if (where.area === 'account') return el(AccountPage, { entered: afterSignIn });
   if (where.area === 'league' && where.season) {

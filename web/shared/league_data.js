@@ -79,17 +79,6 @@ export const pyramidOfEntry = entry => entry.pyramid || pyramidOf(entry.league);
 export const leagueEntry = league => entriesOf(league).find(x => x.league === league);
 
 /**
- * The key under which a division has a season. It changes after the division's league has joined another.
- * @param {{league: string, season: string}} where
- */
-export function keyOfSeason({ league, season }) {
-  const entries = season ? entriesOf(league) : [];
-  const keys = entries.map(x => [x.league, ...(x.former_keys ?? [])]).find(x => x.length > 1 && x.includes(league));
-  const holders = entries.filter(x => keys?.includes(x.league) && x.seasons.includes(season)).map(x => x.league);
-  return holders.includes(league) ? league : (holders[0] ?? league);
-}
-
-/**
  * Whether a competition shows this visitor its fixtures only.
  * @param {{league: string}} where
  */
