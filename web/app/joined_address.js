@@ -6,7 +6,9 @@ import { current, replace, toLeague } from '../shared/route.js';
 export function followSeason() {
   const where = current();
   const entries = entriesOf(where.league);
-  const keys = entries.map(x => [x.league, ...(x.former_keys ?? [])]).find(x => x.length > 1 && x.includes(where.league));
+  const keys = entries
+    .map(x => [x.league, ...(x.former_keys ?? [])])
+    .find(x => x.length > 1 && x.includes(where.league));
   const holders = entries.filter(x => keys?.includes(x.league) && x.seasons.includes(where.season)).map(x => x.league);
   if (holders.length > 0 && !holders.includes(where.league))
     replace(toLeague({ ...where, league: holders[0] }, where.page, ...where.rest) + location.search);

@@ -75,6 +75,7 @@ test('the first account sets up two leagues, joins and separates them, and moves
     'Division name': 'Division Three',
     'Position in the league': 'Below Division Two'
   });
+  await read(page, 'Clubs with several teams', 'Keep a club’s teams in different divisions');
   await press(page, 'Join leagues');
   await sees(page, 'Millbrook Sunday League now includes Division Three.');
   await press(page, 'Separate');

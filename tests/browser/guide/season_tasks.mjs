@@ -27,7 +27,7 @@ test('a ground gets a second pitch and closed dates', async () => {
   await press(beside(page, 'Mill Lane'), 'Edit');
   await fill(page, { Pitches: '2' });
   await press(page, 'Add closed dates');
-  await fill(page, { From: inDays(205) });
+  await fill(page, { 'What is closed': 'Whole ground', From: inDays(205) });
   await press(page, 'Save');
   await sees(page, 'Mill Lane saved.');
   const ground = (await season()).grounds.find(x => x.name === 'Mill Lane');
