@@ -18,6 +18,7 @@ public:
     state_.teams = season_.teams.size();
     state_.by = question.by;
     state_.play_offs = question.play_offs;
+    state_.passed_over = question.passed_over;
   }
 
   tl::expected<season_forecast, phrase> answer() {

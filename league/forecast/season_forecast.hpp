@@ -42,6 +42,8 @@ struct forecast_question {
   outlook_options options;
   /// For how many days from the next match on the matches are forecast one by one; 0 for none.
   int match_days = 0;
+  /// Teams that promotion and play-off places pass over.
+  std::vector<league::team_index> passed_over{};
 };
 
 struct likely_score {

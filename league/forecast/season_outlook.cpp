@@ -45,6 +45,7 @@ public:
       prizes_(season.teams),
       places_seen_(season.teams * season.teams),
       promoted_seen_(season.teams),
+      qualified_seen_(season.teams),
       outcomes_(season.open.size()),
       watched_(std::min(options.stakes, season.open.size())) {
     for (const auto& result : season.results)
@@ -160,7 +161,7 @@ private:
     play_deciders(ranked);
     for (std::size_t place = 0; place < ranked; ++place)
       take_place(order_[place], place);
-    play_off({order_.data(), ranked});
+    promote({order_.data(), ranked});
   }
 
   void rank_groups() {
@@ -171,7 +172,7 @@ private:
       shuffle_tied(group, first_row);
       for (std::size_t place = 0; place < group.size(); ++place)
         take_place(group[place], place);
-      play_off(group);
+      promote(group);
       first_row += group.size();
       group.clear();
     };
@@ -228,6 +229,26 @@ private:
                                                 : next_bits() % 2 == 0;
   }
 
+  bool is_passed_over(std::size_t team) const {
+    return std::ranges::count(season_.passed_over, team) > 0;
+  }
+
+  /// Moves the promotion and play-off places down past barred teams, and holds the play-offs.
+  void promote(std::span<const league::team_index> ranked) {
+    if (season_.passed_over.empty())
+      return play_off(ranked);
+    const auto moving = bit(prize::promoted) | bit(prize::promotion_play_off);
+    std::vector<league::team_index> eligible;
+    for (const auto team : ranked) {
+      prizes_[team] &= ~moving;
+      if (is_passed_over(team))
+        continue;
+      prizes_[team] |= prizes_of_place_[eligible.size()] & moving;
+      eligible.push_back(team);
+    }
+    play_off(eligible);
+  }
+
   /// The play-offs of those that qualified, if they are of a kind that this project plays.
   void play_off(std::span<const league::team_index> ranked) {
     const auto first = static_cast<std::size_t>(season_.by.outcome.promoted);
@@ -275,6 +296,7 @@ private:
       ++places_seen_[team * season_.teams + places_[team]];
       ++points_seen_[team][static_cast<std::size_t>(final_points(team) - least_points_[team])];
       promoted_seen_[team] += (prizes_[team] & bit(prize::promoted)) != 0 ? 1U : 0U;
+      qualified_seen_[team] += (prizes_[team] & bit(prize::promotion_play_off)) != 0 ? 1U : 0U;
     }
     for (std::size_t i = 0; i < watched_.size(); ++i) {
       const auto outcome = outcomes_[i];
@@ -293,7 +315,7 @@ private:
     season_outlook found;
     const auto ranges = possible_places(season_);
     for (std::size_t team = 0; team < season_.teams; ++team)
-      found.teams.push_back(outlook_of(team, ranges[team]));
+      found.teams.push_back(outlook_of(team, ranges));
     for (const auto& match : watched_)
       found.stakes.push_back({largest_stake(match, 0), largest_stake(match, 1)});
     return found;
@@ -303,7 +325,21 @@ private:
     return static_cast<double>(seen) / static_cast<double>(options_.runs);
   }
 
-  team_outlook outlook_of(std::size_t team, const place_range& range) const {
+  /// A team's possible positions among those that can be promoted.
+  place_range eligible_range(std::size_t team, const std::vector<place_range>& ranges) const {
+    const auto& own = ranges[team];
+    auto range = own;
+    for (const auto other : season_.passed_over) {
+      if (ranges[other].best < own.worst && range.best > 0)
+        --range.best;
+      if (ranges[other].worst < own.best && season_.by.groups.empty())
+        --range.worst;
+    }
+    return range;
+  }
+
+  team_outlook outlook_of(std::size_t team, const std::vector<place_range>& ranges) const {
+    const auto& range = ranges[team];
     team_outlook found;
     add_points(team, found);
     for (std::size_t place = 0; place < places_in_table(); ++place) {
@@ -315,6 +351,10 @@ private:
     }
     for (std::size_t what = 0; what < prize_count; ++what)
       found.prizes[what] = chance_of(static_cast<prize>(what), team, range);
+    for (const auto what : {prize::promoted, prize::promotion_play_off})
+      found.prizes[static_cast<std::size_t>(what)]
+        = is_passed_over(team) ? chance{0, certainty::impossible}
+                               : chance_of(what, team, eligible_range(team, ranges));
     return found;
   }
 
@@ -333,6 +373,8 @@ private:
       by_play_off = 0;
     else
       seen = promoted_seen_[team];
+    if (what == prize::promotion_play_off)
+      seen = qualified_seen_[team];
     const auto possible = range.worst - range.best + 1;
     // Who won play-offs that are over is known as well.
     const auto is_over = range.best == range.worst && !is_play_off_open_;
@@ -393,6 +435,7 @@ private:
   std::vector<std::uint32_t> prizes_;
   std::vector<std::uint32_t> places_seen_;
   std::vector<std::uint32_t> promoted_seen_;
+  std::vector<std::uint32_t> qualified_seen_;
   std::vector<std::uint8_t> outcomes_;
   std::vector<watched_match> watched_;
   std::vector<std::uint32_t> prizes_of_place_;

@@ -32,6 +32,8 @@ struct season_state {
   std::vector<open_match> open;
   std::vector<known_play_off> play_offs;
   league::rules by;
+  /// Teams that promotion and play-off places pass over.
+  std::vector<league::team_index> passed_over{};
 };
 
 } // namespace touchline::forecast

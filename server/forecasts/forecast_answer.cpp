@@ -88,6 +88,7 @@ tl::expected<forecast::forecast_question, phrase> read_question(const ForecastGe
   const auto& season = from.seasons[from.season];
   forecast::forecast_question out{from.seasons, from.season, from.by, from.play_offs,
                                   {},           {},          {},      usual_forecast_days};
+  out.passed_over = from.passed_over;
   if (asked.has_days())
     out.match_days = static_cast<int>(asked.days());
   if (asked.has_runs())

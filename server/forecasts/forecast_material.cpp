@@ -119,6 +119,10 @@ tl::expected<forecast_material, phrase> to_forecast_material(const FixtureList& 
     if (auto teams = teams_of(list, match); teams && match.play_off() && match.has_score())
       made.play_offs.push_back(
         {teams->first, teams->second, actors::to_match_result(match.score())});
+  const auto has_play_offs = std::ranges::any_of(list.fixtures(), &Fixture::play_off);
+  for (const auto& key : has_play_offs ? list.promotion().skipped() : list.promotion().barred())
+    if (const auto team = actors::index_of_team(list.teams(), key))
+      made.passed_over.push_back(*team);
   return made;
 }
 

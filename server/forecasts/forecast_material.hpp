@@ -26,6 +26,8 @@ struct forecast_material {
   std::optional<FixtureList> cup{};
   /// The places in `seasons` of the divisions that the cup's teams play in.
   std::vector<size_t> cup_divisions{};
+  /// Teams that promotion and play-off places pass over.
+  std::vector<league::team_index> passed_over{};
 };
 
 /// The season of a file with its rules, without other seasons; a sentence when the rules cannot be.

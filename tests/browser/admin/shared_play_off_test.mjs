@@ -60,4 +60,6 @@ test('a shared play-off is set up and played, and the next season started, in at
   await sees(page, 'Thorpe are promoted through the play-offs.');
   await page.waitForSelector('tr.promoted[data-team=thorpe]');
   await checkPage(page, 'shared-play-off-table');
+  await page.click('tr[data-team=thorpe] a');
+  await sees(page, 'Premier play-off');
 });

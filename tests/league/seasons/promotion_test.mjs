@@ -44,6 +44,12 @@ test('behind barred champions, the runners-up go up and positions 3 to 6 play of
   await league.win(2, 'holt>elm holt>elm fen>glen fen>glen fen>holt');
   await league.expect(() => marks(league, 2), ['dale fen', 'elm fen glen holt', 'reserves']);
   assert.deepEqual(await league.issues(), ['PROMOTION_PASSED_ON']);
+  const forecast = await send('GET', `${league.at(2)}/forecast`);
+  const isCertain = x => x.chances.promoted.proved === 'certain';
+  assert.deepEqual(
+    forecast.teams.filter(isCertain).map(x => x.team),
+    ['Dale', 'Fen']
+  );
 
   // A copy has the same play-offs, although its league has no clubs.
   const { text } = await server.ask('op', 'GET', `${league.at(2)}/fixtures.csv`);
