@@ -123,7 +123,7 @@ export function vacanciesOf(season, league, entrant) {
   const withdrawn = (rules?.withdrawn ?? []).map(x => x.team).reverse();
   return [...withdrawn, ...(rules?.moved ?? [])]
     .filter(team => team !== entrant.team)
-    .map(team => ({ team, name: division.names.get(team), isWithdrawn: withdrawn.includes(team) }));
+    .map(team => ({ team, name: division?.names.get(team) ?? team, isWithdrawn: withdrawn.includes(team) }));
 }
 
 /**
