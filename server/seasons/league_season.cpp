@@ -245,9 +245,13 @@ uint32_t put_previewed(LeagueSeason& season, const std::string& division, const 
     *at = match;
     return match.number();
   }
-  const auto next = std::max(match.number(), all.empty() ? 1 : all.rbegin()->number() + 1);
-  (*all.Add() = match).set_number(next);
-  return next;
+  const auto next = all.empty() ? 1 : all.rbegin()->number() + 1;
+  const auto number = match.number() == 0 ? next : match.number();
+  // A match that comes back with its team has its old number.
+  const auto place = std::ranges::lower_bound(all, number, {}, &Fixture::number) - all.begin();
+  (*all.Add() = match).set_number(number);
+  std::rotate(all.pointer_begin() + place, all.pointer_end() - 1, all.pointer_end());
+  return number;
 }
 
 void share_home_grounds(const LeagueSeason& season, LeagueSeason::Entry& cup) {
