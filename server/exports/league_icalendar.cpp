@@ -47,7 +47,9 @@ std::string cup_lines_of(const Fixture& x) {
   const auto round = cup_round_of(x);
   if (round.empty())
     return {};
+  const auto ruling = ruling_cell(x);
   return calendar_line(league::calendar_round_property + (':' + round))
+         + (ruling.empty() ? "" : calendar_line(league::calendar_ruling_property + (':' + ruling)))
          + (is_void(x) ? calendar_line(league::calendar_void_property + std::string{":TRUE"}) : "");
 }
 

@@ -150,10 +150,6 @@ std::string former_score_cell(const Fixture& x) {
   return std::to_string(x.former_score().home()) + '-' + std::to_string(x.former_score().away());
 }
 
-std::string ruling_cell(const Fixture& x) {
-  return x.score().ruling() == Score::NO_RULING ? "" : Score::Ruling_Name(x.score().ruling());
-}
-
 std::string extra_time_cell(const Fixture& x) {
   return x.score().extra_time() ? "true" : "";
 }
@@ -179,6 +175,10 @@ void add_cup_columns(sheet& to, const FixtureList& list, bool played_only) {
 }
 
 } // namespace
+
+std::string ruling_cell(const Fixture& x) {
+  return x.score().ruling() == Score::NO_RULING ? "" : Score::Ruling_Name(x.score().ruling());
+}
 
 std::string cup_round_of(const Fixture& match) {
   return match.stage() == 0 || actors::is_superseded(match) ? "" : std::to_string(match.stage());

@@ -36,6 +36,9 @@ std::string fixture_state_name(FixtureState state);
 /// draws.
 std::string rules_cell(const FixtureList& list);
 
+/// The name of the ruling in a match's score. Empty if it has none.
+std::string ruling_cell(const Fixture& x);
+
 /// The number of a cup match's round. Empty in a division, and if the bracket does not need the
 /// match any more.
 std::string cup_round_of(const Fixture& match);

@@ -131,6 +131,8 @@ ResultCreate result_of_row(const league::season_match& row, const Fixture& match
   if (Score::Ruling ruling{};
       Score::Ruling_Parse(row.ruling, &ruling) && ruling != Score::NO_RULING)
     score.set_ruling(ruling);
+  else if (match.score().has_ruling() && match.score().award() == score.award())
+    score.set_ruling(match.score().ruling()); // Other programs' files do not state rulings.
   if (row.extra_time)
     put_goals(*row.extra_time, score);
   if (row.shoot_out) {

@@ -28,6 +28,8 @@ auto place_in_cup(const Fixture& x) {
 void supersede(Fixture& x) {
   if (x.state() == ABANDONED)
     x.set_abandoned_on(x.date());
+  else if (x.abandoned_on() == x.date())
+    x.clear_abandoned_on();
   if (has_own_result(x))
     *x.mutable_former_score() = x.score();
   else if (x.state() == VOID)

@@ -174,6 +174,7 @@ void add_details(std::span<calendar_entry* const> events, const std::string& cup
   if (!cup.empty()) {
     add(column::cup_round, "cup_round",
         [](auto& x) { return x.properties[calendar_round_property]; });
+    add(column::ruling, "ruling", [](auto& x) { return x.properties[calendar_ruling_property]; });
     add(column::season_rules, "season_rules",
         [&](auto& x) { return &x == events.front() ? cup : ""; });
   }

@@ -9,9 +9,10 @@
 namespace touchline::league {
 
 /// Touchline's calendar of a cup has these properties, so that it can be imported again: the
-/// `season_rules` cell of other exports, and each match's round and whether it is void.
+/// `season_rules` cell of other exports, and each match's round, ruling and whether it is void.
 inline constexpr const char* calendar_cup_property = "X-TOUCHLINE-CUP";
 inline constexpr const char* calendar_round_property = "X-TOUCHLINE-ROUND";
+inline constexpr const char* calendar_ruling_property = "X-TOUCHLINE-RULING";
 inline constexpr const char* calendar_void_property = "X-TOUCHLINE-VOID";
 
 bool is_calendar(std::string_view text) noexcept;

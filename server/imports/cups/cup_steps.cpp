@@ -124,10 +124,6 @@ private:
       continue_after(out);
       return out;
     }
-    match_planner correcting{plan_.season, plan_.known, true, out};
-    for (const auto i : overturned_)
-      if (found[i] != nullptr)
-        correcting.add(merge(correcting, plan_.matches[i], *found[i]));
     out.next = plan_.again;
     for (size_t i = 0; i < is_done_.size() && !plan_.again; ++i)
       if (!is_done_[i])
@@ -199,20 +195,7 @@ private:
     for (const auto i : due) {
       is_done_[i] = true;
       const auto& row = plan_.matches[i];
-      const auto match = at_ground_of(row, *found[i], out);
-      const auto update = merge(planner, row, match);
-      if (update.merged.score().ruling() != Score::LATER_RESULT_STANDS || match.has_score()) {
-        planner.add(update);
-        continue;
-      }
-      // The offender goes through until its later result is in.
-      ResultCreate before;
-      before.set_number(match.number());
-      before.mutable_score()->set_award(update.merged.score().award() == TO_HOME ? TO_AWAY
-                                                                                 : TO_HOME);
-      out.commands.push_back({before, match_title(plan_.season.teams(), match), match.number()});
-      *out.record.add_before() = match;
-      overturned_.push_back(i);
+      planner.add(merge(planner, row, at_ground_of(row, *found[i], out)));
     }
   }
 
@@ -250,8 +233,6 @@ private:
   /// The numbers of the matches that the cup had before the import, and keeps.
   std::set<uint32_t> earlier_;
   std::vector<bool> is_done_;
-  /// The rows whose rulings keep a later result, and are therefore made last.
-  std::vector<size_t> overturned_;
   uint32_t stage_ = 0;
   /// The last round whose draw has had its turn.
   uint32_t drawn_ = 0;

@@ -91,6 +91,30 @@ test('random draws, replays, a plate, an overturned result and a withdrawal', as
   await assertRoundTrips(at);
 });
 
+for (const [key, more] of [
+  ['places', { every_place: true }],
+  ['mates', { plate: true, preliminary_round: true, plate_first_match_only: true }]
+])
+  test(`a drawn bracket that keeps clubs apart, with rulings and ${Object.keys(more)[0]}`, async () => {
+    const at = `/v1/leagues/${key}.101/seasons/${year}`;
+    await send('POST', `${at}/cup`, {
+      league_name: 'Vase',
+      teams: teamsOf('ash bay cove dale elm fir glen holt ivy jet kit'),
+      format: { draw: 'DRAWN_BRACKET', keep_apart: [{ teams: ['ash', 'bay'] }], ...more },
+      start: sunday(0)
+    });
+    await send('POST', `${at}/cup/draws`, { seed: 5 });
+    const [first, second, third] = (await openMatches(at)).filter(x => x.stage === 1);
+    for (const match of [first, second, third]) await enter(at, match, { home: 1, away: 0 });
+    const later = (await openMatches(at)).find(x => [x.home, x.away].includes(first.home));
+    await enter(at, later, later.home === first.home ? { home: 0, away: 1 } : { home: 1, away: 0 });
+    for (const [{ number }, ruling] of [[first, 'LATER_RESULT_STANDS'], [second, 'DISQUALIFIED']])
+      await send('PUT', `${at}/results`, { number, score: { home: 1, award: 'TO_AWAY', ruling }, confirm: true });
+    for (let open; (open = await openMatches(at)).length > 0; )
+      for (const match of open) await enter(at, match, { home: 3, away: 1 });
+    await assertRoundTrips(at);
+  });
+
 test('both legs at one ground, because the first was reversed', async () => {
   const at = `/v1/leagues/legs.101/seasons/${year}`;
   await send('POST', `${at}/cup`, {
