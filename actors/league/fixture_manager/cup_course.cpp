@@ -145,6 +145,15 @@ private:
     return !first.result && !first.is_void;
   }
 
+  /// An undo can make a first leg a walkover again, and then the second is not needed.
+  bool repeats_walkover(const cups::cup_match& match) const {
+    const auto& ties = model_.bracket.rounds[match.round].ties;
+    if (ties.empty() || match.leg == 0)
+      return false;
+    const auto& first = ties[match.tie].matches.front();
+    return first.found && first.match.result && !has_own_result(fixture_of(first));
+  }
+
   bool follow_withdrawals() {
     auto has_changed = false;
     for (const auto& needed : needed_matches()) {
@@ -159,7 +168,7 @@ private:
                                && (x.score().award() == TO_NOBODY
                                      ? award != TO_NOBODY
                                      : !cups::has_withdrawn(model_.state, model_.team_of(loser)));
-      if (is_outdated) {
+      if (is_outdated || (is_walkover && repeats_walkover(needed.match))) {
         auto& open = change(x.number());
         open.clear_score();
         reopen(open);

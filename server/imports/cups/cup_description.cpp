@@ -138,7 +138,8 @@ void adopt_cup_export(const std::map<std::string, std::string>& keys, const std:
   rules.clear_fair_play();
   rekey_rules(key_of, rules);
   auto& format = *exported.mutable_cup()->mutable_format();
-  // Without this, the copy of an older cup would get the default, which pairs its plate differently.
+  // Without this, the copy of an older cup would get the default, which pairs its plate
+  // differently.
   if (format.plate() && format.draw() == DRAWN_BRACKET && !format.keep_apart().empty())
     format.set_keep_apart_until(format.keep_apart_until());
   const auto is_other_league = pyramid_of(exported.league()) != pyramid_of(league);

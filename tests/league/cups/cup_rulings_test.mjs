@@ -129,6 +129,16 @@ test('an abandoned match is still abandoned when an undo brings it back', async 
   assert.deepEqual(await final(), before);
 });
 
+test('undoing the correction of a first-leg walkover removes the second leg again', async () => {
+  const town = await newCup('legs', 'ash bay cove dale', { rules: { format: 'TWO_LEGS' } });
+  await town.send('POST', `${town.cup}/withdrawals`, { team: 'ash', date: sunday(0), confirm: true });
+  await town.draw('ash:bay cove:dale');
+  const before = await live(town);
+  await town.send('PUT', `${town.cup}/results`, { number: 1, score: { home: 4, away: 3 }, confirm: true });
+  await undoLatest(town);
+  assert.deepEqual(await live(town), before);
+});
+
 test('a cup with byes plays for every place, through a withdrawal and its undo', async () => {
   const town = await newCup('places', 'ash bay cove dale elm fir glen', { draw: 'SEEDED_BRACKET', every_place: true });
   const { stages, format } = await play(town, x => x.stage === 1);
