@@ -249,9 +249,12 @@ void rewind_decisions(const SeasonRules& exported, league::season_file& file) {
   for (auto& x : file.matches) {
     const auto& home = file.teams[x.home].key;
     const auto& away = file.teams[x.away].key;
+    // The end did not void a withdrawn team's match, and the withdrawal would award an open one.
+    const auto has_left
+      = actors::has_departed(exported, home) || actors::has_departed(exported, away);
     const auto was_voided = actors::is_expelled(exported, home)
                             || actors::is_expelled(exported, away)
-                            || (exported.ending() != PLAYED_OUT && !x.full_time);
+                            || (exported.ending() != PLAYED_OUT && !x.full_time && !has_left);
     if (was_voided && x.status == league::match_status::annulled)
       x.status = league::match_status::none;
     const auto part = actors::group_of(exported, home);

@@ -187,6 +187,8 @@ export class ImportBox extends Component {
     if (outcome.ok) this.setState({ ...start, plan: outcome.body }, showBox);
     else this.setState({ busy: '', wrong: this.takenKey() ? '' : (outcome.body.detail ?? texts.notReached) });
     if (outcome.body.phrase?.code !== 'import.plan-outdated') return;
+    // The state is still busy until the box has been drawn again.
+    await new Promise(drawn => this.setState({}, () => drawn(null)));
     await this.preview(this.state.answers);
     this.setState(now => ({ wrong: now.wrong || outcome.body.detail }));
   }

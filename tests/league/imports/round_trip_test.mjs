@@ -100,9 +100,25 @@ test('teams that have moved out, moved in or withdrawn', async () => {
   await league.withdraw(2, 'fir', true);
   for (const division of [1, 2]) await assertRoundTrips(league, division, ['fixtures.csv', 'fixtures']);
   const copy = await league.copy(1);
+  assert.ok(await copy.entry('FILE_IMPORTED'));
   await copy.import(2, await league.export(2));
   const { teams } = await copy.send('GET', `/v1/leagues/${copy.key}.2/teams`);
   assert.ok(teams.some(x => x.team === 'damson'));
+});
+
+test("a withdrawn team's void match in a season that ended early", async () => {
+  const league = await create(['ash birch cedar']);
+  const matches = await league.matches(1);
+  await league.result(
+    1,
+    matches.find(x => !playedBy('cedar')(x)),
+    1,
+    0
+  );
+  await enter(league, 1, { number: matches.find(playedBy('cedar')).number, abandoned: 'ANNULLED' });
+  await league.withdraw(1, 'cedar', true);
+  await league.send('POST', league.path(1, '/end'), { how: 'AS_IT_STANDS' });
+  await assertRoundTrips(league, 1, ['fixtures.csv']);
 });
 
 test('a division that will split, after a team has moved out', async () => {
