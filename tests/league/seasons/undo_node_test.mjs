@@ -92,7 +92,7 @@ test('the history offers the undo until a match has been played', async () => {
   const all = await entries();
   assert.deepEqual(
     all.map(x => x.state),
-    ['UNDOABLE', 'IRREVERSIBLE', 'UNDONE']
+    ['UNDOABLE', 'CHANGED_SINCE', 'UNDONE']
   );
   assert.equal(all[1].undoes, all[2].id);
   await api('POST', league.path(2, next, '/results'), { number: 1, score: { home: 1, away: 0 } });
