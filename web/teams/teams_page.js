@@ -5,7 +5,7 @@ import { badge, instead, tabs } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { send } from '../signed_in/outbox.js';
 import { mayDiscard } from '../signed_in/unsaved.js';
-import { isOpen } from '../shared/match_rules.js';
+import { needsDate } from '../shared/match_rules.js';
 import { toLeague } from '../shared/route.js';
 import { ClubForm, GroundForm } from './club_ground_forms.js';
 import { DivisionDraftForm } from './division_draft.js';
@@ -41,12 +41,11 @@ const namesOf = (ids, teams) =>
  */
 const lacksMatches = team => team.division.fixtures.length > 0 && !team.isListed;
 
-/** Offers to find dates, unless a team has taken over a date for each of its matches. */
-function DatesLink({ where }) {
-  const { data } = readLeagueSeason(where, true);
-  const lacksDates = data && divisionsOf(data).some(x => x.fixtures.some(y => isOpen(y) && !y.date));
-  return lacksDates && findDatesLink(where);
-}
+/**
+ * Offers to find dates after a move, unless the team has taken over a date for each of its matches.
+ * @param {Api.LeagueSeason} season
+ */
+const datesLink = (where, season) => divisionsOf(season).some(x => x.fixtures.some(needsDate)) && findDatesLink(where);
 
 /** @extends {Component<{where: any, season: Api.LeagueSeason, teams: LeagueTeam[], tab: any}>} */
 class Tab extends Component {
@@ -89,7 +88,7 @@ class Tab extends Component {
   }
 
   moved(text) {
-    this.formContext().done(text, el(DatesLink, { where: this.props.where }));
+    this.formContext().done(text, datesLink);
   }
 
   /**
@@ -212,7 +211,12 @@ class Tab extends Component {
     /** @param {LeagueTeam} x */
     const offer = x => action(texts.addMatchesFor(x.name), () => this.addMatches(x), 'small main');
     return [
-      confirmation(saved, next, ...(late.length === 1 ? this.placeButtons(late[0]) : []), ...late.map(offer)),
+      confirmation(
+        saved,
+        next === datesLink ? datesLink(where, season) : next,
+        ...(late.length === 1 ? this.placeButtons(late[0]) : []),
+        ...late.map(offer)
+      ),
       problem(wrong),
       clashesWithRemedy(where, season.clashes),
       this[tab]()
