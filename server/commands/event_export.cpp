@@ -1,5 +1,7 @@
 #include "server/commands/event_export.hpp"
 
+#include "actors/league/pyramid/parallel_divisions.hpp"
+#include "actors/league/pyramid/pyramid.pb.h"
 #include "actors/league/site/site.pb.h"
 #include "actors/league/team_manager/team_manager.pb.h"
 #include "actors/league/team_manager/youth_teams.hpp"
@@ -252,13 +254,15 @@ private:
     if (auto at = pyramids_.find(pyramid); at != pyramids_.end())
       return &at->second;
     const auto manager = state_at<actors::TeamManagerState>("team-manager/" + pyramid);
+    const auto described = state_at<actors::PyramidState>("pyramid/" + pyramid);
     const auto site = state_at<actors::SiteState>("site/" + pyramid);
     const auto careers = facts_->careers_of(pyramid);
     const auto has_chosen = facts_->chose_names_earlier(pyramid);
-    if (!manager || !site || !careers || !has_chosen)
+    if (!manager || !described || !site || !careers || !has_chosen)
       return nullptr;
     auto& rules = pyramids_[pyramid];
-    rules.disclosure = manager->rules().disclosure();
+    rules.disclosure
+      = actors::with_shared_play_offs(manager->rules().disclosure(), described->league());
     rules.people.set_shown(site->look().people());
     *rules.people.mutable_hidden() = site->hidden();
     *rules.people.mutable_struck() = site->struck();

@@ -34,19 +34,6 @@ export const choiceField = ({ name, label = texts.field, value, isYoung = true, 
   });
 
 /**
- * A shared play-off shows visitors no more than any of its divisions, unless it has a choice of its own.
- * @param {Api.Division[]} divisions
- */
-export function sharedPlayOffChoices(divisions) {
-  const choices = new Map();
-  for (const published of ['FIXTURES_ONLY', 'NOT_PUBLISHED'])
-    for (const { league, promotion } of divisions)
-      if (promotion?.shared_cup && leagueEntry(league)?.published === published)
-        choices.set(promotion.shared_cup, { league: promotion.shared_cup, published });
-  return [...choices.values()].filter(x => !leagueEntry(x.league)?.published);
-}
-
-/**
  * Saves choices, also for the seasons that a division played before it joined the league.
  * @param {{league: string, published: string}[]} choices
  */

@@ -15,13 +15,7 @@ import { consistent, pathProblems } from '../setup/promotion.js';
 import { promotionFields } from '../setup/promotion_form.js';
 import { publishedName, refused, replaced, showFromTop, without } from '../signed_in/setup_pieces.js';
 import { timeZone } from '../setup/setup_store.js';
-import {
-  choiceField,
-  isForYoungChildren,
-  saveFirstChoices,
-  sharedPlayOffChoices,
-  youngDefault
-} from '../publishing/choice.js';
+import { choiceField, isForYoungChildren, saveFirstChoices, youngDefault } from '../publishing/choice.js';
 import { ageGroupOf } from '../signed_in/team_names.js';
 import { texts } from './texts/settings.js';
 import { texts as setupTexts } from '../setup/texts/setup.js';
@@ -160,10 +154,7 @@ export class DivisionsForm extends LeagueForm {
     const { divisions } = league;
     const save = async () => {
       const problems = pathProblems(divisions, sizeOf);
-      if (problems.length) return refused(problems.join(' '));
-      const outcome = await this.update({ divisions });
-      if (outcome.ok) await saveFirstChoices(sharedPlayOffChoices(outcome.body.divisions));
-      return outcome;
+      return problems.length ? refused(problems.join(' ')) : this.update({ divisions });
     };
     const added = answer => {
       const link = linkButton(

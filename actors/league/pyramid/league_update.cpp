@@ -70,7 +70,7 @@ tl::expected<League, refusal> updated_league(const League& before, const Pyramid
       phrase("league.automatic-divisions",
              "{league} starts each season automatically, so its divisions cannot be changed.",
              {{"league", before.settings().name()}}));
-  for (const auto& wrong : {check_league(league), check_parallel_paths(league)})
+  for (const auto& wrong : {check_league(league), check_parallel_paths(before, league)})
     if (wrong)
       return refuse(INVALID_ARGUMENT, *wrong);
   return league;

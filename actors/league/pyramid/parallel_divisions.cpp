@@ -2,6 +2,8 @@
 
 #include "actors/league/pyramid/league_description.hpp"
 #include "league/rules/fixture_list.hpp"
+#include "messages/league/privacy/published_results.hpp"
+#include "messages/league/shared_cup_key.hpp"
 
 #include <algorithm>
 #include <map>
@@ -9,10 +11,6 @@
 namespace touchline::actors {
 
 namespace {
-
-/// Far above the numbers that divisions and other cups get, because the key is reserved long before
-/// the cup exists.
-constexpr uint32_t first_shared_cup_number = 10'001;
 
 bool shares_play_off(const Division* division) {
   return division->promotion().shared_play_off() > 0;
@@ -82,6 +80,18 @@ std::optional<phrase> check_shared_path(const League& league, const Division& di
   return std::nullopt;
 }
 
+/// A division that shared a play-off before it joined keeps the setting for its next season.
+std::optional<phrase> check_joined_path(const League& before, const Division& division) {
+  const auto* old
+    = is_joined(before, division) ? find_division(before, division.league()) : nullptr;
+  if (!old || shares_play_off(old))
+    return std::nullopt;
+  return phrase("league.play-off-after-join",
+                "{division} cannot share a play-off this season, because it has just joined from "
+                "another league. Set up the play-off after you start the next season.",
+                {{"division", division.name()}});
+}
+
 } // namespace
 
 std::vector<const Division*> divisions_below(const League& league, const std::string& upper) {
@@ -117,7 +127,7 @@ void complete_parallel_paths(const League& before, const TeamDirectory& known, L
   spread_relegated_totals(league);
 }
 
-std::optional<phrase> check_parallel_paths(const League& league) {
+std::optional<phrase> check_parallel_paths(const League& before, const League& league) {
   const auto cups = shared_cups(league);
   for (const auto& x : league.divisions()) {
     if (x.relegated_total() > league::max_teams)
@@ -129,10 +139,40 @@ std::optional<phrase> check_parallel_paths(const League& league) {
                     "The key \"{key}\" belongs to a shared play-off. Choose another key for "
                     "{division}, or leave it empty.",
                     {{"key", x.league()}, {"division", x.name()}});
-    if (auto wrong = shares_play_off(&x) ? check_shared_path(league, x) : std::nullopt)
-      return wrong;
+    if (!shares_play_off(&x))
+      continue;
+    for (const auto& wrong : {check_joined_path(before, x), check_shared_path(league, x)})
+      if (wrong)
+        return wrong;
   }
   return std::nullopt;
+}
+
+bool withholds_results(const Disclosure& chosen) {
+  return std::ranges::any_of(chosen.competitions(),
+                             [](const auto& x) { return x.published() > FIXTURES_AND_RESULTS; });
+}
+
+Disclosure with_shared_play_offs(Disclosure chosen, const League& league) {
+  if (!withholds_results(chosen))
+    return chosen;
+  std::map<std::string, Published> strictest;
+  for (const auto& x : league.divisions())
+    if (shares_play_off(&x)) {
+      auto& choice = strictest[x.promotion().shared_cup()];
+      choice = std::max({choice, choice_for(chosen, x.league()), FIXTURES_AND_RESULTS});
+    }
+  for (const auto& x : chosen.competitions())
+    if (const auto at = strictest.find(x.league()); at != strictest.end())
+      at->second = std::max(at->second, x.published());
+  Disclosure cups;
+  for (const auto& [key, choice] : strictest) {
+    auto& cup = *cups.add_competitions();
+    cup.set_league(key);
+    cup.set_published(choice);
+  }
+  *chosen.mutable_competitions() = with_choices(chosen, cups);
+  return chosen;
 }
 
 } // namespace touchline::actors

@@ -236,6 +236,8 @@ private:
     const auto& play_off = shared_play_off_in(draft_.input, cup);
     std::vector<size_t> sharing;
     size_t places = 1;
+    if (cup.empty())
+      note_unplayed_play_off(upper);
     for (const auto lower : lower_of(upper)) {
       if (cup.empty() || path_of(lower).shared_play_off() == 0) {
         promote(lower, upper);
@@ -254,6 +256,18 @@ private:
             && try_to_promote(*at->second, lower, upper,
                               divisions_[lower].division.promotion().up() + 1))
           --places;
+  }
+
+  /// A shared play-off has no cup in the season in which one of its divisions joined the league.
+  void note_unplayed_play_off(size_t upper) {
+    if (std::ranges::any_of(lower_of(upper),
+                            [this](size_t x) { return path_of(x).shared_play_off() > 0; }))
+      draft_.add_issue(PLAY_OFF_OUT_OF_DATE, upper, false,
+                       phrase("rollover.play-off-after-join",
+                              "No play-off for a place in {division} counts this season, because "
+                              "one of its divisions has joined from another league. To promote "
+                              "another team, change its division.",
+                              {{"division", draft_.name_of(upper)}}));
   }
 
   void check_shared_play_off(size_t upper, const std::vector<size_t>& sharing,

@@ -4,6 +4,7 @@
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/privacy/disclosure.hpp"
+#include "messages/league/shared_cup_key.hpp"
 #include "messages/runtime/access_policy.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -131,12 +132,23 @@ private:
   const Disclosure* shown_;
 };
 
-} // namespace
-
-Published choice_for(const Disclosure& shown, std::string_view competition) {
+Published listed_choice(const Disclosure& shown, std::string_view competition) {
   const auto& all = shown.competitions();
   const auto found = std::ranges::lower_bound(all, competition, {}, &CompetitionDisclosure::league);
   return found != all.end() && found->league() == competition ? found->published() : NOT_CHOSEN;
+}
+
+} // namespace
+
+Published choice_for(const Disclosure& shown, std::string_view competition) {
+  auto choice = listed_choice(shown, competition);
+  // `with_shared_play_offs` lists every play-off whose divisions are known. Any other, such as one
+  // that the league has stopped playing, could belong to any division.
+  if (choice == NOT_CHOSEN && is_shared_cup_key(competition))
+    for (const auto& x : shown.competitions())
+      if (x.published() != FIXTURES_AND_RESULTS)
+        choice = std::max(choice, x.published());
+  return choice;
 }
 
 google::protobuf::RepeatedPtrField<CompetitionDisclosure> with_choices(const Disclosure& before,
@@ -156,10 +168,10 @@ google::protobuf::RepeatedPtrField<CompetitionDisclosure> choices_between(const 
                                                                           const Disclosure& to) {
   google::protobuf::RepeatedPtrField<CompetitionDisclosure> out;
   for (const auto& x : to.competitions())
-    if (choice_for(from, x.league()) != x.published())
+    if (listed_choice(from, x.league()) != x.published())
       *out.Add() = x;
   for (const auto& x : from.competitions())
-    if (choice_for(to, x.league()) == NOT_CHOSEN)
+    if (listed_choice(to, x.league()) == NOT_CHOSEN)
       out.Add()->set_league(x.league());
   return out;
 }

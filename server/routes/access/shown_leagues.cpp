@@ -1,5 +1,6 @@
 #include "server/routes/access/shown_leagues.hpp"
 
+#include "actors/league/pyramid/parallel_divisions.hpp"
 #include "messages/league/clubs/teams.hpp"
 
 #include <chrono>
@@ -14,6 +15,22 @@ namespace {
 /// A node of an earlier release knows no such message, and its leagues no such rules.
 bool is_of_old_node(const answer& x) {
   return x.code == INVALID_ARGUMENT || x.code == UNSUPPORTED;
+}
+
+/// Without the league's divisions, `choice_for` assumes the strictest choice for its play-offs.
+void add_shared_play_offs(const shown_leagues::reader& read, const std::string& pyramid,
+                          const Disclosure& chosen, std::function<void(const Disclosure&)> done) {
+  if (!actors::withholds_results(chosen))
+    return done(chosen);
+  auto get = std::make_shared<PyramidDescribe>();
+  get->set_pyramid(pyramid);
+  read(*catalogue_data::find(number_of<PyramidDescribe>), std::move(get),
+       [chosen, done = std::move(done)](const read_result& result) {
+         League league;
+         const auto is_read
+           = result.stale_ms == 0 && result.reply.ok() && league.ParseFromString(result.reply.body);
+         done(is_read ? actors::with_shared_play_offs(chosen, league) : chosen);
+       });
 }
 
 } // namespace
@@ -97,7 +114,9 @@ void shown_leagues::fetch(const std::string& pyramid, disclosure_callback done) 
             return done(tl::unexpected{std::move(why)});
           }
           if (result.stale_ms == 0)
-            return fetch_people(pyramid, rules.disclosure(), done);
+            return add_shared_play_offs(
+              read_, pyramid, rules.disclosure(),
+              [this, pyramid, done](const Disclosure& all) { fetch_people(pyramid, all, done); });
           publication last{rules.disclosure(), {}};
           withhold_people(last);
           last.covers_until_ms = time_.now_ms() - result.stale_ms + shown_memory_ms;

@@ -2,6 +2,7 @@
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/pyramid/league_description.hpp"
+#include "actors/league/pyramid/parallel_divisions.hpp"
 #include "actors/league/team_manager/team_manager.pb.h"
 #include "messages/league/privacy/account_rights.hpp"
 #include "messages/league/privacy/disclosure.hpp"
@@ -294,8 +295,13 @@ std::shared_ptr<const league_listing> league_index::make_listing(const std::stri
   auto league = own.described;
   league.set_pyramid(pyramid);
   actors::add_undescribed(league, std::move(undescribed));
-  const auto choice_of = [this](const std::string& key) {
-    return choice_for(find(std::string{pyramid_of(key)}).disclosure, key);
+  std::map<const tenant*, Disclosure> choices;
+  const auto choice_of = [this, &choices](const std::string& key) {
+    const auto& owner = find(std::string{pyramid_of(key)});
+    const auto [at, is_new] = choices.try_emplace(&owner);
+    if (is_new)
+      at->second = actors::with_shared_play_offs(owner.disclosure, owner.described);
+    return choice_for(at->second, key);
   };
   return std::make_shared<const league_listing>(
     listing_from(league, std::move(seasons), choice_of));

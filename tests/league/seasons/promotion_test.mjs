@@ -147,3 +147,68 @@ test('an unplayed play-off comes and goes with its setting, and an unfilled plac
   assert.match(await refused({ shared_play_off: 1, play_offs: 2 }, { shared_play_off: 1 }), /own play-offs/u);
   assert.match(await refused({ shared_play_off: 5 }, { shared_play_off: 1 }), /at most 4 teams/u);
 });
+
+test('visitors get no more of a shared play-off than of its least public division', async () => {
+  const league = await create('kids', parallel(1, 3));
+  const choose = (number, published) =>
+    send('PATCH', '/v1/leagues/kids.1/rules', {
+      disclosure: { competitions: [{ league: `kids.${number}`, published }] }
+    });
+  /** What a visitor gets of the fixture list, and what the list of competitions says. */
+  const seen = async () => {
+    const { status, text } = await server.ask(undefined, 'GET', `${league.at(cup)}/fixtures`);
+    const { leagues } = JSON.parse((await server.ask(undefined, 'GET', '/v1/leagues')).text);
+    const listed = leagues.find(x => x.league === `kids.${cup}`);
+    const match = status === 200 && JSON.parse(text).fixtures[0];
+    return [match ? (match.score ? 'score' : 'fixture') : 'refused', listed ? listed.published : 'unlisted'];
+  };
+  const isExported = async () => (await front.run('', 'export', '--public', '-')).output.includes(`kids.${cup}/`);
+  await league.play(1, 2, 3);
+  await league.win(cup, 's2>n2');
+
+  await choose(1, 'NOT_PUBLISHED');
+  await league.expect(seen, ['score', 'FIXTURES_AND_RESULTS']);
+  assert.ok(await isExported());
+  await choose(2, 'FIXTURES_ONLY');
+  await choose(cup, 'FIXTURES_AND_RESULTS');
+  await league.expect(seen, ['fixture', 'FIXTURES_ONLY']);
+  await choose(3, 'NOT_PUBLISHED');
+  await league.expect(seen, ['refused', 'unlisted']);
+  assert.ok(!(await isExported()));
+
+  // A play-off that has been played outlives its setting.
+  await choose(cup, 'NOT_CHOSEN');
+  await league.describe(parallel(0, 0));
+  await league.expect(seen, ['refused', 'unlisted']);
+  await choose(cup, 'FIXTURES_AND_RESULTS');
+  await league.expect(seen, ['score', 'FIXTURES_AND_RESULTS']);
+});
+
+test('after the undo of a rollover, a corrected play-off promotes the other team', async () => {
+  const league = await create('again', parallel(1, 3));
+  await league.play(1, 2, 3);
+  await league.win(cup, 's2>n2');
+  const rollover = `${league.path}/seasons/${year}/rollover`;
+  const isLocked = async () => Boolean((await league.list(cup)).next_season);
+  await send('POST', rollover, {});
+  await league.expect(isLocked, true);
+  await send('POST', `${rollover}/undo`, {});
+  await league.expect(isLocked, false);
+  await send('PUT', `${league.at(cup)}/results`, { home: 'n2', away: 's2', score: { home: 1, away: 0 } });
+  await league.expect(() => marks(league, 2), ['n1 n2', 'n2', '']);
+  await send('POST', rollover, {});
+  const { teams } = await send('GET', '/v1/leagues/again.1/seasons/2026-27/fixtures');
+  assert.deepEqual(teams.map(x => x.team).sort(), ['n1', 'n2', 'park', 's1']);
+});
+
+test('a joined division cannot share a play-off until its next season', async () => {
+  const host = await create('host', [{ name: 'Top', tier: 1, teams: 'oak yew' }]);
+  await create('guest', parallel(1, 3));
+  const { divisions } = await send('POST', `${host.path}/joined-leagues`, { joining: 'guest' });
+  assert.ok((await host.preview()).issues.some(x => /No play-off for a place in One counts/u.test(x.text)));
+  const sharing = shared_play_off => ({
+    divisions: divisions.map(x => (x.promotion ? { ...x, promotion: { ...x.promotion, shared_play_off } } : x))
+  });
+  await send('PATCH', host.path, sharing(0));
+  assert.match(await refusal('PATCH', host.path, sharing(1)), /North cannot share a play-off this season/u);
+});
