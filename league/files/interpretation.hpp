@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -83,6 +84,8 @@ struct reading_choice {
   std::string season{};
   /// Of two statements about the same subject, the later one holds.
   std::vector<statement> statements{};
+  /// Rows that are matches of their own, however often their teams seem to meet.
+  std::set<file_place> distinct_rows{};
 };
 
 /// One choice in reading a file.

@@ -71,6 +71,8 @@ struct season_file {
   std::vector<import_error> left_out;
   /// Those of them that are on a date of their own, but whose teams have met often enough.
   std::vector<file_place> surplus_meetings;
+  /// Two rows with different dates, of which one was dropped as a repeat of the other.
+  std::vector<std::pair<season_match, season_match>> repeats;
   std::string exported; ///< as in season_source
   /// Set for a cup, which has up to 256 teams and all of its matches in `matches`.
   std::shared_ptr<const cup_layout> cup;

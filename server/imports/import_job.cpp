@@ -1,5 +1,6 @@
 #include "server/imports/import_job.hpp"
 
+#include "league/files/checks/plan_check.hpp"
 #include "league/files/file_errors.hpp"
 #include "league/files/file_text.hpp"
 #include "league/files/seasons/season_naming.hpp"
@@ -36,6 +37,25 @@ std::optional<phrase> check_distinct_targets(const std::vector<imported_season>&
                     {{"first", *first}, {"second", x.file.league}, {"division", x.plan.league}});
   }
   return std::nullopt;
+}
+
+/// A name that resembles only names in an earlier season of the same file is spelt so on purpose.
+/// Once the import has begun, every other question has been answered.
+tl::expected<season_update, refusal> plan_season(season_importer& importer, imported_season& x,
+                                                 const std::string& file_name,
+                                                 bool has_begun = false) {
+  const auto is_earlier = [&](const std::string& name) {
+    return has_begun || std::ranges::count(x.choice.earlier_teams, name, &TeamCreate::name) > 0;
+  };
+  auto plan = importer.preview(x.file, x.choice, file_name);
+  if (!plan)
+    return plan;
+  const auto answers = x.choice.teams.size();
+  for (const auto& asked : plan->report.team_questions)
+    if (std::ranges::all_of(asked.similar, is_earlier)
+        && x.choice.teams.emplace(asked.name, "").second)
+      x.file.notes.push_back(reported_new_team(asked.question));
+  return x.choice.teams.size() == answers ? plan : importer.preview(x.file, x.choice, file_name);
 }
 
 } // namespace
@@ -159,14 +179,19 @@ void import_job::plan(league_access& access, season_importer& importer, imported
   if (const auto& check = request_.check_permission)
     if (auto why = check(target->league, target->season))
       return refuse(std::move(*why));
-  auto planned = importer.preview(season.file, season.choice, stored_name());
+  for (const auto& x : std::span{seasons_.data(), &season})
+    if (!request_.is_replay
+        && (season.file.cup ? pyramid_of(x.plan.league) == pyramid_of(target->league)
+                            : x.plan.league == target->league))
+      std::ranges::copy(x.plan.teams, std::back_inserter(season.choice.earlier_teams));
+  auto planned = plan_season(importer, season, stored_name());
   if (!planned)
     return refuse(planned.error());
   // A cup's key is known only now.
   stored_seasons stored{access, planned->league};
   stored.read_around(season.file.start_year);
   if (continue_season(season, seasons_, stored, how_))
-    planned = importer.preview(season.file, season.choice, stored_name());
+    planned = plan_season(importer, season, stored_name());
   if (const auto& failure = stored.failure())
     return refuse(*failure);
   if (!planned)
@@ -203,6 +228,14 @@ void import_job::review(league_access& access, season_importer& importer) {
       plan(access, importer, x);
   if (refused_)
     return;
+  if (auto& rows = request_.choice.reading.distinct_rows; rows.empty()) {
+    for (const auto& x : seasons_)
+      rows.merge(league::find_distinct_rows(x.file, x.plan.planned));
+    if (!rows.empty()) {
+      read({});
+      return review(access, importer);
+    }
+  }
   check_new_divisions(access, seasons_, request_.check_permission, how_);
   check_file(seasons_, how_);
   if (auto wrong = check_distinct_targets(seasons_))
@@ -240,20 +273,14 @@ void import_job::add_preview_clashes(league_access& access) {
 tl::expected<void, refusal> import_job::import(league_access& access, season_importer& importer) {
   std::set<std::string> changed;
   for (auto& x : seasons_) {
-    // An earlier season of the file changes the teams that a later one, or a cup, was planned with.
+    // An earlier season of the file may relegate teams that a later one, or a cup, needs.
     const std::string pyramid{pyramid_of(x.plan.league)};
     const auto is_outdated = changed.contains(x.plan.cup ? pyramid : x.plan.league + '/');
     changed.insert({pyramid, x.plan.league + '/'});
-    auto done = is_outdated ? importer.import(x.file, x.choice, stored_name())
-                            : importer.apply(std::move(x.plan));
-    // Names that resemble those in an earlier season of the same file are spelt so on purpose.
-    if (done && !done->report.team_questions.empty()) {
-      for (const auto& asked : done->report.team_questions) {
-        x.choice.teams[asked.name] = "";
-        x.file.notes.push_back(reported_new_team(asked.question));
-      }
-      done = importer.import(x.file, x.choice, stored_name());
-    }
+    x.choice.earlier_teams.clear();
+    auto done = is_outdated ? plan_season(importer, x, stored_name(), true) : std::move(x.plan);
+    if (done)
+      done = importer.apply(std::move(*done));
     if (!done)
       return tl::unexpected{done.error()};
     if (!done->report.questions.empty())

@@ -236,7 +236,10 @@ std::optional<refusal> check_league_limits(league_access& access,
         added.teams.insert(x.team());
       continue;
     }
-    for (const auto& x : plan.teams) {
+    auto teams = season.choice.earlier_teams;
+    std::erase_if(teams, [keys = teams_in(plan)](auto& x) { return !keys.contains(x.team()); });
+    teams.insert(teams.end(), plan.teams.begin(), plan.teams.end());
+    for (const auto& x : teams) {
       added.teams.insert(x.team());
       if (const auto* first
           = added.entered.try_emplace({plan.season, x.team()}, &plan).first->second;

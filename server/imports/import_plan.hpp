@@ -39,6 +39,8 @@ struct import_choice {
   /// Names of the file, and the team of the league that each is: its name or key, or nothing for a
   /// new team.
   std::map<std::string, std::string> teams;
+  /// The teams that earlier seasons of the same file create.
+  std::vector<TeamCreate> earlier_teams;
   /// Results that the file has otherwise than the league are taken from the file.
   bool corrections = false;
   /// Half of the points go on when the league is divided.

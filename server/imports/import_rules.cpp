@@ -60,6 +60,23 @@ bool is_reused(const SeasonRules& exported, const league::season_file& file) {
   return exported.start_year() != 0 && file.start_year > exported.start_year();
 }
 
+/// A spreadsheet has only the reason. After a split, the withdrawal would come too late to award
+/// it.
+bool is_withdrawal_walkover(const SeasonRules& exported, const league::season_match& row,
+                            const std::string& home, const std::string& away) {
+  if (exported.has_split() || row.awarded_to == league::award::by_goals
+      || row.awarded_to == league::award::nobody)
+    return false;
+  actors::FixtureManagerState season;
+  *season.mutable_rules()->mutable_withdrawn() = exported.withdrawn();
+  auto& match = *season.add_fixtures();
+  match.set_home(home);
+  match.set_away(away);
+  match.set_reason(row.reason);
+  return actors::with_typed_causes(season).fixtures(0).cause_team()
+         == (row.awarded_to == league::award::home ? away : home);
+}
+
 } // namespace
 
 void rekey_rules(const key_mapping& key_of, SeasonRules& rules) {
@@ -257,6 +274,11 @@ void rewind_decisions(const SeasonRules& exported, league::season_file& file) {
                             || (exported.ending() != PLAYED_OUT && !x.full_time && !has_left);
     if (was_voided && x.status == league::match_status::annulled)
       x.status = league::match_status::none;
+    if (has_left && is_withdrawal_walkover(exported, x, home, away)) {
+      x.status = league::match_status::none;
+      x.awarded_to = league::award::by_goals;
+      x.full_time.reset();
+    }
     const auto part = actors::group_of(exported, home);
     if (exported.has_split() && part >= 0 && part == actors::group_of(exported, away)
         && ++met[std::minmax(x.home, x.away)] > usual_meetings(exported))

@@ -1,5 +1,6 @@
 #include "server/imports/local_times.hpp"
 
+#include "league/files/dates/calendar_days.hpp"
 #include "league/files/dates/written_day.hpp"
 #include "server/history/kick_off.hpp"
 
@@ -26,17 +27,13 @@ bool to_local_times(std::span<league::season_match> matches, std::string_view ti
       continue;
     }
     zones.insert(to);
-    sys_seconds at = sys_days{year{x.date.year} / x.date.month / x.date.day} + hours{time->hour}
-                     + minutes{time->minute};
+    sys_seconds at = league::to_days(x.date) + hours{time->hour} + minutes{time->minute};
     // When the clocks change, the earlier offset holds (RFC 5545, 3.3.5).
     at -= x.utc_offset ? minutes{*x.utc_offset}
                        : from->get_info(date::local_seconds{at.time_since_epoch()}).first.offset;
     at += to->get_info(at).offset;
-    const year_month_day local{floor<days>(at)};
     const hh_mm_ss clock{at - floor<days>(at)};
-    x.date
-      = {static_cast<int>(local.year()), static_cast<int>(static_cast<unsigned>(local.month())),
-         static_cast<int>(static_cast<unsigned>(local.day()))};
+    x.date = league::to_calendar_date(floor<days>(at));
     x.time = league::written_time{static_cast<int>(clock.hours().count()),
                                   static_cast<int>(clock.minutes().count()), std::nullopt}
                .to_string();

@@ -5,19 +5,11 @@
 #include "actors/league/season_rules.hpp"
 #include "league/files/file_errors.hpp"
 #include "messages/league/matches/match_rules.hpp"
+#include "server/imports/match_merge.hpp"
 
 namespace touchline::nodes {
 
 namespace {
-
-league::calendar_date to_calendar_date(const std::string& text) {
-  const auto day = actors::parse_date(text);
-  if (!day)
-    return {};
-  const std::chrono::year_month_day date{*day};
-  return {static_cast<int>(date.year()), static_cast<int>(static_cast<unsigned>(date.month())),
-          static_cast<int>(static_cast<unsigned>(date.day()))};
-}
 
 /// Leaves out a division's play-offs and deciders.
 bool is_checked(const Fixture& x, const SeasonRules& rules) {
@@ -48,8 +40,9 @@ league::stored_season to_stored_season(const FixtureList& list) {
   for (const auto& x : list.fixtures()) {
     if (!is_checked(x, rules))
       continue;
+    const auto day = actors::parse_date(last_slot(x).date());
     auto& match = out.matches.emplace_back(league::plain_match{
-      x.home(), x.away(), to_calendar_date(x.date().empty() ? x.postponed_from() : x.date()),
+      x.home(), x.away(), day ? league::to_calendar_date(*day) : league::calendar_date{},
       x.time()});
     if (x.has_score())
       match.result = {static_cast<int>(x.score().home()), static_cast<int>(x.score().away())};

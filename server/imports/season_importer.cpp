@@ -6,12 +6,13 @@
 #include "server/imports/cups/cup_import_plan.hpp"
 #include "server/imports/import_check.hpp"
 #include "server/imports/import_limits.hpp"
+#include "server/imports/import_teams.hpp"
 #include "server/imports/rehearsal.hpp"
 #include "server/imports/season_undo.hpp"
 #include "server/seasons/league_season.hpp"
 
 #include <algorithm>
-#include <iterator>
+#include <set>
 #include <utility>
 
 namespace touchline::nodes {
@@ -103,6 +104,15 @@ tl::expected<season_update, refusal> season_importer::preview(const league::seas
     known = place_cup(access_, client_, file, *target, std::move(known));
   if (!known)
     return tl::unexpected{known.error()};
+  std::set<std::string> keys;
+  for (const auto& x : league_teams(*known))
+    keys.insert(x.key);
+  for (const auto& x : choice.earlier_teams)
+    if (keys.insert(x.team()).second) {
+      auto& names = *(known->teams ? *known->teams : known->teams.emplace()).add_teams();
+      names.set_team(x.team());
+      names.set_name(x.name());
+    }
   auto plan = file.cup || (known->list && known->list->has_cup())
                 ? plan_cup_import(file, *target, *known, choice, file_name)
                 : plan_update(file, *target, *known, choice, file_name);

@@ -249,6 +249,31 @@ std::vector<finding> check_clashes(const season_file& file, const planned_season
                   {{"rows", view.named(clashing)}})}};
 }
 
+std::set<file_place> find_distinct_rows(const season_file& file, const planned_season& plan) {
+  if (file.repeats.empty())
+    return {};
+  std::set<std::tuple<std::string, std::string, calendar_date>> fixtures;
+  for (const auto& x : plan.season.matches)
+    fixtures.emplace(x.home, x.away, x.date);
+  // Only the plan's rows have the keys that the league uses for the teams.
+  std::map<file_place, const plain_match*> rows;
+  for (const auto& x : plan.rows)
+    rows.emplace(x.place, &x.match);
+  std::map<std::pair<team_index, team_index>, const plain_match*> pairings;
+  for (const auto& x : file.matches)
+    if (const auto row = rows.find(x.place); row != rows.end())
+      pairings.emplace(std::pair{x.home, x.away}, row->second);
+  const auto is_listed = [&](const season_match& x) {
+    const auto at = pairings.find({x.home, x.away});
+    return at != pairings.end() && fixtures.contains({at->second->home, at->second->away, x.date});
+  };
+  std::set<file_place> out;
+  for (const auto& [first, second] : file.repeats)
+    if (is_listed(first) && is_listed(second))
+      out.insert({first.place, second.place});
+  return out;
+}
+
 std::vector<finding> check_row_counts(std::size_t imported, std::size_t left_out) {
   if (left_out <= imported)
     return {};

@@ -7,6 +7,7 @@
 #include "league/files/season_file.hpp"
 
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -29,6 +30,9 @@ std::vector<finding> check_plan(const season_file& file, const planned_season& p
 /// @param only_played whether to ignore the matches that lack a result or a kick-off
 std::vector<finding> check_clashes(const season_file& file, const planned_season& plan,
                                    bool only_played = false);
+
+/// The rows that were taken for repeats, although the season has a fixture on each one's date.
+std::set<file_place> find_distinct_rows(const season_file& file, const planned_season& plan);
 
 /// Checks that most rows of a file, with all of its seasons, are imported.
 std::vector<finding> check_row_counts(std::size_t imported, std::size_t left_out);

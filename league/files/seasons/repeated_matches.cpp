@@ -114,7 +114,7 @@ private:
     const auto& x = again.match;
     auto* const first = at_same_home(before, x, [](const season_match&) { return true; });
     // The parts of a split league meet again.
-    if (first == nullptr || x.split_part > 0)
+    if (first == nullptr || x.split_part > 0 || how_.given().distinct_rows.contains(x.place))
       return nullptr;
     const auto returns = listed_[{x.away, x.home}];
     if (usual_ == 2)
@@ -146,6 +146,8 @@ private:
   bool settle(named_match& earlier_entry, named_match& again) {
     auto& first = earlier_entry.match;
     auto& second = again.match;
+    if (first.date && second.date && first.date != second.date)
+      season_.repeats.emplace_back(first, second);
     const auto is_same_plan = first.date == second.date && first.status == second.status;
     const auto has_same_score
       = first.counts() && second.counts() && first.full_time == second.full_time;

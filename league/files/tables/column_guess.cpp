@@ -29,6 +29,13 @@ bool is_whole_number(std::string_view text) {
   return whole_number(text).has_value();
 }
 
+// "2", "B", "3G" or "Pitch 2", which cannot be the name of a ground.
+bool is_pitch_number(std::string_view cell) {
+  const auto key = heading_key(cell);
+  return key.starts_with("pitch") ? key.size() <= std::string_view{"pitch10"}.size()
+                                  : key.size() <= 2;
+}
+
 // Whether the cells allow what the heading says. A column of faulty values keeps its field, so
 // that its rows are reported.
 bool allows_field(const column_choice& choice, column what, std::size_t place, bool has_month) {
@@ -49,6 +56,9 @@ bool allows_field(const column_choice& choice, column what, std::size_t place, b
     case column::score:
       return profile.cells.empty() || !is_listed(" h d a w l ", profile.cells.front());
     case column::ground:
+      if (heading == "pitch" && !profile.cells.empty()
+          && std::ranges::all_of(profile.cells, is_pitch_number))
+        return false;
       return profile.cells.empty() || !std::ranges::all_of(profile.cells, [](auto x) {
                return x.size() > 1 && read_is_away(x).has_value();
              });

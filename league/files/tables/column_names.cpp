@@ -107,9 +107,9 @@ constexpr auto known_fields = std::to_array<column_field>({
    "finished matchisfinished isfinished completed iscompleted played beendet"},
   {column::reason, "reason", "reason grund motif motivo"},
   {column::ground, "ground",
-   "ground venue location stadium pitch spielstatte spielort stadion platz sportplatz lieu stade "
+   "ground venue location stadium spielstatte spielort stadion platz sportplatz lieu stade "
    "terrain estadio campo stadio sede cancha veld estadio1 boisko hriste tempat стадион стадіон "
-   "γήπεδο γηπεδο الملعب ورزشگاه スタジアム 会場 场地 球场 경기장 장소 local"},
+   "γήπεδο γηπεδο الملعب ورزشگاه スタジアム 会場 场地 球场 경기장 장소 local pitch"},
   {column::season, "season",
    "leagueseason season saison temporada stagione seizoen sezon sezona epoca musim сезон الموسم "
    "فصل 年度 シーズン 赛季 시즌"},
@@ -148,7 +148,7 @@ constexpr auto known_fields = std::to_array<column_field>({
   {column::away_key, "away_key", "", false},
   {column::award, "award", "award awardedto", false},
   {column::cup_round, "cup_round", "cupround", false},
-  {column::pitch, "pitch", "pitch", false},
+  {column::pitch, "pitch", "pitch pitchno pitchnumber", false},
   {column::decider, "decider", "decider", false},
   {column::ruling, "ruling", "ruling", false},
   {column::postponed_from, "postponed_from", "postponedfrom", false},

@@ -195,8 +195,25 @@ private:
     for (const auto i : due) {
       is_done_[i] = true;
       const auto& row = plan_.matches[i];
-      planner.add(merge(planner, row, at_ground_of(row, *found[i], out)));
+      planner.add(
+        merge(planner, row, at_ground_of(row, undated_like(row.match, *found[i], out), out)));
     }
+  }
+
+  /// A new match that never had a date is not postponed from its round's.
+  Fixture undated_like(const league::season_match& row, Fixture match, season_update& out) const {
+    if (row.date || row.status != league::match_status::postponed || !is_scheduled(match)
+        || !is_new(match))
+      return match;
+    match.clear_date();
+    match.clear_time();
+    match.set_state(POSTPONED);
+    match.set_reason(reason_of_row(row));
+    SeasonRestore message;
+    *message.add_matches()->mutable_fixture() = match;
+    out.commands.push_back(
+      {std::move(message), match_title(plan_.season.teams(), match), match.number()});
+    return match;
   }
 
   /// A new match that the file has at the other team's ground is reversed before anything else.

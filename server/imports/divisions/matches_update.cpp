@@ -21,6 +21,23 @@ bool is_result_command(const import_command& x) {
   return std::holds_alternative<ResultCreate>(x.message);
 }
 
+MatchChange as_change(const FixtureUpdate& update) {
+  MatchChange out;
+  out.set_number(update.number());
+  out.set_postpone(update.postponed());
+  out.set_date(update.date());
+  if (update.has_revision())
+    out.set_revision(update.revision());
+  if (!update.time().empty())
+    out.set_time(update.time());
+  if (!update.postponed()) {
+    out.set_ground(update.ground());
+    out.set_ground_id(update.ground_id());
+    out.set_pitch(update.pitch());
+  }
+  return out;
+}
+
 class division_planner {
 public:
   explicit division_planner(update_draft& draft)
@@ -43,7 +60,7 @@ public:
       planner_.add(updates[i] ? *updates[i] : merge(rows_[i].first, *rows_[i].second));
     annul_drawn_matches();
     order_commands();
-    postpone_together();
+    change_together();
   }
 
 private:
@@ -171,11 +188,16 @@ private:
       else
         out_.report.skipped.emplace_back(x.place, not_drawn());
     }
+    // Two teams can have only one decider without a result, and none has one at first.
+    std::set<std::pair<league::team_index, league::team_index>> added;
     const auto found = find_knock_outs(rows, stored, draft_.season.rules());
     for (size_t i = 0; i < rows.size(); ++i)
       if (const auto& row = rows[i].match; found[i] != nullptr)
         rows_.emplace_back(with_sides_of(row, rows[i].teams.first, *found[i]), found[i]);
-      else if (are_deciders && row.counts() && !draft_.has_left(row))
+      else if (are_deciders
+               && (row.counts()
+                   || (draft_.is_creating() && row.status != league::match_status::annulled))
+               && !draft_.has_left(row) && added.emplace(std::minmax(row.home, row.away)).second)
         add(row).set_decider(true);
       else if (!are_deciders && draft_.season.rules().play_offs() > 0)
         await_play_off(rows[i]);
@@ -238,26 +260,42 @@ private:
   }
 
   /// The single commands still follow. They find nothing left to do, unless these were refused.
-  void postpone_together() {
-    std::set<uint32_t> seen;
-    std::map<std::string, std::vector<FixturesChange>> by_reason;
-    for (const auto& x : out_.commands)
-      if (const auto* update = std::get_if<FixtureUpdate>(&x.message);
-          seen.insert(x.number).second && update != nullptr && update->postponed()) {
-        auto& batches = by_reason[update->reason()];
-        if (batches.empty() || batches.back().matches_size() == actors::max_matches_per_decision)
-          batches.emplace_back().set_reason(update->reason());
-        auto& change = *batches.back().add_matches();
+  void change_together() {
+    auto& commands = out_.commands;
+    // The last result may end the league matches, so it keeps its place.
+    const auto last = std::ranges::find_if(commands.rbegin(), commands.rend(), is_result_command);
+    std::map<std::pair<bool, std::string>, std::vector<MatchChange>> groups;
+    std::map<uint32_t, const Fixture*> untouched;
+    for (const auto& x : draft_.fixtures)
+      untouched[x.number()] = &x;
+    for (const auto& x : commands) {
+      const auto entry = untouched.extract(x.number);
+      if (!entry || (last != commands.rend() && &x == &*last))
+        continue;
+      const auto* update = std::get_if<FixtureUpdate>(&x.message);
+      const auto* result = std::get_if<ResultCreate>(&x.message);
+      const auto& match = *entry.mapped();
+      if (update != nullptr && !match.has_score()
+          && (update->round().empty() || update->round() == match.round()))
+        groups[{false, update->reason()}].push_back(as_change(*update));
+      if (result != nullptr && result->abandoned() == ANNULLED && !result->has_score()
+          && is_scheduled(match)) {
+        auto& change = groups[{true, result->reason()}].emplace_back();
         change.set_number(x.number);
-        change.set_postpone(true);
-        if (update->has_revision())
-          change.set_revision(update->revision());
+        change.set_make_void(true);
       }
-    for (const auto& [reason, batches] : by_reason)
-      for (const auto& x : batches)
-        if (x.matches_size() > max_single_commands)
-          out_.commands.insert(out_.commands.begin(),
-                               {x, phrase("import.postponements-label", "postponements")});
+    }
+    for (const auto& [key, changes] : groups)
+      for (size_t i = 0; i + max_single_commands < changes.size();) {
+        FixturesChange batch;
+        batch.set_reason(key.second);
+        for (const auto end = std::min(i + actors::max_matches_per_decision, changes.size());
+             i < end; ++i)
+          *batch.add_matches() = changes[i];
+        commands.insert(key.first ? std::ranges::find_if(commands, is_result_command)
+                                  : commands.begin(),
+                        {std::move(batch), out_.league_name});
+      }
   }
 
   update_draft& draft_;

@@ -57,11 +57,6 @@ public:
 private:
   void note(phrase sentence) { out_.report.notes.push_back(std::move(sentence)); }
 
-  std::string name_of(const std::string& team) const {
-    const auto index = actors::index_of_team(season_.teams(), team);
-    return index ? season_.teams(*index).name() : team;
-  }
-
   void send_rules(const SeasonRules& rules) {
     SeasonUpdate message;
     *message.mutable_rules() = without_decisions(rules);
@@ -306,7 +301,7 @@ private:
       = phrase("import.points",
                "{team}: {points, plural, one {# point} other {# points}} {deducted, select, true "
                "{deducted} other {added}}{dated, select, true { on {date, date}} other {}}.",
-               {{"team", name_of(x.team())},
+               {{"team", team_name_in(season_.teams(), x.team())},
                 {"points", std::abs(x.points())},
                 {"deducted", x.points() < 0},
                 {"dated", !x.date().empty()},
@@ -336,8 +331,9 @@ private:
       ImportRecord message;
       message.add_moved(team);
       note(phrase("import.team-moved", "The file records that {team} moved to another division.",
-                  {{"team", name_of(team)}}));
-      draft_.departures.push_back({team, {std::move(message), name_of(team)}});
+                  {{"team", team_name_in(season_.teams(), team)}}));
+      draft_.departures.push_back(
+        {team, {std::move(message), team_name_in(season_.teams(), team)}});
       // It is registered with the division that it has joined.
       std::erase_if(out_.teams, [&team](const TeamCreate& x) { return x.team() == team; });
     }
@@ -351,7 +347,7 @@ private:
         continue;
       draft_.departures.emplace_back(x.team(), withdrawal_command(x));
       note(phrase("import.withdrawal", "The file records that {team} withdrew.",
-                  {{"team", name_of(x.team())}}));
+                  {{"team", team_name_in(season_.teams(), x.team())}}));
     }
     if (decided.ending() == PLAYED_OUT || draft_.end || season_.complete() || waits_for_split())
       return;

@@ -11,7 +11,7 @@
 
 namespace touchline::nodes {
 
-/// Each command for a single match copies the season. More undated or postponed matches than this
+/// Each command for a single match copies the season. More undated, moved or void matches than this
 /// therefore go into a few commands, which a leader of an earlier release may refuse.
 inline constexpr int max_single_commands = 64;
 
