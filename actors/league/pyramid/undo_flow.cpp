@@ -83,10 +83,22 @@ void resume_previous_seasons(league_task& work) {
   work.enter(PyramidTask::STARTING);
 }
 
-/// After the previous seasons have resumed, because a new name goes only to the current one.
-void restore_team_names(league_task& work) {
-  for (auto& update : plan_of_undo(work).renamings())
+/// The next rollover follows the league's present settings, so the tables must show them too.
+DivisionRecheck recheck_of(const undo_plan& plan, const std::string& pyramid) {
+  DivisionRecheck recheck;
+  recheck.set_league(pyramid);
+  for (const auto* season : plan.previous())
+    for (const auto& x : season->teams())
+      recheck.add_teams(x.team());
+  return recheck;
+}
+
+/// After the previous seasons have resumed, because these changes go only to a current season.
+void update_resumed_seasons(league_task& work) {
+  const auto plan = plan_of_undo(work);
+  for (auto& update : plan.renamings())
     work.send(std::move(update));
+  work.send(recheck_of(plan, work.league().pyramid()));
   work.await_team_manager(work.league().pyramid());
   work.enter(PyramidTask::FINISHING);
 }
@@ -115,7 +127,7 @@ void continue_undo(league_task& work) {
     case PyramidTask::REMOVING:
       return resume_previous_seasons(work);
     case PyramidTask::STARTING:
-      return restore_team_names(work);
+      return update_resumed_seasons(work);
     default:
       return answer_undo(work);
   }

@@ -212,3 +212,20 @@ test('a joined division cannot share a play-off until its next season', async ()
   await send('PATCH', host.path, sharing(0));
   assert.match(await refusal('PATCH', host.path, sharing(1)), /North cannot share a play-off this season/u);
 });
+
+test('after the undo of a rollover, the table shows the places that the next attempt will use', async () => {
+  const places = count => [
+    { name: 'One', tier: 1, teams: 'ash bay cove' },
+    { name: 'Two', tier: 2, teams: 'dale elm fen', promotion: { to: 1, up: count, down: count } }
+  ];
+  const league = await create('changed', places(1));
+  await league.play(1, 2);
+  await send('POST', `${league.path}/seasons/${year}/rollover`, {});
+  await league.describe(places(2));
+  await send('POST', `${league.path}/seasons/${year}/rollover/undo`, {});
+  await league.expect(
+    async () => [(await league.list(1)).rules.relegated, (await league.list(2)).rules.promoted],
+    [2, 2]
+  );
+  assert.deepEqual(await league.moves(), ['bay RELEGATED 2', 'cove RELEGATED 2', 'dale PROMOTED 1', 'elm PROMOTED 1']);
+});
