@@ -1,6 +1,7 @@
 // Getting in for the first time: the first account of a league, and whoever was invited.
 import { div, el, input, p } from '../components/elements.js';
-import { isInstalled, postSecret, signIn } from '../components/account.js';
+import { isInstalled } from '../components/account.js';
+import { postSecret, signIn } from '../components/credentials.js';
 import { heading } from '../components/pieces.js';
 import { fewestLetters, field, makeFirst, passwordField, SecretForm } from '../components/secret_form.js';
 import { texts } from '../signed_in/texts/office.js';

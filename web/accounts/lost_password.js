@@ -1,6 +1,6 @@
 // The form that asks for a password reset email, on servers that send email.
 import { button, Component, details, form, p, summary } from '../components/elements.js';
-import { postSecret } from '../components/account.js';
+import { postSecret } from '../components/credentials.js';
 import { texts } from '../components/language.js';
 import { userField } from '../components/sign_in.js';
 

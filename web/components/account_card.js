@@ -1,6 +1,7 @@
 // Shows who is signed in, with a button to sign out.
 import { button, div, p, strong } from './elements.js';
-import { holder, signOut } from './account.js';
+import { holder } from './account.js';
+import { signOut } from './credentials.js';
 import { clear } from './data.js';
 import { texts } from './language.js';
 

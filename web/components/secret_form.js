@@ -1,7 +1,8 @@
 // Forms for passwords and one-time codes.
 import { problem } from './controls.js';
 import { button, Component, form, input, label, p, span } from './elements.js';
-import { keep, postSecret, signIn } from './account.js';
+import { keep } from './account.js';
+import { postSecret, signIn } from './credentials.js';
 import { clear } from './data.js';
 
 export const fewestLetters = 8;

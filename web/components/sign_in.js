@@ -1,6 +1,7 @@
 // The sign-in page: with an email address or user name and a password, or with a token.
 import { button, Component, details, div, form, h2, input, label, p, summary } from './elements.js';
-import { isInstalled, keep, signIn } from './account.js';
+import { isInstalled, keep } from './account.js';
+import { signIn } from './credentials.js';
 import { action, problem, row, rowList } from './controls.js';
 import { clear } from './data.js';
 import { texts } from './language.js';

@@ -6,7 +6,7 @@ import { activeSquadOf, teamPath } from '../signed_in/catalogue.js';
 import { awardMatch, expected, pairOf } from '../signed_in/matches.js';
 import { send } from '../signed_in/outbox.js';
 import { today } from '../signed_in/weeks.js';
-import { money } from '../shared/words.js';
+import { money } from '../shared/money_words.js';
 import { amountField, toMinorUnits } from '../signed_in/amounts.js';
 import { decide, DisciplineForm, matchesOfTeam } from './discipline_form.js';
 import { line, outcomeOf, whenOf } from '../fixtures/league_matches.js';

@@ -1,7 +1,7 @@
 // Joins a separate league to this one as a division, and separates it again.
 import { action, confirmation, problem, selectField, textField } from '../components/controls.js';
 import { Component, div, el, h2, li, p, section, strong, ul } from '../components/elements.js';
-import { postSecret } from '../components/account.js';
+import { postSecret } from '../components/credentials.js';
 import { heading, instead } from '../components/pieces.js';
 import { isOfficial, me, pyramidOf, pyramidOfAccount } from '../signed_in/catalogue.js';
 import { ownEntries } from '../signed_in/league_key.js';

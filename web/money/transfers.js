@@ -5,7 +5,7 @@ import { read } from '../components/data.js';
 import { instead, linkButton, notice } from '../components/pieces.js';
 import { pyramidFor } from '../shared/league_data.js';
 import { pyramidOf, toLeague } from '../shared/route.js';
-import { money } from '../shared/words.js';
+import { money } from '../shared/money_words.js';
 import { readMatches } from '../signed_in/account_matches.js';
 import { isOfficial, leagueOf, may, me, readTeam, squadOf, teamPath } from '../signed_in/catalogue.js';
 import { latest, refusal, send } from '../signed_in/outbox.js';

@@ -1,6 +1,7 @@
 // Where a team's officials and the league's administrators create, send and revoke links for parents.
 import { Component, details, div, el, p, strong, summary } from '../components/elements.js';
-import { headers, postSecret } from '../components/account.js';
+import { headers } from '../components/account.js';
+import { postSecret } from '../components/credentials.js';
 import { action, buttonRow, confirmation, problem, row, rowList, textField } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { bodyOf } from '../components/phrases.js';

@@ -1,5 +1,5 @@
 // The base of the cards on the site page, which save each change at once.
-import { postSecret } from '../components/account.js';
+import { postSecret } from '../components/credentials.js';
 import { Component, p } from '../components/elements.js';
 import { refreshLeague } from '../shared/league_data.js';
 import { leagueOf } from '../signed_in/catalogue.js';

@@ -1,6 +1,6 @@
-// How days, money and names are written, in the language of the page.
-import { dates, number } from '../components/formats.js';
-import { localeOf, texts } from '../components/language.js';
+// How days, scores and names are written, in the language of the page.
+import { dates } from '../components/formats.js';
+import { texts } from '../components/language.js';
 import { localDate } from './league_time.js';
 import { hasShootout, isKnockout } from './match_rules.js';
 import { isolated } from './text_direction.js';
@@ -38,29 +38,6 @@ export const weekdayAndTime = ms =>
 /** Today in the league's time zone, for a printed page. */
 export const todayInWords = () =>
   dayIn('today', { day: 'numeric', month: 'long', year: 'numeric', timeZone: 'UTC' }, localDate(Date.now()));
-
-/** Minor units of a currency. 64-bit numbers come as texts. */
-export const money = amount => {
-  if (!amount || !amount.currency) return '–';
-  try {
-    const format = new Intl.NumberFormat(localeOf(), {
-      style: 'currency',
-      currency: amount.currency
-    });
-    const digits = format.resolvedOptions().maximumFractionDigits ?? 0;
-    const value = Number(amount.minor_units) / 10 ** digits;
-    return Math.abs(value) < 1e6
-      ? format.format(value)
-      : new Intl.NumberFormat(localeOf(), {
-          style: 'currency',
-          currency: amount.currency,
-          notation: 'compact',
-          maximumFractionDigits: 2
-        }).format(value);
-  } catch {
-    return `${number(Number(amount.minor_units))} ${amount.currency}`;
-  }
-};
 
 /**
  * What follows the goals: "a.e.t.", "4–3 pens", both, or nothing.

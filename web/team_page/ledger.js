@@ -2,7 +2,7 @@
 import { caption, classes, div, p, span, strong, table, tbody, td, th, thead, tr } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { empty, tile } from '../components/pieces.js';
-import { money } from '../shared/words.js';
+import { money } from '../shared/money_words.js';
 import { texts } from './texts/team.js';
 import { transfersOf } from './transfers.js';
 

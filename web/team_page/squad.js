@@ -5,7 +5,8 @@ import { badge, card, empty } from '../components/pieces.js';
 import { loadedOffice } from '../shared/lazy.js';
 import { isRemovedName } from '../shared/removed_player.js';
 import { toLeague } from '../shared/route.js';
-import { birthday, money } from '../shared/words.js';
+import { birthday } from '../shared/words.js';
+import { money } from '../shared/money_words.js';
 import { texts } from './texts/team.js';
 
 const lines = ['GK', 'DF', 'MF', 'FW'];

@@ -1,5 +1,6 @@
 // The address of a calendar, and the links that hand it to a calendar app.
-import { holder, postSecret } from '../../components/account.js';
+import { holder } from '../../components/account.js';
+import { postSecret } from '../../components/credentials.js';
 import { leaguePath, pyramidOf } from '../../shared/route.js';
 import { texts } from '../texts/team.js';
 
