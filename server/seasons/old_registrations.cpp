@@ -2,6 +2,7 @@
 
 #include "actors/league/league_values.hpp"
 #include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/cup_links.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/pyramid.hpp"
 
@@ -20,6 +21,16 @@ struct idle_team {
   std::string season;
   TeamRef team;
 };
+
+bool is_in_current_cup(optional_reads& reads, const std::string& division,
+                       const std::string& team) {
+  EnteredCupList question;
+  question.set_league(division);
+  const auto entered = reads.read<EnteredCups>(question);
+  return std::ranges::any_of(entered.cups(), [&team](const EnteredCup& x) {
+    return std::ranges::count(x.teams(), team) > 0;
+  });
+}
 
 } // namespace
 
@@ -53,7 +64,7 @@ std::vector<TeamRetire> find_old_registrations(optional_reads& reads, const Leag
     question.set_team(team.team());
     // A team that has never played here is a new entry, and only shares the name.
     const auto last = reads.read<TeamDetails>(question).season();
-    if (last.empty() || last == season)
+    if (last.empty() || last == season || is_in_current_cup(reads, division->league(), team.team()))
       continue;
     auto& command = out.emplace_back();
     command.set_league(division->league());

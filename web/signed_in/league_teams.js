@@ -1,8 +1,9 @@
 // The teams of a whole league, with their divisions, clubs and grounds.
 import { read } from '../components/data.js';
 import { leagueEntry } from '../shared/league_data.js';
-import { leagueOf } from './catalogue.js';
-import { divisionsOf, seasonPath, teamId } from './league_season.js';
+import { leagueOf, pyramidOf, readTeam } from './catalogue.js';
+import { cupsOf, divisionsOf, seasonPath, teamId } from './league_season.js';
+import { comparable } from './team_names.js';
 
 /** @import { DivisionView } from './league_season.js' */
 
@@ -31,6 +32,28 @@ export function laterSeason(season) {
 }
 
 /**
+ * Whether a team left this registration behind when it moved to a league that has since been joined.
+ * Joining ends such registrations (server/seasons/old_registrations.hpp), but release 0.3.0 did not.
+ * @param {Api.LeagueSeason} season
+ * @param {DivisionView} division
+ * @param {Api.TeamRef} team
+ */
+function isOldRegistration(season, division, { team, name }) {
+  if (division.names.has(team)) return false;
+  /** @param {DivisionView} x */
+  const isOwnLeague = x => pyramidOf(x.where.league) === pyramidOf(division.where.league);
+  const playsElsewhere = divisionsOf(season).some(
+    x =>
+      !isOwnLeague(x) &&
+      x.entry.division.age_group === division.entry.division.age_group &&
+      x.teams.some(y => comparable(y.name) === comparable(name))
+  );
+  if (!playsElsewhere || cupsOf(season).some(x => isOwnLeague(x) && x.names.has(team))) return false;
+  // A team that has never played here is a new entry, and only shares the name.
+  return !['', season.season].includes(readTeam(division.where, team).data?.season);
+}
+
+/**
  * The teams of a LeagueSeason. In the newest season they include those without matches.
  * @param {Api.LeagueSeason} season
  * @returns {LeagueTeam[]}
@@ -39,7 +62,9 @@ export function teamsOf(season) {
   const isNewest = !laterSeason(season);
   const divisions = divisionsOf(season).map(division => ({
     division,
-    members: (isNewest && read(`${leagueOf(division.where)}teams`).data?.teams) || []
+    members: ((isNewest && read(`${leagueOf(division.where)}teams`).data?.teams) || []).filter(
+      x => !isOldRegistration(season, division, x)
+    )
   }));
   /**
    * @param {DivisionView} division

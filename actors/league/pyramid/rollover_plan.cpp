@@ -1,5 +1,6 @@
 #include "actors/league/pyramid/rollover_plan.hpp"
 
+#include "actors/league/league_values.hpp"
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/league/pyramid/league_facts.hpp"
 #include "actors/league/pyramid/league_phrases.hpp"
@@ -344,11 +345,22 @@ void check_duplicates(rollover_draft& draft, size_t division,
   }
 }
 
+/// Whether a registered team has played under its name in a league that was then separate.
+bool plays_in_other_league(const rollover_draft& draft, const Division& division,
+                           const TeamDirectory::Team& team) {
+  return std::ranges::any_of(draft.teams, [&](const next_team& x) {
+    return x.from && pyramid_of(x.planned.from_league()) != pyramid_of(team.league())
+           && draft.input.divisions[*x.from].division.age_group() == division.age_group()
+           && is_same_name(x.planned.name(), team.name());
+  });
+}
+
 void check_unlisted(rollover_draft& draft, size_t division,
                     const std::vector<const TeamDirectory::Team*>& unlisted) {
   std::vector<std::string> names;
   for (const auto* x : unlisted)
-    names.push_back(x->name());
+    if (!plays_in_other_league(draft, draft.input.divisions[division].division, *x))
+      names.push_back(x->name());
   if (!names.empty())
     draft.add_issue(TEAM_NOT_INCLUDED, division, false,
                     phrase("rollover.team-not-included",

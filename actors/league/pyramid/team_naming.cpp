@@ -104,15 +104,23 @@ private:
       give(team, team.planned.team(), chosen_name(team));
   }
 
+  /// Whether the secretary has added a new team of this name.
+  bool is_added(const std::string& name) const {
+    return std::ranges::any_of(draft_.input.request.placements(), [&name](const Placement& x) {
+      return x.from_league().empty() && x.name() == name;
+    });
+  }
+
   void name_carried(next_team& team) {
     const auto& division = draft_.input.divisions[*team.from].division;
     const auto old_name = team.planned.name();
     auto name = chosen_name(team).empty() ? old_name : chosen_name(team);
-    // A team that once left this league, and was typed into the other one by hand, comes back.
-    if (const auto* former = idle_namesake(name); former && former->former()) {
-      const auto* last = find_division(league_, former->league());
-      if (!last || last->age_group() == division.age_group())
-        return give(team, former->team(), name);
+    // A team that once left this league, and was typed into the other one by hand, comes back. Its
+    // registration here may never have been ended.
+    if (const auto* old = idle_namesake(name); old && (old->former() || !is_added(name))) {
+      const auto* last = find_division(league_, old->league());
+      if (last ? last->age_group() == division.age_group() : old->former())
+        return give(team, old->team(), name);
     }
     if (name == old_name)
       name = free_name(old_name, division);

@@ -5,6 +5,7 @@ import { checkPage } from '../../support/browser/real_browser.mjs';
 import { Secretary, sees } from '../../support/browser/secretary.mjs';
 import { Taps } from '../../support/browser/taps.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
+import { FinishedLeague, last, next } from '../../support/league/finished_league.mjs';
 import { parkLeague, pitches, slotsIn, sunday } from '../../support/league/park_league.mjs';
 
 const secretary = new Secretary();
@@ -51,6 +52,27 @@ test('one of three pitches is closed for a month in at most 20 taps', async () =
     '3 10:30 Pitch 1',
     '3 10:30 Pitch 2'
   ]);
+});
+
+test('a club closes one pitch, and it stays closed next season', async () => {
+  const league = await new FinishedLeague(api, 'vale').create();
+  await api('POST', '/v1/pyramids/vale/grounds', { name: 'Rec', pitches: pitches.slice(0, 2), teams: ['ash'] });
+  const dates = { start: '2026-09-01', end: '2027-06-30', reason: '' };
+  const club = new Taps(await secretary.phone(`/league/vale.1/${last}/club/ash`));
+  await club.choose('pitch', 'Pitch 1');
+  await club.fill('from', dates.start);
+  await club.fill('to', dates.end);
+  await club.tap('Add closure');
+  await club.page.getByRole('listitem').filter({ hasText: 'Pitch 1' }).waitFor();
+  await checkPage(club.page, 'club-closes-a-pitch', { whole: true });
+  await eventually(async () => (await secretary.season('vale', last)).divisions[0].closed.length, 'the closure');
+
+  const taps = new Taps(await secretary.phone(`/league/vale.1/${last}/rollover`));
+  for (const name of ['Continue to dates', 'Draft fixtures', `Start ${next}`]) await taps.tap(name);
+  await taps.page.waitForURL(`**/${next}/schedule`);
+  assert.deepEqual((await secretary.season('vale', next)).grounds[0].closed_pitches, [{ pitch: 'Pitch 1', dates }]);
+  const { fixtures } = await api('GET', league.path(1, next, '/fixtures'));
+  assert.deepEqual(new Set(fixtures.filter(x => x.home === 'ash').map(x => x.pitch)), new Set(['Pitch 2']));
 });
 
 /** A season of a separate league, with all of its results. Teams finish in the order of `names`. */
@@ -128,4 +150,51 @@ test('joined leagues get one name, their clubs and each team once', async () => 
     const served = await fetch(`${secretary.front.base}/league/two/2026-27/table`);
     return served.ok && (await served.text()).includes('Eastfield');
   }, 'the server’s own page');
+});
+
+/** Elm have gone down from `upper` to `lower` and Oak have come up, while the leagues were separate. */
+async function swapTeams(upper, lower) {
+  await playSeason(upper, 'Upper', 2024, ['Ash', 'Bay', 'Elm']);
+  await playSeason(lower, 'Lower', 2024, ['Oak', 'Fir', 'Yew']);
+  await playSeason(upper, 'Upper', 2025, ['Ash', 'Bay', 'Oak']);
+  await playSeason(lower, 'Lower', 2025, ['Elm', 'Fir', 'Yew']);
+}
+
+test('leagues that were joined with their old registrations show each team once', async () => {
+  await swapTeams('north', 'south');
+  await api('POST', '/v1/pyramids/north/joined-leagues', { joining: 'south' });
+  // Adding the teams again gives the state that release 0.3.0 left.
+  await api('POST', '/v1/leagues/north/teams', { name: 'Elm' });
+  await api('POST', '/v1/leagues/south/teams', { name: 'Oak' });
+  await api('POST', '/v1/leagues/south/teams', { name: 'Bay' });
+  const page = await secretary.phone('/league/north/2025-26/teams');
+  const rows = name => page.getByRole('listitem').filter({ hasText: new RegExp(`^${name}`, 'u') });
+  await rows('Bay').nth(1).waitFor();
+  assert.deepEqual([await rows('Elm').count(), await rows('Oak').count()], [1, 1]);
+
+  const rollover = '/v1/pyramids/north/seasons/2025-26/rollover';
+  const plan = await api('POST', `${rollover}/preview`, {});
+  assert.deepEqual(plan.issues, []);
+  await api('POST', rollover, {});
+  await eventually(async () => {
+    const lists = await Promise.all(plan.divisions.map(x => api('GET', `/v1/leagues/${x.league}/teams`)));
+    return lists.map(x => x.teams.map(y => y.name).sort()).join(' ') === 'Ash,Bay,Oak Elm,Fir,Yew';
+  }, 'each team in one division');
+});
+
+test('a join keeps a registration that a cup needs, and an ended one can be restored', async () => {
+  await swapTeams('east', 'west');
+  await api('POST', '/v1/leagues/east/teams/elm/players', { player: { name: 'Pat Lee' } });
+  await api('POST', '/v1/leagues/west.101/seasons/2025-26/cup', {
+    league_name: 'West Cup',
+    teams: ['Oak', 'Fir'].map(name => ({ team: keyOf(name), name }))
+  });
+  const elm = () => api('GET', '/v1/leagues/east/teams/elm');
+  await api('POST', '/v1/pyramids/east/joined-leagues', { joining: 'west' });
+  await eventually(async () => (await elm()).relegated, 'the end of the registration');
+  assert.ok((await api('GET', '/v1/leagues/west/teams')).teams.some(x => x.team === 'oak'));
+  await api('DELETE', '/v1/pyramids/east/joined-leagues/west');
+  await api('POST', '/v1/leagues/east/teams', { name: 'Elm' });
+  await eventually(async () => !(await elm()).relegated, 'the restored registration');
+  assert.equal((await elm()).squad[0].name, 'Pat Lee');
 });
