@@ -130,3 +130,16 @@ test('an overturned tie keeps the later result, and the pages show the ruling an
   await page.setViewportSize({ width: 1366, height: 768 });
   await checkPage(page, 'cup-positions-wide', { whole: true });
 });
+
+test('overturning a tie warns when the new winner has a league match on the next round’s date', async () => {
+  await createCup(104, ['Ashford', 'Barton', 'Langley', 'Northgate'], { draw: 'SEEDED_BRACKET' });
+  for (const number of [1, 2])
+    await secretary.api('POST', `${at(104)}/results`, { number, score: { home: 1, away: 0 } });
+  const { date } = (await cupOf(104)).stages[1].ties[0].matches[0];
+  await secretary.api('PATCH', `${at(4)}/fixtures/1`, { date });
+  const taps = new Taps(await secretary.phone(`${address(104)}/match/1`));
+  await taps.tap('Overturn result');
+  await taps.choose('award', 'Northgate');
+  await sees(taps.page, /^Northgate would take over a cup match on .* also play in Division Two South/u);
+  await checkPage(taps.page, 'cup-ruling-clash', { whole: true });
+});

@@ -169,6 +169,19 @@ test('a cup with byes plays for every place, through a withdrawal and its undo',
   assert.equal(both.phrase.code, 'cup.places-and-plate');
 });
 
+test('a format for every place is used again next season, with more teams', async () => {
+  const town = await newCup('again', 'ash bay cove dale elm', { draw: 'SEEDED_BRACKET', every_place: true });
+  const { format, league_name } = await cupOf(town);
+  town.cup = '/v1/leagues/again.101/seasons/2100-01';
+  await town.send('POST', `${town.cup}/cup`, {
+    league_name,
+    teams: teamsOf(eight),
+    format: { ...format, rounds: [] },
+    start: sunday(52)
+  });
+  assert.equal(positions(await play(town)), '1 ash, 2 bay, 3 cove, 4 dale, 5 elm, 6 fir, 7 glen, 8 holt');
+});
+
 test('after the groups of a tournament, teams in the same position play each other', async () => {
   const tournament = { date: sunday(0), time: '10:00', match_minutes: 10, pitches: ['East', 'West'] };
   const rounds = [{ groups: { count: 2, advance: 1 } }];

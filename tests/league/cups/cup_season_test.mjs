@@ -163,6 +163,7 @@ test('the shell creates, draws and shows a cup', async () => {
   const create = `cup create vale.101 ${year} "Vale Cup" vale.1 elm "Harbour Town" --start ${sunday(0)}`;
   assert.match(await shell(create + ' --ties best-of-3'), /^FAILED .*--ties must be one of/);
   assert.match(await shell(create + ' --preview'), /6 teams.*to be drawn/);
+  assert.match(await shell(create + ' --every-place --plate'), /^FAILED .*both a plate and matches for every place/);
   assert.doesNotMatch(await shell('cups'), /Vale Cup/);
   await shell(create);
   assert.match(await shell('cups'), /vale\.101 +2099-00 +Vale Cup +6 +.* to be drawn/);

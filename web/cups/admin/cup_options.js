@@ -36,7 +36,11 @@ function drawFields(answers, change, entrants) {
     !hasSeeding &&
       clubsWithSeveral(entrants).length > 0 && [
         tick(answers, change, 'keepsClubsApart'),
-        answers.keepsClubsApart && choice(answers, change, 'apartUntil', words.apartRounds)
+        answers.keepsClubsApart && choice(answers, change, 'apartUntil', words.apartRounds),
+        answers.keepsClubsApart &&
+          answers.hasGroups &&
+          answers.draw === 'DRAWN_BRACKET' &&
+          p({ class: 'quiet' }, words.apartAfterGroups)
       ]
   );
 }

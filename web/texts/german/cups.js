@@ -74,6 +74,8 @@ export const cups = {
     firstRounds: { preliminary: 'Vorrunde spielen', byes: 'Freilose in Runde 1' },
     keepsClubsApart: 'Mannschaften eines Vereins trennen',
     apartUntil: 'Getrennt halten',
+    apartAfterGroups:
+      'Sie werden in verschiedene Gruppen gelost. Wann sie danach aufeinandertreffen können, hängt von ihren Platzierungen ab. Um sie auch dann zu trennen, losen Sie jede Runde einzeln aus.',
     apartRounds: {
       2: 'So lange wie möglich',
       4: 'Bis zum Halbfinale',

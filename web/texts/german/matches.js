@@ -124,7 +124,9 @@ export const matches = {
       keep: 'Dieses Ergebnis behalten',
       keepHelp: (conqueror, winner, loser) =>
         `${conqueror} bleibt im Wettbewerb. ${winner} rückt nicht nach, und ${loser} bestreitet kein weiteres Spiel.`,
-      disqualify: loser => `${loser} von der Trostrunde und allen Platzierungsspielen ausschließen`
+      disqualify: loser => `${loser} von der Trostrunde und allen Platzierungsspielen ausschließen`,
+      clash: (team, date, competition) =>
+        `${team} würde ein Pokalspiel am ${date} übernehmen, spielt an diesem Tag aber auch in ${competition}. Neue Termine können Sie danach auf der Seite des Pokals suchen.`
     },
     save: 'Ergebnis speichern',
     winner: 'Wertung für',

@@ -70,6 +70,8 @@ export const texts = translated('cups', {
     firstRounds: { preliminary: 'Play a preliminary round', byes: 'Give byes in round 1' },
     keepsClubsApart: 'Keep a club’s teams apart',
     apartUntil: 'Keep them apart',
+    apartAfterGroups:
+      'They are drawn into different groups, but their positions there decide when they can meet. To keep them apart after the groups, draw each round separately.',
     apartRounds: {
       2: 'As long as possible',
       4: 'Until the semi-finals',
