@@ -10,7 +10,7 @@ touchline_page(page_content FUNCTION league_page_files INDEX index.html PACKED F
 touchline_batch(hot .)
 touchline_batch(hot routes/league_hooks routes/league_services routes/access)
 touchline_batch(hot simulation/drawn_result simulation/pyramid_model simulation/pyramid_player simulation/cup_player
-  seasons/season_client seasons/season_messages imports/season_player)
+  seasons/season_client seasons/season_messages simulation/simulated_seasons)
 touchline_batch(warm history/tenant_entries)
 touchline_batch(warm imports imports/reports)
 touchline_batch(warm imports/divisions imports/cups)

@@ -14,11 +14,11 @@
 #include "server/imports/reports/played_output.hpp"
 #include "server/imports/reports/update_text.hpp"
 #include "server/imports/season_files.hpp"
-#include "server/imports/season_player.hpp"
 #include "server/seasons/progress.hpp"
 #include "server/seasons/season_guest.hpp"
 #include "server/seasons/season_messages.hpp"
 #include "server/seasons/table_format.hpp"
+#include "server/simulation/simulated_seasons.hpp"
 #include "storage/data_directory.hpp"
 #include "text/counted.hpp"
 

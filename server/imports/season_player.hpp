@@ -1,11 +1,9 @@
-// Plays whole seasons: the sponsors and the squad rules first, and the final table last.
+// What replays and simulations share: the sponsors and squad rules first, and the table last.
 #pragma once
 
 #include "messages/league/clubs/sponsors.hpp"
 #include "server/imports/plan_sender.hpp"
 #include "server/seasons/season_plan.hpp"
-
-#include <vector>
 
 namespace touchline::nodes {
 
@@ -30,12 +28,5 @@ tl::expected<void, refusal> prepare_league(season_client& client, const std::str
 /// `played` with the division's table and sponsors.
 tl::expected<played_season, refusal> with_table(season_client& client, const season_update& plan,
                                                 played_season played);
-
-/// Plays seasons that are drawn from a seed, one after another, and stops at the first refusal.
-/// What was recorded before, in this process or an earlier one, is not played again.
-tl::expected<std::vector<played_season>, refusal> play_simulation(league_access& access,
-                                                                  const configuration& config,
-                                                                  const simulation& what,
-                                                                  double pace, progress& display);
 
 } // namespace touchline::nodes

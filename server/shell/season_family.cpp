@@ -7,7 +7,6 @@
 #include "server/imports/reports/interpretation_report.hpp"
 #include "server/imports/reports/played_output.hpp"
 #include "server/imports/season_files.hpp"
-#include "server/imports/season_player.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/league_grounds.hpp"
 #include "server/seasons/planned_league.hpp"
@@ -21,6 +20,7 @@
 #include "server/shell/league_names.hpp"
 #include "server/simulation/pyramid_player.hpp"
 #include "server/simulation/pyramid_report.hpp"
+#include "server/simulation/simulated_seasons.hpp"
 #include "text/text_encoding.hpp"
 
 #include <algorithm>

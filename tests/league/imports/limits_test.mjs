@@ -133,3 +133,17 @@ test('many undated or postponed matches take few commands', async () => {
     assert.deepEqual(entries.filter(x => x.kind !== 'TEAM').slice(3), []);
   }
 });
+
+test('many void matches, and new dates for many postponed ones, take few commands', async () => {
+  const rows = cells => range(14).flatMap(i => range(13).map(j => `${teamName(i)},${teamName((i + j + 1) % 14)},${cells(14 * j + i)}`));
+  const dateOf = i => new Date(Date.UTC(2026, 7, 1 + i)).toISOString().slice(0, 10);
+  const load = cells => accepted(into('many.1'), csv(rows(cells), 'home,away,date,state,ground'));
+  const read = () => server.must('op', 'GET', '/v1/leagues/many.1/seasons/2026-27/fixtures');
+  await load(i => `${dateOf(i)},${i < 91 ? 'postponed' : ''},`);
+  const earlier = await read();
+  await load(i => (i < 91 ? `${dateOf(i + 182)},,Rec` : `${dateOf(i)},void,`));
+  const { fixtures, changes } = await read();
+  assert.equal(fixtures.filter(x => x.state === 'SCHEDULED' && x.ground === 'Rec' && x.date >= dateOf(182)).length, 91);
+  assert.equal(fixtures.filter(x => x.state === 'VOID').length, 91);
+  assert.ok(changes > earlier.changes && changes < earlier.changes + 5, `${changes - earlier.changes} changes`);
+});

@@ -157,3 +157,62 @@ test("another division's team is refused before anything is saved", async () => 
   assert.equal(await recordsOf(server), records);
   await league.import(1, 'Date,Home,Away\n2025-03-22,Oak,Damson\n');
 });
+
+test('rows with the dates of two fixtures are not repeats', async () => {
+  const league = await create(['ash birch cedar damson']);
+  const { date } = (await league.matches(1)).find(x => x.home === 'ash' && x.away === 'birch');
+  const file = `Date,Home,Away,Score\n${date},Ash,Birch,3-1\n2025-05-10,Ash,Birch,3-1\n`;
+  assert.equal((await league.import(1, file, { preview: true })).results.length, 1);
+  await league.send('POST', league.path(1, '/fixtures/extra'), { home: 'ash', away: 'birch', date: '2025-05-10' });
+  await league.import(1, file);
+  assert.equal((await league.matches(1)).filter(x => x.score).length, 2);
+});
+
+test('a column of pitches gives the ground only if it has names and no other column does', async () => {
+  for (const [headings, cells, expected] of [
+    ['Pitch', 'Hackney Marshes', ['Hackney Marshes', '']],
+    ['Pitch', '2', ['', '2']],
+    ['Pitch', 'Pitch 12', ['', 'Pitch 12']],
+    ['Pitch,Sportplatz', 'North,Rec', ['Rec', 'North']],
+    ['Venue,Pitch No.', 'Rec,3', ['Rec', '3']]
+  ]) {
+    const league = await create();
+    await league.import(1, `Date,Home,Away,${headings}\n2025-02-05,Ash,Birch,${cells}\n`);
+    const [{ ground, pitch }] = await league.matches(1);
+    assert.deepEqual([ground, pitch], expected, cells);
+  }
+});
+
+test("the preview of a later season knows the teams of the file's earlier seasons", async () => {
+  const file = [
+    'Season,Date,Home,Away,Score',
+    '2023-24,2023-09-09,Oak,Elm Town,1-0',
+    '2023-24,2023-09-16,Yew Rovers,Oak,1-0',
+    '2024-25,2024-09-07,Oak FC,Elm Twn,1-0',
+    '2024-25,2024-09-14,Yew Rovers,Box,1-0'
+  ].join('\n');
+  for (const [answers, added] of [
+    [[], ['Elm Twn', 'Box']],
+    [[['team', 'Elm Twn=Elm Town']], ['Box']]
+  ]) {
+    const query = [['file', 'all.csv'], ['into', `${(await create()).key}.1`], ...answers];
+    const preview = (await postImport(server, [...query, ['preview', 'true']], file)).body;
+    const done = (await postImport(server, [...query, ['plan', preview.plan]], file)).body;
+    const changes = report => report.seasons.map(x => [x.new_teams, x.other_names, x.new_matches, x.results]);
+    assert.deepEqual(preview.seasons[1].new_teams, added);
+    assert.deepEqual(changes(done), changes(preview));
+  }
+});
+
+test("another program's file keeps a ruling", async () => {
+  const league = await create();
+  const load = (score, more) => league.import(101, fileOf(`2025-02-05,,,,${score}`), { kind: 'cup', ...more });
+  await load('');
+  const score = { award: 'TO_AWAY', ruling: 'DISQUALIFIED' };
+  await league.send('POST', league.path(101, '/results'), { number: 1, score });
+  const report = await load('A-W', { corrections: true });
+  assert.deepEqual(
+    [report.corrected, report.kept, (await league.matches(101))[0].score.ruling],
+    [[], [], score.ruling]
+  );
+});

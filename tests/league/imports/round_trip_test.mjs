@@ -1,6 +1,7 @@
 // An export that is imported again loses nothing. The fields of a match come from the API's schema,
 // so a new one fails this test until a match here has it and keeps it, or it is listed as not kept.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { ImportedLeague } from '../../support/league/imported_league.mjs';
@@ -87,6 +88,7 @@ test('a division with every kind of match, and two equal deductions', async () =
   const decider = { home: 'ash', away: 'birch', date: '2025-05-04', decider: true };
   const { number } = await league.send('POST', league.path(1, '/fixtures/extra'), decider);
   await enter(league, 1, { number, score: { home: 1, away: 1, extra_time: true, shootout_home: 4, shootout_away: 3 } });
+  await league.send('POST', league.path(1, '/fixtures/extra'), { ...decider, home: 'cedar', away: 'damson' });
   const deduction = { team: 'ash', points: -3, date: '2024-10-05', reason: 'Ineligible player' };
   for (const body of [deduction, deduction]) await league.send('POST', league.path(1, '/adjustments'), body);
   await assertRoundTrips(league, 1);
@@ -104,6 +106,20 @@ test('teams that have moved out, moved in or withdrawn', async () => {
   await copy.import(2, await league.export(2));
   const { teams } = await copy.send('GET', `/v1/leagues/${copy.key}.2/teams`);
   assert.ok(teams.some(x => x.team === 'damson'));
+});
+
+test("a withdrawal's walkovers differ from one that was conceded before", async () => {
+  const league = await create(['ash birch cedar']);
+  const { number } = (await league.matches(1)).find(x => x.home === 'cedar');
+  await enter(league, 1, { number, score: { award: 'TO_AWAY' } });
+  await league.withdraw(1, 'cedar', true);
+  const causes = async x =>
+    (await x.matches(1))
+      .filter(match => match.score)
+      .map(match => match.cause)
+      .sort();
+  for (const file of formats)
+    assert.deepEqual(await causes(await league.copy(1, file)), ['NO_CAUSE', ...Array(3).fill('TEAM_WITHDREW')]);
 });
 
 test("a withdrawn team's void match in a season that ended early", async () => {
@@ -164,6 +180,32 @@ test('a cup tie that was overturned after the next round', async () => {
   const score = { award: 'TO_AWAY', ruling: 'LATER_RESULT_STANDS' };
   await league.send('PUT', league.path(101, '/results'), { number: 2, score, confirm: true });
   await assertRoundTrips(league, 101, ['fixtures.csv']);
+});
+
+test('a final that has no date since a tie was overturned', async () => {
+  const league = await create();
+  const teams = ['ash', 'birch', 'cedar', 'damson'].map(team => ({ team, name: team.toUpperCase() }));
+  const format = { draw: 'SEEDED_BRACKET' };
+  await league.send('POST', league.path(101, '/cup'), { league_name: 'Vale Cup', teams, format, start: '2024-09-04' });
+  for (const number of [1, 2, 3]) await enter(league, 101, { number, score: { home: 1, away: 0 } });
+  await league.send('PUT', league.path(101, '/results'), { number: 1, score: { award: 'TO_AWAY' }, confirm: true });
+  const copy = await create();
+  await copy.import(101, await league.export(101, 'fixtures.xlsx'));
+  const { state, date, postponed_from } = (await copy.matches(101)).at(-1);
+  assert.deepEqual([state, date, postponed_from], ['POSTPONED', '', '']);
+});
+
+test('an export from before keep_apart_until keeps the pairings of its plate', async () => {
+  const file = readFileSync(new URL('../../data/exports/cup-with-plate.csv', import.meta.url), 'utf8');
+  const copy = await create();
+  await copy.import(101, file, { season: '2026-27' });
+  const { fixtures } = await copy.send('GET', `/v1/leagues/${copy.key}.101/seasons/2026-27/fixtures`);
+  const rows = file
+    .trim()
+    .split('\n')
+    .slice(1)
+    .map(x => x.split(','));
+  assert.deepEqual(fixtures.map(x => `${x.home} ${x.away}`).sort(), rows.map(x => `${x[4]} ${x[6]}`).sort());
 });
 
 test('every field of a match was copied, or is listed as not kept', () => {
