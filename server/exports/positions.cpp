@@ -1,6 +1,7 @@
 #include "server/exports/positions.hpp"
 
 #include "actors/league/season_rules.hpp"
+#include "actors/league/season_standings.hpp"
 #include "league/rules/table.hpp"
 
 #include <algorithm>
@@ -93,7 +94,8 @@ json positions_json(const FixtureList& season) {
     is_after_split = is_after_split || x.is_after_split;
     for (auto& result : x.results)
       table.add(result);
-    order = table.standings(&x == &rounds.back() ? *rules : before_the_end(*rules, is_after_split));
+    order = &x == &rounds.back() ? actors::season_standings(table, *rules, season.rules())
+                                 : table.standings(before_the_end(*rules, is_after_split));
     out["rounds"].push_back(
       {{"name", x.name}, {"results", x.results.size()}, {"fixtures", x.fixtures}});
     for (auto& row : order) {

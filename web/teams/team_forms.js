@@ -1,5 +1,6 @@
 // The forms about one team: its name and ground, a move to another division, and new teams.
 import { action, buttonRow, selectField, textField } from '../components/controls.js';
+import { read } from '../components/data.js';
 import { linkButton } from '../components/pieces.js';
 import { Component, div, el, p } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
@@ -110,20 +111,36 @@ const destinationsOf = season =>
     : divisionsOf(season).map(x => ({ league: x.where.league, name: x.name }));
 
 /**
+ * The names of the teams whose places have been taken in a division. Only the history has them.
+ * @param {import('../signed_in/league_season.js').DivisionView} division
+ * @returns {string[]}
+ */
+function replacedNames(where, division) {
+  const entries = read(`${seasonPath(where)}/history?kinds=TEAM_MOVE`).data?.entries ?? [];
+  return entries
+    .filter(x => x.leagues.at(-1) === division.where.league)
+    .map(x => JSON.parse(x.text_phrase || '{}'))
+    .filter(x => x.code === 'history.team-took-place')
+    .map(x => x.parameters.other);
+}
+
+/**
  * The teams whose dates another team can take in a division: those that withdrew, the latest first,
- * and those that moved out.
+ * and those that moved out, unless they have been replaced or merged.
  * @param {Api.LeagueSeason} season
  * @param {string} league
  * @param {LeagueTeam} entrant
  * @returns {{team: string, name: string, isWithdrawn: boolean}[]}
  */
-export function vacanciesOf(season, league, entrant) {
+export function vacanciesOf(where, season, league, entrant) {
   const division = divisionsOf(season).find(x => x.where.league === league);
   const rules = division?.entry.list?.rules;
-  const withdrawn = (rules?.withdrawn ?? []).map(x => x.team).reverse();
-  return [...withdrawn, ...(rules?.moved ?? [])]
-    .filter(team => team !== entrant.team)
-    .map(team => ({ team, name: division?.names.get(team) ?? team, isWithdrawn: withdrawn.includes(team) }));
+  if (!division || !rules) return [];
+  const withdrawn = rules.withdrawn.map(x => x.team).reverse();
+  return [...withdrawn, ...rules.moved]
+    .filter(team => team !== entrant.team && !rules.mergers.some(x => x.duplicate === team))
+    .map(team => ({ team, name: division.names.get(team) ?? team, isWithdrawn: withdrawn.includes(team) }))
+    .filter(x => !replacedNames(where, division).includes(x.name));
 }
 
 /**
@@ -156,14 +173,15 @@ export class MoveForm extends Component {
   }
 
   render({ where, season, team, close, moved }, { to, replaces: chosen, reason, preview }) {
-    const vacancies = vacanciesOf(season, to, team);
+    const vacancies = vacanciesOf(where, season, to, team);
     const replaces = chosen ?? vacancies.find(x => x.isWithdrawn)?.team ?? '';
     const move = () => moveOf(where, team, to, { replaces, reason, preview: !preview });
     return el(
       Form,
       {
         save: () => (preview ? send(move()) : ask(move())),
-        done: answer => (preview ? moved(phraseText(answer.phrase, answer.text)) : this.setState({ preview: answer })),
+        done: answer =>
+          preview ? moved(phraseText(answer.phrase, answer.text)) : this.setState({ preview: answer, replaces }),
         submit: preview ? texts.confirmMove : texts.previewMove,
         cancel: close
       },

@@ -106,7 +106,7 @@ class Tab extends Component {
    * @param {LeagueTeam} team
    */
   placeButtons(team) {
-    return vacanciesOf(this.props.season, team.division.where.league, team).map(x =>
+    return vacanciesOf(this.props.where, this.props.season, team.division.where.league, team).map(x =>
       action(texts.takePlace(x.name), () => this.addMatches(team, x.team), 'small main')
     );
   }

@@ -39,8 +39,8 @@ void add_discipline_facts(const SeasonRules& rules, const Fixture& match, Fixtur
 }
 
 /// Where and when a match is played, and how it ended: all that reports hang on.
-Fixture match_for_desk(const state& now, int place, const header& head) {
-  const auto told = as_told(now.fixtures(place));
+Fixture match_for_desk(const state& now, const Fixture& match, const header& head) {
+  const auto told = as_told(match);
   Fixture result;
   if (head.allows(4))
     add_discipline_facts(now.rules(), told, result);
@@ -137,8 +137,9 @@ DeskNews news_between(const state& before, const state& after, const header& hea
   result.set_league(after.league());
   result.set_season(after.season());
   for (int i = 0; i < after.fixtures_size(); ++i)
-    if (auto match = match_for_desk(after, i, head);
-        i >= before.fixtures_size() || !is_same(match, match_for_desk(before, i, head)))
+    if (auto match = match_for_desk(after, after.fixtures(i), head);
+        i >= before.fixtures_size()
+        || !is_same(match, match_for_desk(before, before.fixtures(i), head)))
       *result.add_fixtures() = std::move(match);
   if (has_league_shoot_outs(before.rules()) != has_league_shoot_outs(after.rules()))
     result.set_shootouts(has_league_shoot_outs(after.rules()));
@@ -157,6 +158,20 @@ DeskNews news_between(const state& before, const state& after, const header& hea
     *result.mutable_succession() = after.division().succession();
   if (head.allows(4))
     add_calendar(before, after, result);
+  return result;
+}
+
+/// The news of an ordinary result, without a look at the season's other matches.
+DeskNews news_of_result(const state& before, const event& fact, const header& head) {
+  auto match = before.fixtures(static_cast<int>(fact.result().fixture()) - 1);
+  *match.mutable_score() = fact.result().score();
+  match.set_revision(match.revision() + 1);
+  DeskNews result;
+  result.set_league(before.league());
+  result.set_season(before.season());
+  *result.add_fixtures() = match_for_desk(before, match, head);
+  if (head.allows(4))
+    result.set_time_zone(std::string{season_time_zone(before)});
   return result;
 }
 
@@ -215,7 +230,7 @@ decided<event> fixture_manager::decide(const state& now, const ScorersSettle& me
   ScorersUpdate update;
   update.set_league(message.league());
   update.set_season(message.season());
-  *update.mutable_fixture() = match_for_desk(now, static_cast<int>(message.number()) - 1, head);
+  *update.mutable_fixture() = match_for_desk(now, **found, head);
   *update.mutable_teams() = message.teams();
   *update.mutable_goals() = message.goals();
   return decision<event>{}.send(std::move(update));
@@ -225,8 +240,12 @@ void fixture_manager::add_consequences(const state& before, const header& head,
                                        decision<event>& made) {
   if (head.allows(2))
     announce_play_offs(before, made);
-  if (!before.followed() || made.events.empty())
+  if (!before.followed() || std::ranges::all_of(made.events, &event::has_counted))
     return;
+  if (made.events.size() == 1 && made.events.front().has_result()) {
+    made.send(news_of_result(before, made.events.front(), head));
+    return;
+  }
   auto after = before;
   for (auto& fact : made.events)
     apply(after, fact);

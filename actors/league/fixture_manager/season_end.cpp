@@ -7,6 +7,7 @@
 #include "actors/league/fixture_manager/promotion_places.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/season_rules.hpp"
+#include "actors/league/season_standings.hpp"
 #include "messages/league/clubs/teams.hpp"
 
 #include <algorithm>
@@ -36,7 +37,7 @@ standings final_table(const state& now) {
   auto rules = to_league_rules(now.rules(), now.teams(), now.fixtures());
   if (!rules)
     return result;
-  auto rows = counts.standings(*rules);
+  auto rows = season_standings(counts, *rules, now.rules());
   if (!rules->groups.empty() && !rules->groups_are_ranked) {
     std::ranges::stable_sort(rows, {}, &league::standing::place);
     for (size_t i = 0; i < rows.size(); ++i)

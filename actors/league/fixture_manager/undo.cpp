@@ -121,6 +121,29 @@ std::optional<refusal> check_meetings(const state& now, const SeasonRules& rules
                                   "since then. Undo that rule change first.")};
 }
 
+/// The matches that were added on purpose beyond `meetings`, while the rules had that number.
+std::set<uint32_t> extra_matches(const state& now, uint32_t meetings) {
+  const auto is_extra = [&](const Fixture& added) {
+    const auto earlier = std::ranges::count_if(now.fixtures(), [&](const Fixture& x) {
+      return x.number() < added.number() && counts_in_table(now.rules(), x)
+             && has_same_teams(x, added);
+    });
+    return std::cmp_greater_equal(earlier, meetings);
+  };
+  std::set<uint32_t> result;
+  auto at_the_time = usual_meetings(now.rules());
+  for (int place = now.decisions_size() - 1; place >= 0; --place) {
+    const auto& made = now.decisions(place);
+    if (made.has_rules())
+      at_the_time = usual_meetings(made.rules());
+    else if (at_the_time == meetings)
+      for (const auto& x : made.before())
+        if (x.state() == REMOVED && is_extra(x))
+          result.insert(x.number());
+  }
+  return result;
+}
+
 /// When a change of the number of meetings is undone, matches that were added or came back since
 /// must follow it too.
 restored_matches with_later_meetings(const state& now, const SeasonRules& rules,
@@ -133,6 +156,9 @@ restored_matches with_later_meetings(const state& now, const SeasonRules& rules,
     *next.mutable_fixtures(static_cast<int>(x.number()) - 1) = x;
     numbers.insert(x.number());
   }
+  if (usual_meetings(rules) < usual_meetings(now.rules()))
+    for (const auto number : extra_matches(now, usual_meetings(rules)))
+      next.mutable_fixtures(static_cast<int>(number) - 1)->set_state(REMOVED);
   for (const auto later = matches_for_meetings(next, usual_meetings(rules));
        const auto& x : later.fixtures())
     if (!numbers.contains(x.number()))

@@ -319,9 +319,8 @@ void take_registration(const Registration& x, state& now) {
 /// Records what suspensions need to know about new results. `next` is the state after the news.
 void note_results(const state& before, const DeskNews& news, const header& head, state& next,
                   decision<event>& result) {
-  const auto today = local_date(head.time_ms, news.time_zone());
   for (const auto& fixture : news.fixtures())
-    if (auto note = note_for_result(before, fixture, today)) {
+    if (auto note = note_for_result(before, fixture, head.time_ms, news.time_zone())) {
       *result.events.emplace_back().mutable_result_noted() = std::move(*note);
       match_desk::apply(next, result.events.back());
     }

@@ -1,5 +1,6 @@
 #include "actors/league/match_desk/served_matches.hpp"
 
+#include "actors/league/local_date.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 
 namespace touchline::actors {
@@ -46,7 +47,7 @@ bool has_any_result(const Fixture& match) {
 }
 
 std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Fixture& told,
-                                          const std::string& today) {
+                                          int64_t time_ms, std::string_view time_zone) {
   const auto place = static_cast<int>(told.number()) - 1;
   const auto& before
     = place < desk.matches_size() ? desk.matches(place) : DeskMatch::default_instance();
@@ -56,7 +57,7 @@ std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Fixt
   note.set_unserved(unserved_in(desk, before, told));
   // A desk that is only now learning its season cannot tell when the result was entered.
   if (told.date().empty() && desk.known())
-    note.set_date(today);
+    note.set_date(local_date(time_ms, time_zone));
   if (note.ByteSizeLong() == 0)
     return std::nullopt;
   note.set_number(told.number());

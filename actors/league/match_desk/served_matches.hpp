@@ -4,17 +4,19 @@
 
 #include "actors/league/match_desk/match_desk.pb.h"
 
+#include <cstdint>
 #include <optional>
+#include <string_view>
 
 namespace touchline::actors {
 
 /// Whether a desk's match has a result, even one that no longer counts in the table.
 bool has_any_result(const Fixture& match);
 
-/// What the desk must remember about a match that it is told of, if anything. `today` is in the
-/// season's time zone.
+/// What the desk must remember about a match that it is told of, if anything. The result of a match
+/// without a date takes the date of `time_ms`.
 std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Fixture& told,
-                                          const std::string& today);
+                                          int64_t time_ms, std::string_view time_zone);
 
 /// A match as suspensions see it, without its cards and its phase. A corrected score changes
 /// nothing here, so it is not sent to other desks.

@@ -3,6 +3,7 @@
 #include "actors/league/old_records.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
+#include "actors/league/season_standings.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/league/values.hpp"
 
@@ -412,7 +413,8 @@ decided<event> stats_manager::decide(const state& now, const LeagueTableGet& mes
     add_scoring_rules(season_rules, *rules, reply);
     return decision<event>{}.answer_with(reply);
   }
-  add_standings(count_matches(now).standings(*rules), now.teams(), *reply.mutable_rows());
+  add_standings(season_standings(count_matches(now), *rules, season_rules), now.teams(),
+                *reply.mutable_rows());
   auto counting
     = std::ranges::count_if(now.matches(), [&now](auto& x) { return counts(now, x.second); });
   reply.set_results(static_cast<uint32_t>(counting));

@@ -1,5 +1,6 @@
 #include "actors/league/team_manager/league_time_zone.hpp"
 
+#include "actors/league/season_rules.hpp"
 #include "actors/league/team_manager/entered_cups.hpp"
 #include "actors/league/team_manager/team_manager.hpp"
 #include "messages/league/pyramid.hpp"
@@ -22,6 +23,10 @@ const DivisionConfigure& division_with_time_zone(const TeamManagerState& state) 
 std::string league_time_zone(const TeamManagerState& state) {
   return state.time_zone().empty() ? division_with_time_zone(state).terms().time_zone()
                                    : state.time_zone();
+}
+
+std::string time_zone_for_league(const TeamManagerState& state, const SeasonRules& rules) {
+  return state.divisions().empty() ? rules.time_zone() : std::string{time_zone_of(rules)};
 }
 
 void adopt_time_zone(const TeamManagerState& state, const std::string& division,

@@ -13,6 +13,10 @@ namespace touchline::actors {
 /// if there is none.
 std::string league_time_zone(const TeamManagerState& state);
 
+/// The time zone that a league without one takes from a new season. A league that has been set up
+/// with its divisions also takes that of the rule set's country.
+std::string time_zone_for_league(const TeamManagerState& state, const SeasonRules& rules);
+
 /// Stores a time zone and passes it on, unless it is empty or already stored. `division` is the key
 /// of one of the league's divisions.
 void adopt_time_zone(const TeamManagerState& state, const std::string& division,

@@ -583,7 +583,7 @@ decided<event> team_manager::decide(const state& now, const InfoFixtureListGener
       result.send(succeeded_by(message.league(), before, message.season()));
     configure_new_season(now, message.league(), message.season(), result);
     if (head.allows(4) && league_time_zone(now).empty())
-      adopt_time_zone(now, message.league(), message.rules().time_zone(), result);
+      adopt_time_zone(now, message.league(), time_zone_for_league(now, message.rules()), result);
     result.record(std::move(fact));
     if (is_fully_linked(now, message.season()))
       link_desks(state_after(now, result), message.season(), result);

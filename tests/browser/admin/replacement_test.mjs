@@ -74,6 +74,7 @@ test("a new team takes a folded team's dates", async () => {
   await taps.fill('clubs', 'Kingsley');
   await taps.tap(taps.page.locator('main button[type=submit]'));
   await sees(taps.page, 'Take Hatton’s place');
+  await taps.page.getByText('Take Foxley’s place').first().waitFor({ state: 'detached' });
   await checkPage(taps.page, 'replacement-new-team-phone', { whole: true });
   await taps.tap('Take Hatton’s place');
   await sees(taps.page, 'Kingsley have joined Division One');

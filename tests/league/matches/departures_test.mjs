@@ -234,3 +234,53 @@ test('a copy of a division with withdrawn, moved and replaced teams has the same
     assert.deepEqual(await league.matches(division), before);
   }
 });
+
+test('a team whose only result no longer counts stays in a table that ended on points per game', async () => {
+  const league = await create(['ash birch cedar elm']);
+  const matches = await league.matches(1);
+  const between = (home, away) => matches.find(x => x.home === home && x.away === away);
+  await league.result(1, between('ash', 'elm'), 3, 0);
+  await league.result(1, between('cedar', 'birch'), 1, 0);
+  await league.send('POST', league.path(1, '/end'), { how: 'ON_POINTS_PER_GAME' });
+  await league.withdraw(1, 'elm');
+  const rows = async () => (await league.table(1)).rows.map(x => `${x.position} ${x.team} ${x.played}`);
+  await settles(rows, ['1 cedar 1', '2 birch 1', '3 ash 0'], 'the table');
+  const plan = await league.send('POST', league.year + '/rollover/preview', { next_season: '2025-26' });
+  assert.deepEqual(
+    plan.divisions[0].teams.map(x => x.team),
+    ['cedar', 'birch', 'ash']
+  );
+});
+
+test('undoing more meetings keeps an extra match from before, and voids one that was added since', async () => {
+  const league = await create(['ash birch cedar']);
+  const meet = meetings => league.send('PATCH', league.path(1), { rules: { meetings } });
+  const add = (home, away) => league.send('POST', league.path(1, '/fixtures/extra'), { home, away });
+  await meet(1);
+  await add('ash', 'birch');
+  const before = states(await league.matches(1));
+  await meet(3);
+  await add('ash', 'cedar');
+  await league.undo('RULES_CHANGED');
+  const matches = await league.matches(1);
+  assert.deepEqual(states(matches.slice(0, 7)), before);
+  assert.deepEqual([matches[6].state, matches[7].state], ['POSTPONED', 'VOID']);
+});
+
+test('a withdrawal applies to the team that is kept when a duplicate is merged', async () => {
+  for (const [withdrawn, expected] of [
+    ['ash', ['AWARDED', 'AWARDED']],
+    ['ashes', ['SCHEDULED', 'SCHEDULED']]
+  ]) {
+    const league = new SmallLeague(server, `merged${++serial}`);
+    const teams = ['ash', 'ashes', 'birch'].map(team => ({ team, name: nameOf(team) }));
+    const fixtures = [
+      { number: 1, home: 'ash', away: 'birch', date: '2024-09-01' },
+      { number: 2, home: 'birch', away: 'ashes', date: '2024-09-08' }
+    ];
+    await league.send('POST', league.path(1, '/fixtures'), { league_name: 'Division 1', teams, fixtures });
+    await league.withdraw(1, withdrawn, true);
+    await league.send('POST', league.path(1, '/merges'), { team: 'ash', duplicate: 'ashes' });
+    assert.deepEqual(states((await league.matches(1)).filter(playedBy('ash'))), expected);
+  }
+});

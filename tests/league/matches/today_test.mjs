@@ -5,6 +5,7 @@ import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { day, hour, minute, ShiftedClock } from '../../support/cluster/shifted_clock.mjs';
 import { becomes } from '../../support/league/club_league.mjs';
+import { nameOf, SmallLeague } from '../../support/league/small_leagues.mjs';
 import { startServer } from '../../support/league/town_league.mjs';
 import { IdentityLeague } from '../people/identity_league.mjs';
 
@@ -23,6 +24,16 @@ before(async () => {
   await server.signIn('op');
 });
 after(() => front.stop());
+
+test("a league without a time zone takes that of its rule set's country", async () => {
+  const league = await SmallLeague.create(server, 'madrid', ['ash birch'], {
+    time_zone: '',
+    rules: { rule_set: 'spain' }
+  });
+  const teams = ['ash', 'birch'].map(team => ({ team, name: nameOf(team) }));
+  await league.send('POST', league.path(101, '/cup'), { league_name: 'Cup', teams });
+  await becomes(async () => (await league.send('GET', league.path(101, '/fixtures'))).rules.time_zone, 'Europe/Madrid');
+});
 
 for (const [key, time_zone, offset] of [
   ['samoa', 'Pacific/Pago_Pago', -1],

@@ -350,7 +350,6 @@ private:
       return model_.has_played(team);
     });
     model_.is_closed = true;
-    model_.is_on_average = message.how() == ON_POINTS_PER_GAME;
     for (auto& match : model_.matches)
       match.is_void = match.is_void || match.is_open();
     return can_be;

@@ -69,8 +69,6 @@ std::map<std::string, season_row> season_model::table() const {
       add(result[x.home], nobody ? -1 : ahead, x.result->home, x.result->away);
       add(result[x.away], nobody ? -1 : -ahead, x.result->away, x.result->home);
     }
-  if (is_on_average && results() > 0)
-    std::erase_if(result, [](auto& x) { return x.second.played == 0; });
   return result;
 }
 

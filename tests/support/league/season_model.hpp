@@ -69,8 +69,6 @@ struct season_model {
   std::set<std::string> struck;
   /// The league has ended it: nobody waits for matches that the list lacks.
   bool is_closed = false;
-  /// On points per game: who has not played has none, and no row.
-  bool is_on_average = false;
   bool is_complete = false;
 
   bool is_struck(const model_match& x) const;

@@ -6,10 +6,11 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { after, test } from 'node:test';
-import { Server } from '../../support/league/privacy_league.mjs';
+import { password, Server } from '../../support/league/privacy_league.mjs';
 import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
 import { Receiver } from '../../support/front/webhook_receiver.mjs';
+import { playedBy, settles, SmallLeague } from '../../support/league/small_leagues.mjs';
 import { formatOf, unpack } from '../../support/league/stored_files.mjs';
 
 const program = path.join(process.env.TOUCHLINE_BINARY_DIR, 'touchline');
@@ -79,6 +80,33 @@ test('the data directory is whole, and gets the new format and features together
   assert.equal(format('data'), 9);
   assert.equal(digest(onData(getTable)), released.table);
   assert.match(onData('audit'), /Everything adds up/u);
+});
+
+test('a suspension that a conceded walkover served before the upgrade stays served', async t => {
+  const { front, run } = demo(t);
+  const invitation = run('account create op --role operator --name Op --data-dir data').trim().split(/\s/u).at(-1);
+  writeFileSync(path.join(front.folder, 'server.conf'), 'front {\nlimits { requests-per-second = 100000 }\n}\n');
+  await front.start('--config', 'server.conf');
+  const server = new Server(front.base);
+  await server.must(undefined, 'POST', '/v1/accounts/op/activation', { invitation, password });
+  await server.signIn('op');
+  const league = await SmallLeague.create(server, 'vale', ['ash birch cedar elm', 'fir gorse']);
+  const [first, second, third] = (await league.matches(1)).filter(playedBy('ash'));
+  const concede = ({ number, home }) =>
+    league.send('POST', league.path(1, '/results'), { number, score: { award: home === 'ash' ? 'TO_AWAY' : 'TO_HOME' } });
+  const left = division => async () => (await league.send('GET', league.path(division, '/desk'))).suspensions.map(x => x.left);
+  await league.result(1, first, 1, 0);
+  await league.send('POST', league.path(1, '/suspensions'), { team: 'ash', name: 'Ann', number: first.number, matches: 3 });
+  await concede(second);
+  await settles(left(1), [2], 'the suspension before the upgrade');
+
+  await front.kill();
+  run('upgrade finish --data-dir data');
+  await front.start('--config', 'server.conf');
+  server.base = front.base;
+  await concede(third);
+  await league.move('ash', 2);
+  await settles(left(2), [2], 'the suspension after another walkover and a move');
 });
 
 test('both backups are restored, with the later erasure', t => {
