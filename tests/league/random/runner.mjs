@@ -78,9 +78,7 @@ export class Run {
 
   /** An operator's task, or some steps with one node down. */
   async interrupt() {
-    // A league's download does not include the leagues that have joined it.
-    const isPossible = x => x !== 'download and upload' || this.layout !== 'joined';
-    if (!this.isCluster) return this.step(this.tasks.splice(this.tasks.findIndex(isPossible), 1)[0]);
+    if (!this.isCluster) return this.step(this.tasks.pop());
     await this.step('kill a node');
     await this.randomSteps(5, x => x.afterSeason);
     await this.step('restart the killed node');
@@ -94,7 +92,10 @@ export class Run {
     await this.randomSteps(early, () => true);
     await this.interrupt();
     await this.randomSteps(this.steps - early, () => true);
-    while (random.chance(0.45)) await this.step('end a division early');
+    while (random.chance(0.45)) {
+      await this.step("play each team's first match");
+      await this.step('end a division early');
+    }
     await this.step('play all remaining matches');
     await this.randomSteps(4, x => x.afterSeason);
     await this.step('play all remaining matches');

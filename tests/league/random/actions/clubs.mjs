@@ -46,21 +46,23 @@ async function report(league) {
   return true;
 }
 
-/** A match that one club has reported, with that score and the other team. */
-function awaitingReport(league) {
+/** A match that one club has reported, with that score and the other team. If there is none, a club reports first. */
+async function awaitingReport(league) {
+  if (!league.divisions.some(key => league.now[key].desk.reports.some(x => x.state === 'ONE_REPORT')))
+    await report(league);
   const chosen = scheduledMatch(league, x => reportsOn(league, x)?.state === 'ONE_REPORT');
   const { home, away } = reportsOn(league, chosen);
   return { ...chosen, team: chosen.match[home ? 'away' : 'home'], score: only((home ?? away).score, ['home', 'away']) };
 }
 
 async function confirm(league) {
-  const { key, match, team, score } = awaitingReport(league);
+  const { key, match, team, score } = await awaitingReport(league);
   const command = ['POST', '/reports', { team, number: match.number, score }, await officialOf(league, team)];
   return changeMatch(league, { key, match }, command, { state: 'PLAYED', score });
 }
 
 async function dispute(league) {
-  const [{ key, match, team, score }, before] = [awaitingReport(league), allMatches(league)];
+  const [{ key, match, team, score }, before] = [await awaitingReport(league), allMatches(league)];
   const body = { number: match.number, score: { ...score, home: score.home + 1 } };
   if (!(await sendAs(league, team, key, '/reports', body)).ok) return false;
   await league.check(disputesWait, () => [

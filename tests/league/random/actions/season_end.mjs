@@ -1,8 +1,8 @@
 // Playing a season to its end.
 import { invariant } from '../findings.mjs';
 import { cup } from '../league.mjs';
-import { isPlayedOut, positionFaults } from '../model/cups.mjs';
-import { isOpen, wrongMeetings } from '../model/matches.mjs';
+import { positionFaults } from '../model/cups.mjs';
+import { involves, isOpen, wrongMeetings } from '../model/matches.mjs';
 import { splitFaults } from '../model/tables.mjs';
 import { unless } from '../model/values.mjs';
 import { draw, stagesToDraw } from './cups.mjs';
@@ -18,10 +18,10 @@ const auditPasses = invariant('the audit passes');
 /** More than any competition needs for its rounds, replays and play-offs. */
 const maxBatches = 30;
 
-async function playBatch(league, key) {
+async function playBatch(league, key, matches) {
   const hasSplit = () => league.list(key).rules.groups.length > 0;
   const hadSplit = hasSplit();
-  await playOpenMatches(league, key);
+  await playOpenMatches(league, key, matches);
   if (!hadSplit && hasSplit()) await league.check(splitFollowsTable, () => splitFaults(league.list(key)));
 }
 
@@ -52,21 +52,33 @@ async function finish(league) {
   const { winner, withdrawn, format } = league.now.cup;
   const isForfeited = withdrawn.length > 0 || league.matches(cup).some(x => x.score?.award === 'TO_NOBODY');
   league.expect(cupHasWinner, unless(winner || isForfeited, 'no winner'));
-  if (format.every_place && isPlayedOut(league.now.cup))
-    league.expect(everyTeamIsPlaced, positionFaults(league.now.cup));
+  if (format.every_place) league.expect(everyTeamIsPlaced, positionFaults(league.now.cup));
   league.expect(auditPasses, (await league.server.run('audit')).problems);
   return true;
 }
 
+const hasEveryTeamPlayed = (league, key) => league.now[key].table.rows.every(x => x.played > 0);
+
+/** Enters a result for each team of a division that has none, so that it can end early. */
+async function playFirstMatches(league) {
+  const key = league.random.pick(league.divisions.filter(x => !hasEveryTeamPlayed(league, x)));
+  const firstOf = ({ team }) => league.matches(key).find(x => isOpen(x) && involves(x, team)) ?? [];
+  const idle = league.now[key].table.rows.filter(x => x.played === 0);
+  await playBatch(league, key, [...new Set(idle.flatMap(firstOf))]);
+  return true;
+}
+
 async function endEarly(league) {
-  const key = league.random.pick(league.divisions.filter(x => !league.list(x).complete));
+  const { random } = league;
   // Few seasons have a split, and ending one early would leave it untested.
-  if (league.list(key).rules.split && league.random.chance(0.8)) return false;
-  const how = league.random.pick(['AS_IT_STANDS', 'ON_POINTS_PER_GAME']);
+  const fits = key => (hasEveryTeamPlayed(league, key) && !league.list(key).rules.split) || random.chance(0.2);
+  const key = random.pick(league.divisions.filter(x => !league.list(x).complete && fits(x)));
+  const how = random.pick(['AS_IT_STANDS', 'ON_POINTS_PER_GAME']);
   return (await league.send('POST', league.path(key, '/end'), { how })).ok;
 }
 
 export const actions = {
+  "play each team's first match": { weight: 1, isCompound: true, run: playFirstMatches },
   'end a division early': { weight: 0, run: endEarly },
   'play all remaining matches': { weight: 0, isCompound: true, run: finish }
 };

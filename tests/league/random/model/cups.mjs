@@ -1,5 +1,5 @@
 // Who wins a cup's ties. `cup` is the answer of cup.get.
-import { differences } from './values.mjs';
+import { differences, without } from './values.mjs';
 
 export const sidesOf = tie => [tie.home.team, tie.away.team].filter(Boolean);
 export const mainStages = cup => (cup.stages ?? []).filter(x => x.section === 'MAIN_DRAW');
@@ -46,22 +46,20 @@ export function earlyMeetings({ format }, stages) {
 }
 
 /** Whether every team played all of its ties, so that each can have a position of its own. */
-export function isPlayedOut({ complete, withdrawn, stages }) {
+function isPlayedOut({ complete, withdrawn, stages }) {
   const isIrregular = tie => rulingOf(tie) || tie.matches.some(x => x.score?.award === 'TO_NOBODY');
   return complete && withdrawn.length === 0 && !stages.flatMap(x => x.ties).some(isIrregular);
 }
 
-/** For a cup that was played for every place. */
-export function positionFaults({ teams, positions, winner, runner_up }) {
-  const placed = positions.map(x => x.team);
+/** For a cup with matches for every place. A team that withdrew or was ruled out may have none. */
+export function positionFaults(cup) {
+  const [placed, positions] = ['team', 'position'].map(field => cup.positions.map(x => x[field]));
+  const repeated = [placed, positions].flatMap(x => without(x, new Set(x))).map(x => `${x} is listed twice`);
+  if (!isPlayedOut(cup)) return repeated;
   const wanted = {
-    teams: teams.map(x => x.team).sort(),
-    positions: teams.map((_, i) => i + 1),
-    top: [winner, runner_up]
+    teams: cup.teams.map(x => x.team).sort(),
+    positions: cup.teams.map((_, i) => i + 1),
+    finalists: [cup.winner, cup.runner_up]
   };
-  return differences(wanted, {
-    teams: [...placed].sort(),
-    positions: positions.map(x => x.position),
-    top: placed.slice(0, 2)
-  });
+  return differences(wanted, { teams: [...placed].sort(), positions, finalists: placed.slice(0, 2) });
 }
