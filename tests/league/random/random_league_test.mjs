@@ -6,7 +6,7 @@ import { Coverage } from './findings.mjs';
 import { Run, settingOf } from './runner.mjs';
 
 /** Together they must use every action and invariant. If a change leaves a gap, choose other seeds. */
-const seeds = [1, 2, 3, 5];
+const seeds = [5, 1, 2, 3];
 const steps = 40;
 
 const coverage = new Coverage();

@@ -21,7 +21,8 @@ const formats = [
   { draw: 'DRAWN_BRACKET', plate: true, preliminary_round: true, plate_first_match_only: true },
   { draw: 'DRAWN_BRACKET', every_place: true },
   { every_place: true },
-  { rounds: [{ groups: { count: 3, advance: 1, best_placed: 1 } }] }
+  { rounds: [{ groups: { count: 3, advance: 1, best_placed: 1 } }] },
+  { draw: 'DRAWN_BRACKET', third_place: true, rules: { format: 'TWO_LEGS' } }
 ];
 
 async function createCup(league) {
@@ -29,7 +30,8 @@ async function createCup(league) {
   // The teams of a joined league would enter as guests.
   const own = Object.values(league.now.teams).filter(x => league.homes[x.team]?.startsWith('vale.'));
   const teams = random.sample(own, 9).map(x => only(x, ['team', 'name']));
-  const format = { ...random.pick(formats) };
+  // The formats take turns, so that a few seeds cover most of them.
+  const format = { ...formats[(2 * random.seed + year) % formats.length] };
   if (format.draw !== 'SEEDED_BRACKET' && !format.rounds && random.chance(0.7)) {
     const clubs = [teams.slice(0, 2), teams.slice(2, 4)];
     format.keep_apart = clubs.map((x, i) => ({ name: `Club ${i + 1}`, teams: x.map(y => y.team) }));

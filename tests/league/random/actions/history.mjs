@@ -32,10 +32,27 @@ export async function entriesSince(league, earlier) {
   return (await league.history(10)).filter(x => isUndoable(x) && !earlier.some(y => y.id === x.id));
 }
 
+/** A club's report can be discarded for good when the league changes its match's state, date or home team. */
+function withoutDiscardedReports({ competitions, now }, before) {
+  const reads = structuredClone(before);
+  for (const key of competitions.filter(x => reads[x].desk.reports)) {
+    const isDiscarded = ({ number }) => {
+      const [was, is] = [before, now].map(x => x[key].fixtures.fixtures.find(y => y.number === number));
+      const hasChanged = ['state', 'date', 'home'].some(field => was?.[field] !== is?.[field]);
+      return hasChanged && !now[key].desk.reports.some(x => x.number === number);
+    };
+    reads[key].desk.reports = reads[key].desk.reports.filter(x => !isDiscarded(x));
+  }
+  return reads;
+}
+
 /** Undoes the newest entry, after which all reads must be as they were `before`. */
 export async function undoAtOnce(league, entry, before, ignored = []) {
+  const wanted = withoutDiscardedReports(league, before);
+  // The history warns that a suspension which was replaced starts again from today.
+  const restarted = entry.kind === 'SUSPENSION' && entry.undo.confirmation ? ['suspensions'] : [];
   if ((await league.sendValid(...undoOf(league, entry))).ok)
-    await league.checkUnchanged(undoRestores, before, [...traces, ...ignored]);
+    await league.checkUnchanged(undoRestores, wanted, [...traces, ...ignored, ...restarted]);
 }
 
 async function undoAny(league, fits) {

@@ -1,5 +1,5 @@
 // Changes to the dates and pitches of the whole league.
-import { anyDate, anyMatch, unplayedMatch } from '../choices.mjs';
+import { anyDate, unplayedMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
 import { leaguePath } from '../league.mjs';
 import { describe, slotFields } from '../model/matches.mjs';
@@ -51,21 +51,25 @@ function isAtRec({ now }, key, match) {
   return match.state !== 'VOID' && (match.ground_id === rec || isAtHome);
 }
 
+const atRecOn = (league, date) => everyMatch(league).filter(x => x.date === date && isAtRec(league, x.key, x));
+
 /** Closes the pitch of one match on its date, which reopens any other, and finds new dates. */
 async function closePitch(league) {
+  const { random } = league;
   const isDue = x => x.state === 'SCHEDULED' && x.date > today;
-  const { key, match } = anyMatch(league, (x, competition) => isDue(x) && x.pitch && isAtRec(league, competition, x));
-  const { number, date, pitch } = match;
-  const onThatDate = () => everyMatch(league).filter(x => x.date === date && isAtRec(league, x.key, x));
-  const isAlone = onThatDate().length === 1 && clashesOf(league, { key, number }).length === 0;
+  const isAlone = x => atRecOn(league, x.date).length === 1 && clashesOf(league, x).length === 0;
+  const booked = everyMatch(league).filter(x => isDue(x) && x.pitch && isAtRec(league, x.key, x));
+  const match = random.pick(booked.filter(x => isAlone(x) || random.chance(0.3)));
+  const [{ key, number, date, pitch }, hasFreePitch] = [match, isAlone(match)];
   const ground = { closed_pitches: [{ pitch, dates: { start: date } }] };
   if (!(await league.sendValid('PATCH', `${leaguePath}/grounds/${rec}`, { ground })).ok) return false;
   const plan = await rearrange(league);
-  if (plan?.problems.length > 0) return true;
-  await league.check(closedPitchIsFree, () =>
-    onThatDate().flatMap(x => (isDue(x) && x.pitch === pitch ? [describe(x)] : []))
-  );
-  if (isAlone) await league.check(pitchChangesFirst, () => differences(date, league.match(key, number).date));
+  if (hasFreePitch) await league.check(pitchChangesFirst, () => differences(date, league.match(key, number).date));
+  // The proposal lists the matches for which it found no date.
+  if (!plan?.problems.length)
+    await league.check(closedPitchIsFree, () =>
+      atRecOn(league, date).flatMap(x => (isDue(x) && x.pitch === pitch ? [describe(x)] : []))
+    );
   return true;
 }
 
