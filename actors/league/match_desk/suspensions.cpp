@@ -368,7 +368,12 @@ discipline::discipline(const MatchDeskState& desk)
     if (x.origin != own_)
       x.suspension.set_league(competitions_[x.origin]->league());
   }
-  std::ranges::stable_sort(bans_, {}, [this](const ban& x) { return begin_of(x); });
+  // Those from one date are ordered by name, so that changing one does not move it.
+  std::ranges::stable_sort(bans_, {}, [this](const ban& x) {
+    const auto& named = x.suspension.number() == 0 ? x.suspension : Suspension::default_instance();
+    return std::tuple<moment, std::string_view, std::string_view, std::string_view>{
+      begin_of(x), named.name(), named.team(), named.player()};
+  });
 }
 
 const Suspension* discipline::against(const Fixture& listed, const std::string& team,

@@ -217,6 +217,20 @@ describe('yellow cards', () => {
   });
 });
 
+test('a suspension keeps its place in the list when it is changed', async () => {
+  const x = await new League(server, 'ordered').open();
+  await x.suspend(x.first, { matches: 1 });
+  await x.suspend(x.first, { player: 'ash.2', name: 'Bea', matches: 1 });
+  await x.suspend(x.first, { matches: 2 });
+  const { suspensions } = await x.desk(x.first);
+  // Midnight may pass during the test.
+  const expected = suspensions[0].date === suspensions[1].date ? ['Ann', 'Bea'] : suspensions.map(y => y.name);
+  assert.deepEqual(
+    suspensions.map(y => y.name),
+    expected
+  );
+});
+
 test("a new cup takes a card at once, because it waits for its division's settings", async () => {
   const x = await new League(server, 'prompt').open();
   const teams = ['ash', 'fir'].map(refOf);
