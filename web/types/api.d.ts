@@ -159,6 +159,7 @@ declare namespace Api {
     };
     type ClosedDays = {
         from: string;
+        pitch: string;
         reason: string;
         to: string;
     };
@@ -376,8 +377,10 @@ declare namespace Api {
         league: string;
         league_name: string;
         matches: Fixture[];
+        not_kept_apart: CupMeeting[];
         phrase: string;
         plate_winner: string;
+        positions: CupPosition[];
         revision: number;
         runner_up: string;
         season: string;
@@ -421,9 +424,12 @@ declare namespace Api {
     };
     type CupFormat = {
         draw: "DRAW_EACH_ROUND" | "DRAWN_BRACKET" | "SEEDED_BRACKET" | "RESEEDED";
+        every_place: boolean;
         final_rules: TieRules;
         keep_apart: Group[];
+        keep_apart_until: number;
         plate: boolean;
+        plate_first_match_only: boolean;
         preliminary_round: boolean;
         rounds: CupRound[];
         rules: TieRules;
@@ -438,6 +444,17 @@ declare namespace Api {
         table: Standing[];
         teams: CupSide[];
     };
+    type CupMeeting = {
+        phrase: string;
+        stage: number;
+        teams: string[];
+        text: string;
+    };
+    type CupPosition = {
+        name: string;
+        position: number;
+        team: string;
+    };
     type CupRound = {
         dates: string[];
         entrants: string[];
@@ -448,7 +465,7 @@ declare namespace Api {
         order: string[];
         reinstated: string[];
         rules: TieRules;
-        section: "MAIN_DRAW" | "THIRD_PLACE" | "PLATE";
+        section: "MAIN_DRAW" | "THIRD_PLACE" | "PLATE" | "PLACES";
         ties: number;
         time: string;
     };
@@ -478,7 +495,7 @@ declare namespace Api {
         phrase: string;
         planned: Fixture[];
         ready_to_draw: boolean;
-        section: "MAIN_DRAW" | "THIRD_PLACE" | "PLATE";
+        section: "MAIN_DRAW" | "THIRD_PLACE" | "PLATE" | "PLACES";
         seed: string | number;
         stage: number;
         teams: CupSide[];
@@ -488,7 +505,9 @@ declare namespace Api {
         aggregate: Score;
         away: CupSide;
         decided: "UNDECIDED" | "ON_GOALS" | "ON_AWAY_GOALS" | "ON_PENALTIES" | "BY_AWARD" | "UNOPPOSED";
+        first_place: number;
         home: CupSide;
+        last_place: number;
         matches: Fixture[];
         number: number;
         winner: string;
@@ -531,6 +550,7 @@ declare namespace Api {
     type DeskRules = {
         age_limits: AgeLimits;
         cards: boolean;
+        conceded_walkovers_serve: boolean;
         line_ups: boolean;
         one_report_hours: number;
         red_card_fine: Money;
@@ -540,6 +560,8 @@ declare namespace Api {
         registration: boolean;
         suspension_scope: "ALL_COMPETITIONS" | "RED_CARDS_IN_ALL" | "EACH_COMPETITION";
         yellow_card_fine: Money;
+        yellow_card_reset: YellowCardReset;
+        yellow_card_steps: YellowCardSteps;
         yellow_cards: number;
     };
     type DifferentPeople = {
@@ -558,6 +580,7 @@ declare namespace Api {
         league: string;
         name: string;
         promotion: PromotionPath;
+        relegated_total: number;
         tier: number;
     };
     type DivisionChanges = {
@@ -718,6 +741,8 @@ declare namespace Api {
         fixtures: Fixture[];
         league: string;
         league_name: string;
+        next_season: string;
+        promotion: PromotionMarks;
         requests: FixtureRequest[];
         rules: SeasonRules;
         season: string;
@@ -887,6 +912,7 @@ declare namespace Api {
     type Ground = {
         address: string;
         closed: DateRange[];
+        closed_pitches: PitchClosure[];
         ground_id: string;
         name: string;
         pitches: string[];
@@ -949,7 +975,7 @@ declare namespace Api {
         details: string[];
         from: string;
         id: string;
-        kind: "OTHER" | "FIXTURES_CREATED" | "RESULT_ENTERED" | "RESULT_CORRECTED" | "RESULT_REMOVED" | "MATCH_ADDED" | "MATCH_REMOVED" | "MATCH_POSTPONED" | "MATCH_ABANDONED" | "MATCH_VOIDED" | "MATCH_MOVED" | "MATCH_REVERSED" | "MATCH_RELOCATED" | "MATCH_ROUND_CHANGED" | "MATCH_CHANGED" | "MATCHES_CHANGED" | "PLAY_OFF_DRAWN" | "REQUEST_MADE" | "REQUEST_ANSWERED" | "POINTS_ADJUSTED" | "ADJUSTMENT_REMOVED" | "TEAM_ENTERED" | "TEAM_WITHDRAWN" | "WITHDRAWAL_CANCELLED" | "TEAMS_MERGED" | "MERGER_CANCELLED" | "TEAM_RELEGATED" | "TEAM_RENAMED" | "DIVISION_RENAMED" | "DIVISION_SPLIT" | "RULES_CHANGED" | "SEASON_ENDED_EARLY" | "EARLY_END_CANCELLED" | "SEASON_COMPLETED" | "SEASON_RESUMED" | "SEASON_END_CORRECTED" | "SEASON_SUCCEEDED" | "SEASON_REMOVED" | "DECISION_UNDONE" | "FILE_IMPORTED" | "IMPORT_UNDONE" | "CUP_CREATED" | "CUP_CHANGED" | "CUP_ROUND_CHANGED" | "CUP_ROUND_DRAWN" | "CUP_DRAW_CANCELLED" | "TEAM" | "SQUAD_RULES" | "PLAYER" | "FINE" | "TRANSFER" | "SPONSOR" | "ACCOUNT" | "INVITATION" | "SITE" | "HIDDEN_PERSON" | "DESK_RULES" | "SUSPENSION" | "LEAGUE" | "CLUB" | "GROUND" | "CALENDAR" | "TEAM_MOVE" | "ROLLOVER" | "LEAGUE_JOINED" | "AVAILABILITY" | "REGISTRATION" | "NOTICE" | "LEGAL_TEXTS" | "PERSON_MERGED" | "PEOPLE_DISTINGUISHED";
+        kind: "OTHER" | "FIXTURES_CREATED" | "RESULT_ENTERED" | "RESULT_CORRECTED" | "RESULT_REMOVED" | "MATCH_ADDED" | "MATCH_REMOVED" | "MATCH_POSTPONED" | "MATCH_ABANDONED" | "MATCH_VOIDED" | "MATCH_MOVED" | "MATCH_REVERSED" | "MATCH_RELOCATED" | "MATCH_ROUND_CHANGED" | "MATCH_CHANGED" | "MATCHES_CHANGED" | "PLAY_OFF_DRAWN" | "REQUEST_MADE" | "REQUEST_ANSWERED" | "POINTS_ADJUSTED" | "ADJUSTMENT_REMOVED" | "TEAM_ENTERED" | "TEAM_WITHDRAWN" | "WITHDRAWAL_CANCELLED" | "TEAMS_MERGED" | "MERGER_CANCELLED" | "TEAM_RELEGATED" | "TEAM_RENAMED" | "DIVISION_RENAMED" | "DIVISION_SPLIT" | "RULES_CHANGED" | "SEASON_ENDED_EARLY" | "EARLY_END_CANCELLED" | "SEASON_COMPLETED" | "SEASON_RESUMED" | "SEASON_END_CORRECTED" | "SEASON_SUCCEEDED" | "SEASON_REMOVED" | "DECISION_UNDONE" | "FILE_IMPORTED" | "IMPORT_UNDONE" | "CUP_CREATED" | "CUP_CHANGED" | "CUP_ROUND_CHANGED" | "CUP_ROUND_DRAWN" | "CUP_DRAW_CANCELLED" | "TEAM" | "SQUAD_RULES" | "PLAYER" | "FINE" | "TRANSFER" | "SPONSOR" | "ACCOUNT" | "INVITATION" | "SITE" | "HIDDEN_PERSON" | "DESK_RULES" | "SUSPENSION" | "LEAGUE" | "CLUB" | "GROUND" | "CALENDAR" | "TEAM_MOVE" | "ROLLOVER" | "LEAGUE_JOINED" | "ROLLOVER_UNDONE" | "AVAILABILITY" | "REGISTRATION" | "NOTICE" | "LEGAL_TEXTS" | "PERSON_MERGED" | "PEOPLE_DISTINGUISHED";
         leagues: string[];
         matches: ChangedMatch[];
         message: string;
@@ -1092,6 +1118,7 @@ declare namespace Api {
         }[];
         other_names: string[];
         other_names_phrases: string[];
+        plan: string;
         plate_winner: string;
         preview: boolean;
         questions: string[];
@@ -1143,6 +1170,8 @@ declare namespace Api {
     type JoinRequest = {
         divisions: Division[];
         joining: string;
+        name: string;
+        separate_club_teams: boolean;
     };
     type League = {
         automatic_rollover: boolean;
@@ -1269,6 +1298,7 @@ declare namespace Api {
             pyramid_name: string;
             seasons: string[];
             tier: number;
+            time_zone: string;
         }[];
         next: string | null;
         truncated: boolean;
@@ -1736,6 +1766,10 @@ declare namespace Api {
             }[];
         };
     };
+    type PitchClosure = {
+        dates: DateRange;
+        pitch: string;
+    };
     type Placement = {
         from_league: string;
         name: string;
@@ -1817,10 +1851,19 @@ declare namespace Api {
         title: string;
         type: string;
     };
+    type PromotionMarks = {
+        barred: string[];
+        promoted: string[];
+        qualifiers: string[];
+        shared_cup: string;
+        skipped: string[];
+    };
     type PromotionPath = {
         down: number;
         league: string;
         play_offs: number;
+        shared_cup: string;
+        shared_play_off: number;
         up: number;
     };
     type PyramidDetails = {
@@ -1959,9 +2002,20 @@ declare namespace Api {
         sponsors: string[];
         teams: string[];
     };
+    type RolloverConfirm = {
+        end: string;
+        fingerprint: string;
+        fixtures: DivisionFixtures[];
+        next_season: string;
+        placements: Placement[];
+        pyramid: string;
+        season: string;
+        seed: string | number;
+        start: string;
+    };
     type RolloverIssue = {
         blocks: boolean;
-        kind: "NO_ISSUE" | "SEASON_NOT_OVER" | "UNDECIDED_TIE" | "CLUB_TWICE_IN_DIVISION" | "TOO_FEW_TEAMS" | "TOO_MANY_TEAMS" | "NAME_TAKEN" | "ALREADY_STARTED" | "PROMOTION_PASSED_ON" | "TEAM_RENAMED" | "TEAM_NOT_INCLUDED" | "NO_DIVISION_TO_GO_TO";
+        kind: "NO_ISSUE" | "SEASON_NOT_OVER" | "UNDECIDED_TIE" | "CLUB_TWICE_IN_DIVISION" | "TOO_FEW_TEAMS" | "TOO_MANY_TEAMS" | "NAME_TAKEN" | "ALREADY_STARTED" | "PROMOTION_PASSED_ON" | "TEAM_RENAMED" | "TEAM_NOT_INCLUDED" | "NO_DIVISION_TO_GO_TO" | "PLAY_OFF_UNDECIDED" | "PLAY_OFF_OUT_OF_DATE" | "PROMOTION_PLACE_UNFILLED";
         league: string;
         phrase: string;
         text: string;
@@ -1985,6 +2039,19 @@ declare namespace Api {
         placements: Placement[];
         pyramid: string;
         season: string;
+    };
+    type RolloverUndone = {
+        discarded: RolloverUndone_Note[];
+        fingerprint: string;
+        kept: RolloverUndone_Note[];
+        next_season: string;
+        phrase: string;
+        season: string;
+        text: string;
+    };
+    type RolloverUndone_Note = {
+        phrase: string;
+        text: string;
     };
     type SavedInterpretation = {
         statements: ImportStatement[];
@@ -2020,6 +2087,7 @@ declare namespace Api {
         away: number;
         extra_time: boolean;
         home: number;
+        ruling: "NO_RULING" | "DISQUALIFIED" | "LATER_RESULT_STANDS";
         shootout_away: number;
         shootout_home: number;
     };
@@ -2056,7 +2124,10 @@ declare namespace Api {
     };
     type SeasonImport = {
         added: number[];
+        after: Fixture[];
         before: Fixture[];
+        cup_after: CupSetup;
+        cup_before: CupSetup;
         file: string;
         import: string;
         rules_after: SeasonRules;
@@ -2410,6 +2481,16 @@ declare namespace Api {
         results_stand: boolean;
         stage: number;
         team: string;
+    };
+    type YellowCardReset = {
+        round: string;
+    };
+    type YellowCardSteps = {
+        steps: YellowCardSteps_Step[];
+    };
+    type YellowCardSteps_Step = {
+        cards: number;
+        matches: number;
     };
     type YouthCompetitions = {
         adult_teams: string[];
@@ -2924,9 +3005,12 @@ declare namespace Api {
                 file: string;
                 finished: boolean;
                 import: string;
+                moved: string[];
                 rules_before: SeasonRules;
                 said: Fixture[];
+                skipped: string[];
                 undone: boolean;
+                with_matches: boolean;
             };
             reply: Committed;
         };
@@ -3119,6 +3203,7 @@ declare namespace Api {
                 revision: number;
                 team: string;
                 this_competition_only: boolean;
+                time_zone: string;
             };
             reply: Suspension;
         };
@@ -3484,6 +3569,7 @@ declare namespace Api {
             request: {
                 address: string;
                 closed: DateRange[];
+                closed_pitches: PitchClosure[];
                 ground_id: string;
                 name: string;
                 pitches: string[];
@@ -3718,15 +3804,28 @@ declare namespace Api {
             };
             reply: Changes;
         };
+        "GET /v1/pyramids/{}/seasons/{}/rollover/choices": {
+            request: Record<string, any>;
+            reply: RolloverConfirm;
+        };
         "POST /v1/pyramids/{}/seasons/{}/rollover/preview": {
             request: RolloverRequest;
             reply: RolloverPlan;
+        };
+        "POST /v1/pyramids/{}/seasons/{}/rollover/undo": {
+            request: {
+                fingerprint: string;
+                preview: boolean;
+                reason: string;
+            };
+            reply: RolloverUndone;
         };
         "POST /v1/pyramids/{}/seasons/{}/team-moves": {
             request: {
                 from_league: string;
                 preview: boolean;
                 reason: string;
+                replaces: string;
                 team: string;
                 to_league: string;
             };
