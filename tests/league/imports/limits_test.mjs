@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { startServer } from '../../support/league/town_league.mjs';
 import { Importer } from './import_commands.mjs';
-import { postImport, recordsOf } from '../../support/league/import_requests.mjs';
+import { metricOf, postImport, recordsOf } from '../../support/league/import_requests.mjs';
 
 let front;
 let server;
@@ -24,6 +24,7 @@ const into = key => [['name', 'Vale League 2026/27'], ['into', key]];
 async function accepted(query, body) {
   const reply = await postImport(server, query, body);
   assert.equal(reply.status, 200, reply.body.detail);
+  return reply.body;
 }
 
 async function assertRefused(query, body, message) {
@@ -138,12 +139,12 @@ test('many void matches, and new dates for many postponed ones, take few command
   const rows = cells => range(14).flatMap(i => range(13).map(j => `${teamName(i)},${teamName((i + j + 1) % 14)},${cells(14 * j + i)}`));
   const dateOf = i => new Date(Date.UTC(2026, 7, 1 + i)).toISOString().slice(0, 10);
   const load = cells => accepted(into('many.1'), csv(rows(cells), 'home,away,date,state,ground'));
-  const read = () => server.must('op', 'GET', '/v1/leagues/many.1/seasons/2026-27/fixtures');
+  const batches = () => metricOf(server, /^touchline_messages_handled_total.*"fixtures.change"/);
   await load(i => `${dateOf(i)},${i < 91 ? 'postponed' : ''},`);
-  const earlier = await read();
-  await load(i => (i < 91 ? `${dateOf(i + 182)},,Rec` : `${dateOf(i)},void,`));
-  const { fixtures, changes } = await read();
+  const earlier = await batches();
+  const report = await load(i => (i < 91 ? `${dateOf(i + 182)},,Rec` : `${dateOf(i)},void,`));
+  assert.deepEqual([report.left_out, await batches()], [[], earlier + 2]);
+  const { fixtures } = await server.must('op', 'GET', '/v1/leagues/many.1/seasons/2026-27/fixtures');
   assert.equal(fixtures.filter(x => x.state === 'SCHEDULED' && x.ground === 'Rec' && x.date >= dateOf(182)).length, 91);
   assert.equal(fixtures.filter(x => x.state === 'VOID').length, 91);
-  assert.ok(changes > earlier.changes && changes < earlier.changes + 5, `${changes - earlier.changes} changes`);
 });
