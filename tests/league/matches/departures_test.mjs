@@ -246,10 +246,7 @@ test('a team whose only result no longer counts stays in a table that ended on p
   const rows = async () => (await league.table(1)).rows.map(x => `${x.position} ${x.team} ${x.played}`);
   await settles(rows, ['1 cedar 1', '2 birch 1', '3 ash 0'], 'the table');
   const plan = await league.send('POST', league.year + '/rollover/preview', { next_season: '2025-26' });
-  assert.deepEqual(
-    plan.divisions[0].teams.map(x => x.team),
-    ['cedar', 'birch', 'ash']
-  );
+  assert.deepEqual(plan.divisions[0].teams.map(x => `${x.position} ${x.team}`).sort(), ['1 cedar', '2 birch', '3 ash']);
 });
 
 test('undoing more meetings keeps an extra match from before, and voids one that was added since', async () => {
