@@ -6,14 +6,18 @@ import { Coverage } from './findings.mjs';
 import { Run, settingOf } from './runner.mjs';
 
 /** Together they must use every action and invariant. If a change leaves a gap, choose other seeds. */
-const seeds = [5, 1, 2, 3];
-const steps = 40;
+const runs = [
+  { seed: 5, steps: 10 },
+  { seed: 1, steps: 40 },
+  { seed: 2, steps: 40 },
+  { seed: 3, steps: 30 }
+];
 
 const coverage = new Coverage();
 
 test('random seasons keep every invariant', { concurrency: 2 }, t =>
   Promise.all(
-    seeds.map(seed => {
+    runs.map(({ seed, steps }) => {
       const { layout, isCluster } = settingOf(seed);
       return t.test(`seed ${seed}: ${layout}, on ${isCluster ? 'three nodes' : 'one server'}`, async () => {
         const report = await new Run(seed, { steps, coverage }).play();

@@ -25,7 +25,8 @@ const namesOf = fits => Object.keys(actions).filter(x => fits(actions[x]));
 const weighted = names => names.flatMap(x => Array(actions[x].weight).fill(x));
 
 export class Run {
-  #accepted = new Set();
+  /** How many more extra turns each action gets until it is first accepted. */
+  #extraTurns = new Map(Object.keys(actions).map(x => [x, 3]));
 
   /** @param {{steps: number, coverage: import('./findings.mjs').Coverage}} options `steps` is for each season. */
   constructor(seed, { steps, coverage }) {
@@ -51,10 +52,8 @@ export class Run {
       if (error instanceof NothingToChoose) return undefined;
       throw error;
     }
-    if (isAccepted) {
-      this.#accepted.add(name);
-      league.coverage.addAction(name);
-    }
+    this.#extraTurns.set(name, isAccepted ? 0 : this.#extraTurns.get(name) - 1);
+    if (isAccepted) league.coverage.addAction(name);
     await checkInvariants(league);
     const entries = isCompound || !league.random.chance(0.3) ? [] : await entriesSince(league, history);
     if (entries.length === 1) {
@@ -65,12 +64,12 @@ export class Run {
     return isAccepted;
   }
 
-  /** Every third step tries an action that has not been accepted yet, so that rare ones get their turn. */
+  /** Every second step tries an action that has not been accepted yet, so that rare ones get their turn. */
   async randomSteps(count, fits) {
     const { random } = this.league;
     const names = namesOf(x => x.weight > 0 && fits(x));
     for (let i = 1; i <= count; ++i) {
-      const rare = i % 3 === 0 ? random.shuffled(names.filter(x => !this.#accepted.has(x))) : [];
+      const rare = i % 2 === 0 ? random.shuffled(names.filter(x => this.#extraTurns.get(x) > 0)) : [];
       const choices = [...rare, ...random.sample(weighted(names), maxChoices)];
       for (const name of choices) if ((await this.step(name)) !== undefined) break;
     }
@@ -87,6 +86,7 @@ export class Run {
   async playSeason() {
     const { random } = this.league;
     if (!this.league.now.cup.stages) await this.step('create the cup');
+    if (random.chance(0.5) && (await this.step('draw a round'))) await this.step('cancel a draw');
     await this.randomSteps(random.below(8), x => x.beforeSeason);
     const early = random.below(this.steps);
     await this.randomSteps(early, () => true);

@@ -2,6 +2,7 @@
 // SHIFTED_CLOCK_FILE names holds the error in seconds, and may change while the process runs.
 #define _GNU_SOURCE
 #include <fcntl.h>
+#include <pthread.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -43,4 +44,16 @@ time_t time(time_t* out) {
   if (out)
     *out = now.tv_sec;
   return now.tv_sec;
+}
+
+// The kernel compares a deadline with the machine's clock, so a wait would be too long or too short
+// by the error. A deadline before 2001 is one of the monotonic clock.
+int pthread_cond_timedwait(pthread_cond_t* restrict condition, pthread_mutex_t* restrict mutex,
+                           const struct timespec* restrict deadline) {
+  const time_t earliest_time_of_day = 1000000000;
+  if (deadline->tv_sec < earliest_time_of_day)
+    return pthread_cond_clockwait(condition, mutex, CLOCK_MONOTONIC, deadline);
+  struct timespec real = *deadline;
+  real.tv_sec -= error_seconds ? *error_seconds : 0;
+  return pthread_cond_clockwait(condition, mutex, CLOCK_REALTIME, &real);
 }

@@ -54,7 +54,10 @@ export async function draw(league) {
 }
 
 async function cancelDraw(league) {
-  const { stage } = league.random.pick(league.now.cup.stages.filter(x => x.drawn).slice(-1));
+  const last = league.now.cup.stages.filter(x => x.drawn).slice(-1);
+  // The draw of a round that has a result cannot be cancelled.
+  const hasResult = x => league.matches(cup).some(y => y.stage === x.stage && y.score);
+  const { stage } = league.random.pick(last.filter(x => !hasResult(x) || league.random.chance(0.2)));
   return (await league.send('DELETE', league.path(cup, `/cup/draws/${stage}`))).ok;
 }
 

@@ -32,5 +32,11 @@ async function separateAndJoin(league) {
 
 export const actions = {
   'join a league': { weight: 0, isCompound: true, run: join },
-  'separate a league and join it again': { weight: 1, isCompound: true, run: separateAndJoin }
+  'separate a league and join it again': {
+    weight: 1,
+    beforeSeason: true,
+    afterSeason: true,
+    isCompound: true,
+    run: separateAndJoin
+  }
 };
