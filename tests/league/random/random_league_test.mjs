@@ -8,9 +8,9 @@ import { Run, settingOf } from './runner.mjs';
 /** Together they must use every action and invariant. If a change leaves a gap, choose other seeds. */
 const runs = [
   { seed: 5, steps: 10 },
-  { seed: 1, steps: 40 },
-  { seed: 2, steps: 40 },
-  { seed: 3, steps: 30 }
+  { seed: 1, steps: 20 },
+  { seed: 2, steps: 20 },
+  { seed: 3, steps: 20 }
 ];
 
 const coverage = new Coverage();

@@ -75,6 +75,12 @@ export class Run {
     }
   }
 
+  /** Tries each action that has not been accepted yet. */
+  async remainingSteps() {
+    for (const name of this.league.random.shuffled(namesOf(x => x.weight > 0)))
+      if (this.#extraTurns.get(name) > 0) await this.step(name);
+  }
+
   /** An operator's task, or some steps with one node down. */
   async interrupt() {
     if (!this.isCluster) return this.step(this.tasks.pop());
@@ -92,6 +98,7 @@ export class Run {
     await this.randomSteps(early, () => true);
     await this.interrupt();
     await this.randomSteps(this.steps - early, () => true);
+    if (!this.isCluster) await this.remainingSteps();
     while (random.chance(0.45)) {
       await this.step("play each team's first match");
       await this.step('end a division early');

@@ -54,10 +54,9 @@ export async function draw(league) {
 }
 
 async function cancelDraw(league) {
-  const last = league.now.cup.stages.filter(x => x.drawn).slice(-1);
-  // The draw of a round that has a result cannot be cancelled.
-  const hasResult = x => league.matches(cup).some(y => y.stage === x.stage && y.score);
-  const { stage } = league.random.pick(last.filter(x => !hasResult(x) || league.random.chance(0.2)));
+  // A round that follows from the bracket has no draw of its own, so cancelling it is refused.
+  const drawn = league.random.chance(0.8) ? league.list(cup).cup.draws : league.now.cup.stages.filter(x => x.drawn);
+  const { stage } = league.random.pick(drawn.slice(-1));
   return (await league.send('DELETE', league.path(cup, `/cup/draws/${stage}`))).ok;
 }
 
