@@ -172,7 +172,8 @@ test('a cup with byes plays for every place, through a withdrawal and its undo',
 test('a format for every place is used again next season, with more teams', async () => {
   const town = await newCup('again', 'ash bay cove dale elm', { draw: 'SEEDED_BRACKET', every_place: true });
   const { format, league_name } = await cupOf(town);
-  town.cup = '/v1/leagues/again.101/seasons/2100-01';
+  town.at = number => `/v1/leagues/again.${number}/seasons/2100-01`;
+  town.cup = town.at(101);
   await town.send('POST', `${town.cup}/cup`, {
     league_name,
     teams: teamsOf(eight),
