@@ -60,12 +60,10 @@ bool is_reused(const SeasonRules& exported, const league::season_file& file) {
   return exported.start_year() != 0 && file.start_year > exported.start_year();
 }
 
-/// A spreadsheet has only the reason. After a split, the withdrawal would come too late to award
-/// it.
+/// A spreadsheet has only the reason.
 bool is_withdrawal_walkover(const SeasonRules& exported, const league::season_match& row,
                             const std::string& home, const std::string& away) {
-  if (exported.has_split() || row.awarded_to == league::award::by_goals
-      || row.awarded_to == league::award::nobody)
+  if (row.awarded_to == league::award::by_goals || row.awarded_to == league::award::nobody)
     return false;
   actors::FixtureManagerState season;
   *season.mutable_rules()->mutable_withdrawn() = exported.withdrawn();
@@ -261,7 +259,7 @@ tl::expected<FixtureList, phrase> read_exported(const league::season_file& file)
   return list;
 }
 
-void rewind_decisions(const SeasonRules& exported, league::season_file& file) {
+void rewind_decisions(const SeasonRules& exported, bool with_walkovers, league::season_file& file) {
   std::map<std::pair<league::team_index, league::team_index>, uint32_t> met;
   for (auto& x : file.matches) {
     const auto& home = file.teams[x.home].key;
@@ -274,7 +272,7 @@ void rewind_decisions(const SeasonRules& exported, league::season_file& file) {
                             || (exported.ending() != PLAYED_OUT && !x.full_time && !has_left);
     if (was_voided && x.status == league::match_status::annulled)
       x.status = league::match_status::none;
-    if (has_left && is_withdrawal_walkover(exported, x, home, away)) {
+    if (with_walkovers && has_left && is_withdrawal_walkover(exported, x, home, away)) {
       x.status = league::match_status::none;
       x.awarded_to = league::award::by_goals;
       x.full_time.reset();

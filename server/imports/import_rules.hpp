@@ -42,6 +42,7 @@ tl::expected<FixtureList, phrase> read_exported(const league::season_file& file)
 
 /// Makes the matches of an export what they were before a withdrawal or an early end struck them
 /// off, and marks those after a split: the same decisions will be made again.
-void rewind_decisions(const SeasonRules& exported, league::season_file& file);
+/// @param with_walkovers false if a withdrawal must wait for a split, which needs its walkovers
+void rewind_decisions(const SeasonRules& exported, bool with_walkovers, league::season_file& file);
 
 } // namespace touchline::nodes

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
+#include "messages/league/competitions/seasons.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -12,5 +13,13 @@ namespace touchline::actors {
 decided<FixtureManagerEvent> split_division(
   const FixtureManagerState& now, const google::protobuf::RepeatedPtrField<Standing>& table,
   decision<FixtureManagerEvent> result);
+
+/// Whether an update gives the sections of an export to the season that an import is creating.
+bool copies_sections(const FixtureManagerState& now, const SeasonUpdate& message);
+
+/// Splits the division into those sections, whatever its table says. The import brings their
+/// matches and the halved points.
+decided<FixtureManagerEvent> copy_sections(const FixtureManagerState& now,
+                                           const SeasonUpdate& message);
 
 } // namespace touchline::actors

@@ -4,6 +4,7 @@
 #include "actors/league/cups/cup_plan.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/division.hpp"
+#include "actors/league/fixture_manager/division_split.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
@@ -278,6 +279,8 @@ decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& mes
                                        const header& head) {
   if (auto wrong = check_season(now, message))
     return tl::unexpected{*wrong};
+  if (head.allows(4) && copies_sections(now, message))
+    return copy_sections(now, message);
   auto rules = new_rules(now, message);
   if (!rules)
     return tl::unexpected{rules.error()};

@@ -8,6 +8,7 @@
 #include "server/imports/reports/report_phrases.hpp"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <set>
 #include <utility>
@@ -180,57 +181,69 @@ private:
     });
   }
 
+  /// Whether a new match's tie has an award in its first leg and yet a result in its second.
+  bool is_overturned_tie(const Fixture& match, const std::vector<const Fixture*>& found) const {
+    int legs = 0;
+    for (size_t i = 0; i < found.size(); ++i)
+      if (const auto* x = found[i]; x != nullptr && x->tie() == match.tie() && x->group() == 0
+                                    && x->stage() == match.stage() && is_open(*x) && is_new(*x)) {
+        const auto& row = plan_.matches[i];
+        const auto is_awarded = row.match.awarded_to != league::award::by_goals;
+        legs
+          += row.match.counts() && (x->leg() == 1 ? is_awarded : !awaits_withdrawal(row)) ? 1 : 0;
+      }
+    return legs == 2;
+  }
+
+  /// A new match with what must be set before it is merged: the file's home team, no date if it
+  /// never had one, and the result if its tie was overturned.
+  Fixture prepared(size_t i, const std::vector<const Fixture*>& found) const {
+    const auto& [row, teams, stage] = plan_.matches[i];
+    auto match = *found[i];
+    if (!is_open(match) || !is_new(match))
+      return match;
+    if (stage > 0 && teams.first != match.home()) {
+      match.mutable_home()->swap(*match.mutable_away());
+      match.set_reversed(!match.reversed());
+    }
+    if (is_overturned_tie(match, found)) {
+      *match.mutable_score()
+        = result_of_row(with_sides_of(row, teams.first, match), match, plan_.season.rules())
+            .score();
+      match.set_state(row.stands ? ABANDONED : SCHEDULED);
+      match.set_reason(reason_of_row(row));
+    } else if (!row.date && row.status == league::match_status::postponed && is_scheduled(match)) {
+      match.clear_date();
+      match.clear_time();
+      match.set_state(POSTPONED);
+      match.set_reason(reason_of_row(row));
+    }
+    return match;
+  }
+
   void add_matches(const std::vector<const Fixture*>& found, season_update& out) {
-    std::vector<size_t> due;
+    std::vector<std::pair<size_t, Fixture>> due;
+    // One command for both legs, because an award in the first cancels an unplayed second.
+    std::map<team_keys, SeasonRestore> ties;
     for (size_t i = 0; i < found.size(); ++i)
       if (!is_done_[i] && found[i] != nullptr && found[i]->stage() <= stage_
-          && !awaits_withdrawal(plan_.matches[i]))
-        due.push_back(i);
+          && (!awaits_withdrawal(plan_.matches[i]) || is_overturned_tie(*found[i], found)))
+        if (auto& x = due.emplace_back(i, prepared(i, found)).second; !has_same_bytes(x, *found[i]))
+          *ties[std::minmax(x.home(), x.away())].add_matches()->mutable_fixture() = x;
+    for (const auto& [teams, message] : ties) {
+      const auto& x = message.matches(0).fixture();
+      out.commands.push_back({message, match_title(plan_.season.teams(), x), x.number()});
+    }
     // A first leg can have a shoot-out only once the second is void.
-    std::ranges::stable_sort(due, {}, [&](size_t i) {
-      return std::pair{plan_.matches[i].match.status != league::match_status::annulled,
-                       found[i]->number()};
+    std::ranges::stable_sort(due, {}, [&](const auto& x) {
+      return std::pair{plan_.matches[x.first].match.status != league::match_status::annulled,
+                       x.second.number()};
     });
     match_planner planner{plan_.season, plan_.known, plan_.takes_corrections, out};
-    for (const auto i : due) {
+    for (const auto& [i, match] : due) {
       is_done_[i] = true;
-      const auto& row = plan_.matches[i];
-      planner.add(
-        merge(planner, row, at_ground_of(row, undated_like(row.match, *found[i], out), out)));
+      planner.add(merge(planner, plan_.matches[i], match));
     }
-  }
-
-  /// A new match that never had a date is not postponed from its round's.
-  Fixture undated_like(const league::season_match& row, Fixture match, season_update& out) const {
-    if (row.date || row.status != league::match_status::postponed || !is_scheduled(match)
-        || !is_new(match))
-      return match;
-    match.clear_date();
-    match.clear_time();
-    match.set_state(POSTPONED);
-    match.set_reason(reason_of_row(row));
-    SeasonRestore message;
-    *message.add_matches()->mutable_fixture() = match;
-    out.commands.push_back(
-      {std::move(message), match_title(plan_.season.teams(), match), match.number()});
-    return match;
-  }
-
-  /// A new match that the file has at the other team's ground is reversed before anything else.
-  Fixture at_ground_of(const knock_out_row& row, Fixture match, season_update& out) const {
-    if (row.stage == 0 || !is_open(match) || !is_new(match) || row.teams.first == match.home())
-      return match;
-    FixturesChange message;
-    auto& change = *message.add_matches();
-    change.set_number(match.number());
-    change.set_reverse(true);
-    change.set_ground(match.ground());
-    change.set_ground_id(match.ground_id());
-    change.set_pitch(match.pitch());
-    out.commands.push_back(
-      {std::move(message), match_title(plan_.season.teams(), match), match.number()});
-    match.mutable_home()->swap(*match.mutable_away());
-    return match;
   }
 
   /// An export's points adjustments and withdrawals, once their round has its results.

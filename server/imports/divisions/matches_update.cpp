@@ -190,14 +190,15 @@ private:
     }
     // Two teams can have only one decider without a result, and none has one at first.
     std::set<std::pair<league::team_index, league::team_index>> added;
+    std::ranges::stable_partition(rows, [are_deciders](const knock_out_row& x) {
+      return !are_deciders || x.match.status != league::match_status::annulled;
+    });
     const auto found = find_knock_outs(rows, stored, draft_.season.rules());
     for (size_t i = 0; i < rows.size(); ++i)
       if (const auto& row = rows[i].match; found[i] != nullptr)
         rows_.emplace_back(with_sides_of(row, rows[i].teams.first, *found[i]), found[i]);
-      else if (are_deciders
-               && (row.counts()
-                   || (draft_.is_creating() && row.status != league::match_status::annulled))
-               && !draft_.has_left(row) && added.emplace(std::minmax(row.home, row.away)).second)
+      else if (are_deciders && (row.counts() || draft_.is_creating()) && !draft_.has_left(row)
+               && added.emplace(std::minmax(row.home, row.away)).second)
         add(row).set_decider(true);
       else if (!are_deciders && draft_.season.rules().play_offs() > 0)
         await_play_off(rows[i]);

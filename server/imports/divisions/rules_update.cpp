@@ -51,6 +51,10 @@ public:
     if (exported_) {
       plan_moves(*exported_);
       plan_decisions(*exported_);
+      if (SeasonUpdate sections; draft_.copies_split) {
+        *sections.mutable_rules() = *exported_;
+        draft_.departures.push_back({{}, {std::move(sections), out_.league_name}});
+      }
     }
   }
 
@@ -75,7 +79,11 @@ private:
       return note(phrase("import.rules-ignored", "The rules in the file are ignored. {problem}",
                          {{"problem", list.error()}}));
     exported_ = list->rules();
-    rewind_decisions(*exported_, file_);
+    const auto has_sections = exported_->has_split() && !exported_->groups().empty();
+    draft_.copies_split = has_sections && draft_.is_creating() && !draft_.is_divided()
+                          && !(choice_.written_rules && choice_.written_rules->has_split());
+    rewind_decisions(*exported_, !has_sections || draft_.copies_split || draft_.is_divided(),
+                     file_);
     if (choice_.reading.meetings == 0)
       file_.meetings = usual_meetings(*exported_);
     if (known_.list)
@@ -166,9 +174,7 @@ private:
 
   // -- a split ------------------------------------------------------------------------------------
 
-  bool waits_for_split() const {
-    return !parts_.empty() && rules_.has_split() && rules_.groups().empty();
-  }
+  bool waits_for_split() const { return !parts_.empty() && draft_.awaits_split(); }
 
   void plan_split() {
     const auto is_halved = choice_.points_halved || (written_ && written_->split().points_halved());
@@ -291,7 +297,7 @@ private:
     }
     auto out = actors::without_each(points_, known);
     std::erase_if(out, [this](const Adjustment& x) {
-      return x.cause() == SPLIT_HALVING && rules_.split().points_halved();
+      return x.cause() == SPLIT_HALVING && rules_.split().points_halved() && !draft_.copies_split;
     });
     return out;
   }

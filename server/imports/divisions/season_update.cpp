@@ -56,7 +56,7 @@ void describe_season(update_draft& draft, const import_target& target) {
 /// Takes the matches out of the file that wait until the league has divided the season.
 std::vector<season_match> take_later_matches(update_draft& draft) {
   std::vector<season_match> later;
-  if (!draft.season.rules().has_split() || draft.is_divided())
+  if (!draft.awaits_split())
     return later;
   const auto is_later = [](const season_match& x) { return x.split_part > 0; };
   std::ranges::copy_if(draft.file.matches, std::back_inserter(later), is_later);

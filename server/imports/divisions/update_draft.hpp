@@ -31,7 +31,9 @@ struct update_draft {
   /// For each match of the file. Null if it is skipped.
   std::vector<Fixture*> fixture_of{};
   bool changes_rules = false;
-  /// The teams that withdraw or move out, by key.
+  /// The season takes an export's sections and halved points, and draws no matches for them.
+  bool copies_split = false;
+  /// The teams that withdraw or move out, by key. A copied split follows them, without a key.
   std::vector<std::pair<std::string, import_command>> departures{};
   std::optional<import_command> end{};
 
@@ -40,6 +42,8 @@ struct update_draft {
   }
 
   bool is_divided() const { return season.rules().has_split() && !season.rules().groups().empty(); }
+
+  bool awaits_split() const { return season.rules().has_split() && !is_divided() && !copies_split; }
 
   /// A season that was taken for complete goes on when its teams meet more often.
   bool is_over() const { return known.imports && known.imports->over() && !changes_rules; }

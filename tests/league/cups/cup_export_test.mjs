@@ -130,6 +130,26 @@ test('both legs at one ground, because the first was reversed', async () => {
   await assertRoundTrips(at);
 });
 
+test('a first leg that was overturned after the second, and the undated tie that follows', async () => {
+  const at = `/v1/leagues/overturn.101/seasons/${year}`;
+  await send('POST', `${at}/cup`, {
+    league_name: 'Trophy',
+    teams: teamsOf('ash bay cove dale elm fir glen holt'),
+    format: { draw: 'DRAW_EACH_ROUND', rules: { format: 'TWO_LEGS' } },
+    start: sunday(0)
+  });
+  let first;
+  for (const seed of [1, 2]) {
+    await send('POST', `${at}/cup/draws`, { seed });
+    const open = await openMatches(at);
+    first ??= open[0];
+    for (const match of open) await enter(at, match, { home: match.leg === 1 ? 2 : 1, away: 0 });
+  }
+  await send('PUT', `${at}/results`, { number: first.number, score: { award: 'TO_AWAY', ruling: 'DISQUALIFIED' }, confirm: true });
+  assert.ok((await openMatches(at)).some(x => x.state === 'POSTPONED' && !x.date));
+  await assertRoundTrips(at);
+});
+
 test('a one-day tournament with a points deduction and an unfinished final', async () => {
   const at = `/v1/leagues/fives.101/seasons/${year}`;
   const tournament = { date: sunday(0), time: '10:00', match_minutes: 10, rest_minutes: 5, pitches: ['East', 'West'], ground: 'The Rec' };

@@ -58,8 +58,10 @@ async function contentOf(league, number) {
     fields.filter(name => !isDefault(valueOf(x, name))).map(name => [name, valueOf(x, name)])
   );
   for (const [name] of matches.flat()) tried.add(name);
-  const { moved, withdrawn, adjustments, ending, split } = rules;
-  return { matches: matches.map(x => x.join(' ')).sort(), moved, withdrawn, adjustments, ending, split };
+  const { moved, withdrawn, ending, split, groups } = rules;
+  // A spreadsheet lists adjustments by team.
+  const adjustments = rules.adjustments.toSorted((a, b) => a.team.localeCompare(b.team));
+  return { matches: matches.map(x => x.join(' ')).sort(), moved, withdrawn, adjustments, ending, split, groups };
 }
 
 /** Every format gives the same copy, and changes nothing in the competition that it came from. */
@@ -89,6 +91,12 @@ test('a division with every kind of match, and two equal deductions', async () =
   const { number } = await league.send('POST', league.path(1, '/fixtures/extra'), decider);
   await enter(league, 1, { number, score: { home: 1, away: 1, extra_time: true, shootout_home: 4, shootout_away: 3 } });
   await league.send('POST', league.path(1, '/fixtures/extra'), { ...decider, home: 'cedar', away: 'damson' });
+  const unneeded = await league.send('POST', league.path(1, '/fixtures/extra'), {
+    ...decider,
+    away: 'cedar',
+    date: '2025-05-11'
+  });
+  await enter(league, 1, { number: unneeded.number, abandoned: 'ANNULLED' });
   const deduction = { team: 'ash', points: -3, date: '2024-10-05', reason: 'Ineligible player' };
   for (const body of [deduction, deduction]) await league.send('POST', league.path(1, '/adjustments'), body);
   await assertRoundTrips(league, 1);
@@ -144,6 +152,24 @@ test('a division that will split, after a team has moved out', async () => {
   await assertRoundTrips(league, 1, ['fixtures.csv']);
   const [{ home, away }] = await league.matches(1);
   assert.equal((await league.import(1, `Date,Home,Away\n2024-09-03,${home},${away}\n`)).moved.length, 1);
+});
+
+test('a split stays as it was made, after a correction, a removed result and a withdrawal', async () => {
+  const league = await create(['ash birch cedar damson']);
+  await league.send('PATCH', league.path(1), { rules: { split: { sizes: [2, 2], meetings: 2, points_halved: true } } });
+  const regular = await league.matches(1);
+  const won = (x, team) => ({ number: x.number, score: x.home === team ? { home: 1, away: 0 } : { home: 0, away: 1 } });
+  for (const x of regular) await enter(league, 1, won(x, [x.home, x.away].sort()[0]));
+  await eventually(async () => (await league.matches(1)).length === 16, 'the split');
+  await enter(league, 1, won((await league.matches(1))[12], 'ash'));
+  for (const x of regular.filter(playedBy('birch')).filter(playedBy('cedar')))
+    await league.send('PUT', league.path(1, '/results'), won(x, 'cedar'));
+  await assertRoundTrips(league, 1, ['fixtures.xlsx']);
+  await league.withdraw(1, 'damson', true);
+  await league.send('DELETE', league.path(1, `/results/${regular.find(x => !playedBy('damson')(x)).number}`));
+  await assertRoundTrips(league, 1, ['fixtures.csv', 'fixtures']);
+  const causes = async x => (await x.matches(1)).map(match => match.cause).sort();
+  assert.deepEqual(await causes(await league.copy(1)), await causes(league));
 });
 
 test("play-offs, and last season's export after promotion and relegation", async () => {
