@@ -460,6 +460,29 @@ describe('cups', () => {
     await check(page, 'list');
   });
 
+  it('two teams of a club come out of the hat together, and every place is played for', async () => {
+    const { clubs, divisions } = await season();
+    const all = divisions.filter(x => !x.division.cup).flatMap(x => x.list.teams);
+    const pair = clubs.find(x => x.teams.length > 1).teams.slice(0, 2);
+    const isMate = x => pair.includes(x.team);
+    const teams = [...all.filter(isMate), ...all.filter(x => !isMate(x)).slice(0, 2)].map(x => x.name);
+    const page = await newCup('Places Cup', teams);
+    await press(page, 'Further options');
+    await fill(page, { 'Play for every place': true, 'Keep a club’s teams apart': true });
+    await read(page, 'Keep them apart');
+    await create(page);
+    await drawFromHat(page, teams);
+    await read(page, 'Confirm draw anyway');
+    await confirmDraw(page);
+    const cup = await cupNamed('Places Cup');
+    for (const number of [1, 2]) await record(cup, { number }, 1, 0);
+    if ((await cupNamed('Places Cup')).stages[1].ready_to_draw) await api('POST', cup.path + '/cup/draws', {});
+    for (const number of [3, 4]) await record(cup, { number }, 1, 0);
+    const bracket = await secretary(cup.page + '/table');
+    await read(bracket, 'Final positions');
+    assert.deepEqual((await bracket.locator('.cup-positions li').allTextContents()).sort(), teams.toSorted());
+  });
+
   it('a cup can be finished after the next season has started, and keeps its key there', async () => {
     const [senior, floodlit] = [await cupNamed('Senior Cup'), await cupNamed('Floodlit Cup')];
     const page = await secretary();

@@ -141,3 +141,13 @@ test('the language is changed on one device', async () => {
   await press(page.locator('footer'), 'English');
   await read(page, 'This week');
 });
+
+test('a division gets longer suspensions, and clears its yellow cards after a round', async () => {
+  const page = await secretary();
+  await open(page, 'Settings', 'Suspension rules', 'Edit');
+  await fill(page, { 'Record cards': true });
+  await press(page, 'Add step');
+  await fill(page, { 'Clear yellow cards after': { index: 1 } });
+  await press(page, 'Save suspension rules');
+  await sees(page, /2 matches at 10 yellow cards · Cleared after/u);
+});

@@ -540,7 +540,10 @@ async function runDivisions(client: League) {
     await done(client.POST(`${division}/end`, { params: within(key), body: { how: 'WITHOUT_RESULT' } }));
   const plan = await done(client.POST(`${season}/rollover/preview`, { params, body: {} }));
   const body = { fingerprint: plan.fingerprint };
-  const next = await done(client.POST(`${season}/rollover`, { params, body }));
+  await done(client.POST(`${season}/rollover`, { params, body }));
+  await done(client.POST(`${season}/rollover/undo`, { params, body: {} }));
+  const choices = await done(client.GET(`${season}/rollover/choices`, { params }));
+  const next = await done(client.POST(`${season}/rollover`, { params, body: choices }));
   await done(client.GET('/v1/accounts/{account}/rights', { params: { path: { account: 'boss' } } }));
   const own = { path: { pyramid: params.path.pyramid, account: 'boss' } };
   await done(client.GET('/v1/pyramids/{pyramid}/accounts/{account}/matches', { params: own }));

@@ -32,7 +32,7 @@ const otherTexts = words(`
   ending_reason eventsource file filter fingerprint forget from headings home_name if import include
   invitation keep key kick_offs kind kinds language league_name legal_notice letter listed locale
   mail mask meetings message minor_units name names new_password next_season parameter password
-  pattern phrase pitch pitches points_halved points_per_game position posted_ms postponed_from
+  pattern phrase pitch pitches plan points_halved points_per_game position posted_ms postponed_from
   present_ids preview privacy_notice q reads reason remove remove_name replace round rule_set rules
   season second_colour seed sender_address sender_name sheet short_name stadium stage start state
   subject team1 team2 text time time_zone times title to undo url user value wage_minor_units wishes`);
@@ -95,6 +95,9 @@ export const answeredOtherwise = {
   // A draft is made from the request, and is not saved.
   'schedule.draft calendar.division_days.league': 200,
   'schedule.draft divisions.league': 200,
+  // Only the league chooses a shared play-off's key. The promotion around it is refused for naming no division.
+  'league.join divisions.promotion.shared_cup': 'league.promotion-to-unknown',
+  'pyramid.update divisions.promotion.shared_cup': 'league.promotion-to-unknown',
   // It differs from the league in the address.
   'rollover.preview pyramid': 422,
   'schedule.draft pyramid': 422,
