@@ -172,6 +172,20 @@ test('a split stays as it was made, after a correction, a removed result and a w
   assert.deepEqual(await causes(await league.copy(1)), await causes(league));
 });
 
+test('a split without a team that had left, in a season that ended early', async () => {
+  const league = await create(['ash birch cedar damson holly ivy', 'elm fir']);
+  await league.send('PATCH', league.path(1), { rules: { split: { sizes: [2, 4], points_halved: true } } });
+  await league.move('ivy', 2);
+  await league.withdraw(1, 'holly');
+  for (const x of (await league.matches(1)).filter(x => x.state === 'SCHEDULED')) await league.result(1, x, 1, 0);
+  await eventually(
+    async () => (await league.send('GET', league.path(1, '/fixtures'))).rules.groups.length > 0,
+    'the split'
+  );
+  await league.send('POST', league.path(1, '/end'), { how: 'AS_IT_STANDS' });
+  await assertRoundTrips(league, 1, ['fixtures.csv']);
+});
+
 test("play-offs, and last season's export after promotion and relegation", async () => {
   const league = await create(['ash birch cedar', 'elm fir gorse'], { promotion: { up: 1, play_offs: 2, down: 2 } });
   const list = () => league.send('GET', league.path(2, '/fixtures'));
