@@ -319,10 +319,14 @@ test('squads, transfers and scorers are shown', async () => {
   assert.doesNotMatch(await came.innerText(), /fee not yet paid/);
   // Dates of birth, wages and money are not for everybody.
   const kenji = page.locator('.squad tr', { hasText: 'Kenji Mori' });
+  // Goals arrive separately from the squad.
+  const kenjisGoal = kenji.locator('td:last-child', { hasText: '1' });
+  await kenjisGoal.waitFor();
   assert.match(await kenji.innerText(), /^10\s+Kenji Mori\s+1$/);
   await signIn(page);
   await go(page, ofPeopled('team', 'heron-town', 'squad'));
-  await page.waitForSelector('.squad tbody tr');
+  await kenji.getByText('10 May 2000').waitFor({ state: 'attached' });
+  await kenjisGoal.waitFor();
   assert.match(await kenji.innerText(), /^10\s.*\s10 May 2000\s.*£5,750.*\s1$/s);
 
   await go(page, ofPeopled('team', 'heron-town', 'transfers'));

@@ -12,7 +12,7 @@ const flowsFinish = invariant('flows finish');
 const isAccepted = invariant('a valid command is accepted');
 const refusalChangesNothing = invariant('a refusal changes nothing');
 
-/** Entities hear of each other's changes a moment later, so a check gets these pauses before it counts as broken. */
+/** Changes reach other entities a moment later, so a check gets these pauses before it counts as broken. */
 const retryPausesMs = [50, 500, 2500];
 
 export class League {

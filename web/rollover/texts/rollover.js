@@ -92,6 +92,6 @@ export const texts = translated('rollover', {
     closedForGood: next => `They cannot be changed, because ${next} has started.`,
     notStarted: season => `The ${season} season has not started`,
     currentIs: season => `The current season is ${season}.`,
-    insteadOfRemoving: 'To take back the start of the season in every division, undo it instead.'
+    insteadOfRemoving: 'To remove the season from every division, undo its start instead.'
   }
 });

@@ -41,7 +41,7 @@ function meetingsAfterSplit({ rules }, pair) {
 }
 
 /**
- * The pairs of active teams that have too few or too many matches. A match that the league voided by itself, or by
+ * The pairs of active teams that have too few or too many matches. A match that the league voided manually, or by
  * ending the season, takes the place of a meeting. Two teams that have both withdrawn need not meet.
  * @param {number} fewest The lowest number of meetings that the season's rules have had. Raising the number restores
  *   the matches that lowering it voided, but does not add any.
