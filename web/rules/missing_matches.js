@@ -60,12 +60,12 @@ export function missingMatches({ entry, teams, fixtures }, meetings) {
 }
 
 /**
- * Adds matches without dates. Those of a team that has withdrawn become void.
+ * Adds matches without dates. The server makes those of a withdrawn team walkovers.
  * @param {import('../signed_in/league_season.js').DivisionView} division
  * @param {Pairing[]} pairings
  * @returns {Promise<string>} Why not all of them were added; empty if they were.
  */
-export async function addMatches({ where, name, entry }, pairings) {
+export async function addMatches({ where, name }, pairings) {
   const label = texts.newMatchIn(name);
   const add = body => send({ method: 'POST', path: `${leaguePath(where)}fixtures/extra`, body, label });
   const outcomes = [];
@@ -74,13 +74,5 @@ export async function addMatches({ where, name, entry }, pairings) {
     const part = pairings.slice(at, at + maxEntries / 2);
     outcomes.push(...(await Promise.all(part.map(add))));
   }
-  const hasWithdrawn = team => entry.list.rules.withdrawn.some(x => x.team === team);
-  const matches = outcomes
-    .filter(x => x.ok && [x.body.home, x.body.away].some(hasWithdrawn))
-    .map(x => ({ number: x.body.number, make_void: true }));
-  if (matches.length > 0)
-    outcomes.push(
-      await send({ method: 'POST', path: `${leaguePath(where)}fixtures/changes`, body: { matches }, label })
-    );
   return outcomes.find(x => !x.ok)?.body.detail ?? '';
 }

@@ -157,7 +157,7 @@ test('meeting more often adds the missing matches without dates', async () => {
   await sees(page, 'Find new dates');
   const added = (await listOf('more')).fixtures.slice(6);
   assert.deepEqual(added.map(x => `${x.away} ${x.home}`).sort(), [...pairs].sort());
-  for (const x of added) assert.equal(x.state, x.home === 'dale' ? 'VOID' : 'POSTPONED');
+  for (const x of added) assert.equal(x.state, x.home === 'dale' ? 'AWARDED' : 'POSTPONED');
 });
 
 test('a finished division splits, with halved points rounded up and a deduction explained', async () => {
