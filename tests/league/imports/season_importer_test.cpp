@@ -707,7 +707,7 @@ BOOST_AUTO_TEST_CASE(a_file_does_not_bring_back_meetings_that_the_league_dropped
   BOOST_TEST(league.table() == "Bay 3, Ash 3, Cob 0");
 }
 
-BOOST_AUTO_TEST_CASE(exports_name_pitches_and_deciders_and_a_decider_does_not_return_as_a_match) {
+BOOST_AUTO_TEST_CASE(exports_name_pitches_and_deciders_and_a_copy_keeps_the_decider) {
   importing_league league;
   league.import(head + "2026-09-05,Ash,Bay,1,0\n2026-09-12,Bay,Ash,1,0\n");
   FixtureAdd decider;
@@ -728,5 +728,6 @@ BOOST_AUTO_TEST_CASE(exports_name_pitches_and_deciders_and_a_decider_does_not_re
   BOOST_TEST(league.import(csv).is_empty());
   importing_league copy;
   copy.import(csv);
-  BOOST_TEST(copy.matches() == "ash 1-0 bay 2026-09-05; bay 1-0 ash 2026-09-12; ");
+  BOOST_TEST(copy.matches() == league.matches());
+  BOOST_TEST(copy.fixtures().fixtures(2).decider());
 }
