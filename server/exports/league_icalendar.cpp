@@ -155,6 +155,8 @@ std::optional<std::string> season_calendar(const FixtureList& list, const std::s
 
 std::optional<std::string> season_calendar(const std::vector<calendar_part>& parts,
                                            const std::string& team) {
+  if (parts.empty())
+    return std::nullopt;
   std::string events;
   for (const auto& part : parts)
     events += events_of(part, team);
