@@ -128,7 +128,7 @@ tl::expected<RolloverConfirm, refusal> read_rollover_choices(
     return tl::unexpected{*wrong};
   const auto address = "pyramid/" + request.pyramid();
   front::wait_for_records(access, address);
-  const auto attempt = std::make_shared<last_attempt>(request.season());
+  auto attempt = std::make_shared<last_attempt>(request.season());
   stream_folds reader{access.store(), attempt->bytes()};
   const auto last = access.store().last_position(address);
   if (!last || !reader.advance(address, *last, [&attempt] { return attempt; }))
