@@ -1,7 +1,5 @@
 #include "actors/league/calendar.hpp"
 
-#include "actors/league/local_date.hpp"
-
 #include <algorithm>
 #include <charconv>
 
@@ -55,13 +53,6 @@ std::string to_text(std::chrono::year_month_day date) {
 std::string day_of(int64_t time_ms) {
   return to_text(std::chrono::year_month_day{std::chrono::floor<std::chrono::days>(
     std::chrono::sys_time<std::chrono::milliseconds>{std::chrono::milliseconds{time_ms}})});
-}
-
-std::string latest_day(int64_t time_ms, std::string_view time_zone) {
-  if (!time_zone.empty())
-    return local_date(time_ms, time_zone);
-  constexpr int64_t ahead_ms = int64_t{14} * 3'600'000;
-  return day_of(time_ms + ahead_ms);
 }
 
 } // namespace touchline::actors

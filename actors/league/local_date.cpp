@@ -32,4 +32,11 @@ std::string local_date(int64_t time_ms, std::string_view time_zone) {
   return to_text(std::chrono::year_month_day{local_day(time_ms, time_zone)});
 }
 
+std::string latest_day(int64_t time_ms, std::string_view time_zone) {
+  if (!time_zone.empty())
+    return local_date(time_ms, time_zone);
+  constexpr int64_t ahead_ms = int64_t{14} * 3'600'000;
+  return day_of(time_ms + ahead_ms);
+}
+
 } // namespace touchline::actors

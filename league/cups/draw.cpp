@@ -207,6 +207,24 @@ void spread_groups(std::span<const slot> slots, entry_list& entries) {
   }
 }
 
+/// The pairings of a round for places. They do not depend on results.
+round_draw draw_of_places(const round_plan& plan) {
+  round_draw draw;
+  std::size_t first = 0;
+  for (const auto& band : plan.bands) {
+    std::vector<draw_entry> ties;
+    for (auto i = band.teams - 2 * ties_of_band(band); i < band.teams; i += 2)
+      ties.push_back({i, i + 1});
+    for (auto& entry : with_byes(std::move(ties), band.teams).entries) {
+      for (auto& position : entry)
+        position += first;
+      draw.entries.push_back(std::move(entry));
+    }
+    first += band.teams;
+  }
+  return draw;
+}
+
 } // namespace
 
 round_draw random_draw(const cup_format& format, std::size_t round, std::span<const slot> slots,

@@ -1,7 +1,5 @@
 #include "league/cups/places.hpp"
 
-#include "league/cups/draw.hpp"
-
 #include <algorithm>
 #include <bit>
 #include <iterator>
@@ -12,11 +10,6 @@ namespace touchline::cups {
 namespace {
 
 using band_list = std::vector<place_band>;
-
-/// Byes go to the band's first round.
-std::size_t ties_of_band(const place_band& band) {
-  return std::has_single_bit(band.teams) ? band.teams / 2 : band.teams - std::bit_floor(band.teams);
-}
 
 /// Where the bands end among a round's losers. After groups, each position has a band.
 std::vector<std::size_t> band_ends(const round_plan& round) {
@@ -72,6 +65,10 @@ band_list add_places_round(cup_format& format, band_list bands, const tie_rules&
 
 } // namespace
 
+std::size_t ties_of_band(const place_band& band) {
+  return std::has_single_bit(band.teams) ? band.teams / 2 : band.teams - std::bit_floor(band.teams);
+}
+
 void plan_places(cup_format& format, const std::vector<round_plan>& given) {
   const auto leaving = bands_leaving_main_draw(format);
   auto settings = given.begin();
@@ -87,23 +84,6 @@ void plan_places(cup_format& format, const std::vector<round_plan>& given) {
                               settings == given.end() ? tie_rules{} : (settings++)->rules);
   }
   std::ranges::sort(format.final_places, {}, &place_band::place);
-}
-
-round_draw draw_of_places(const round_plan& plan) {
-  round_draw draw;
-  std::size_t first = 0;
-  for (const auto& band : plan.bands) {
-    std::vector<draw_entry> ties;
-    for (auto i = band.teams - 2 * ties_of_band(band); i < band.teams; i += 2)
-      ties.push_back({i, i + 1});
-    for (auto& entry : with_byes(std::move(ties), band.teams).entries) {
-      for (auto& position : entry)
-        position += first;
-      draw.entries.push_back(std::move(entry));
-    }
-    first += band.teams;
-  }
-  return draw;
 }
 
 const place_band* band_of_tie(const round_plan& plan, std::size_t tie) {

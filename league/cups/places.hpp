@@ -13,8 +13,8 @@ namespace touchline::cups {
 /// @pre the format has its main draw and its third-place match, sized, and no other rounds
 void plan_places(cup_format& format, const std::vector<round_plan>& given);
 
-/// The pairings of a round for places. They do not depend on results.
-round_draw draw_of_places(const round_plan& plan);
+/// The number of ties that a band plays. Byes go to the band's first round.
+std::size_t ties_of_band(const place_band& band);
 
 /// The band that a tie, from 0, belongs to. Null in any other kind of round.
 const place_band* band_of_tie(const round_plan& plan, std::size_t tie);

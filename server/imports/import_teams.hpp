@@ -1,9 +1,18 @@
 // The teams of a file, as teams of the league.
 #pragma once
 
-#include "server/imports/divisions/season_update.hpp"
+#include "server/imports/import_plan.hpp"
 
 namespace touchline::nodes {
+
+/// Where the season of a file goes: the caller's choice, or what follows from the file.
+struct import_target {
+  std::string league;
+  std::string season;
+  league::rules rules;
+  /// For a new cup, that of its league's division.
+  std::string time_zone{};
+};
 
 /// The registered teams, and then those of the season that have since gone to another division.
 std::vector<league::league_team> league_teams(const known_season& known);

@@ -4,7 +4,6 @@
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
-#include "actors/league/fixture_manager/season_end.hpp"
 #include "actors/league/old_records.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/rules/fixture_list.hpp"
@@ -182,20 +181,6 @@ bool copies_sections(const state& now, const SeasonUpdate& message) {
     = [](const SeasonImport& x) { return !x.has_rules_before() && !x.has_rules_after(); };
   return message.rules().has_split() && !message.rules().groups().empty() && !message.preview()
          && awaits_split(now.rules()) && std::ranges::any_of(now.imports(), is_creating);
-}
-
-decided<event> copy_sections(const state& now, const SeasonUpdate& message) {
-  if (auto over = check_running(now))
-    return tl::unexpected{*over};
-  event fact;
-  auto& rules = *fact.mutable_ruled() = now.rules();
-  *rules.mutable_groups() = message.rules().groups();
-  if (const auto known = to_league_rules(rules, now.teams()); !known)
-    return refuse(INVALID_ARGUMENT, known.error());
-  decision<event> result;
-  result.answer_with(changes_of(1, {}));
-  result.record(std::move(fact));
-  return go_on(now, std::move(result));
 }
 
 } // namespace touchline::actors

@@ -17,9 +17,4 @@ decided<FixtureManagerEvent> split_division(
 /// Whether an update gives the sections of an export to the season that an import is creating.
 bool copies_sections(const FixtureManagerState& now, const SeasonUpdate& message);
 
-/// Splits the division into those sections, whatever its table says. The import brings their
-/// matches and the halved points.
-decided<FixtureManagerEvent> copy_sections(const FixtureManagerState& now,
-                                           const SeasonUpdate& message);
-
 } // namespace touchline::actors

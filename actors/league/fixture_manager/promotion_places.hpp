@@ -12,6 +12,13 @@
 
 namespace touchline::actors {
 
+/// Whether a team is in a list of keys.
+bool names_team(const google::protobuf::RepeatedPtrField<std::string>& teams,
+                const std::string& team);
+
+/// Whether the league has told the season to pass a team over for promotion.
+bool is_passed_over(const FixtureManagerState& now, const std::string& team);
+
 /// The teams of one table, best first, that go up without a play-off. A place passes down from a
 /// barred team, but not to a relegated one.
 google::protobuf::RepeatedPtrField<std::string> promoted_directly(

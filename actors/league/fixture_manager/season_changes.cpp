@@ -273,6 +273,22 @@ tl::expected<event::Changed, refusal> merged_matches(const state& now, const Tea
   return result;
 }
 
+/// Splits the division into the sections of an export, whatever its table says. The import brings
+/// their matches and the halved points.
+decided<event> copy_sections(const state& now, const SeasonUpdate& message) {
+  if (auto over = check_running(now))
+    return tl::unexpected{*over};
+  event fact;
+  auto& rules = *fact.mutable_ruled() = now.rules();
+  *rules.mutable_groups() = message.rules().groups();
+  if (const auto known = to_league_rules(rules, now.teams()); !known)
+    return refuse(INVALID_ARGUMENT, known.error());
+  decision<event> result;
+  result.answer_with(changes_of(1, {}));
+  result.record(std::move(fact));
+  return go_on(now, std::move(result));
+}
+
 } // namespace
 
 decided<event> fixture_manager::decide(const state& now, const SeasonUpdate& message,

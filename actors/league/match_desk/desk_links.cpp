@@ -14,6 +14,14 @@ namespace touchline::actors {
 
 namespace {
 
+/// Whether the desk is a cup's that has steps or a reset of its own. Such rules can only apply to a
+/// separate count.
+bool counts_yellow_cards_separately(const MatchDeskState& desk) {
+  return own_cup(desk) != nullptr
+         && (desk.rules().has_yellow_card_reset()
+             || !desk.rules().yellow_card_steps().steps().empty());
+}
+
 bool has_same_bytes(const google::protobuf::Message& a, const google::protobuf::Message& b) {
   return a.SerializeAsString() == b.SerializeAsString();
 }

@@ -192,6 +192,28 @@ DeskRules rules_to_store(const state& now, DeskRules rules) {
   return rules;
 }
 
+/// What is wrong with the steps, if anything.
+std::optional<phrase> check_yellow_card_steps(const YellowCardSteps& steps) {
+  if (steps.steps_size() > max_yellow_card_steps)
+    return phrase("sheet.too-many-yellow-card-steps",
+                  "Suspensions for yellow cards can have at most {most} steps.",
+                  {{"most", max_yellow_card_steps}});
+  uint32_t earlier = 0;
+  for (const auto& x : steps.steps()) {
+    if (x.cards() <= earlier)
+      return phrase("sheet.yellow-card-steps-order",
+                    "Each step needs more yellow cards than the one before it, such as 5, 10 and "
+                    "15. The first needs at least 1.");
+    if (x.matches() < 1 || x.matches() > max_suspended_matches)
+      return phrase("sheet.yellow-card-step-length",
+                    "The suspension for {cards, plural, one {# yellow card} other {# yellow "
+                    "cards}} must last between 1 and {most} matches.",
+                    {{"cards", x.cards()}, {"most", max_suspended_matches}});
+    earlier = x.cards();
+  }
+  return std::nullopt;
+}
+
 std::optional<phrase> check_rules(const DeskRules& rules) {
   if (rules.one_report_hours() > max_one_report_hours)
     return phrase("report.wait-too-long",

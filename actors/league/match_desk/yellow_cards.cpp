@@ -1,7 +1,5 @@
 #include "actors/league/match_desk/yellow_cards.hpp"
 
-#include "actors/league/match_desk/desk_links.hpp"
-#include "actors/league/match_desk/match_desk.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -20,27 +18,6 @@ uint32_t matches_for_yellow_cards(const DeskRules& rules, uint32_t count) {
   return count > last.cards() && (count - last.cards()) % interval == 0 ? last.matches() : 0;
 }
 
-std::optional<phrase> check_yellow_card_steps(const YellowCardSteps& steps) {
-  if (steps.steps_size() > max_yellow_card_steps)
-    return phrase("sheet.too-many-yellow-card-steps",
-                  "Suspensions for yellow cards can have at most {most} steps.",
-                  {{"most", max_yellow_card_steps}});
-  uint32_t earlier = 0;
-  for (const auto& x : steps.steps()) {
-    if (x.cards() <= earlier)
-      return phrase("sheet.yellow-card-steps-order",
-                    "Each step needs more yellow cards than the one before it, such as 5, 10 and "
-                    "15. The first needs at least 1.");
-    if (x.matches() < 1 || x.matches() > max_suspended_matches)
-      return phrase("sheet.yellow-card-step-length",
-                    "The suspension for {cards, plural, one {# yellow card} other {# yellow "
-                    "cards}} must last between 1 and {most} matches.",
-                    {{"cards", x.cards()}, {"most", max_suspended_matches}});
-    earlier = x.cards();
-  }
-  return std::nullopt;
-}
-
 std::optional<phrase> check_yellow_card_reset(const MatchDeskState& desk,
                                               const YellowCardReset& reset) {
   if (reset.round().empty() || std::ranges::count(desk.rounds().names(), reset.round()) > 0)
@@ -49,12 +26,6 @@ std::optional<phrase> check_yellow_card_reset(const MatchDeskState& desk,
                 "{division, division} has no round called \"{round}\". Choose the last round "
                 "whose yellow cards are cleared.",
                 {{"division", desk.league()}, {"round", excerpt(reset.round())}});
-}
-
-bool counts_yellow_cards_separately(const MatchDeskState& desk) {
-  return own_cup(desk) != nullptr
-         && (desk.rules().has_yellow_card_reset()
-             || !desk.rules().yellow_card_steps().steps().empty());
 }
 
 reset_phases::reset_phases(const MatchDeskState& desk) {

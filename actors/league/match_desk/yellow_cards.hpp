@@ -17,16 +17,9 @@ inline constexpr int max_yellow_card_steps = 10;
 /// The length of the suspension that a player gets on reaching `count` yellow cards. 0 for none.
 uint32_t matches_for_yellow_cards(const DeskRules& rules, uint32_t count);
 
-/// What is wrong with the steps, if anything.
-std::optional<phrase> check_yellow_card_steps(const YellowCardSteps& steps);
-
 /// What is wrong with a newly chosen reset, if anything.
 std::optional<phrase> check_yellow_card_reset(const MatchDeskState& desk,
                                               const YellowCardReset& reset);
-
-/// Whether the desk is a cup's that has steps or a reset of its own. Such rules can only apply to a
-/// separate count.
-bool counts_yellow_cards_separately(const MatchDeskState& desk);
 
 /// Places a desk's matches before or after its reset. The desk must outlive it.
 class reset_phases {

@@ -2,7 +2,6 @@
 
 #include "actors/league/team_manager/entered_cups.hpp"
 #include "actors/league/team_manager/team_index.hpp"
-#include "actors/league/team_manager/team_manager.hpp"
 #include "messages/league/pyramid.hpp"
 
 #include <algorithm>
@@ -131,13 +130,13 @@ decided<TeamManagerEvent> configure_division(const TeamManagerState& state,
   return std::move(result.send(std::move(done)));
 }
 
-decided<TeamManagerEvent> team_manager::decide(const state& now, const DivisionRecheck& message,
-                                               const header&) {
+decided<TeamManagerEvent> recheck_divisions(const TeamManagerState& now,
+                                            const DivisionRecheck& message) {
   std::set<std::string> divisions;
   for (const auto& key : message.teams())
     if (const auto* team = find_team(now, key))
       divisions.insert(team->league());
-  decision<event> result;
+  decision<TeamManagerEvent> result;
   for (const auto& division : divisions)
     if (const auto season = newest_season(now, division); !season.empty())
       configure_new_season(now, division, season, result);

@@ -25,4 +25,8 @@ void configure_new_season(const TeamManagerState& state, const std::string& divi
 /// Applies the event of division.configure.
 void store_division(const DivisionConfigure& configured, TeamManagerState& state);
 
+/// Sends the terms of the named teams' divisions to their newest seasons again.
+decided<TeamManagerEvent> recheck_divisions(const TeamManagerState& now,
+                                            const DivisionRecheck& message);
+
 } // namespace touchline::actors

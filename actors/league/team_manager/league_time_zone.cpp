@@ -2,7 +2,8 @@
 
 #include "actors/league/season_rules.hpp"
 #include "actors/league/team_manager/entered_cups.hpp"
-#include "actors/league/team_manager/team_manager.hpp"
+#include "messages/league/clubs/teams.hpp"
+#include "messages/league/competitions/divisions.hpp"
 #include "messages/league/pyramid.hpp"
 
 #include <algorithm>
@@ -53,8 +54,8 @@ void send_time_zone(const std::string& time_zone, const EnteredCup& cup,
   result.send(std::move(message));
 }
 
-void team_manager::add_consequences(const state& before, const header& head,
-                                    decision<event>& made) {
+void follow_division_time_zone(const TeamManagerState& before, const header& head,
+                               decision<TeamManagerEvent>& made) {
   if (made.events.empty() || !head.allows(4))
     return;
   const auto& first = made.events.front();

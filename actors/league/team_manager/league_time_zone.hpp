@@ -26,4 +26,8 @@ void adopt_time_zone(const TeamManagerState& state, const std::string& division,
 void send_time_zone(const std::string& time_zone, const EnteredCup& cup,
                     decision<TeamManagerEvent>& result);
 
+/// Adds to a decision that the league adopts the time zone in a division's terms.
+void follow_division_time_zone(const TeamManagerState& before, const header& head,
+                               decision<TeamManagerEvent>& made);
+
 } // namespace touchline::actors

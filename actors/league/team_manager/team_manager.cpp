@@ -861,4 +861,14 @@ void team_manager::apply(state& now, const event& fact) {
   }
 }
 
+decided<TeamManagerEvent> team_manager::decide(const state& now, const DivisionRecheck& message,
+                                               const header&) {
+  return recheck_divisions(now, message);
+}
+
+void team_manager::add_consequences(const state& before, const header& head,
+                                    decision<event>& made) {
+  follow_division_time_zone(before, head, made);
+}
+
 } // namespace touchline::actors

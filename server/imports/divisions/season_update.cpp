@@ -5,7 +5,6 @@
 #include "server/imports/cups/cup_matching.hpp"
 #include "server/imports/divisions/update_draft.hpp"
 #include "server/imports/import_rules.hpp"
-#include "server/imports/import_teams.hpp"
 #include "server/imports/local_times.hpp"
 #include "server/imports/planned_rows.hpp"
 #include "server/imports/reports/report_phrases.hpp"

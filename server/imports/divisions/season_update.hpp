@@ -2,22 +2,13 @@
 // it or has changed since, and nothing else.
 #pragma once
 
-#include "server/imports/import_plan.hpp"
+#include "server/imports/import_teams.hpp"
 
 #include <tl/expected.hpp>
 
 #include <string>
 
 namespace touchline::nodes {
-
-/// Where the season of a file goes: the caller's choice, or what follows from the file.
-struct import_target {
-  std::string league;
-  std::string season;
-  league::rules rules;
-  /// For a new cup, that of its league's division.
-  std::string time_zone{};
-};
 
 /// The league and season that a file's season is for, and the rules if it is new.
 tl::expected<import_target, phrase> target_of(const league::season_file& file,

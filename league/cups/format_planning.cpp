@@ -1,5 +1,5 @@
+// Plans and names the rounds of a format, including those for places.
 #include "league/cups/cup_format.hpp"
-
 #include "league/cups/places.hpp"
 #include "league/rules/fixture_list.hpp"
 
