@@ -24,7 +24,4 @@ std::string to_text(std::chrono::year_month_day date);
 /// The day of a time in milliseconds since 1970, in UTC.
 std::string day_of(int64_t time_ms);
 
-/// The date of a time in a time zone. If that is empty, the date where the day begins first.
-std::string latest_day(int64_t time_ms, std::string_view time_zone);
-
 } // namespace touchline::actors

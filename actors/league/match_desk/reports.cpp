@@ -13,6 +13,7 @@
 #include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/served_matches.hpp"
+#include "actors/league/local_date.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_rules.hpp"
 #include "messages/league/matches/match_rules.hpp"

@@ -1,5 +1,5 @@
 // A team says whether the players that a club or a referee has named are its own.
-#include "actors/league/calendar.hpp"
+#include "actors/league/local_date.hpp"
 #include "actors/league/team_manager/team.hpp"
 #include "messages/league/privacy/shown_people.hpp"
 
