@@ -193,8 +193,10 @@ std::optional<refusal> check_entry(const FixtureManagerState& state,
   const auto& team = message.team();
   if (auto wrong = check_move_is_possible(state, team))
     return wrong;
-  if (!index_of_team(state.teams(), team.team())
-      && std::ranges::count(state.teams(), team.name(), &TeamRef::name) > 0)
+  const auto has_name = [&team](const TeamRef& x) { return x.name() == team.name(); };
+  const auto own = index_of_team(state.teams(), team.team());
+  if ((!own || !has_name(state.teams(static_cast<int>(*own))))
+      && std::ranges::any_of(state.teams(), has_name))
     return refusal{CONFLICT,
                    phrase("season.move-name-taken",
                           "{division} has another team called {team}. Rename one of them first.",
@@ -325,6 +327,17 @@ Changes answer_to_entry(const FixtureManagerState& state, const SeasonMoveTeam& 
   return answer;
 }
 
+/// A division is not told when a team that has left it is renamed.
+void take_present_name(const FixtureManagerState& state, const TeamRef& listed,
+                       const std::string& name, decision<FixtureManagerEvent>& result) {
+  if (listed.name() == name)
+    return;
+  FixtureManagerEvent event;
+  (*event.mutable_renamed() = listed).set_name(name);
+  result.send(name_for_table(state, event.renamed()));
+  result.record(std::move(event));
+}
+
 tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
                                             const SeasonMoveTeam& message, const header& head,
                                             decision<FixtureManagerEvent>& result) {
@@ -342,6 +355,8 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
     event.set_reason(message.reason());
     event.mutable_division()->set_moved_in(team.team());
   }
+  if (enters && index)
+    take_present_name(state, state.teams(static_cast<int>(*index)), team.name(), result);
   auto next = state_after(state, result);
   auto own = matches_on_return(state, next, team.team());
   if (enters)

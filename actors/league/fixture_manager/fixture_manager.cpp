@@ -505,16 +505,10 @@ decided<event> fixture_manager::decide(const state& now, const InfoTeamUpdated& 
   fact.mutable_renamed()->set_team(message.team());
   fact.mutable_renamed()->set_name(message.name());
   fact.mutable_renamed()->set_revision(message.revision());
+  if (!same_name)
+    result.send(name_for_table(now, fact.renamed()));
   result.record(std::move(fact));
-  if (same_name)
-    return result;
-  LeagueTableUpdateData update;
-  update.set_league(now.league());
-  update.set_season(now.season());
-  update.set_team(message.team());
-  update.set_name(message.name());
-  update.set_revision(message.revision());
-  return std::move(result.send(std::move(update)));
+  return result;
 }
 
 void fixture_manager::apply(state& now, const event& fact) {

@@ -357,6 +357,16 @@ void tell_season(const state& before, const state& now, decision<event>& result)
   result.send(std::move(info));
 }
 
+LeagueTableUpdateData name_for_table(const state& now, const TeamRef& team) {
+  LeagueTableUpdateData update;
+  update.set_league(now.league());
+  update.set_season(now.season());
+  update.set_team(team.team());
+  update.set_name(team.name());
+  update.set_revision(team.revision());
+  return update;
+}
+
 InfoFixtureListGenerated list_of_team(const state& now, int index) {
   InfoFixtureListGenerated info;
   const auto& team = now.teams(index);

@@ -5,6 +5,7 @@
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/match_values.hpp"
 #include "actors/league/season_phrases.hpp"
+#include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "touchline/entity.hpp"
@@ -120,6 +121,9 @@ void tell_season(const FixtureManagerState& before, const FixtureManagerState& n
 
 /// The fixtures of one team, as it and the statistics hear of them.
 InfoFixtureListGenerated list_of_team(const FixtureManagerState& now, int index);
+
+/// Tells the table a team's new name.
+LeagueTableUpdateData name_for_table(const FixtureManagerState& now, const TeamRef& team);
 
 /// What is wrong with the rules of a season, if anything: an unknown rule set, teams that are not
 /// in it, groups, tie-breaks or points that cannot be.

@@ -69,6 +69,18 @@ test('a match of a withdrawn team is a walkover when its result is removed, or w
   ]);
 });
 
+test('a team that was renamed in another division returns with its new name', async () => {
+  const league = await create(['ash birch cedar', 'elm fir']);
+  await league.move('cedar', 2);
+  await league.send('PATCH', `/v1/leagues/${league.key}.2/teams/cedar`, { name: 'Cedar Park' });
+  const nameIn = async division => (await league.table(division)).rows.find(x => x.team === 'cedar')?.name;
+  await settles(() => nameIn(2), 'Cedar Park', 'the name in the new division');
+  await league.move('cedar', 1);
+  await settles(() => nameIn(1), 'Cedar Park', 'the name in the old division');
+  const { teams } = await league.send('GET', league.path(1, '/fixtures'));
+  assert.equal(teams.find(x => x.team === 'cedar').name, 'Cedar Park');
+});
+
 test('a withdrawal can be undone after one of its walkovers was corrected to a score', async () => {
   const league = await create(['ash birch cedar']);
   await league.withdraw(1, 'cedar', true);
