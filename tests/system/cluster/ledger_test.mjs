@@ -137,7 +137,7 @@ test('a league is restored from the backup before the erasure, and another node 
   await run('restore', inFolder('by-hand'), '--league', 'park', '--running', '--yes');
   // The notice is another entity's event, so a fine that follows at once could overtake it.
   for (const [name, events] of Object.entries(consumers))
-    await eventually(() => events().some(x => x.message === 'tenant.replaced'), `the ${name} has the notice`, 90000);
+    await eventually(() => withoutRepeats(events()).some(x => x.message === 'tenant.replaced'), `the ${name} has the notice`, 90000);
   await ledger.fine('park', 3);
   await killAndRestart(3);
   await ledger.fine('park', 3);
