@@ -6,6 +6,7 @@
 #include "messages/league/matches/match_sheets.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "messages/runtime/revision.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "server/people/account_holders.hpp"
 #include "server/people/entity_replay.hpp"
@@ -30,6 +31,18 @@ struct squad_trace {
   int64_t listed_ms = 0;
   std::vector<person_team> teams;
 };
+
+/// The ID of a person without a key is made from the number of parts before their name, and can be
+/// stored. A type that gains its first text field must therefore not start to count.
+bool counts_towards_ids(const google::protobuf::Descriptor& type) {
+  constexpr uint32_t revision_of_first_ids = 3;
+  for (int i = 0; i < type.field_count(); ++i)
+    if (const auto& field = *type.field(i);
+        field.cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_STRING
+        && added_in(field) <= revision_of_first_ids)
+      return true;
+  return false;
+}
 
 class trace_reader {
 public:
@@ -65,7 +78,7 @@ private:
       time_ms_ = cause.time_ms();
     };
     const auto visit = [&](const message_part& part) {
-      ++parts_;
+      parts_ += counts_towards_ids(*part.message().GetDescriptor()) ? 1U : 0U;
       if (!part.id().empty() || !part.name().empty())
         sightings.insert(nodes::sighting_of(part));
       note(part);

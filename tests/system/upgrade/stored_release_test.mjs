@@ -161,3 +161,14 @@ test('three killed, encrypted nodes go on, and all have the new format when the 
   assert.match(await run('upgrade check'), /all readable/u);
   assert.match(await run('audit'), /Everything adds up/u);
 });
+
+test('the ID of a name without a key is the one that release 0.3.0 gave it', async t => {
+  const { front } = demo(t);
+  await front.start();
+  const server = new Server(front.base);
+  const user = 'millbrook/secretary';
+  const { token } = await server.must(undefined, 'POST', '/v1/tokens', { user, password: 'millbrook demo' });
+  server.tokens[user] = token;
+  const { person } = await server.must(user, 'GET', '/v1/pyramids/millbrook/people/red-lion.1');
+  assert.deepEqual(person.ids, ['red-lion.1', 'name-f4b884f6c68f']);
+});
