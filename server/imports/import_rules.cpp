@@ -55,7 +55,7 @@ void add_other_entries(List& written, const List& season, Subject subject) {
       *written.Add() = x;
 }
 
-/// Last year's sheet, filled in anew.
+/// Whether an earlier season's export has been reused for a later season.
 bool is_reused(const SeasonRules& exported, const league::season_file& file) {
   return exported.start_year() != 0 && file.start_year > exported.start_year();
 }

@@ -164,7 +164,7 @@ bool match_planner::takes_outcome(const match_update& x, const Fixture& base) co
   const auto& stored = x.stored;
   if (x.terms.is_fixed)
     return false;
-  // A plain row ends only what an earlier file has called off.
+  // A row without a state reopens only a match whose state came from an earlier file.
   if (is_scheduled(x.stated))
     return !x.terms.is_new && x.row.date && !base.has_score() && has_same_outcome(base, stored)
            && (stored.state() == POSTPONED || takes_corrections_) && stored.cause() == NO_CAUSE;

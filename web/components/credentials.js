@@ -14,7 +14,7 @@ export async function signOut() {
     method: 'DELETE',
     headers: { Authorization: 'Bearer ' + was.token }
   }).catch(() => {
-    // Nobody has it any more, and it ends by itself.
+    // The token is already forgotten here, and it will expire.
   });
 }
 
