@@ -47,6 +47,8 @@ std::optional<phrase> check_venue(const MatchSlot& slot) {
 Fixture as_told(Fixture x) {
   x.clear_listed();
   x.clear_listed_slot();
+  if (!x.date().empty())
+    x.clear_postponed_from();
   if (x.has_score() && x.state() == SCHEDULED)
     x.set_state(x.score().award() == BY_GOALS ? PLAYED : AWARDED);
   return x;

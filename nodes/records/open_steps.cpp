@@ -123,6 +123,29 @@ private:
   std::map<std::string, inbox> inboxes_;
 };
 
+constexpr int max_outbox_scans = 8;
+
+/// The undelivered messages of all entities. Adds the ids of all messages that it meets to `seen`.
+result<std::vector<open_step>> scan_outboxes(const storage::store& from,
+                                             std::set<std::string>& seen) {
+  undelivered_steps found{from};
+  const auto note = [&seen](const header& x) {
+    seen.insert(x.message_id());
+    return true;
+  };
+  for (std::string after;;) {
+    const auto marks = from.outbox(after, mark_page);
+    if (!marks)
+      return tl::unexpected{marks.error()};
+    for (const auto& mark : *marks)
+      if (auto done = found.add(mark, {}, note); !done)
+        return tl::unexpected{std::move(done.error())};
+    if (marks->size() < mark_page)
+      return std::move(found.steps);
+    after = marks->back().address;
+  }
+}
+
 result<void> add_dead_letters(const storage::store& from, std::vector<open_step>& out) {
   for (std::string after;;) {
     const auto letters = from.dead_letters(after, letter_page);
@@ -151,19 +174,17 @@ std::string name_of_message(uint32_t number) {
 }
 
 result<std::vector<open_step>> read_open_steps(const storage::store& from) {
-  undelivered_steps found{from};
-  for (std::string after;;) {
-    const auto marks = from.outbox(after, mark_page);
-    if (!marks)
-      return tl::unexpected{marks.error()};
-    for (const auto& mark : *marks)
-      if (auto done = found.add(mark, {}, [](const header&) { return true; }); !done)
-        return tl::unexpected{std::move(done.error())};
-    if (marks->size() < mark_page)
-      break;
-    after = marks->back().address;
+  // A step that is handled during a scan is not open, and its own messages can be missed. So no
+  // step is open only if a further scan meets no new message.
+  std::set<std::string> seen;
+  for (int scan = 1;; ++scan) {
+    const auto seen_before = seen.size();
+    auto steps = scan_outboxes(from, seen);
+    if (!steps)
+      return steps;
+    if (!steps->empty() || seen.size() == seen_before || scan == max_outbox_scans)
+      return add_dead_letters(from, *steps).map([&steps] { return std::move(*steps); });
   }
-  return add_dead_letters(from, found.steps).map([&found] { return std::move(found.steps); });
 }
 
 result<std::vector<open_step>> read_undelivered(const storage::store& from, const std::string& flow,

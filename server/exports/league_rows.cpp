@@ -236,8 +236,9 @@ sheet fixture_sheet(const FixtureList& list, bool played_only) {
                       [](const Fixture& x) { return x.pitch(); });
   add_optional_column(out, list, played_only, {"decider", league::cell_kind::text, width},
                       [](const Fixture& x) { return std::string{x.decider() ? "true" : ""}; });
-  add_optional_column(out, list, played_only, {"postponed_from", league::cell_kind::day, width},
-                      [](const Fixture& x) { return x.postponed_from(); });
+  if (!played_only)
+    add_optional_column(out, list, played_only, {"postponed_from", league::cell_kind::day, width},
+                        [](const Fixture& x) { return x.postponed_from(); });
   add_optional_column(out, list, played_only, {"former_score", league::cell_kind::text, width},
                       former_score_cell);
   add_optional_column(out, list, played_only, {"ruling", league::cell_kind::text, width},

@@ -54,14 +54,18 @@ tl::expected<rendering, problem> as_table_csv(const std::string& locale) {
   });
 }
 
-tl::expected<rendering, problem> as_fixtures_csv(const std::string& locale, bool played_only) {
+tl::expected<rendering, problem> as_fixtures_csv(const std::string& locale, bool played_only,
+                                                 bool with_postponed_from) {
   return style_of(locale).map([&](const std::optional<league::csv_style>& style) {
     return rendering{csv_type,
-                     [style, played_only](const Message& x, int64_t) {
-                       return text_result{
-                         fixtures_csv(static_cast<const FixtureList&>(x), played_only, style)};
+                     [=](const Message& x, int64_t) {
+                       auto list = static_cast<const FixtureList&>(x);
+                       if (!with_postponed_from)
+                         for (auto& match : *list.mutable_fixtures())
+                           match.clear_postponed_from();
+                       return text_result{fixtures_csv(list, played_only, style)};
                      },
-                     false, locale};
+                     false, with_postponed_from ? locale + "+postponed" : locale};
   });
 }
 

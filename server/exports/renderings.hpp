@@ -25,7 +25,11 @@ rendering as_positions();
 /// CSV for programs, or, with a country as `locale` has it ("de-AT"), for the people there. The
 /// problem names the parameter.
 tl::expected<rendering, problem> as_table_csv(const std::string& locale);
-tl::expected<rendering, problem> as_fixtures_csv(const std::string& locale, bool played_only);
+
+/// The column `postponed_from` must be asked for. It would otherwise come and go during a season,
+/// and disturb the spreadsheets that read the file every week.
+tl::expected<rendering, problem> as_fixtures_csv(const std::string& locale, bool played_only,
+                                                 bool with_postponed_from = false);
 
 rendering as_table_workbook();
 rendering as_fixtures_workbook();

@@ -110,6 +110,10 @@ std::vector<schedule_part> schedule_parts_of(history_log& log, uint32_t change, 
 /// Whether a match of a division's season has a result.
 bool has_results(history_log& log, const std::string& division, const std::string& season);
 
+/// Whether somebody has created or changed a competition's season since the entry with this id.
+bool was_changed_after(history_log& log, const std::string& competition, const std::string& season,
+                       const std::string& id);
+
 /// The present names of a tenant's teams, by key.
 std::shared_ptr<const history_names> team_names_of(history_log& log, const std::string& tenant);
 

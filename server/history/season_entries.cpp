@@ -150,6 +150,8 @@ public:
 
   bool has_results() const { return std::ranges::any_of(season().fixtures(), &Fixture::has_score); }
 
+  bool was_changed_after(const std::string& id) const { return last_change_id_ > id; }
+
 private:
   std::size_t state_bytes() const override { return season().SpaceUsedLong() + tracker_.bytes(); }
 
@@ -192,6 +194,8 @@ private:
     track(entry, has_new_rules);
     if (is_silent)
       return;
+    if (entry.cause.from().empty() || schedule)
+      last_change_id_ = entry.id;
     auto group = group_of_entry(entry);
     group.is_listed = !schedule && is_worth_listing(entry);
     keep(entry, group);
@@ -461,6 +465,8 @@ private:
   uint64_t rules_value_ = 0;
   /// Of the entry that created or removed the fixture list last.
   std::string list_id_;
+  /// Of the last entry that somebody's command caused.
+  std::string last_change_id_;
   /// The entries of a division's withdrawals that are in force, by team.
   std::map<std::string, std::shared_ptr<undo_mark>> withdrawals_;
   /// How often each adjustment is in force.
@@ -481,6 +487,12 @@ void include_season_history(history_log& log, const std::string& division) {
 
 bool has_results(history_log& log, const std::string& division, const std::string& season) {
   return log.open<season_stream>("fixture-manager/" + division + '/' + season)->has_results();
+}
+
+bool was_changed_after(history_log& log, const std::string& competition, const std::string& season,
+                       const std::string& id) {
+  return log.open<season_stream>("fixture-manager/" + competition + '/' + season)
+    ->was_changed_after(id);
 }
 
 std::vector<schedule_part> schedule_parts_of(history_log& log, uint32_t change, bool is_undo) {

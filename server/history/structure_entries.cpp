@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 
 namespace touchline::nodes {
 
@@ -67,6 +68,8 @@ void note_description(change_stream& stream, const history_value& before, const 
 /// Divisions whose results are read to decide whether a rollover's undo is offered. The command
 /// itself checks all of them.
 constexpr int max_checked_divisions = 16;
+/// The same for later changes, which the confirmation also warns of.
+constexpr size_t max_checked_competitions = 32;
 
 void offer_rollover_undo(history_entry& entry, const history_fact& fact, history_log& log) {
   const auto& plan = history_as<RolloverPlan>(fact.after);
@@ -81,6 +84,14 @@ void offer_rollover_undo(history_entry& entry, const history_fact& fact, history
       return note_overtaken(entry, phrase("history.rollover-played",
                                           "This cannot be undone, because {season} has results.",
                                           {{"season", plan.next_season()}}));
+  const std::span all{log.query.seasons_of};
+  for (const auto& key : all.first(std::min(all.size(), max_checked_competitions)))
+    if (was_changed_after(log, key, plan.next_season(), entry.id))
+      return note_overtaken(
+        entry, phrase("history.rollover-changed",
+                      "{season} has been changed since it started. To discard those changes too, "
+                      "undo the start of the season under Settings{hint, api}.",
+                      {{"season", plan.next_season()}, {"hint", " (rollover.undo)"}}));
   RolloverUndo command;
   command.set_pyramid(log.query.pyramid);
   command.set_season(fact.key);

@@ -639,8 +639,13 @@ public:
 private:
   void take_event(const actors::MatchDeskEvent& event) override {
     // A cup's settings follow its division's.
-    if (event.has_linked() || event.has_shared())
+    if (event.has_linked() || event.has_shared() || event.has_cleared())
       actors::match_desk::apply(state_, event);
+    // Undoing the start of the season discards its suspensions and settings.
+    if (event.has_cleared()) {
+      suspensions_.clear();
+      cleared_serial_ = new_entry().serial;
+    }
     // Ordinary approvals are too many to list.
     if (const auto& x = event.registered(); x.dispensation() || x.state() == REJECTED)
       note({HistoryEntry::REGISTRATION, nullptr, history_copy(x), x.team(), x.player(), x.reason(),
@@ -662,6 +667,10 @@ private:
   }
 
   void offer(history_entry& entry, const history_fact& fact, history_log&) const override {
+    if (entry.serial < cleared_serial_)
+      return note_overtaken(entry,
+                            phrase("history.discarded-with-season",
+                                   "This was discarded when the start of the season was undone."));
     if (fact.kind == HistoryEntry::DESK_RULES) {
       DeskUpdate command;
       auto& rules = *command.mutable_rules() = history_as<DeskRules>(fact.before);
@@ -690,10 +699,11 @@ private:
     command.set_matches(before.matches());
     command.set_reason(before.reason());
     command.set_this_competition_only(before.this_competition_only());
-    if (after.number() == 0 && before.matches() > 0)
-      confirm_undo_with(entry,
-                        phrase("history.confirm-suspension",
-                               "The earlier suspension will start again from today. Continue?"));
+    if (after.number() == 0 && before.matches() > 0) {
+      command.set_date(before.date());
+      *command.mutable_already_played() = before.already_played();
+      *command.mutable_played_elsewhere() = before.played_elsewhere();
+    }
     offer_at(entry, command, actors::suspensions_revision(state_));
   }
 
@@ -715,6 +725,7 @@ private:
   }
 
   actors::MatchDeskState state_;
+  uint64_t cleared_serial_ = 0;
   std::map<std::string, history_value> suspensions_;
 };
 

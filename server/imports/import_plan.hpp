@@ -10,7 +10,6 @@
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/competitions/tables.hpp"
-#include "messages/league/matches/calendars.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/values.hpp"
 #include "messages/runtime/error.hpp"
@@ -61,6 +60,13 @@ struct known_season {
   std::optional<FixtureList> list;
   std::optional<Imports> imports;
 
+  auto& add_team(const std::string& key, const std::string& name) {
+    auto& names = *(teams ? *teams : teams.emplace()).add_teams();
+    names.set_team(key);
+    names.set_name(name);
+    return names;
+  }
+
   /// The import that was interrupted, or is being sent. Null if the newest one is complete.
   const SeasonImport* unfinished_import() const;
 };
@@ -100,9 +106,9 @@ struct update_report {
 /// A command of an import. The sender adds the keys, and to an ImportRecord the import's ID.
 using import_message
   = std::variant<SeasonUpdate, FixtureListGenerate, FixtureAdd, FixtureRemove, FixtureUpdate,
-                 FixturesChange, ResultCreate, ResultCorrect, ResultWithdraw, TableAdjust,
-                 TeamWithdraw, SeasonClose, CupCreate, CupUpdate, CupDraw, CupCancelDraw,
-                 ImportRecord, SeasonReopen, SeasonRestore, SeasonRemove>;
+                 ResultCreate, ResultCorrect, ResultWithdraw, TableAdjust, TeamWithdraw,
+                 SeasonClose, CupCreate, CupUpdate, CupDraw, CupCancelDraw, ImportRecord,
+                 SeasonReopen, SeasonRestore, SeasonRemove>;
 
 /// A command whose refusal goes into the report, without stopping the import.
 struct import_command {

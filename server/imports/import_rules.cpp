@@ -92,25 +92,22 @@ void rekey_rules(const key_mapping& key_of, SeasonRules& rules) {
 }
 
 SeasonRules with_season(SeasonRules written, const SeasonRules& season) {
-  if (written.rule_set().empty())
-    written.set_rule_set(season.rule_set());
-  if (written.tier() == 0)
-    written.set_tier(season.tier());
-  if (written.start_year() == 0)
-    written.set_start_year(season.start_year());
-  if (written.meetings() == 0)
-    written.set_meetings(season.meetings());
-  if (written.seed() == 0)
-    written.set_seed(season.seed());
-  if (written.time_zone().empty())
-    written.set_time_zone(season.time_zone());
+  SeasonRules defaults;
+  defaults.set_rule_set(season.rule_set());
+  defaults.set_tier(season.tier());
+  defaults.set_start_year(season.start_year());
+  defaults.set_meetings(season.meetings());
+  defaults.set_seed(season.seed());
+  defaults.set_time_zone(season.time_zone());
+  defaults.set_points_per_game(season.points_per_game());
+  defaults.MergeFrom(written);
+  written = std::move(defaults);
   if (written.groups().empty())
     *written.mutable_groups() = season.groups();
   if (written.split().sizes().empty())
     written.clear_split();
   if (!written.has_split() && season.has_split())
     *written.mutable_split() = season.split();
-  written.set_points_per_game(written.points_per_game() || season.points_per_game());
   add_other_entries(*written.mutable_deductions(), season.deductions(),
                     [](const Deduction& x) { return x.team(); });
   add_other_entries(*written.mutable_expelled(), season.expelled(),
@@ -238,6 +235,9 @@ tl::expected<FixtureList, phrase> read_exported(const league::season_file& file)
   // A copy belongs to no pyramid, and has each club once.
   rules.clear_pyramid();
   rules.clear_simulation_model();
+  for (const auto& x : rules.mergers())
+    if (!rules.split().sizes().empty() && !actors::index_of_team(list.teams(), x.duplicate()))
+      --*rules.mutable_split()->mutable_sizes()->rbegin();
   rules.clear_mergers();
   actors::read_old_fields(rules);
   if (is_reused(rules, file)) {

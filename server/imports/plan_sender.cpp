@@ -1,12 +1,16 @@
 #include "server/imports/plan_sender.hpp"
 
+#include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/old_records.hpp"
 #include "league/files/season_label.hpp"
+#include "messages/league/matches/calendars.hpp"
 #include "server/imports/reports/report_phrases.hpp"
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <set>
+#include <span>
 #include <utility>
 
 namespace touchline::nodes {
@@ -22,6 +26,22 @@ void add_unlisted(std::vector<Item>& list, const std::vector<Item>& more, Key ke
   for (const auto& x : more)
     if (!known.contains(std::invoke(key_of, x)))
       list.push_back(x);
+}
+
+/// Most commands for a single match copy the season, so more than this many are sent in batches.
+constexpr int max_single_commands = 64;
+
+/// False if a batch cannot take this kind of command.
+bool add_to_batch(const import_message& message, FixturesChange& batch) {
+  const auto add = [&]<class Message>(Message* (MatchCommand::*field)()) {
+    const auto* found = std::get_if<Message>(&message);
+    if (found != nullptr)
+      *(batch.add_commands()->*field)() = *found;
+    return found != nullptr;
+  };
+  return add(&MatchCommand::mutable_add) || add(&MatchCommand::mutable_update)
+         || add(&MatchCommand::mutable_remove) || add(&MatchCommand::mutable_enter_result)
+         || add(&MatchCommand::mutable_correct_result) || add(&MatchCommand::mutable_remove_result);
 }
 
 class plan_sender {
@@ -104,6 +124,24 @@ private:
     client_.fail({UNAVAILABLE, "The season was stopped. Run the same command again to resume."});
   }
 
+  void show_result(const std::string& label) {
+    if (unshown_ == 0)
+      return;
+    --unshown_;
+    tools_.display.advance(label);
+  }
+
+  /// Waits for the answer, and returns whether the batch was accepted.
+  bool send_batch(const FixturesChange& batch) {
+    const auto is_accepted = std::make_shared<bool>();
+    post(batch, [is_accepted](const answer& reply) { *is_accepted = reply.ok(); });
+    client_.wait();
+    for (const auto& x : batch.commands())
+      if (*is_accepted && (x.has_enter_result() || x.has_correct_result()))
+        show_result(plan_.league_name);
+    return *is_accepted;
+  }
+
   template <class Message>
   void attempt(Message message, const import_command& command) {
     if constexpr (std::is_same_v<Message, ResultCreate>)
@@ -118,9 +156,8 @@ private:
       if (is_upgrading_)
         message.clear_revision();
     post(std::move(message), [this, label = command.label, number = command.number](auto& reply) {
-      if (reply.ok() && is_result && unshown_ > 0) {
-        --unshown_;
-        tools_.display.advance(label);
+      if (reply.ok() && is_result) {
+        show_result(label);
       } else if (!reply.ok() && is_import()) {
         refused_.insert(number);
         faults_[{number, label + reply.text}] = refused_command(label, reply.text);
@@ -130,11 +167,38 @@ private:
     });
   }
 
+  /// The commands of a batch that is refused are sent singly. So is the last command, which tells
+  /// the subscribers to its kind of change.
+  template <class Command, class Message, class Send>
+  void send_all(const std::vector<Command>& all, Message message_of, Send send_one) {
+    const auto is_slow = [&](const Command& x) {
+      const auto* result = std::get_if<ResultCreate>(&std::invoke(message_of, x));
+      return plan_.cup || result == nullptr || !result->has_score()
+             || result->abandoned() != NOT_ABANDONED;
+    };
+    const auto has_batches = is_import() && !tools_.pace.is_bounded()
+                             && std::ranges::count_if(all, is_slow) > max_single_commands;
+    for (std::span rest{all}; !rest.empty() && !client_.failed();) {
+      FixturesChange batch;
+      batch.set_confirm(plan_.cup.has_value());
+      size_t count = 0;
+      while (has_batches && count < std::min(rest.size() - 1, actors::max_matches_per_decision)
+             && add_to_batch(std::invoke(message_of, rest[count]), batch))
+        ++count;
+      const auto is_sent = count > 1 && send_batch(batch);
+      count = std::max(count, size_t{1});
+      for (const auto& x : rest.first(is_sent ? 0 : count))
+        if (!client_.failed())
+          send_one(x);
+      rest = rest.subspan(count);
+    }
+  }
+
   outcome send_step(const season_update& step) {
-    for (const auto& x : step.opening) {
+    send_all(step.opening, std::identity{}, [this](const import_message& x) {
       std::visit([this](const auto& message) { post(message, required()); }, x);
       client_.wait();
-    }
+    });
     const auto changes = !step.opening.empty() || !step.commands.empty();
     has_changed_ = has_changed_ || changes;
     if (changes && is_import()) {
@@ -146,9 +210,9 @@ private:
     }
     for (const auto& x : step.record.said())
       said_[x.number()] = x;
-    for (const auto& x : step.commands)
-      if (!client_.failed())
-        std::visit([&](const auto& message) { attempt(message, x); }, x.message);
+    send_all(step.commands, &import_command::message, [this](const import_command& x) {
+      std::visit([&](const auto& message) { attempt(message, x); }, x.message);
+    });
     // The last result makes a division draw further matches, a moment after it is answered.
     return changes && is_import() && !plan_.cup ? client_.settle() : client_.finish();
   }
@@ -270,11 +334,8 @@ tl::expected<known_season, refusal> read_known_season(season_client& client,
   std::optional<Teams> members;
   if (is_upgrading)
     read(TeamList{}, members);
-  for (const auto& x : (members ? *members : Teams::default_instance()).teams()) {
-    auto& names = *(out.teams ? *out.teams : out.teams.emplace()).add_teams();
-    names.set_team(x.team());
-    names.set_name(x.name());
-  }
+  for (const auto& x : (members ? *members : Teams::default_instance()).teams())
+    out.add_team(x.team(), x.name());
   if (out.list && !out.imports)
     *out.imports.emplace().mutable_fixtures() = out.list->fixtures();
   if (out.imports)

@@ -73,13 +73,9 @@ tl::expected<known_season, refusal> place_cup(league_access& access, season_clie
   if (!known)
     return known;
   // Any of the league's teams can enter.
-  auto& all = known->teams.emplace();
-  for (const auto& x : teams->teams()) {
-    auto& names = *all.add_teams();
-    names.set_team(x.team());
-    names.set_name(x.name());
-    *names.mutable_aliases() = x.aliases();
-  }
+  known->teams.emplace();
+  for (const auto& x : teams->teams())
+    *known->add_team(x.team(), x.name()).mutable_aliases() = x.aliases();
   return known;
 }
 
@@ -108,11 +104,8 @@ tl::expected<season_update, refusal> season_importer::preview(const league::seas
   for (const auto& x : league_teams(*known))
     keys.insert(x.key);
   for (const auto& x : choice.earlier_teams)
-    if (keys.insert(x.team()).second) {
-      auto& names = *(known->teams ? *known->teams : known->teams.emplace()).add_teams();
-      names.set_team(x.team());
-      names.set_name(x.name());
-    }
+    if (keys.insert(x.team()).second)
+      known->add_team(x.team(), x.name());
   auto plan = file.cup || (known->list && known->list->has_cup())
                 ? plan_cup_import(file, *target, *known, choice, file_name)
                 : plan_update(file, *target, *known, choice, file_name);
@@ -136,12 +129,6 @@ tl::expected<season_update, refusal> season_importer::apply(season_update plan) 
     return tl::unexpected{cup.error()};
   plan.cup = std::move(*cup);
   return plan;
-}
-
-tl::expected<season_update, refusal> season_importer::import(const league::season_file& file,
-                                                             const import_choice& choice,
-                                                             const std::string& file_name) {
-  return preview(file, choice, file_name).and_then(std::bind_front(&season_importer::apply, this));
 }
 
 tl::expected<played_season, refusal> season_importer::replay(

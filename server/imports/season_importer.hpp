@@ -37,11 +37,6 @@ public:
   /// refuses of single matches is in the report. Does nothing while there is a question.
   tl::expected<season_update, refusal> apply(season_update plan);
 
-  /// A preview, and then its plan.
-  tl::expected<season_update, refusal> import(const league::season_file& file,
-                                              const import_choice& choice,
-                                              const std::string& file_name);
-
   /// Plays a season that was played: its sponsors and the rules of its squads first, then the
   /// import. Changes nothing when the league has another result than the file, unless the choice is
   /// to keep it.

@@ -1,5 +1,6 @@
 // Several matches that are changed in one decision: by fixtures.change, or as a division's part of
 // a schedule.change.
+#include "actors/league/fixture_manager/command_batch.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
@@ -261,9 +262,11 @@ decided<event> record_batch(const state& now, const match_batch& batch, const Sc
 } // namespace
 
 decided<event> fixture_manager::decide(const state& now, const FixturesChange& message,
-                                       const header&) {
+                                       const header& head) {
   if (auto missing = check_season_exists(now, message.league(), message.season()))
     return tl::unexpected{*missing};
+  if (!message.commands().empty())
+    return decide_commands(now, message, head);
   const auto batch = plan_batch(now, message.matches(), message.reason());
   if (!batch)
     return tl::unexpected{batch.error()};

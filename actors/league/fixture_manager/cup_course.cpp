@@ -24,12 +24,8 @@ auto place_in_cup(const Fixture& x) {
 }
 
 /// A match that was played stays in the list as void, so that its cards and its score are not lost.
-/// One that was abandoned is marked as abandoned on its own date, so that it can return as such.
 void supersede(Fixture& x) {
-  if (x.state() == ABANDONED)
-    x.set_abandoned_on(x.date());
-  else if (x.abandoned_on() == x.date())
-    x.clear_abandoned_on();
+  mark_abandonment(x);
   if (has_own_result(x))
     *x.mutable_former_score() = x.score();
   else if (x.state() == VOID)
@@ -55,10 +51,8 @@ void bring_back(Fixture& x) {
   } else if (was_void) {
     x.set_state(VOID);
   }
-  if (!is_void(x) && !x.date().empty() && x.abandoned_on() == x.date()) {
-    x.set_state(ABANDONED);
-    x.clear_abandoned_on();
-  }
+  if (!is_void(x))
+    restore_abandonment(x);
 }
 
 void take_slot(const Fixture& from, bool with_venue, Fixture& to) {
@@ -169,9 +163,7 @@ private:
                                      ? award != TO_NOBODY
                                      : !cups::has_withdrawn(model_.state, model_.team_of(loser)));
       if (is_outdated || (is_walkover && repeats_walkover(needed.match))) {
-        auto& open = change(x.number());
-        open.clear_score();
-        reopen(open);
+        cancel_walkover(change(x.number()));
         has_changed = true;
       } else if (award != BY_GOALS && is_open(x) && !is_struck(cup_.rules(), x)) {
         const auto team = award == TO_HOME ? x.away() : x.home();

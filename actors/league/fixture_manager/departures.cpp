@@ -17,10 +17,8 @@ const Withdrawal* find_withdrawal(const SeasonRules& rules, const std::string& t
 }
 
 Fixture without_departure(Fixture match) {
-  if (is_held_by_departure(match)) {
-    match.clear_score();
-    reopen(match);
-  }
+  if (is_held_by_departure(match))
+    cancel_walkover(match);
   return match;
 }
 
@@ -63,6 +61,8 @@ std::string departure_rule::reason_of(const std::string& team) const {
 Fixture departure_rule::cancelled(Fixture match, const std::string& team) const {
   if (is_void(match) && is_struck_off(match.cause_team()))
     return match;
+  if (is_open(match))
+    mark_abandonment(match);
   if (!is_void(match))
     match.set_state(unlists_ ? REMOVED : VOID);
   match.clear_score();

@@ -4,6 +4,7 @@
 #include "actors/league/cups/cup_schedule.hpp"
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_phrases.hpp"
@@ -27,6 +28,9 @@ using state = FixtureManagerState;
 void add_discipline_facts(const SeasonRules& rules, const Fixture& match, Fixture& out) {
   if (match.stage() == 0)
     out.set_round(match.round());
+  if (is_played_surplus(match)
+      || (is_superseded(match) && match.state() == VOID && match.has_former_score()))
+    *out.mutable_former_score() = match.former_score();
   if (!match.has_score())
     return;
   if (match.cause() == TEAM_WITHDREW)
@@ -164,8 +168,7 @@ DeskNews news_between(const state& before, const state& after, const header& hea
 /// The news of an ordinary result, without a look at the season's other matches.
 DeskNews news_of_result(const state& before, const event& fact, const header& head) {
   auto match = before.fixtures(static_cast<int>(fact.result().fixture()) - 1);
-  *match.mutable_score() = fact.result().score();
-  match.set_revision(match.revision() + 1);
+  apply_result(fact.result().score(), match);
   DeskNews result;
   result.set_league(before.league());
   result.set_season(before.season());

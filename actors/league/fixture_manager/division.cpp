@@ -1,5 +1,6 @@
 #include "actors/league/fixture_manager/division.hpp"
 
+#include "actors/league/local_date.hpp"
 #include "actors/league/season_rules.hpp"
 
 #include <algorithm>
@@ -66,6 +67,10 @@ std::string_view season_time_zone(const FixtureManagerState& state) {
   const auto& of_league = state.division().time_zone();
   return state.rules().time_zone().empty() && !of_league.empty() ? of_league
                                                                  : time_zone_of(state.rules());
+}
+
+std::string today_of(const FixtureManagerState& state, const header& head) {
+  return local_date(head.time_ms, season_time_zone(state));
 }
 
 uint32_t parallel_tables(const SeasonRules& rules) {

@@ -21,6 +21,9 @@ DivisionTerms present_terms(const FixtureManagerState& state);
 /// The season's own time zone, or else its league's, or else that of its rule set's country.
 std::string_view season_time_zone(const FixtureManagerState& state);
 
+/// The date in that time zone on which a message is handled.
+std::string today_of(const FixtureManagerState& state, const header& head);
+
 /// How many tables promote and relegate: groups that stand side by side each do, else one does.
 uint32_t parallel_tables(const SeasonRules& rules);
 

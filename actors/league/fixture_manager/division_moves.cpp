@@ -7,7 +7,6 @@
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
 #include "actors/league/fixture_manager/vacant_dates.hpp"
-#include "actors/league/local_date.hpp"
 #include "actors/league/season_rules.hpp"
 #include "league/rules/fixture_list.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -374,8 +373,8 @@ tl::expected<Changes, refusal> enter_season(const FixtureManagerState& state,
                                     {"matches", max_fixtures}}));
   entry_counts counts;
   if (!message.replaces().empty())
-    counts.placed = take_vacant_dates(state, team.team(), message.replaces(),
-                                      local_date(head.time_ms, season_time_zone(state)), own);
+    counts.placed
+      = take_vacant_dates(state, team.team(), message.replaces(), today_of(state, head), own);
   auto matches = changes_by_entry(state, message, std::move(own), counts);
   if (!index)
     *matches.add_joined() = team;

@@ -51,8 +51,7 @@ std::optional<phrase> check_fixture(const Fixture& x, const team_refs& teams) {
       return phrase("match.listed-unknown-team",
                     "Match {number} includes the team \"{team}\", which is not in this division.",
                     {{"number", x.number()}, {"team", excerpt(team)}});
-  const auto is_undated = x.state() == POSTPONED && x.date().empty() && x.time().empty();
-  if (!is_undated && !parse_date(x.date()))
+  if (!parse_date(x.date()))
     return phrase("match.listed-invalid-date",
                   "The date of match {number}, \"{text}\", is not valid. Write it as YYYY-MM-DD.",
                   {{"number", x.number()}, {"text", excerpt(x.date())}});
@@ -71,7 +70,7 @@ std::optional<phrase> check_fixture(const Fixture& x, const team_refs& teams) {
   if (x.decider())
     return phrase("match.listed-decider", "Match {number} is a decider. Add it with fixture.add.",
                   {{"number", x.number()}});
-  if (!is_undated && x.state() != SCHEDULED)
+  if (x.state() != SCHEDULED)
     return phrase("match.listed-not-scheduled",
                   "Match {number} is {state}, but a fixture list can contain only scheduled "
                   "matches. Change it afterwards with fixture.update or result.create.",
@@ -202,8 +201,7 @@ void complete_rules(const state& now, const fixtures& list, SeasonRules& rules) 
     return;
   if (season_exists(now))
     return rules.set_start_year(now.rules().start_year());
-  const auto earliest = [](const Fixture& x) { return std::pair{x.date().empty(), x.date()}; };
-  if (auto first = parse_date(std::ranges::min_element(list, {}, earliest)->date()))
+  if (auto first = parse_date(std::ranges::min_element(list, {}, &Fixture::date)->date()))
     rules.set_start_year(static_cast<int>(first->year()));
 }
 

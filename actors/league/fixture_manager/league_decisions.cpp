@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <set>
 
 namespace touchline::actors {
 
@@ -104,6 +105,22 @@ Changes describe_cup_withdrawal(const state& now, const std::string& name,
                 describe_consequences(now, matches)));
   *answer.mutable_matches() = {matches.begin(), matches.end()};
   return answer;
+}
+
+/// A team in the table that has no result, and will not get one from the `kept` matches. Results
+/// against teams that have left are enough, unless the table would have no result at all.
+const TeamRef* team_without_match(const state& now, const std::set<uint32_t>& kept) {
+  std::set<std::string_view> playing;
+  auto has_table = false;
+  for (const auto& x : now.fixtures())
+    if (x.has_score() || (kept.contains(x.number()) && is_open(x))) {
+      playing.insert({x.home(), x.away()});
+      has_table = has_table || counts_in_table(now.rules(), x);
+    }
+  for (const auto& x : now.teams())
+    if (!is_expelled(now.rules(), x.team()) && !(has_table && playing.contains(x.team())))
+      return &x;
+  return nullptr;
 }
 
 } // namespace
@@ -214,25 +231,24 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
              "The league {league, league} promotes and relegates teams automatically, so it needs "
              "a final table. End the season with the table as it stands, or on points per game.",
              {{"league", pyramid}}));
-  auto has_played = [&now](const std::string& team) {
-    return is_expelled(now.rules(), team) || std::ranges::any_of(now.fixtures(), [&team](auto& x) {
-             return x.has_score() && (x.home() == team || x.away() == team);
-           });
-  };
-  if (message.how() != WITHOUT_RESULT)
-    for (auto& x : now.teams())
-      if (!has_played(x.team()))
-        return refuse(CONFLICT,
-                      phrase("season.team-has-not-played",
-                             "{team} have not played yet, so there cannot be a final "
-                             "table. Withdraw them first, or end the season without final tables.",
-                             {{"team", x.name()}}));
+  const std::set<uint32_t> kept{message.still_to_play().begin(), message.still_to_play().end()};
+  if (message.how() == WITHOUT_RESULT && !kept.empty())
+    return refuse(INVALID_ARGUMENT, "A season that is declared void has no matches still to play.");
+  for (const auto number : kept)
+    if (auto found = find_fixture(now, now.league(), now.season(), number, {}, {}); !found)
+      return tl::unexpected{found.error()};
+  if (const auto* idle = message.how() == WITHOUT_RESULT ? nullptr : team_without_match(now, kept))
+    return refuse(CONFLICT,
+                  phrase("season.team-has-not-played",
+                         "{team} have not played yet, so there cannot be a final "
+                         "table. Withdraw them first, or end the season without final tables.",
+                         {{"team", idle->name()}}));
   auto rules = now.rules();
   rules.set_ending(message.how());
   rules.set_ending_reason(message.reason());
   event::Changed changed;
   for (auto& x : now.fixtures())
-    if (is_league_match(x) && is_open(x))
+    if (is_league_match(x) && is_open(x) && !kept.contains(x.number()))
       *changed.add_fixtures() = voided(
         x, SEASON_ENDED, message.reason().empty() ? "the season was ended" : message.reason());
   auto left = changed.fixtures_size();

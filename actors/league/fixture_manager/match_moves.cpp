@@ -67,22 +67,43 @@ void set_venue(Fixture& match, const std::optional<std::string>& ground,
 }
 
 void reopen(Fixture& match) {
+  if (match.date() == match.postponed_from())
+    match.clear_date();
   match.set_state(match.date().empty() ? POSTPONED : SCHEDULED);
   match.clear_reason();
   clear_cause(match);
 }
 
+void mark_abandonment(Fixture& match) {
+  if (match.state() == ABANDONED)
+    match.set_abandoned_on(match.date());
+  else if (match.abandoned_on() == match.date())
+    match.clear_abandoned_on();
+}
+
+void restore_abandonment(Fixture& match) {
+  if (match.date().empty() || match.abandoned_on() != match.date())
+    return;
+  match.set_state(ABANDONED);
+  match.clear_abandoned_on();
+}
+
 void award_walkover(Fixture& match, Award award, const std::string& team,
                     const std::string& reason) {
+  mark_abandonment(match);
   match.mutable_score()->set_award(award);
-  if (match.state() == POSTPONED) {
+  if (match.state() == POSTPONED)
     match.set_date(match.postponed_from());
-    match.clear_postponed_from();
-  }
   match.clear_state();
   match.set_cause(TEAM_WITHDREW);
   match.set_cause_team(team);
   match.set_reason(reason);
+}
+
+void cancel_walkover(Fixture& match) {
+  match.clear_score();
+  reopen(match);
+  restore_abandonment(match);
 }
 
 bool has_same_teams(const Fixture& a, const Fixture& b) {

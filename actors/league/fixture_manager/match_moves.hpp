@@ -27,15 +27,24 @@ void set_venue(Fixture& match, const std::optional<std::string>& ground,
                const std::optional<std::string>& ground_id,
                const std::optional<std::string>& pitch);
 
-/// Makes a void match open again, on the date that it had.
+/// Makes a void match open again, on the date that it had, or postponed if it was.
 void reopen(Fixture& match);
+
+/// Before a match loses its state: marks an abandoned one as abandoned on its own date, from which
+/// `restore_abandonment` can tell that it was.
+void mark_abandonment(Fixture& match);
+void restore_abandonment(Fixture& match);
 
 /// Whether two matches are between the same teams, whichever is at home.
 bool has_same_teams(const Fixture& a, const Fixture& b);
 
-/// Records a walkover, without goals, because `team` has withdrawn.
+/// Records a walkover, without goals, because `team` has withdrawn. A postponed match gets its
+/// former date, and keeps `postponed_from` for `cancel_walkover`.
 void award_walkover(Fixture& match, Award award, const std::string& team,
                     const std::string& reason);
+
+/// Makes a match what it was before a team's departure awarded it or made it void.
+void cancel_walkover(Fixture& match);
 
 /// What is wrong with when and where a match shall be played, if anything. Every part may be empty.
 std::optional<phrase> check_slot(const FixtureManagerState& now, const MatchSlot& slot);

@@ -35,8 +35,7 @@ struct pair_list {
 };
 
 bool was_played(const Fixture& match) {
-  return has_own_result(match)
-         || (is_surplus(match) && match.has_former_score() && match.abandoned_on().empty());
+  return has_own_result(match) || is_played_surplus(match);
 }
 
 /// Nobody plays after the season was ended.
@@ -101,9 +100,8 @@ Fixture as_needed_again(Fixture match) {
     *match.mutable_score() = match.former_score();
     match.clear_former_score();
     match.clear_state();
-  } else if (!match.date().empty() && match.abandoned_on() == match.date()) {
-    match.set_state(ABANDONED);
-    match.clear_abandoned_on();
+  } else {
+    restore_abandonment(match);
   }
   match.set_revision(match.revision() + 1);
   return match;
@@ -136,6 +134,10 @@ bool missed_reduction(const FixtureManagerState& now, const Fixture& match) {
 
 bool is_surplus(const Fixture& match) {
   return match.state() == VOID && match.cause() == FEWER_MEETINGS;
+}
+
+bool is_played_surplus(const Fixture& match) {
+  return is_surplus(match) && match.has_former_score() && match.abandoned_on().empty();
 }
 
 Fixture as_surplus(Fixture match) {

@@ -1,5 +1,8 @@
 #include "actors/league/fixture_manager/promotion_places.hpp"
 
+#include "actors/league/fixture_manager/departures.hpp"
+#include "actors/league/fixture_manager/play_offs.hpp"
+
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -10,6 +13,14 @@ namespace {
 
 using state = FixtureManagerState;
 using keys = google::protobuf::RepeatedPtrField<std::string>;
+
+/// Whether a team withdrew before the play-offs were drawn. A league that promotes automatically
+/// needs a team for every place, so it passes nobody over.
+bool is_out_of_play_offs(const state& now, const std::string& team) {
+  const auto& rules = now.rules();
+  return rules.play_offs() > 0 && rules.pyramid().empty() && has_departed(rules, team)
+         && !names_team(now.qualifiers(), team);
+}
 
 } // namespace
 
@@ -25,23 +36,32 @@ keys promoted_directly(const state& now, const keys& table) {
   const auto& rules = now.rules();
   const auto end = std::max<int64_t>(rules.promoted(), int64_t{table.size()} - rules.relegated());
   keys result;
+  auto has_free_place = false;
   for (int i = 0; i < table.size() && i < end && std::cmp_less(result.size(), rules.promoted());
-       ++i)
-    if (!is_passed_over(now, table[i]))
+       ++i) {
+    // The rollover gives a place that became free too late to the team that got furthest.
+    if (has_free_place && has_play_off_result(now) && names_team(now.qualifiers(), table[i]))
+      break;
+    if (is_out_of_play_offs(now, table[i]))
+      has_free_place = true;
+    else if (!is_passed_over(now, table[i]))
       *result.Add() = table[i];
+  }
   return result;
 }
 
 keys qualifiers_of(const state& now, const InfoSeasonCompleted& outcome) {
   std::vector<const Standing*> rows;
   for (const auto& x : outcome.table())
-    if (!names_team(outcome.promoted(), x.team()))
+    if (!names_team(outcome.promoted(), x.team()) && !is_out_of_play_offs(now, x.team()))
       rows.push_back(&x);
   if (!now.division().promotion().skipped().empty())
     std::ranges::stable_sort(rows, {}, [&](const Standing* x) {
       return std::pair{names_team(outcome.relegated(), x->team()), is_passed_over(now, x->team())};
     });
   rows.resize(std::min<size_t>(rows.size(), now.rules().play_offs()));
+  while (!is_play_off_size(static_cast<uint32_t>(rows.size())))
+    rows.pop_back();
   keys result;
   for (const auto& x : outcome.table())
     if (std::ranges::count(rows, &x) > 0)

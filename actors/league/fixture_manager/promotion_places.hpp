@@ -24,8 +24,9 @@ bool is_passed_over(const FixtureManagerState& now, const std::string& team);
 google::protobuf::RepeatedPtrField<std::string> promoted_directly(
   const FixtureManagerState& now, const google::protobuf::RepeatedPtrField<std::string>& table);
 
-/// The teams that enter the division's own play-offs, in table order. Their size is fixed, so
-/// barred teams take part if there are too few others. `outcome` is the `league_outcome`.
+/// The teams that enter the division's own play-offs, in table order. Barred teams take part if
+/// there are too few others, and the play-offs shrink if there are still too few. Withdrawn teams
+/// are left out. `outcome` is the `league_outcome`.
 google::protobuf::RepeatedPtrField<std::string> qualifiers_of(const FixtureManagerState& now,
                                                               const InfoSeasonCompleted& outcome);
 

@@ -7,7 +7,6 @@
 #include "actors/league/fixture_manager/play_offs.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
-#include "actors/league/local_date.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
@@ -110,10 +109,6 @@ std::optional<refusal> check_correctable(const state& now, const Fixture& fixtur
                                     "of {match} can no longer be changed.",
                                     {{"match", match_phrase(now.teams(), fixture)}})};
   return std::nullopt;
-}
-
-std::string today_of(const state& now, const header& head) {
-  return local_date(head.time_ms, season_time_zone(now));
 }
 
 /// Whether the date of a message is that of a replay: a match cannot be abandoned in the future.

@@ -516,6 +516,11 @@ void apply_cup_event(const event& fact, CupSetup& cup) {
 
 } // namespace
 
+void apply_result(const Score& score, Fixture& match) {
+  *match.mutable_score() = score;
+  match.set_revision(match.revision() + 1);
+}
+
 void apply_fact(state& now, const event& fact) {
   if (fact.typed_causes())
     now = with_typed_causes(std::move(now));
@@ -523,12 +528,10 @@ void apply_fact(state& now, const event& fact) {
     case event::kGenerated:
       apply_list(fact.generated(), now);
       break;
-    case event::kResult: {
-      auto& fixture = *now.mutable_fixtures(static_cast<int>(fact.result().fixture()) - 1);
-      *fixture.mutable_score() = fact.result().score();
-      fixture.set_revision(fixture.revision() + 1);
+    case event::kResult:
+      apply_result(fact.result().score(),
+                   *now.mutable_fixtures(static_cast<int>(fact.result().fixture()) - 1));
       break;
-    }
     case event::kCounted: {
       const auto& fixture = now.fixtures(static_cast<int>(fact.counted()) - 1);
       now.set_counted(static_cast<int>(fact.counted()) - 1, true);

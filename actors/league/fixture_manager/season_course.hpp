@@ -31,6 +31,9 @@ inline constexpr int max_imports = 8;
 /// Changes the state of a season by a fact.
 void apply_fact(FixtureManagerState& now, const FixtureManagerEvent& fact);
 
+/// Changes a match by the event of an ordinary result.
+void apply_result(const Score& score, Fixture& match);
+
 /// The state after a decision's events.
 FixtureManagerState state_after(FixtureManagerState now, const decision<FixtureManagerEvent>& made);
 

@@ -206,6 +206,8 @@ void call_back_relegated(const state& now, decision<event>& result) {
 }
 
 decided<event> go_on(const state& now, decision<event> result, bool is_confirmed) {
+  if (now.in_batch())
+    return result;
   auto next = state_after(now, result);
   if (now.rules().cup()) {
     tell_season(now, next, result);

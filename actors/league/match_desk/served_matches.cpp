@@ -14,13 +14,13 @@ Award award_of(const Fixture& match) {
 /// `before` is the match before it was awarded.
 ResultNote::Unserved unserved_in(const MatchDeskState& desk, const DeskMatch& before,
                                  const Fixture& told) {
+  // A withdrawal awards all remaining matches at once, however far ahead they are.
+  if (told.cause() == TEAM_WITHDREW)
+    return ResultNote::BOTH_TEAMS;
   const auto was_played
     = before.took_place() || before.fixture().state() == ABANDONED || is_in_question(before);
   if (award_of(told) == BY_GOALS || was_played)
     return ResultNote::NEITHER_TEAM;
-  // A withdrawal awards all remaining matches at once, however far ahead they are.
-  if (told.cause() == TEAM_WITHDREW)
-    return ResultNote::BOTH_TEAMS;
   return rules_of(desk).conceded_walkovers_serve() ? ResultNote::NEITHER_TEAM
                                                    : ResultNote::CONCEDING_TEAM;
 }
@@ -30,10 +30,11 @@ void add_unserved_teams(const DeskMatch& match, SharedRecord::Match& out) {
   const auto& fixture = match.fixture();
   const auto award = award_of(fixture);
   const auto unserved = match.result_note().unserved();
-  if (award == BY_GOALS || unserved == ResultNote::NEITHER_TEAM || !match.sheet().cards().empty())
-    return;
   // The league may have replaced a withdrawal's walkover with its own decision.
   const auto is_both = unserved == ResultNote::BOTH_TEAMS && fixture.cause() == TEAM_WITHDREW;
+  if (award == BY_GOALS || unserved == ResultNote::NEITHER_TEAM
+      || (!is_both && !match.sheet().cards().empty()))
+    return;
   if (is_both || award != TO_HOME)
     out.add_unserved_by(fixture.home());
   if (is_both || award != TO_AWAY)
@@ -51,7 +52,12 @@ std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Fixt
   const auto place = static_cast<int>(told.number()) - 1;
   const auto& before
     = place < desk.matches_size() ? desk.matches(place) : DeskMatch::default_instance();
-  if (!has_any_result(told) || has_any_result(before.fixture()))
+  // Removing a withdrawn team's result makes the match a walkover in the same step. A desk from
+  // before 0.4.0 learns of an earlier walkover's cause without a new revision.
+  const auto replaces_result = told.cause() == TEAM_WITHDREW
+                               && before.fixture().cause() != TEAM_WITHDREW
+                               && told.revision() != before.fixture().revision();
+  if (!has_any_result(told) || (has_any_result(before.fixture()) && !replaces_result))
     return std::nullopt;
   ResultNote note;
   note.set_unserved(unserved_in(desk, before, told));

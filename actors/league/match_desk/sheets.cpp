@@ -345,6 +345,10 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
     return tl::unexpected{*stale};
   if (auto wrong = check_person(message.player(), message.name()))
     return refuse(INVALID_ARGUMENT, *wrong);
+  if (auto wrong = check_decision({}, message.date()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  if (message.number() > 0 && !message.date().empty())
+    return refuse(INVALID_ARGUMENT, "Give either `number` or `date`, but not both.");
   if (message.matches() > max_suspended_matches)
     return refuse(INVALID_ARGUMENT, phrase("sheet.suspension-too-long",
                                            "A suspension can last at most {most} matches.",
@@ -369,12 +373,19 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
   made.set_reason(message.reason());
   made.set_this_competition_only(message.this_competition_only());
   const auto& zone = now.time_zone().empty() ? message.time_zone() : now.time_zone();
-  made.set_date(message.number() > 0
-                  ? now.matches(static_cast<int>(message.number()) - 1).fixture().date()
-                  : local_date(head.time_ms, zone));
+  made.set_date(message.date().empty() ? local_date(head.time_ms, zone) : message.date());
+  if (message.number() > 0)
+    made.set_date(now.matches(static_cast<int>(message.number()) - 1).fixture().date());
   // During an upgrade a command that needs the exemption is refused, instead of recorded wrongly.
   if (message.number() == 0 && (head.allows(3) || !is_inherited))
     discipline{now}.exempt_played_matches(made);
+  if (!message.date().empty())
+    keep_exemptions(made, now.league(), [&](std::string_view league, uint32_t number) {
+      const auto is_named
+        = [&](const auto& x) { return x.league() == league && x.number() == number; };
+      return league == now.league() ? std::ranges::count(message.already_played(), number) > 0
+                                    : std::ranges::any_of(message.played_elsewhere(), is_named);
+    });
   decision<event> result;
   // Only a desk that follows its season can pass the suspension on.
   if (is_inherited)

@@ -35,11 +35,16 @@ bool has_team(const SharedRecord& competition, const std::string& team) {
 }
 
 /// Null if the competition has no such match.
-const Fixture* match_numbered(const SharedRecord& competition, uint32_t number) {
+const SharedRecord::Match* record_numbered(const SharedRecord& competition, uint32_t number) {
   const auto& all = competition.matches();
   const auto at
     = std::ranges::lower_bound(all, number, {}, [](const auto& x) { return x.fixture().number(); });
-  return at == all.end() || at->fixture().number() != number ? nullptr : &at->fixture();
+  return at == all.end() || at->fixture().number() != number ? nullptr : &*at;
+}
+
+const Fixture* match_numbered(const SharedRecord& competition, uint32_t number) {
+  const auto* match = record_numbered(competition, number);
+  return match ? &match->fixture() : nullptr;
 }
 
 /// Whether this kind of suspension counts beyond the competition that has these rules.
@@ -142,9 +147,14 @@ std::set<std::string> teams_at(const MatchDeskState& desk) {
   return teams;
 }
 
-const Fixture* find_shared_match(const MatchDeskState& desk, const Suspension::OtherMatch& x) {
-  const auto record = std::ranges::find(desk.shared(), x.league(), &SharedRecord::league);
-  return record == desk.shared().end() ? nullptr : match_numbered(*record, x.number());
+const Fixture* find_any_match(const MatchDeskState& desk, std::string_view league,
+                              uint32_t number) {
+  if (league == desk.league()) {
+    const auto found = find_match(desk, number);
+    return found ? &(*found)->fixture() : nullptr;
+  }
+  const auto record = std::ranges::find(desk.shared(), league, &SharedRecord::league);
+  return record == desk.shared().end() ? nullptr : match_numbered(*record, number);
 }
 
 } // namespace
@@ -406,12 +416,25 @@ bool is_outstanding(const Suspension& x) {
   return x.left() > 0 && !is_removed_name(x.name());
 }
 
+/// Lists only the exempted matches that would otherwise count as served.
+Suspension discipline::with_effective_exemptions(const ban& x) const {
+  auto shown = x.suspension;
+  const auto has_effect = [&](std::string_view league, uint32_t number) {
+    const auto at = std::ranges::find(competitions_, league, &SharedRecord::league);
+    const auto* match = at == competitions_.end() ? nullptr : record_numbered(**at, number);
+    return match && match->fixture().has_score()
+           && is_counted(*match, x.moves.empty() ? shown.team() : x.first_team);
+  };
+  keep_exemptions(shown, competitions_[x.origin]->league(), has_effect);
+  return shown;
+}
+
 std::vector<Suspension> discipline::running(const std::string& team) const {
   std::vector<Suspension> all;
   for (const auto& ban : bans_) {
-    const auto& x = ban.suspension;
-    if (!is_outstanding(x))
+    if (!is_outstanding(ban.suspension))
       continue;
+    const auto x = with_effective_exemptions(ban);
     if (team.empty() ? ban.origin == own_ || !has_left(ban) : x.team() == team)
       all.push_back(x);
     if (team.empty() || !people_.is_linked(x.player()))
@@ -458,22 +481,22 @@ void discipline::exempt_played_matches(Suspension& suspension) const {
     }
 }
 
+void keep_exemptions(Suspension& suspension, std::string_view own_league,
+                     const std::function<bool(std::string_view, uint32_t)>& is_kept) {
+  auto& own = *suspension.mutable_already_played();
+  const auto is_own_dropped = [&](uint32_t number) { return !is_kept(own_league, number); };
+  own.erase(std::remove_if(own.begin(), own.end(), is_own_dropped), own.end());
+  auto& others = *suspension.mutable_played_elsewhere();
+  const auto is_dropped = [&](const auto& x) { return !is_kept(x.league(), x.number()); };
+  others.erase(std::remove_if(others.begin(), others.end(), is_dropped), others.end());
+}
+
 void drop_outdated_exemptions(MatchDeskState& desk) {
-  for (auto& suspension : *desk.mutable_suspensions()) {
-    const auto is_outdated = [&suspension](const Fixture* match) {
-      return !match || (!has_any_result(*match) && match->date() > suspension.date());
-    };
-    const auto is_own_outdated = [&](uint32_t number) {
-      const auto found = find_match(desk, number);
-      return is_outdated(found ? &(*found)->fixture() : nullptr);
-    };
-    const auto is_other_outdated
-      = [&](const Suspension::OtherMatch& x) { return is_outdated(find_shared_match(desk, x)); };
-    auto& own = *suspension.mutable_already_played();
-    own.erase(std::remove_if(own.begin(), own.end(), is_own_outdated), own.end());
-    auto& others = *suspension.mutable_played_elsewhere();
-    others.erase(std::remove_if(others.begin(), others.end(), is_other_outdated), others.end());
-  }
+  for (auto& suspension : *desk.mutable_suspensions())
+    keep_exemptions(suspension, desk.league(), [&](std::string_view league, uint32_t number) {
+      const auto* match = find_any_match(desk, league, number);
+      return match && (has_any_result(*match) || match->date() <= suspension.date());
+    });
 }
 
 } // namespace touchline::actors

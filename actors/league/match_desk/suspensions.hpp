@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <set>
 #include <string>
@@ -95,6 +96,7 @@ private:
   const match_record* last_played(size_t place, const std::string& team,
                                   const moment& before) const;
   bool has_moved(const ban& x) const;
+  Suspension with_effective_exemptions(const ban& x) const;
 
   /// The team's matches that count towards a suspension and pass the filter.
   template <class Filter>
@@ -115,6 +117,10 @@ private:
   size_t own_ = 0;
   std::vector<ban> bans_;
 };
+
+/// Drops the exempted matches that `is_kept` refuses, given a competition's key and a match number.
+void keep_exemptions(Suspension& suspension, std::string_view own_league,
+                     const std::function<bool(std::string_view, uint32_t)>& is_kept);
 
 /// Ends the exemption of a match that has lost its result and is now due on a later date, such as a
 /// replay. A result that is only entered again leaves its match exempt.

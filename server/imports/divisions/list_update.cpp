@@ -28,8 +28,7 @@ public:
     });
     list_stored_matches(moves);
     const auto alone = list_new_matches();
-    out_.lacks_dates
-      = !draft_.known.list && std::ranges::count(list_.fixtures(), SCHEDULED, &Fixture::state) == 0;
+    out_.lacks_dates = !draft_.known.list && list_.fixtures().empty();
     if (out_.lacks_dates)
       out_.report.questions.push_back(
         phrase("import.no-dates",
@@ -59,8 +58,7 @@ private:
     const auto [home, away] = listed_teams(x);
     auto& at_home = met_[{home, away}];
     const auto all = at_home + met_[{away, home}];
-    const auto lacks_date = x.number() > 0 ? x.date().empty() || listed_slot(x).date().empty()
-                                           : x.date().empty() && !lists_undated_;
+    const auto lacks_date = x.date().empty() || listed_slot(x).date().empty();
     if ((meetings <= 2 && at_home > 0) || all >= (meetings == 1 ? 1 : most) || lacks_date
         || is_closed_) {
       // A later meeting would be taken for this one.
@@ -79,7 +77,6 @@ private:
     if (x.number() == 0)
       listed.set_reason(x.reason());
     put_slot(slot, listed);
-    listed.set_state(slot.date().empty() ? POSTPONED : SCHEDULED);
   }
 
   void list_stored_matches(const std::map<uint32_t, match_update*>& moves) {
@@ -121,8 +118,6 @@ private:
   bool is_closed_
     = draft_.is_over() || draft_.is_divided()
       || (draft_.season.rules().has_split() && !draft_.season.rules().moved().empty());
-  bool lists_undated_
-    = std::ranges::count(draft_.fixtures, "", &Fixture::date) > max_single_commands;
   uint32_t number_ = static_cast<uint32_t>(draft_.known_count);
   std::map<std::pair<std::string, std::string>, uint32_t> met_;
 };

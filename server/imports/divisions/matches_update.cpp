@@ -1,6 +1,5 @@
 // Decides which matches of a division a file adds, replaces, merges or skips. Declared in
 // update_draft.hpp.
-#include "actors/league/fixture_manager/season_course.hpp"
 #include "server/imports/cups/cup_matching.hpp"
 #include "server/imports/divisions/season_split.hpp"
 #include "server/imports/divisions/update_draft.hpp"
@@ -21,23 +20,6 @@ bool is_result_command(const import_command& x) {
   return std::holds_alternative<ResultCreate>(x.message);
 }
 
-MatchChange as_change(const FixtureUpdate& update) {
-  MatchChange out;
-  out.set_number(update.number());
-  out.set_postpone(update.postponed());
-  out.set_date(update.date());
-  if (update.has_revision())
-    out.set_revision(update.revision());
-  if (!update.time().empty())
-    out.set_time(update.time());
-  if (!update.postponed()) {
-    out.set_ground(update.ground());
-    out.set_ground_id(update.ground_id());
-    out.set_pitch(update.pitch());
-  }
-  return out;
-}
-
 class division_planner {
 public:
   explicit division_planner(update_draft& draft)
@@ -50,6 +32,7 @@ public:
     find_play_offs(true);
     find_league_matches();
     find_play_offs(false);
+    drop_idle_teams();
     std::vector<std::optional<match_update>> updates(rows_.size());
     std::map<uint32_t, match_update*> stored;
     for (size_t i = 0; i < rows_.size(); ++i)
@@ -60,7 +43,6 @@ public:
       planner_.add(updates[i] ? *updates[i] : merge(rows_[i].first, *rows_[i].second));
     annul_drawn_matches();
     order_commands();
-    change_together();
   }
 
 private:
@@ -220,6 +202,24 @@ private:
       planner_.announce(planner_.merge(row.match, match, {.is_new = true}));
   }
 
+  /// A team does not join a season if all of its rows are skipped.
+  void drop_idle_teams() {
+    std::set<std::string> needed;
+    for (const auto& x : draft_.fixtures)
+      needed.insert({x.home(), x.away()});
+    for (const auto& x : draft_.departures)
+      needed.insert(x.first);
+    auto& teams = *draft_.season.mutable_teams();
+    for (auto i = teams.size() - 1; draft_.known.list && i >= draft_.known.list->teams_size(); --i)
+      if (const auto team = teams[i]; !needed.contains(team.team())) {
+        const auto is_its = [&team](const auto& x) { return x.team() == team.team(); };
+        std::erase_if(out_.teams, is_its);
+        std::erase_if(out_.aliases, is_its);
+        std::erase(out_.report.new_teams, team.name());
+        teams.DeleteSubrange(i, 1);
+      }
+  }
+
   /// The season would wait for a match that is removed, and does not for one that is annulled.
   void annul_drawn_matches() {
     if (!draft_.is_divided())
@@ -255,48 +255,14 @@ private:
     }
     for (const auto& x : draft_.departures)
       commands.push_back(x.second);
-    for (const auto& x : {last, draft_.end})
-      if (x)
-        commands.push_back(*x);
-  }
-
-  /// The single commands still follow. They find nothing left to do, unless these were refused.
-  void change_together() {
-    auto& commands = out_.commands;
-    // The last result may end the league matches, so it keeps its place.
-    const auto last = std::ranges::find_if(commands.rbegin(), commands.rend(), is_result_command);
-    std::map<std::pair<bool, std::string>, std::vector<MatchChange>> groups;
-    std::map<uint32_t, const Fixture*> untouched;
-    for (const auto& x : draft_.fixtures)
-      untouched[x.number()] = &x;
-    for (const auto& x : commands) {
-      const auto entry = untouched.extract(x.number);
-      if (!entry || (last != commands.rend() && &x == &*last))
-        continue;
-      const auto* update = std::get_if<FixtureUpdate>(&x.message);
-      const auto* result = std::get_if<ResultCreate>(&x.message);
-      const auto& match = *entry.mapped();
-      if (update != nullptr && !match.has_score()
-          && (update->round().empty() || update->round() == match.round()))
-        groups[{false, update->reason()}].push_back(as_change(*update));
-      if (result != nullptr && result->abandoned() == ANNULLED && !result->has_score()
-          && is_scheduled(match)) {
-        auto& change = groups[{true, result->reason()}].emplace_back();
-        change.set_number(x.number);
-        change.set_make_void(true);
-      }
-    }
-    for (const auto& [key, changes] : groups)
-      for (size_t i = 0; i + max_single_commands < changes.size();) {
-        FixturesChange batch;
-        batch.set_reason(key.second);
-        for (const auto end = std::min(i + actors::max_matches_per_decision, changes.size());
-             i < end; ++i)
-          *batch.add_matches() = changes[i];
-        commands.insert(key.first ? std::ranges::find_if(commands, is_result_command)
-                                  : commands.begin(),
-                        {std::move(batch), out_.league_name});
-      }
+    if (last)
+      commands.push_back(*last);
+    if (!draft_.end)
+      return;
+    for (const auto& [row, match] : rows_)
+      if (draft_.open_rows.contains(row.place) && is_league_match(*match))
+        draft_.end->add_still_to_play(match->number());
+    commands.push_back({*draft_.end, phrase("import.end-label", "end of the season")});
   }
 
   update_draft& draft_;

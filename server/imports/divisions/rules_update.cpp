@@ -82,6 +82,10 @@ private:
     const auto has_sections = exported_->has_split() && !exported_->groups().empty();
     draft_.copies_split = has_sections && draft_.is_creating() && !draft_.is_divided()
                           && !(choice_.written_rules && choice_.written_rules->has_split());
+    for (const auto& x : file_.matches)
+      if (exported_->ending() != PLAYED_OUT && !x.counts()
+          && x.status != league::match_status::annulled)
+        draft_.open_rows.insert(x.place);
     rewind_decisions(*exported_, !has_sections || draft_.copies_split || draft_.is_divided(),
                      file_);
     if (choice_.reading.meetings == 0)
@@ -357,10 +361,8 @@ private:
     }
     if (decided.ending() == PLAYED_OUT || draft_.end || season_.complete() || waits_for_split())
       return;
-    SeasonClose message;
-    message.set_how(decided.ending());
-    message.set_reason(decided.ending_reason());
-    draft_.end = {std::move(message), phrase("import.end-label", "end of the season")};
+    draft_.end.emplace().set_how(decided.ending());
+    draft_.end->set_reason(decided.ending_reason());
     note(phrase("import.ended-early", "The file records that the season ended early."));
   }
 

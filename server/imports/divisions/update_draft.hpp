@@ -4,16 +4,13 @@
 #include "messages/league/matches/match_rules.hpp"
 #include "server/imports/match_planner.hpp"
 
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace touchline::nodes {
-
-/// Each command for a single match copies the season. More undated, moved or void matches than this
-/// therefore go into a few commands, which a leader of an earlier release may refuse.
-inline constexpr int max_single_commands = 64;
 
 struct update_draft {
   /// Its teams get the keys that the league has for them.
@@ -35,7 +32,9 @@ struct update_draft {
   bool copies_split = false;
   /// The teams that withdraw or move out, by key. A copied split follows them, without a key.
   std::vector<std::pair<std::string, import_command>> departures{};
-  std::optional<import_command> end{};
+  std::optional<SeasonClose> end{};
+  /// The rows of an export that are still to be played, even if its season has ended early.
+  std::set<league::file_place> open_rows{};
 
   std::pair<std::string, std::string> teams_of(const league::season_match& x) const {
     return {file.teams[x.home].key, file.teams[x.away].key};

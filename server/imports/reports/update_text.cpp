@@ -101,7 +101,6 @@ std::string undo_text(const update_report& x) {
   add_list(out, x.moved, counted(x.moved.size(), "match moved back", "matches moved back"));
   add_list(out, x.called_off, counted(x.called_off.size(), "match removed", "matches removed"));
   add_list(out, x.kept, "Not undone, because it was changed after the import");
-  add_list(out, x.left_out, "Could not be undone");
   add_list(out, x.notes, "Notes");
   return out.empty() ? "There was nothing to undo.\n" : out;
 }

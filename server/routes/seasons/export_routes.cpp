@@ -138,23 +138,31 @@ void serve_current_calendar(league_services& services, message_handler& messages
 void add_spreadsheet_routes(route_list& routes, league_services& services,
                             message_handler& messages) {
   auto locale_of = [](exchange& x) { return take_parameter(x.request.query, "locale"); };
-  auto add_csv = [&routes](const char* name, const char* summary, route_handler handler) {
-    routes.add({"GET", season_path(name), name, permission::reader, std::move(handler),
-                route_description{.summary = summary,
-                                  .parameters
-                                  = {league_in_path,
-                                     season_in_path,
-                                     {"locale", "query",
-                                      "Format the file for a language and region, such as de-AT"},
-                                     if_none_match},
-                                  .content_type = "text/csv"}});
+  auto add_csv = [&routes](const char* name, const char* summary, route_handler handler,
+                           decltype(route_description::parameters) more = {}) {
+    route_description about{
+      .summary = summary,
+      .parameters
+      = {league_in_path,
+         season_in_path,
+         {"locale", "query", "Format the file for a language and region, such as de-AT"},
+         if_none_match},
+      .content_type = "text/csv"};
+    about.parameters.insert(about.parameters.end(), more.begin(), more.end());
+    routes.add({"GET", season_path(name), name, permission::reader, std::move(handler), about});
   };
   add_csv("table.csv", "Download the table as CSV",
           rendered<LeagueTableGet>(services, messages,
                                    [=](exchange& x) { return as_table_csv(locale_of(x)); }));
-  add_csv("fixtures.csv", "Download the fixture list and results as CSV",
-          rendered<FixtureListGet>(
-            services, messages, [=](exchange& x) { return as_fixtures_csv(locale_of(x), false); }));
+  add_csv(
+    "fixtures.csv", "Download the fixture list and results as CSV",
+    rendered<FixtureListGet>(services, messages,
+                             [=](exchange& x) {
+                               const auto is_asked
+                                 = take_parameter(x.request.query, "postponed_from") == "true";
+                               return as_fixtures_csv(locale_of(x), false, is_asked);
+                             }),
+    {{"postponed_from", "query", "Set to true to add the former dates of postponed matches"}});
   add_csv("results.csv", "Download the results as CSV",
           of_results(services, rendered<FixtureListGet>(services, messages, [=](exchange& x) {
                        return as_fixtures_csv(locale_of(x), true);

@@ -131,7 +131,7 @@ test('many undated or postponed matches take few commands', async () => {
     const { fixtures } = await server.must('op', 'GET', `/v1/leagues/${key}.1/seasons/2026-27/fixtures`);
     assert.equal(fixtures.filter(x => x.state === 'POSTPONED' && x.date === '').length, 168);
     const { entries } = await server.must('op', 'GET', `/v1/pyramids/${key}/seasons/2026-27/history`);
-    assert.deepEqual(entries.filter(x => x.kind !== 'TEAM').slice(3), []);
+    assert.deepEqual(entries.filter(x => x.kind !== 'TEAM').slice(4), []);
   }
 });
 
@@ -143,8 +143,66 @@ test('many void matches, and new dates for many postponed ones, take few command
   await load(i => `${dateOf(i)},${i < 91 ? 'postponed' : ''},`);
   const earlier = await batches();
   const report = await load(i => (i < 91 ? `${dateOf(i + 182)},,Rec` : `${dateOf(i)},void,`));
-  assert.deepEqual([report.left_out, await batches()], [[], earlier + 2]);
+  assert.deepEqual([report.left_out, await batches()], [[], earlier + 1]);
   const { fixtures } = await server.must('op', 'GET', '/v1/leagues/many.1/seasons/2026-27/fixtures');
   assert.equal(fixtures.filter(x => x.state === 'SCHEDULED' && x.ground === 'Rec' && x.date >= dateOf(182)).length, 91);
   assert.equal(fixtures.filter(x => x.state === 'VOID').length, 91);
+});
+
+/** How many commands about single matches an import sends, and its report. */
+async function singleCommandsOf(query, file) {
+  const count = () => metricOf(server, /^touchline_messages_handled_total.*"(fixture\.(add|update|remove)|result\.(create|correct|withdraw))"/);
+  const earlier = await count();
+  const report = await accepted(query, file);
+  return [(await count()) - earlier, report];
+}
+
+const roundRobin = (teams, cells) => range(teams).flatMap(i => range(teams - 1).map(j => `${teamName(i)},${teamName((i + j + 1) % teams)},${cells(teams * j + i)}`));
+const dayOf = i => new Date(Date.UTC(2026, 7, 1 + i)).toISOString().slice(0, 10);
+
+test('many corrections, new dates of played matches and abandonments take one single command', async () => {
+  const load = (key, cells) => singleCommandsOf([...into(key), ['corrections', 'true']], csv(roundRobin(12, cells), 'home,away,date,score,state'));
+  const list = key => server.must('op', 'GET', `/v1/leagues/${key}/seasons/2026-27/fixtures`);
+  assert.equal((await load('redo.1', i => `${dayOf(i)},1-0,`))[0], 132);
+  const [singles, report] = await load('redo.1', i => `${dayOf(i + 1)},2-2,`);
+  assert.deepEqual([singles, report.moved.length, report.corrected.length, report.left_out], [1, 132, 132, []]);
+  const points = async () => (await server.must('op', 'GET', '/v1/leagues/redo.1/seasons/2026-27/table')).rows.map(x => x.points);
+  assert.deepEqual([await points(), (await list('redo.1')).complete], [Array(12).fill(22), true]);
+  await accepted([['into', 'redo.1'], ['season', '2026-27'], ['undo', 'newest']]);
+  assert.deepEqual(await points(), Array(12).fill(33));
+
+  assert.equal((await load('gale.1', i => `${dayOf(i - 365)},1-0,abandoned`))[0], 1);
+  assert.equal((await list('gale.1')).fixtures.filter(x => x.state === 'ABANDONED' && x.former_score.home === 1).length, 132);
+});
+
+test("a cup's many group results take one single command", async () => {
+  const rows = roundRobin(5, i => `${dayOf(i)},${i % 5}-1,Matchday ${i + 1}`);
+  const groups = range(4).flatMap(i => rows.map(x => `${x.replaceAll('ton,', `ton ${teamName(100 + i)},`)},Group ${'ABCD'[i]}`));
+  const [singles, report] = await singleCommandsOf([...into('pot.101'), ['kind', 'cup']], csv(groups, 'home,away,date,score,round,group'));
+  assert.deepEqual([singles, report.results.length, report.left_out], [1, 80, []]);
+});
+
+test('a batch of commands is carried out in order, or not at all', async () => {
+  await accepted(into('batch.1'), csv(roundRobin(3, dayOf), 'home,away,date'));
+  const path = '/v1/leagues/batch.1/seasons/2026-27/fixtures';
+  const read = async () => (await server.must('op', 'GET', path)).fixtures;
+  const send = body => server.ask('op', 'POST', `${path}/changes`, body);
+  const commands = [
+    { update: { number: 1, date: '2026-12-05' } },
+    { enter_result: { number: 1, score: { home: 1, away: 0 } } },
+    { correct_result: { number: 1, score: { home: 3, away: 0 } } },
+    { remove: { number: 2 } }
+  ];
+  const earlier = await read();
+  const refused = await send({ commands: [...commands, { remove: { number: 1 } }] });
+  assert.match(refused.text, /Command 5 was refused.*already has the result 3.0/u);
+  for (const body of [{ commands: [{}] }, { commands: Array(513).fill(commands[0]) }, { commands, matches: [{ number: 3, postpone: true }] }])
+    assert.equal((await send(body)).status, 422);
+  assert.equal(JSON.parse((await send({ commands, preview: true })).text).matches.length, 2);
+  assert.deepEqual(await read(), earlier);
+  assert.equal((await send({ commands })).status, 200);
+  const [first, second] = await read();
+  assert.deepEqual([first.date, first.score.home, second.number], ['2026-12-05', 3, 3]);
+  await server.must('op', 'POST', '/v1/leagues/batch.1/seasons/2026-27/undo', {});
+  assert.deepEqual((await read()).map(x => [x.date, x.score]), earlier.map(x => [x.date, x.score]));
 });

@@ -27,7 +27,7 @@ const notKept = {
   'former_score.ruling': 'As for former_score.award.'
 };
 
-const formats = ['fixtures.csv', 'fixtures.xlsx', 'fixtures'];
+const formats = ['fixtures.csv?postponed_from=true', 'fixtures.xlsx', 'fixtures'];
 
 let front;
 let server;
@@ -100,6 +100,8 @@ test('a division with every kind of match, and two equal deductions', async () =
   const deduction = { team: 'ash', points: -3, date: '2024-10-05', reason: 'Ineligible player' };
   for (const body of [deduction, deduction]) await league.send('POST', league.path(1, '/adjustments'), body);
   await assertRoundTrips(league, 1);
+  for (const file of ['fixtures.csv', 'results.csv'])
+    assert.doesNotMatch(Buffer.from(await league.export(1, file)).toString(), /postponed_from/u);
 });
 
 test('teams that have moved out, moved in or withdrawn', async () => {
@@ -143,6 +145,32 @@ test("a withdrawn team's void match in a season that ended early", async () => {
   await league.withdraw(1, 'cedar', true);
   await league.send('POST', league.path(1, '/end'), { how: 'AS_IT_STANDS' });
   await assertRoundTrips(league, 1, ['fixtures.csv']);
+});
+
+test('a season that ended early, and then lost a result', async () => {
+  const league = await create(['ash birch cedar damson']);
+  const firstRound = (await league.matches(1)).slice(0, 2);
+  for (const x of firstRound) await league.result(1, x, 1, 0);
+  await league.send('POST', league.path(1, '/end'), { how: 'AS_IT_STANDS' });
+  const isComplete = async x => (await x.send('GET', x.path(1, '/fixtures'))).complete;
+  await eventually(() => isComplete(league), 'the end');
+  await league.send('DELETE', league.path(1, '/results/2'));
+  await assertRoundTrips(league, 1);
+  const copy = await league.copy(1);
+  assert.equal(await isComplete(copy), false);
+  await copy.result(1, firstRound[1], 0, 0);
+  await eventually(() => isComplete(copy), "the copy's end");
+});
+
+test('a division that will split, after a duplicate has been merged', async () => {
+  const league = await create(['ash birch cedar damson']);
+  const { number } = (await league.matches(1)).find(x => x.home === 'ash' && x.away === 'birch');
+  await league.import(1, 'Date,Home,Away\n2024-10-02,Twin,Birch\n');
+  await league.send('PATCH', league.path(1), { rules: { split: { sizes: [2, 3] } } });
+  await league.send('DELETE', league.path(1, `/fixtures/${number}`));
+  await league.send('POST', league.path(1, '/merges'), { team: 'ash', duplicate: 'twin' });
+  const copy = await league.copy(1);
+  assert.deepEqual((await copy.send('GET', copy.path(1, '/fixtures'))).rules.split?.sizes, [2, 2]);
 });
 
 test('a division that will split, after a team has moved out', async () => {

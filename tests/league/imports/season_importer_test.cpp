@@ -42,8 +42,9 @@ public:
     BOOST_TEST_REQUIRE(file.has_value(), (file ? "" : file.error().message));
     with_name.points = file->points;
     auto& season = file->seasons.front();
-    auto done = is_preview ? importer_().preview(season, with_name, "park.csv")
-                           : importer_().import(season, with_name, "park.csv");
+    auto done = importer_().preview(season, with_name, "park.csv");
+    if (done && !is_preview)
+      done = importer_().apply(std::move(*done));
     BOOST_TEST_REQUIRE(done.has_value(), (done ? "" : done.error().text));
     return std::move(*done);
   }

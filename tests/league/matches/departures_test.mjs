@@ -293,3 +293,39 @@ test('a withdrawal applies to the team that is kept when a duplicate is merged',
     assert.deepEqual(states((await league.matches(1)).filter(playedBy('ash'))), expected);
   }
 });
+
+test('a postponed or abandoned cup match is the same again when a withdrawal is undone', async () => {
+  const league = await create(['ash birch cedar damson']);
+  const teams = ['ash', 'birch', 'cedar', 'damson'].map(team => ({ team, name: nameOf(team) }));
+  const cup = { league_name: 'Vale Cup', teams, format: { draw: 'SEEDED_BRACKET' }, start: '2024-09-04' };
+  await league.send('POST', league.path(101, '/cup'), cup);
+  await league.send('PATCH', league.path(101, '/fixtures/1'), { postponed: true });
+  await league.send('POST', league.path(101, '/results'), { number: 2, abandoned: 'TO_BE_REPLAYED' });
+  const read = async () => (await league.matches(101)).map(x => [x.state, x.date, x.postponed_from, x.abandoned_on]);
+  const expected = await read();
+  for (const { home, number } of await league.matches(101)) {
+    await league.withdraw(101, home);
+    const { state, postponed_from } = (await league.matches(101))[number - 1];
+    assert.deepEqual([state, postponed_from], ['AWARDED', '']);
+    await settles(async () => (await league.entry('TEAM_WITHDRAWN'))?.team, home, 'the entry');
+    await league.undo('TEAM_WITHDRAWN');
+    assert.deepEqual(await read(), expected);
+  }
+});
+
+test('a season cannot end early if its only results are against a team that has left', async () => {
+  const league = await create(['ash birch cedar']);
+  for (const x of (await league.matches(1)).filter(playedBy('cedar'))) await league.result(1, x, 1, 0);
+  await league.withdraw(1, 'cedar');
+  const { status, text } = await league.ask('POST', league.path(1, '/end'), { how: 'AS_IT_STANDS' });
+  assert.deepEqual([status, JSON.parse(text).phrase.code], [409, 'season.team-has-not-played']);
+});
+
+test('a file does not add a team whose only match is against a team that has left', async () => {
+  const league = await create(['ash birch cedar']);
+  await league.withdraw(1, 'cedar');
+  await importFile(league, 'Date,Home,Away\n2024-10-02,Holly,Cedar\n');
+  const { teams } = await league.send('GET', `/v1/leagues/${league.key}.1/teams`);
+  const listed = (await league.send('GET', league.path(1, '/fixtures'))).teams;
+  assert.ok([...teams, ...listed].every(x => x.team !== 'holly'));
+});

@@ -149,6 +149,47 @@ describe('walkovers', () => {
     await x.hears();
     await x.lists(x.first, '', ['ash ash.1 2']);
   });
+
+  test('a removed result that becomes a walkover does not serve, even if the match has cards', async () => {
+    const x = await new League(server, 'removed').open({ red_card_matches: 3 });
+    await x.show(x.first, 1, 'RED');
+    await x.result(x.first, 5, 1, 0);
+    await x.book('elm', 'elm.1', 5, 'YELLOW');
+    await x.op('POST', x.path(x.first, '/withdrawals'), { team: 'elm', results_stand: true });
+    await x.lists(x.first, '', ['ash ash.1 2']);
+    await x.op('DELETE', x.path(x.first, '/results/5'));
+    await x.lists(x.first, '', ['ash ash.1 3']);
+  });
+});
+
+test('a cup match stays served when an overturned tie annuls it', async () => {
+  const x = await new League(server, 'annulled').open({ red_card_matches: 5 });
+  await x.addCup(['ash', 'birch', 'fir', 'oak']);
+  await x.draw(['ash fir', 'birch oak']);
+  await x.show(x.first, 1, 'RED');
+  for (const number of [1, 2, 3]) await x.result(x.cup, number, 1, 0);
+  await x.lists(x.cup, '', ['ash ash.1 3']);
+  await x.op('PUT', x.path(x.cup, '/results'), { number: 2, score: { award: 'TO_AWAY' }, confirm: true });
+  await x.hears(x.cup);
+  await x.lists(x.cup, '', ['ash ash.1 3']);
+});
+
+test('undoing a change to a suspension brings back its start, and the matches that were served', async () => {
+  const x = await new League(server, 'changed').open();
+  await x.result(x.first, 3, 1, 0);
+  await x.suspend(x.first, { matches: 3, date: '2024-08-31', already_played: [3] });
+  await x.result(x.first, 1, 1, 0);
+  await x.lists(x.first, '', ['ash ash.1 2']);
+  const earlier = (await x.desk(x.first)).suspensions;
+  await x.suspend(x.first, { matches: 9 });
+  await x.lists(x.first, '', ['ash ash.1 9']);
+  const { entries } = await x.op('GET', `/v1/pyramids/changed/seasons/${season}/history?kinds=SUSPENSION`);
+  await x.op(entries[0].undo.method, entries[0].undo.path, JSON.parse(entries[0].undo.body));
+  assert.deepEqual((await x.desk(x.first)).suspensions, earlier);
+  for (const more of [{ date: '31/08/2024' }, { date: '2024-08-31', number: 1 }]) {
+    const body = { ...ann, matches: 1, ...more };
+    assert.equal((await server.ask('op', 'POST', x.path(x.first, '/suspensions'), body)).status, 422);
+  }
 });
 
 describe('yellow cards', () => {

@@ -27,6 +27,8 @@ export class League {
   irregular = new Set();
   /** The lowest number of meetings that each division's rules have had, by the season's address. */
   fewestMeetings = new Map();
+  /** The matches that have had a card, each as its season's address and its number. */
+  withCards = new Set();
   /** All reads, as they were after the last command. */
   now = {};
   /** The last season as it ended, and the manual placings, while the start of this one can be undone. */

@@ -27,6 +27,8 @@ const weighted = names => names.flatMap(x => Array(actions[x].weight).fill(x));
 export class Run {
   /** How many more extra turns each action gets until it is first accepted. */
   #extraTurns = new Map(Object.keys(actions).map(x => [x, 3]));
+  /** The files that show the first broken step, by the ending of their names. */
+  #evidence;
 
   /** @param {{steps: number, coverage: import('./findings.mjs').Coverage}} options `steps` is for each season. */
   constructor(seed, { steps, coverage }) {
@@ -61,7 +63,14 @@ export class Run {
       await undoAtOnce(league, entries[0], before, undoLeaves);
       await checkInvariants(league);
     }
+    if (league.faults.size > 0) this.#evidence ??= await this.#collectEvidence(before);
     return isAccepted;
+  }
+
+  async #collectEvidence(before) {
+    const { client, now } = this.league;
+    const download = await client.call('GET', '/v1/leagues/vale.1/data');
+    return { '-reads.json': JSON.stringify({ before, after: now }), '-league': download.bytes };
   }
 
   /** Every second step tries an action that has not been accepted yet, so that rare ones get their turn. */
@@ -132,7 +141,8 @@ export class Run {
   }
 
   /**
-   * @param {string} [logFolder] Gets all commands as SEED.log, and the server's log as SEED-server.log.
+   * @param {string} [logFolder] Gets all commands as SEED.log, and the server's log as SEED-server.log. The first
+   *   broken step adds the reads around it as SEED-reads.json, and the league's file after it as SEED-league.
    * @returns {Promise<string>} The broken invariants, or an empty text if the seed holds.
    */
   async play(logFolder) {
@@ -143,9 +153,9 @@ export class Run {
     } catch (error) {
       league.expect(runsToEnd, [error.stack, `The last command was: ${league.client.log.at(-1)}`]);
     }
-    const logs = { [`${seed}.log`]: `${league.client.log.join('\n')}\n`, [`${seed}-server.log`]: this.server.log() };
+    const logs = { '.log': `${league.client.log.join('\n')}\n`, '-server.log': this.server.log(), ...this.#evidence };
     await this.stop();
-    if (logFolder) for (const [name, text] of Object.entries(logs)) writeFileSync(path.join(logFolder, name), text);
+    if (logFolder) for (const [end, text] of Object.entries(logs)) writeFileSync(path.join(logFolder, seed + end), text);
     return league.faults.size > 0 ? league.faults.report(seed, this.steps) : '';
   }
 

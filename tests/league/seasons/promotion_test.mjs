@@ -229,3 +229,34 @@ test('after the undo of a rollover, the table shows the places that the next att
   );
   assert.deepEqual(await league.moves(), ['bay RELEGATED 2', 'cove RELEGATED 2', 'dale PROMOTED 1', 'elm PROMOTED 1']);
 });
+
+/** Every team beats those after it, and `team` withdraws before the last match, with its results standing. */
+async function playWithout(league, team) {
+  const { fixtures } = await league.list(2);
+  const enter = ({ number }) => send('POST', `${league.at(2)}/results`, { number, score: { home: 1, away: 0 } });
+  const last = fixtures.findLast(x => ![x.home, x.away].includes(team));
+  for (const x of fixtures.filter(y => y !== last)) await enter(x);
+  await send('POST', `${league.at(2)}/withdrawals`, { team, results_stand: true });
+  await enter(last);
+}
+
+test('a team that has withdrawn takes neither a promotion place nor one in the play-offs', async () => {
+  for (const [team, ties] of [
+    ['cray', ['holt:elm', 'glen:fen']],
+    ['fen', ['holt:dale', 'glen:elm']]
+  ]) {
+    const league = await create(`without-${team}`, ladder(undefined, 'cray dale elm fen glen holt'));
+    await playWithout(league, team);
+    await league.expect(async () => (await league.open(2)).slice(0, 2), ties);
+  }
+});
+
+test('play-offs shrink if too few teams are left for them', async () => {
+  const league = await create('shrunk', ladder(undefined, 'cray dale elm fen glen'));
+  await league.play(1);
+  await playWithout(league, 'elm');
+  await league.expect(() => league.open(2), ['dale:fen']);
+  await league.win(2, 'fen>dale');
+  const promoted = async () => (await league.moves()).filter(x => x.includes('PROMOTED'));
+  await league.expect(() => promoted().catch(String), ['cray PROMOTED 1', 'fen PROMOTED 1']);
+});

@@ -81,7 +81,7 @@ test('the undo takes back cups, desks and carried suspensions, and the next atte
   assert.equal((await desk(2, next)).rules.age_limits.under, 14);
 });
 
-test('the history offers the undo until a match has been played', async () => {
+test('the history offers the undo until the new season has been changed', async () => {
   const league = await new FinishedLeague(api, 'hill').create();
   const entries = async () =>
     (await api('GET', `/v1/pyramids/hill/seasons/${last}/history?kinds=ROLLOVER,ROLLOVER_UNDONE`)).entries;
@@ -95,9 +95,35 @@ test('the history offers the undo until a match has been played', async () => {
     ['UNDOABLE', 'CHANGED_SINCE', 'UNDONE']
   );
   assert.equal(all[1].undoes, all[2].id);
+  await api('PATCH', league.path(2, next, '/fixtures/2'), { postponed: true });
+  assert.match((await entries())[0].obstacle, /has been changed since it started/u);
   await api('POST', league.path(2, next, '/results'), { number: 1, score: { home: 1, away: 0 } });
   assert.match((await entries())[0].obstacle, /has results/u);
   assert.equal((await refusalOf('POST', undo.path, {})).code, 'rollover.undo-has-results');
+});
+
+test('an undo discards suspensions from the history too, and does not bring back an erased player', async () => {
+  const league = await new FinishedLeague(api, 'glen').create();
+  await api('POST', '/v1/leagues/glen.1/teams/ash/players', { player: { name: 'Ada Quill' } });
+  const [{ player }] = (await api('GET', '/v1/leagues/glen.1/teams/ash')).squad;
+  const suspend = (season, more) => api('POST', league.path(1, season, '/suspensions'), { team: 'ash', matches: 2, ...more });
+  await suspend(last, { player, name: 'Ada Quill' });
+  await api('POST', league.rollover, {});
+  await suspend(next, { name: 'Kim' });
+  const erasure = `/v1/pyramids/glen/people/${player}/erasure`;
+  await api('POST', erasure, { confirm: player });
+  await eventually(async () => (await api('GET', erasure)).stage !== 'ERASURE_ORDERED', 'the erasure');
+  await api('POST', `${league.rollover}/undo`, {});
+  await api('POST', league.rollover, {});
+
+  await suspend(next, { name: 'Lou' });
+  const { entries } = await api('GET', `/v1/pyramids/glen/seasons/${next}/history?kinds=SUSPENSION`);
+  assert.equal(entries.find(x => x.text.includes('Kim')).state, 'CHANGED_SINCE');
+  const { undo } = entries.find(x => x.text.includes('Lou'));
+  await api(undo.method, undo.path, JSON.parse(undo.body));
+  const desks = await Promise.all([last, next].map(x => api('GET', league.path(1, x, '/desk'))));
+  assert.deepEqual(desks[1].suspensions, []);
+  assert.doesNotMatch(JSON.stringify([desks, entries, await api('GET', '/v1/leagues/glen.1/teams/ash')]), /Quill/u);
 });
 
 test('an undo survives the death of the node, and a repeated command does not undo the next attempt', async () => {

@@ -34,6 +34,8 @@ public:
   storage::result<storage::read_progress> read_stream(
     std::string_view address, uint64_t from, const storage::read_limits& limits,
     const storage::record_visitor& visit) const override {
+    if (auto hook = before_reading.extract(std::string{address}))
+      hook.mapped()();
     return memory_store::read_stream(address, from, limits, [&](auto position, auto record) {
       ++reads;
       return visit(position, record);
@@ -41,6 +43,8 @@ public:
   }
 
   mutable size_t reads = 0;
+  /// What happens once, just before an entity's records are read.
+  mutable std::map<std::string, std::function<void()>> before_reading;
 
 protected:
   storage::result<void> scan(storage::table where, scan_step begin,
@@ -306,6 +310,27 @@ BOOST_AUTO_TEST_CASE(a_leader_without_the_index_is_scanned) {
   x.channel.is_old = true;
   BOOST_TEST(value_of(read_flow(x.remote, "flow-3")).steps.size() == 2U);
   BOOST_TEST(check_pages(x.remote, "completed", 4).size() == 10U);
+}
+
+BOOST_AUTO_TEST_CASE(a_flow_that_moves_on_during_the_listing_is_still_running) {
+  flow_store x;
+  x.add("moving", now_ms, 1, flow_store::ending::undelivered);
+  x.store.before_reading["team/l1/ash"] = [&x] {
+    Record handled;
+    auto& cause = *handled.mutable_cause();
+    cause.set_message(number_of<InfoTeamUpdated>);
+    cause.set_correlation("moving");
+    cause.set_from("team-manager/l1");
+    cause.set_sequence(1U << 16U);
+    handled.add_outgoing()->set_to("stats-manager/l1/2026");
+    handled.mutable_outgoing(0)->set_message(number_of<InfoTeamUpdated>);
+    storage::write_batch sent;
+    sent.set_outbox("team/l1/ash", 1);
+    x.append("team/l1/ash", handled, std::move(sent));
+  };
+  const auto page = value_of(list_flows(x.store, {}, now_ms));
+  BOOST_TEST_REQUIRE(page.flows.size() == 1U);
+  BOOST_TEST(page.flows[0].open.at(0).to == "stats-manager/l1/2026");
 }
 
 BOOST_AUTO_TEST_CASE(a_real_season_with_transfers_is_listed_as_a_scan_lists_it) {

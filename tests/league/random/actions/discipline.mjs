@@ -27,7 +27,9 @@ async function showCard(league) {
   const { key, match } = playedMatch(league);
   const player = league.random.pick(teamsOf(match).flatMap(x => league.players(x)));
   const cards = [{ ...identityOf(player), kind: league.random.pick(['YELLOW', 'RED']) }];
-  return (await league.send('POST', league.path(key, '/match-reports'), { number: match.number, cards })).ok;
+  const { ok } = await league.send('POST', league.path(key, '/match-reports'), { number: match.number, cards });
+  if (ok) league.withCards.add(league.path(key, `/${match.number}`));
+  return ok;
 }
 
 async function suspend(league, player, matches) {
@@ -45,7 +47,9 @@ async function awardDuringSuspension(league) {
   if (!(await suspend(league, player, 30))) return false;
   if (!(await award(league, chosen, 'POST', { award: isConceded ? 'TO_AWAY' : 'TO_HOME' }))) return false;
   const left = () => suspensionsOf(league, player).map(x => x.left);
-  await league.check(walkoversServe, () => differences([isConceded && !serves ? 30 : 29], left()));
+  // A match that has cards counts as played, even if its result was removed.
+  const wasPlayed = league.withCards.has(league.path(chosen.key, `/${chosen.match.number}`));
+  await league.check(walkoversServe, () => differences([isConceded && !serves && !wasPlayed ? 30 : 29], left()));
   return true;
 }
 

@@ -49,10 +49,8 @@ function withoutDiscardedReports({ competitions, now }, before) {
 /** Undoes the newest entry, after which all reads must be as they were `before`. */
 export async function undoAtOnce(league, entry, before, ignored = []) {
   const wanted = withoutDiscardedReports(league, before);
-  // The history warns that a suspension which was replaced starts again from today.
-  const restarted = entry.kind === 'SUSPENSION' && entry.undo.confirmation ? ['suspensions'] : [];
   if ((await league.sendValid(...undoOf(league, entry))).ok)
-    await league.checkUnchanged(undoRestores, wanted, [...traces, ...ignored, ...restarted]);
+    await league.checkUnchanged(undoRestores, wanted, [...traces, ...ignored]);
 }
 
 async function undoAny(league, fits) {

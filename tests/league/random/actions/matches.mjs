@@ -128,6 +128,25 @@ function makeVoid(league) {
   return changeMatch(league, chosen, batchOf(chosen, { make_void: true }), { state: 'VOID' });
 }
 
+/** Moves a few matches of one competition and enters their results, all in one command. */
+async function sendBatch(league) {
+  const { key } = unplayedMatch(league);
+  const chosen = league.random.sample(league.matches(key).filter(isOpen), 3);
+  const wanted = chosen.map(({ number }) => ({ number, date: anyDate(league), score: anyScore(league) }));
+  const commands = wanted.flatMap(({ number, date, score }) => [
+    { update: { number, date } },
+    { enter_result: { number, score } }
+  ]);
+  if (!(await league.send('POST', league.path(key, '/fixtures/changes'), { commands, confirm: true })).ok) return false;
+  const found = ({ number, date, score }) => ({ number, date, score: only(score, ['home', 'away']) });
+  // A result can cancel a later leg of its tie.
+  const isListed = x => league.match(key, x.number).state !== 'VOID';
+  await league.check(doesWhatItSays, () =>
+    wanted.filter(isListed).flatMap(x => differences(x, found(league.match(key, x.number))))
+  );
+  return true;
+}
+
 export const actions = {
   'enter a result': { weight: 14, run: league => enterScore(league, unplayedMatch(league)) },
   'correct a result': { weight: 5, afterSeason: true, run: league => enterScore(league, playedMatch(league), 'PUT') },
@@ -143,5 +162,6 @@ export const actions = {
   'postpone a match': { weight: 4, run: postpone },
   'move a match': { weight: 6, run: league => moveMatch(league, unplayedMatch(league)) },
   'reverse a match': { weight: 3, run: reverse },
-  'void a match': { weight: 2, run: makeVoid }
+  'void a match': { weight: 2, run: makeVoid },
+  'send a batch of commands': { weight: 2, run: sendBatch }
 };
