@@ -735,6 +735,20 @@ declare namespace Api {
         time: string;
         warnings: Clash[];
     };
+    type FixtureAdd = {
+        away: string;
+        date: string;
+        decider: boolean;
+        ground: string;
+        ground_id: string;
+        home: string;
+        league: string;
+        pitch: string;
+        reason: string;
+        round: string;
+        season: string;
+        time: string;
+    };
     type FixtureList = {
         complete: boolean;
         cup: CupSetup;
@@ -760,6 +774,12 @@ declare namespace Api {
         start: string;
         teams: TeamRef[];
     };
+    type FixtureRemove = {
+        league: string;
+        number: number;
+        reason: string;
+        season: string;
+    };
     type FixtureRequest = {
         answer: string;
         date: string;
@@ -772,6 +792,22 @@ declare namespace Api {
         team: string;
         time: string;
         warnings: Clash[];
+    };
+    type FixtureUpdate = {
+        away: string;
+        date: string;
+        ground: string;
+        ground_id: string;
+        home: string;
+        league: string;
+        number: number;
+        pitch: string;
+        postponed: boolean;
+        reason: string;
+        revision: number;
+        round: string;
+        season: string;
+        time: string;
     };
     type Flow = {
         began_ms: number;
@@ -1428,6 +1464,14 @@ declare namespace Api {
         time: string;
         with_return_match: boolean;
     };
+    type MatchCommand = {
+        add: FixtureAdd;
+        correct_result: ResultCorrect;
+        enter_result: ResultCreate;
+        remove: FixtureRemove;
+        remove_result: ResultWithdraw;
+        update: FixtureUpdate;
+    };
     type MatchDay = {
         kick_offs: string[];
         weekday: number;
@@ -1976,6 +2020,43 @@ declare namespace Api {
         fixture: Fixture;
         goals: Goal[];
         without_goals: boolean;
+    };
+    type ResultCorrect = {
+        abandoned: "NOT_ABANDONED" | "STANDS" | "TO_BE_REPLAYED" | "ANNULLED";
+        away: string;
+        confirm: boolean;
+        date: string;
+        goals: Goal[];
+        home: string;
+        league: string;
+        number: number;
+        reason: string;
+        revision: number;
+        score: Score;
+        season: string;
+        without_goals: boolean;
+    };
+    type ResultCreate = {
+        abandoned: "NOT_ABANDONED" | "STANDS" | "TO_BE_REPLAYED" | "ANNULLED";
+        away: string;
+        date: string;
+        goals: Goal[];
+        home: string;
+        league: string;
+        number: number;
+        reason: string;
+        score: Score;
+        season: string;
+    };
+    type ResultWithdraw = {
+        away: string;
+        confirm: boolean;
+        home: string;
+        league: string;
+        number: number;
+        reason: string;
+        revision: number;
+        season: string;
     };
     type RetainedPerson = {
         erase_ms: string | number;
@@ -2861,6 +2942,7 @@ declare namespace Api {
             request: {
                 how: "PLAYED_OUT" | "AS_IT_STANDS" | "ON_POINTS_PER_GAME" | "WITHOUT_RESULT";
                 reason: string;
+                still_to_play: number[];
             };
             reply: Changes;
         };
@@ -2904,6 +2986,8 @@ declare namespace Api {
         };
         "POST /v1/leagues/{}/seasons/{}/fixtures/changes": {
             request: {
+                commands: MatchCommand[];
+                confirm: boolean;
                 matches: MatchChange[];
                 preview: boolean;
                 reason: string;
@@ -3195,9 +3279,12 @@ declare namespace Api {
         };
         "POST /v1/leagues/{}/seasons/{}/suspensions": {
             request: {
+                already_played: number[];
+                date: string;
                 matches: number;
                 name: string;
                 number: number;
+                played_elsewhere: Suspension_OtherMatch[];
                 player: string;
                 reason: string;
                 revision: number;

@@ -11,7 +11,10 @@ namespace {
 
 decided<FixtureManagerEvent> decide_one(const FixtureManagerState& season,
                                         const MatchCommand& command, const header& head) {
-  const auto decide = [&](auto message) {
+  const auto decide = [&](auto message) -> decided<FixtureManagerEvent> {
+    if ((!message.league().empty() && message.league() != season.league())
+        || (!message.season().empty() && message.season() != season.season()))
+      return refuse(INVALID_ARGUMENT, "It is about another competition or season.");
     message.set_league(season.league());
     message.set_season(season.season());
     return fixture_manager::decide(season, message, head);

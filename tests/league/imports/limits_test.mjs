@@ -196,7 +196,7 @@ test('a batch of commands is carried out in order, or not at all', async () => {
   const earlier = await read();
   const refused = await send({ commands: [...commands, { remove: { number: 1 } }] });
   assert.match(refused.text, /Command 5 was refused.*already has the result 3.0/u);
-  for (const body of [{ commands: [{}] }, { commands: Array(513).fill(commands[0]) }, { commands, matches: [{ number: 3, postpone: true }] }])
+  for (const body of [{ commands: [{}] }, { commands: [{ remove: { league: 'vale.1', number: 2 } }] }, { commands: Array(513).fill(commands[0]) }, { commands, matches: [{ number: 3, postpone: true }] }])
     assert.equal((await send(body)).status, 422);
   assert.equal(JSON.parse((await send({ commands, preview: true })).text).matches.length, 2);
   assert.deepEqual(await read(), earlier);

@@ -49,7 +49,10 @@ function withoutDiscardedReports({ competitions, now }, before) {
 /** Undoes the newest entry, after which all reads must be as they were `before`. */
 export async function undoAtOnce(league, entry, before, ignored = []) {
   const wanted = withoutDiscardedReports(league, before);
-  if ((await league.sendValid(...undoOf(league, entry))).ok)
+  // A split stays even if the change that completed the regular season is undone.
+  const sections = now => league.divisions.map(key => now[key].fixtures.rules.groups.length).join();
+  const hasSplit = sections(league.now) !== sections(before);
+  if ((await league.sendValid(...undoOf(league, entry))).ok && !hasSplit)
     await league.checkUnchanged(undoRestores, wanted, [...traces, ...ignored]);
 }
 
