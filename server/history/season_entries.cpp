@@ -91,9 +91,9 @@ public:
 
   explicit scorers_stream(const std::string&) {}
 
-  /// The scorers of the revision of a match before this one.
-  goals before(const Fixture& match) const {
-    const auto next = scorers_.lower_bound({match.number(), match.revision()});
+  /// The scorers that a match had at its revision.
+  goals of(const Fixture& match) const {
+    const auto next = scorers_.upper_bound({match.number(), match.revision()});
     const auto is_known
       = next != scorers_.begin() && std::prev(next)->first.first == match.number();
     return is_known ? std::prev(next)->second : goals{};
@@ -304,9 +304,9 @@ private:
     for (const auto& fact : entry.facts) {
       if (!is_match_change(fact.kind) || !history_as<Fixture>(fact.before).has_score())
         continue;
-      const auto& after = history_as<Fixture>(fact.after);
+      const auto& before = history_as<Fixture>(fact.before);
       const auto address = std::string{"stats-manager/"}.append(owner()).append("/").append(key());
-      entry.former_goals[after.number()] = log.open<scorers_stream>(address)->before(after);
+      entry.former_goals[before.number()] = log.open<scorers_stream>(address)->of(before);
     }
   }
 

@@ -68,7 +68,7 @@ void note_description(change_stream& stream, const history_value& before, const 
 /// Divisions whose results are read to decide whether a rollover's undo is offered. The command
 /// itself checks all of them.
 constexpr int max_checked_divisions = 16;
-/// The same for later changes, which the confirmation also warns of.
+/// Competitions that are checked for changes since the rollover. The confirmation warns of others.
 constexpr size_t max_checked_competitions = 32;
 
 void offer_rollover_undo(history_entry& entry, const history_fact& fact, history_log& log) {

@@ -167,8 +167,8 @@ private:
     });
   }
 
-  /// The commands of a batch that is refused are sent singly. So is the last command, which tells
-  /// the subscribers to its kind of change.
+  /// The commands of a batch that is refused are sent singly. The last command always is, so that
+  /// subscribers to its event are notified.
   template <class Command, class Message, class Send>
   void send_all(const std::vector<Command>& all, Message message_of, Send send_one) {
     const auto is_slow = [&](const Command& x) {

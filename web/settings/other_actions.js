@@ -48,7 +48,8 @@ export class OtherActions extends Component {
   /** A plain link would not send the token. */
   async download(where, file) {
     const locale = encodeURIComponent(navigator.language || 'en');
-    const reply = await fetch(`${leaguePath(where)}${file}?locale=${locale}`, {
+    const more = file === 'fixtures.csv' ? '&postponed_from=true' : '';
+    const reply = await fetch(`${leaguePath(where)}${file}?locale=${locale}${more}`, {
       headers: headers()
     }).catch(() => null);
     this.setState({ failed: reply?.ok ? '' : texts.other.notDownloaded });

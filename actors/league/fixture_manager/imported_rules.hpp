@@ -24,6 +24,11 @@ Decisions without_each(const Decisions& from, const Others& gone) {
   return Decisions(kept.begin(), kept.end());
 }
 
+/// Whether an import has created its season, and is not complete yet.
+inline bool is_creating_season(const SeasonImport& import) {
+  return !import.has_rules_before() && !import.has_rules_after();
+}
+
 /// Adds a record to its import, or forgets an import that is undone. Defined in imports.cpp.
 void apply_import(const ImportRecord& record, FixtureManagerState& now);
 

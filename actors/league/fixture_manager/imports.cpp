@@ -59,8 +59,7 @@ decided<event> take_rules_back(const state& now, const SeasonImport& import,
 
 std::optional<refusal> check_creating_copy(const state& now, const ImportRecord& message) {
   const auto import = std::ranges::find(now.imports(), message.import(), &SeasonImport::import);
-  if (import == now.imports().end() || import->has_rules_before() || import->has_rules_after()
-      || now.rules().cup())
+  if (import == now.imports().end() || !is_creating_season(*import) || now.rules().cup())
     return refusal{CONFLICT, "`moved` and `skipped` are allowed only while an import is creating a "
                              "division's season. Use team.move to move a team."};
   return check_running(now);

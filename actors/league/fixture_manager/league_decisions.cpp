@@ -3,6 +3,7 @@
 #include "actors/league/fixture_manager/cup_course.hpp"
 #include "actors/league/fixture_manager/departures.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
+#include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/fixture_manager/meetings.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
@@ -232,8 +233,11 @@ decided<event> fixture_manager::decide(const state& now, const SeasonClose& mess
              "a final table. End the season with the table as it stands, or on points per game.",
              {{"league", pyramid}}));
   const std::set<uint32_t> kept{message.still_to_play().begin(), message.still_to_play().end()};
-  if (message.how() == WITHOUT_RESULT && !kept.empty())
-    return refuse(INVALID_ARGUMENT, "A season that is declared void has no matches still to play.");
+  if (!kept.empty()
+      && (message.how() == WITHOUT_RESULT || now.imports().empty()
+          || !is_creating_season(*now.imports().rbegin())))
+    return refuse(INVALID_ARGUMENT, "`still_to_play` is allowed only while an import is creating a "
+                                    "season with a final table. Play those matches first.");
   for (const auto number : kept)
     if (auto found = find_fixture(now, now.league(), now.season(), number, {}, {}); !found)
       return tl::unexpected{found.error()};

@@ -67,8 +67,10 @@ void set_venue(Fixture& match, const std::optional<std::string>& ground,
 }
 
 void reopen(Fixture& match) {
-  if (match.date() == match.postponed_from())
+  if (match.date() == match.postponed_from()) {
     match.clear_date();
+    match.clear_time();
+  }
   match.set_state(match.date().empty() ? POSTPONED : SCHEDULED);
   match.clear_reason();
   clear_cause(match);

@@ -27,7 +27,7 @@ FixtureManagerEvent::Changed matches_for_return(const FixtureManagerState& now,
 /// Whether a match is void because the teams meet less often.
 bool is_surplus(const Fixture& match);
 
-/// Whether it also had a result, which is now its `former_score`.
+/// Whether a match is surplus and had a result, which is now its `former_score`.
 bool is_played_surplus(const Fixture& match);
 
 /// The match after it has become void for that reason, with the next revision.

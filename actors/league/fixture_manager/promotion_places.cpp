@@ -52,9 +52,15 @@ keys promoted_directly(const state& now, const keys& table) {
 
 keys qualifiers_of(const state& now, const InfoSeasonCompleted& outcome) {
   std::vector<const Standing*> rows;
-  for (const auto& x : outcome.table())
-    if (!names_team(outcome.promoted(), x.team()) && !is_out_of_play_offs(now, x.team()))
+  auto has_free_place = false;
+  for (const auto& x : outcome.table()) {
+    const auto is_out = is_out_of_play_offs(now, x.team());
+    has_free_place = has_free_place || is_out;
+    const auto is_too_low = has_free_place && names_team(outcome.relegated(), x.team())
+                            && !names_team(now.qualifiers(), x.team());
+    if (!is_out && !is_too_low && !names_team(outcome.promoted(), x.team()))
       rows.push_back(&x);
+  }
   if (!now.division().promotion().skipped().empty())
     std::ranges::stable_sort(rows, {}, [&](const Standing* x) {
       return std::pair{names_team(outcome.relegated(), x->team()), is_passed_over(now, x->team())};

@@ -26,7 +26,7 @@ google::protobuf::RepeatedPtrField<std::string> promoted_directly(
 
 /// The teams that enter the division's own play-offs, in table order. Barred teams take part if
 /// there are too few others, and the play-offs shrink if there are still too few. Withdrawn teams
-/// are left out. `outcome` is the `league_outcome`.
+/// are left out, and their places do not pass to relegated ones. `outcome` is the `league_outcome`.
 google::protobuf::RepeatedPtrField<std::string> qualifiers_of(const FixtureManagerState& now,
                                                               const InfoSeasonCompleted& outcome);
 

@@ -408,7 +408,8 @@ decided<event> fixture_manager::decide(const state& now, const SeasonReopen& mes
     return tl::unexpected{*wrong};
   if (auto wrong = check_is_division(now))
     return tl::unexpected{*wrong};
-  if (!now.completed())
+  // A season that ended early waits for a result that has been removed since.
+  if (!now.completed() && (now.rules().ending() == PLAYED_OUT || has_play_offs(now)))
     return refuse(CONFLICT,
                   phrase("season.reopen-running",
                          "The {season} season is still in progress, so it does not need reopening.",

@@ -359,7 +359,8 @@ private:
       note(phrase("import.withdrawal", "The file records that {team} withdrew.",
                   {{"team", team_name_in(season_.teams(), x.team())}}));
     }
-    if (decided.ending() == PLAYED_OUT || draft_.end || season_.complete() || waits_for_split())
+    if (decided.ending() == PLAYED_OUT || draft_.end || season_.complete() || waits_for_split()
+        || rules_.ending() != PLAYED_OUT)
       return;
     draft_.end.emplace().set_how(decided.ending());
     draft_.end->set_reason(decided.ending_reason());

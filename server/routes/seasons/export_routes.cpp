@@ -135,6 +135,13 @@ void serve_current_calendar(league_services& services, message_handler& messages
   });
 }
 
+tl::expected<rendering, problem> fixtures_csv_of(exchange& x) {
+  const auto postponed = take_parameter(x.request.query, "postponed_from");
+  if (!postponed.empty() && postponed != "true" && postponed != "false")
+    return tl::unexpected{wrong(INVALID_ARGUMENT, "`postponed_from` must be true or false.")};
+  return as_fixtures_csv(take_parameter(x.request.query, "locale"), false, postponed == "true");
+}
+
 void add_spreadsheet_routes(route_list& routes, league_services& services,
                             message_handler& messages) {
   auto locale_of = [](exchange& x) { return take_parameter(x.request.query, "locale"); };
@@ -154,15 +161,9 @@ void add_spreadsheet_routes(route_list& routes, league_services& services,
   add_csv("table.csv", "Download the table as CSV",
           rendered<LeagueTableGet>(services, messages,
                                    [=](exchange& x) { return as_table_csv(locale_of(x)); }));
-  add_csv(
-    "fixtures.csv", "Download the fixture list and results as CSV",
-    rendered<FixtureListGet>(services, messages,
-                             [=](exchange& x) {
-                               const auto is_asked
-                                 = take_parameter(x.request.query, "postponed_from") == "true";
-                               return as_fixtures_csv(locale_of(x), false, is_asked);
-                             }),
-    {{"postponed_from", "query", "Set to true to add the former dates of postponed matches"}});
+  add_csv("fixtures.csv", "Download the fixture list and results as CSV",
+          rendered<FixtureListGet>(services, messages, fixtures_csv_of),
+          {{"postponed_from", "query", "true adds the former dates of postponed matches"}});
   add_csv("results.csv", "Download the results as CSV",
           of_results(services, rendered<FixtureListGet>(services, messages, [=](exchange& x) {
                        return as_fixtures_csv(locale_of(x), true);

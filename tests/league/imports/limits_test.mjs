@@ -1,6 +1,7 @@
 // An import that would exceed a limit is refused, like its preview, before it changes anything.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { settles } from '../../support/league/small_leagues.mjs';
 import { startServer } from '../../support/league/town_league.mjs';
 import { Importer } from './import_commands.mjs';
 import { metricOf, postImport, recordsOf } from '../../support/league/import_requests.mjs';
@@ -196,7 +197,7 @@ test('a batch of commands is carried out in order, or not at all', async () => {
   const earlier = await read();
   const refused = await send({ commands: [...commands, { remove: { number: 1 } }] });
   assert.match(refused.text, /Command 5 was refused.*already has the result 3.0/u);
-  for (const body of [{ commands: [{}] }, { commands: [{ remove: { league: 'vale.1', number: 2 } }] }, { commands: Array(513).fill(commands[0]) }, { commands, matches: [{ number: 3, postpone: true }] }])
+  for (const body of [{ commands: [{}] }, { commands: [commands[1], { remove_result: { number: 1 } }, commands[1]] }, { commands: [{ remove: { league: 'vale.1', number: 2 } }] }, { commands: Array(513).fill(commands[0]) }, { commands, matches: [{ number: 3, postpone: true }] }])
     assert.equal((await send(body)).status, 422);
   assert.equal(JSON.parse((await send({ commands, preview: true })).text).matches.length, 2);
   assert.deepEqual(await read(), earlier);
@@ -205,4 +206,17 @@ test('a batch of commands is carried out in order, or not at all', async () => {
   assert.deepEqual([first.date, first.score.home, second.number], ['2026-12-05', 3, 3]);
   await server.must('op', 'POST', '/v1/leagues/batch.1/seasons/2026-27/undo', {});
   assert.deepEqual((await read()).map(x => [x.date, x.score]), earlier.map(x => [x.date, x.score]));
+});
+
+test('undoing a batch that changed a match twice brings back its scorers', async () => {
+  await accepted(into('twice.1'), csv(['2026-09-05,Ash,Bay']));
+  const send = (method, rest, body) => server.must('op', method, `/v1/leagues/twice.1/seasons/2026-27${rest}`, body);
+  const result = (away, player) => ({ number: 1, score: { home: 1, away }, goals: [{ team: 'ash', player }] });
+  const scorers = async () => (await send('GET', '/goals')).matches.flatMap(x => x.goals.map(y => y.player));
+  await send('POST', '/results', result(0, 'Annie'));
+  await send('POST', '/fixtures/changes', { commands: [{ correct_result: result(1, 'Bobby') }, { update: { number: 1, time: '11:00' } }] });
+  await settles(scorers, ['Bobby'], 'the correction');
+  const [{ undo }] = (await server.must('op', 'GET', '/v1/pyramids/twice/seasons/2026-27/history')).entries;
+  await server.must('op', undo.method, undo.path, JSON.parse(undo.body));
+  await settles(scorers, ['Annie'], 'the undo');
 });

@@ -160,6 +160,10 @@ test('a season that ended early, and then lost a result', async () => {
   assert.equal(await isComplete(copy), false);
   await copy.result(1, firstRound[1], 0, 0);
   await eventually(() => isComplete(copy), "the copy's end");
+  await league.send('DELETE', league.path(1, '/end'));
+  assert.equal((await league.matches(1)).filter(x => x.state === 'SCHEDULED').length, 11);
+  const refused = await league.ask('POST', league.path(1, '/end'), { how: 'AS_IT_STANDS', still_to_play: [2] });
+  assert.match(refused.text, /only while an import is creating/u);
 });
 
 test('a division that will split, after a duplicate has been merged', async () => {

@@ -260,3 +260,11 @@ test('play-offs shrink if too few teams are left for them', async () => {
   const promoted = async () => (await league.moves()).filter(x => x.includes('PROMOTED'));
   await league.expect(() => promoted().catch(String), ['cray PROMOTED 1', 'fen PROMOTED 1']);
 });
+
+test("a withdrawn team's place does not pass to a team in the relegation positions", async () => {
+  const three = { name: 'Three', tier: 3, teams: 'ivy lark moor', promotion: { to: 2, up: 1, down: 1 } };
+  const league = await create('lowest', [...ladder(undefined, 'cray dale elm fen glen holt'), three]);
+  await league.expect(async () => (await league.list(2)).rules.relegated, 1);
+  await playWithout(league, 'elm');
+  await league.expect(() => league.open(2), ['dale:fen']);
+});

@@ -30,8 +30,10 @@ export async function checkQualifiers(league, key) {
   if (playOffs().length === 0 || !playOffs().every(isOpen) || !league.list(path.league).complete) return;
   await league.check(bestTeamsQualify, () => {
     const wanted = qualifiersOf(league, path);
-    // With too few eligible teams, others fill the places.
-    return wanted.length < path.play_offs ? [] : listDifferences(wanted, [...new Set(playOffs().flatMap(teamsOf))]);
+    // With too few eligible teams, others fill the places or the play-offs shrink.
+    const { rows } = league.now[key].table;
+    const relegated = rows.slice(rows.length - league.list(key).rules.relegated).map(x => x.team);
+    return wanted.filter(x => !relegated.includes(x)).length < path.play_offs ? [] : listDifferences(wanted, [...new Set(playOffs().flatMap(teamsOf))]);
   });
 }
 
