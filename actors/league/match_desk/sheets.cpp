@@ -12,6 +12,7 @@
 #include "actors/league/match_desk/match_desk.hpp"
 #include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
+#include "actors/league/match_values.hpp"
 #include "actors/league/revisions.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "messages/league/field_names.hpp"

@@ -155,7 +155,8 @@ export class Run {
     }
     const logs = { '.log': `${league.client.log.join('\n')}\n`, '-server.log': this.server.log(), ...this.#evidence };
     await this.stop();
-    if (logFolder) for (const [end, text] of Object.entries(logs)) writeFileSync(path.join(logFolder, seed + end), text);
+    if (logFolder)
+      for (const [end, text] of Object.entries(logs)) writeFileSync(path.join(logFolder, seed + end), text);
     return league.faults.size > 0 ? league.faults.report(seed, this.steps) : '';
   }
 

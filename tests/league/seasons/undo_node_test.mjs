@@ -106,7 +106,8 @@ test('an undo discards suspensions from the history too, and does not bring back
   const league = await new FinishedLeague(api, 'glen').create();
   await api('POST', '/v1/leagues/glen.1/teams/ash/players', { player: { name: 'Ada Quill' } });
   const [{ player }] = (await api('GET', '/v1/leagues/glen.1/teams/ash')).squad;
-  const suspend = (season, more) => api('POST', league.path(1, season, '/suspensions'), { team: 'ash', matches: 2, ...more });
+  const suspend = (season, more) =>
+    api('POST', league.path(1, season, '/suspensions'), { team: 'ash', matches: 2, ...more });
   await suspend(last, { player, name: 'Ada Quill' });
   await api('POST', league.rollover, {});
   await suspend(next, { name: 'Kim' });

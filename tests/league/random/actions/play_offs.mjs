@@ -33,7 +33,9 @@ export async function checkQualifiers(league, key) {
     // With too few eligible teams, others fill the places or the play-offs shrink.
     const { rows } = league.now[key].table;
     const relegated = rows.slice(rows.length - league.list(key).rules.relegated).map(x => x.team);
-    return wanted.filter(x => !relegated.includes(x)).length < path.play_offs ? [] : listDifferences(wanted, [...new Set(playOffs().flatMap(teamsOf))]);
+    return wanted.filter(x => !relegated.includes(x)).length < path.play_offs
+      ? []
+      : listDifferences(wanted, [...new Set(playOffs().flatMap(teamsOf))]);
   });
 }
 
