@@ -195,7 +195,7 @@ private:
     if (is_silent)
       return;
     if (entry.cause.from().empty() || schedule)
-      last_change_id_ = entry.id;
+      last_change_id_ = has_fact(entry, HistoryEntry::SEASON_REMOVED) ? "" : entry.id;
     auto group = group_of_entry(entry);
     group.is_listed = !schedule && is_worth_listing(entry);
     keep(entry, group);
@@ -465,7 +465,7 @@ private:
   uint64_t rules_value_ = 0;
   /// Of the entry that created or removed the fixture list last.
   std::string list_id_;
-  /// Of the last entry that somebody's command caused.
+  /// Of the last entry that somebody's command caused. Empty if that one removed the season.
   std::string last_change_id_;
   /// The entries of a division's withdrawals that are in force, by team.
   std::map<std::string, std::shared_ptr<undo_mark>> withdrawals_;

@@ -75,7 +75,7 @@ const hints = {
   'fixture.update': { unasked: 'home away' },
   'result.create': { unasked: 'home away goals', question: futureResult },
   'result.correct': { unasked: 'home away goals' },
-  'season.close': { needs: 'how' },
+  'season.close': { needs: 'how', unasked: 'still_to_play' },
   'season.update': {
     unasked: words(`
       adjustments cup deciders deductions ending ending_reason expelled fair_play groups meetings mergers
@@ -90,7 +90,7 @@ const hints = {
   },
   'player.suspend': {
     needs: 'team player',
-    unasked: 'name time_zone',
+    unasked: 'name time_zone date already_played played_elsewhere',
     fromSquad: 'player',
     adds: (said, { squad }) => ({ name: squad.find(x => x.player === said.player)?.name })
   },

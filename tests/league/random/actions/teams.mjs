@@ -36,7 +36,9 @@ async function leave(league, { team, key }, path, body) {
   const open = league.matches(key).filter(x => isOpen(x) && involves(x, team));
   if (!(await league.send('POST', path, { team, ...body })).ok) return false;
   if (body.to_league) league.homes[team] = body.to_league;
-  await league.check(leavingKeepsSuspensions, () => listDifferences(before, suspensions(league)));
+  // A walkover gives a postponed match its former date, and so moves the suspensions for its cards.
+  if (!open.some(x => !x.date && league.withCards.has(league.path(key, `/${x.number}`))))
+    await league.check(leavingKeepsSuspensions, () => listDifferences(before, suspensions(league)));
   if (!wasStarted && key !== cup && !body.results_stand)
     await league.check(noVoidMatches, () => open.flatMap(x => league.match(key, x.number) ?? []).map(describe));
   return true;
