@@ -182,6 +182,9 @@ private:
       if (place_in_cup(x) != place_in_cup(added))
         continue;
       if (is_scheduled(x)) {
+        // It then counts as rearranged too, and keeps that date if it is cancelled and returns.
+        if (x.has_listed_slot())
+          remember_listed_slot(added);
         take_slot(x, x.home() == added.home(), added);
       } else if (has_or_had_result(x)) {
         postpone(added);

@@ -202,3 +202,19 @@ test('after the groups of a tournament, teams in the same position play each oth
   );
   assert.equal(new Set((await town.matches()).map(x => x.time + x.pitch)).size, 16);
 });
+
+test('a rearranged final keeps its date when a semi-final is overturned and that is undone', async () => {
+  const town = await newCup('final-date', 'ash bay cove dale', { draw: 'SEEDED_BRACKET' });
+  for (const number of [1, 2]) await town.send('POST', `${town.cup}/results`, { number, score: { home: 1, away: 0 } });
+  await town.send('PATCH', `${town.cup}/fixtures/3`, { date: sunday(9) });
+  const overturn = (number, award) =>
+    town.send('PUT', `${town.cup}/results`, { number, score: { award }, confirm: true });
+  await overturn(2, 'TO_AWAY');
+  await overturn(1, 'TO_AWAY');
+  await overturn(1, 'TO_HOME');
+  const finals = (await town.matches()).filter(x => x.state === 'SCHEDULED');
+  assert.deepEqual(
+    finals.map(x => x.date),
+    [sunday(9)]
+  );
+});

@@ -74,8 +74,16 @@ async function undoImport(league) {
   return true;
 }
 
+/** A file that has the same match twice on one day, without two kick-off times, is taken to repeat a row. */
+function hasRepeatedRow(matches) {
+  const isSame = (a, b) =>
+    a.date && ['date', 'home', 'away'].every(x => a[x] === b[x]) && (!a.time || !b.time || a.time === b.time);
+  return matches.some((a, i) => matches.slice(0, i).some(b => isSame(a, b)));
+}
+
 async function anyExport(league) {
-  const key = league.random.pick(league.competitions.filter(x => league.matches(x).length > 0));
+  const fits = matches => matches.length > 0 && !hasRepeatedRow(matches);
+  const key = league.random.pick(league.competitions.filter(x => fits(league.matches(x))));
   const ending = league.random.pick(['.csv', '.xlsx', '']);
   const { bytes } = await league.client.call('GET', league.path(key, `/fixtures${ending}`));
   return { key, file: `export${ending || '.json'}`, bytes };

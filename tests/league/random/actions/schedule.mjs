@@ -1,8 +1,8 @@
 // Changes to the dates and pitches of the whole league.
 import { anyDate, unplayedMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
-import { leaguePath } from '../league.mjs';
-import { describe, slotFields } from '../model/matches.mjs';
+import { cup, leaguePath } from '../league.mjs';
+import { describe, involves, slotFields, teamsOf } from '../model/matches.mjs';
 import { differences, only } from '../model/values.mjs';
 import { today } from '../servers/clock.mjs';
 
@@ -34,8 +34,11 @@ const clashesOf = (league, { key, number }) =>
 async function rearrange(league) {
   const plan = await league.client.call('POST', league.seasonPath('/rearrangement'), { start: `${league.year}-09-01` });
   if (!plan.ok || plan.json.matches.length === 0) return undefined;
+  // A league match gives way to a cup match of one of its teams.
+  const cupDates = plan.json.matches.filter(x => x.league === cup).map(x => x.after);
+  const givesWay = x => x.key !== cup && cupDates.some(y => y.date === x.date && teamsOf(y).some(z => involves(x, z)));
   const settled = everyMatch(league).filter(
-    x => x.state === 'SCHEDULED' && x.date && clashesOf(league, x).length === 0
+    x => x.state === 'SCHEDULED' && x.date && clashesOf(league, x).length === 0 && !givesWay(x)
   );
   if (!(await league.sendValid('POST', league.seasonPath('/changes'), plan.json.change)).ok) return undefined;
   const slotOf = x => only(x, slotFields);
