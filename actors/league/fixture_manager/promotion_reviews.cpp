@@ -50,7 +50,9 @@ bool may_need_review(const state& before, const decision<event>& made) {
   const auto& division = before.division();
   if (made.events.empty() || !before.rules().pyramid().empty())
     return false;
-  if (division.has_shared_play_off())
+  // A season that was complete and runs again may change who needs its shared play-off's place.
+  if (division.has_shared_play_off()
+      || (division.promotion().shared_play_off() > 0 && before.corrections() > 0))
     return true;
   const auto matters = [](const event& x) {
     return x.has_completed() || x.has_play_off_round() || x.has_removed() || x.has_ruled()

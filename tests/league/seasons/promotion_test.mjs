@@ -268,3 +268,14 @@ test("a withdrawn team's place does not pass to a team in the relegation positio
   await playWithout(league, 'elm');
   await league.expect(() => league.open(2), ['dale:fen']);
 });
+
+test("a shared play-off's place passes on when its winners top a reopened table", async () => {
+  const league = await create('reopened', parallel(1));
+  await league.play(1, 2, 3);
+  await league.win(cup, 'n2>s2');
+  const promoted = async () => [(await marks(league, 2))[0], (await marks(league, 3))[0]];
+  await league.expect(promoted, ['n1 n2', 's1']);
+  await send('DELETE', `${league.at(2)}/results/6`);
+  await send('PUT', `${league.at(2)}/results`, { number: 1, score: { home: 0, away: 1 } });
+  await league.expect(promoted, ['n2', 's1 s2']);
+});

@@ -41,7 +41,8 @@ async function suspend(league, player, matches) {
 async function awardDuringSuspension(league) {
   const { random } = league;
   const chosen = anyMatch(league, x => x.state === 'SCHEDULED' && x.date > today && isLeagueMatch(x), league.divisions);
-  const player = random.pick(league.players(chosen.match.home).filter(x => suspensionsOf(league, x).length === 0));
+  const isFree = x => x.name.startsWith('Pat') && suspensionsOf(league, x).length === 0;
+  const player = random.pick(league.players(chosen.match.home).filter(isFree));
   const [serves, isConceded] = [random.chance(0.3), random.chance(0.7)];
   await league.sendValid('PATCH', league.path(chosen.key, '/desk'), { rules: { conceded_walkovers_serve: serves } });
   if (!(await suspend(league, player, 30))) return false;

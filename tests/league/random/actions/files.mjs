@@ -1,7 +1,7 @@
 // Imports and exports.
 import { anyDate, keyOf, unplayedMatch } from '../choices.mjs';
 import { invariant } from '../findings.mjs';
-import { byNames, namesIn, slotFields } from '../model/matches.mjs';
+import { byNames, involves, namesIn, slotFields } from '../model/matches.mjs';
 import { columns } from '../model/tables.mjs';
 import { differences, indexed, listDifferences, only, unless } from '../model/values.mjs';
 import { moveMatch } from './matches.mjs';
@@ -105,7 +105,10 @@ async function copyToNewLeague(league) {
   await league.settle();
   const [original, copy] = [league.now[key], await league.readCompetition(copyKey)];
   const about = problems => problems.map(x => `${key} ${file} ${x}`);
-  const tableOf = ({ table }) => indexed(table.rows, 'name', x => only(x, columns));
+  // A copy has only the teams that have a match.
+  const idle = original.fixtures.teams.filter(x => !league.matches(key).some(y => involves(y, x.team)));
+  const isCopied = row => !idle.some(x => x.name === row.name);
+  const tableOf = ({ table }) => indexed(table.rows.filter(isCopied), 'name', x => only(x, columns));
   await league.check(copyHasSameTable, async () =>
     about(differences(tableOf(original), tableOf(await league.readCompetition(copyKey))))
   );
