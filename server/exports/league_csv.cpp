@@ -55,8 +55,8 @@ std::string table_csv(const LeagueTable& table, const std::optional<league::csv_
 }
 
 std::string fixtures_csv(const FixtureList& list, bool played_only,
-                         const std::optional<league::csv_style>& style) {
-  return csv_for(fixture_sheet(list, played_only), style);
+                         const std::optional<league::csv_style>& style, bool with_postponed_from) {
+  return csv_for(fixture_sheet(list, played_only, with_postponed_from), style);
 }
 
 } // namespace touchline::front

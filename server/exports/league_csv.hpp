@@ -18,6 +18,7 @@ std::string table_csv(const LeagueTable& table, const std::optional<league::csv_
 /// Fixtures in the same way, all or only those that were played; without a result its columns are
 /// empty.
 std::string fixtures_csv(const FixtureList& list, bool played_only,
-                         const std::optional<league::csv_style>& style = {});
+                         const std::optional<league::csv_style>& style = {},
+                         bool with_postponed_from = true);
 
 } // namespace touchline::front

@@ -229,14 +229,14 @@ sheet table_sheet(const LeagueTable& table) {
   return {table_columns(), table_rows(table)};
 }
 
-sheet fixture_sheet(const FixtureList& list, bool played_only) {
+sheet fixture_sheet(const FixtureList& list, bool played_only, bool with_postponed_from) {
   constexpr int width = 12;
   sheet out{fixture_columns(), fixture_rows(list, played_only)};
   add_optional_column(out, list, played_only, {"pitch", league::cell_kind::text, width},
                       [](const Fixture& x) { return x.pitch(); });
   add_optional_column(out, list, played_only, {"decider", league::cell_kind::text, width},
                       [](const Fixture& x) { return std::string{x.decider() ? "true" : ""}; });
-  if (!played_only)
+  if (with_postponed_from)
     add_optional_column(out, list, played_only, {"postponed_from", league::cell_kind::day, width},
                         [](const Fixture& x) { return x.postponed_from(); });
   add_optional_column(out, list, played_only, {"former_score", league::cell_kind::text, width},

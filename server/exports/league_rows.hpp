@@ -24,7 +24,7 @@ sheet for_people(sheet x);
 sheet table_sheet(const LeagueTable& table);
 
 /// One row for each fixture, or only for those with a result.
-sheet fixture_sheet(const FixtureList& list, bool played_only);
+sheet fixture_sheet(const FixtureList& list, bool played_only, bool with_postponed_from = true);
 
 /// The teams' names by their keys.
 std::map<std::string, std::string> team_names_of(const FixtureList& list);

@@ -59,11 +59,8 @@ tl::expected<rendering, problem> as_fixtures_csv(const std::string& locale, bool
   return style_of(locale).map([&](const std::optional<league::csv_style>& style) {
     return rendering{csv_type,
                      [=](const Message& x, int64_t) {
-                       auto list = static_cast<const FixtureList&>(x);
-                       if (!with_postponed_from)
-                         for (auto& match : *list.mutable_fixtures())
-                           match.clear_postponed_from();
-                       return text_result{fixtures_csv(list, played_only, style)};
+                       return text_result{fixtures_csv(static_cast<const FixtureList&>(x),
+                                                       played_only, style, with_postponed_from)};
                      },
                      false, with_postponed_from ? locale + "+postponed" : locale};
   });
