@@ -29,6 +29,16 @@ if(TOUCHLINE_LEAGUE)
   find_library(TOUCHLINE_CSV_LIBRARY csv REQUIRED)
 endif()
 
+# libbacktrace comes with GCC. Its header is copied, because the other headers in that folder are not for Clang.
+execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libbacktrace.a
+  OUTPUT_VARIABLE backtrace_library OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+file(REAL_PATH ${backtrace_library} backtrace_library)
+cmake_path(GET backtrace_library PARENT_PATH backtrace_folder)
+configure_file(${backtrace_folder}/include/backtrace.h ${PROJECT_BINARY_DIR}/backtrace/backtrace.h COPYONLY)
+add_library(touchline_backtrace STATIC IMPORTED GLOBAL)
+set_target_properties(touchline_backtrace PROPERTIES
+  IMPORTED_LOCATION ${backtrace_library} INTERFACE_INCLUDE_DIRECTORIES ${PROJECT_BINARY_DIR}/backtrace)
+
 # Actors allocate on one thread and free on another, which jemalloc does better than the C library; the sanitizers bring
 # allocators of their own.
 if(TOUCHLINE_SANITIZE)

@@ -18,12 +18,12 @@ write_basic_package_version_file(TouchlineConfigVersion.cmake COMPATIBILITY Same
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/TouchlineConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/TouchlineConfigVersion.cmake
   ${PROJECT_SOURCE_DIR}/cmake/touchline_catalogue.cmake DESTINATION ${package_folder} COMPONENT library)
 
-# CAF and C-Raft go into the archive too, because Debian does not have the versions that the runtime needs.
+# CAF and C-Raft go into the archive too, because Debian does not have the versions that the runtime needs. So does libbacktrace.
 set(archives ${touchline_runtime_libraries})
 list(REMOVE_ITEM archives touchline_testing)
 list(TRANSFORM archives REPLACE ".+" "$<TARGET_FILE:\\0>")
 install(CODE "
   set(ar [[${CMAKE_AR}]])
-  set(archives [[${archives};$<TARGET_FILE:CAF::core>;$<TARGET_FILE:CAF::io>;$<TARGET_FILE:CAF::openssl>;$<TARGET_FILE:touchline_raft>]])"
+  set(archives [[${archives};$<TARGET_FILE:CAF::core>;$<TARGET_FILE:CAF::io>;$<TARGET_FILE:CAF::openssl>;$<TARGET_FILE:touchline_raft>;$<TARGET_FILE:touchline_backtrace>]])"
   COMPONENT library)
 install(SCRIPT install_archive.cmake COMPONENT library)

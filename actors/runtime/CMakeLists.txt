@@ -4,7 +4,7 @@ list(JOIN contexts "|" any_context)
 
 touchline_batch(hot . entities partitions supervision time)
 touchline_library(actors HEADERS actor EXCEPT "^(${any_context})/"
-  LINKS touchline_storage touchline_runtime_messages CAF::core spdlog::spdlog)
+  LINKS touchline_storage touchline_runtime_messages CAF::core spdlog::spdlog touchline_backtrace)
 
 file(GLOB protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS */*.proto)
 touchline_batch(warm actors/runtime/identity actors/runtime/operations)

@@ -1,5 +1,7 @@
 #include "actors/runtime/event_loop.hpp"
 
+#include "actors/runtime/supervision/handler_thread.hpp"
+
 #include <caf/execution_unit.hpp>
 #include <caf/resumable.hpp>
 
@@ -23,6 +25,11 @@ constexpr auto help_after = 250us;
 constexpr auto watch_interval = 100ms;
 constexpr auto busy_watch_interval = 5ms;
 constexpr std::size_t jobs_of_a_busy_loop = 100;
+
+/// A worker is replaced once an entity has kept it for this long. While others are replaced the
+/// time is shorter, because each further slow handler delays the loop by it.
+constexpr auto replace_after = 20ms;
+constexpr auto replace_more_after = 4ms;
 
 /// The loop that this thread works for.
 thread_local event_loop* current_loop = nullptr;
@@ -51,9 +58,12 @@ private:
 
 void event_loop::start() {
   last_poll_ = now();
-  for (std::size_t i = 0; i < num_workers(); ++i)
-    threads_.push_back(system().launch_thread("caf.worker", [this] { work(); }));
-  threads_.push_back(system().launch_thread("caf.watch", [this] { watch(); }));
+  {
+    const guard lock{mutex_};
+    for (std::size_t i = 0; i < num_workers(); ++i)
+      add_worker();
+  }
+  watcher_ = system().launch_thread("caf.watch", [this] { watch(); });
   abstract_coordinator::start();
 }
 
@@ -65,8 +75,9 @@ void event_loop::stop() {
   work_arrived_.notify_all();
   stop_requested_.notify_all();
   lock.unlock();
-  for (auto& thread : threads_)
-    thread.join();
+  watcher_.join();
+  for (auto& x : workers_)
+    x.thread.join();
   // Releasing an actor can make other actors ready.
   for (lock.lock(); !ready_.empty() || has_deferred() || timers_.size() > 0; lock.lock()) {
     const auto jobs = std::exchange(ready_, {});
@@ -80,7 +91,7 @@ void event_loop::stop() {
 void event_loop::enqueue(caf::resumable* job) {
   const guard lock{mutex_};
   ready_.push_back(job);
-  if (current_loop == this)
+  if (current_loop == this && !(current_worker() && current_worker()->is_replaced))
     return;
   if (busy_ == 0 || (busy_ < num_workers() && now() - turn_began_ > help_after))
     wake_worker();
@@ -140,10 +151,22 @@ void event_loop::wake_poller() {
 
 // -- the loop's threads ---------------------------------------------------------------------------
 
-void event_loop::work() {
+event_loop::worker_thread*& event_loop::current_worker() {
+  thread_local worker_thread* own = nullptr;
+  return own;
+}
+
+void event_loop::add_worker() {
+  auto& added = workers_.emplace_back();
+  added.thread = system().launch_thread("caf.worker", [this, own = &added] { work(*own); });
+}
+
+void event_loop::work(worker_thread& own) {
   current_loop = this;
+  current_worker() = &own;
   worker self{*this};
   guard lock{mutex_};
+  own.handlers = this_handler_thread();
   for (bool is_last_turn = false; !is_last_turn;) {
     is_last_turn = is_stopping_;
     ++busy_;
@@ -151,17 +174,22 @@ void event_loop::work() {
     for (auto time = began; time - began < time_slice; time = now()) {
       if (ready_.size() > 1 && busy_ < num_workers() && time - began > help_after)
         wake_worker();
-      if (!ready_.empty())
-        run_job(self, lock);
-      else if (!run_deferred(lock))
+      if (auto* job = take_job()) {
+        own.job_began = time;
+        run_job(job, self, lock);
+        own.job_began = time_point::max();
+        if (own.is_replaced)
+          return retire(own);
+      } else if (!run_deferred(lock)) {
         break;
+      }
     }
     while (run_deferred(lock))
       continue;
     --busy_;
     if (!is_polled_ && !is_changing_io_) {
       poll(lock, time_point::max(), true);
-    } else if (ready_.empty() && !is_stopping_) {
+    } else if (!has_jobs() && !is_stopping_) {
       ++sleeping_;
       work_arrived_.wait(lock);
       --sleeping_;
@@ -169,9 +197,27 @@ void event_loop::work() {
   }
 }
 
-void event_loop::run_job(worker& self, guard& lock) {
-  auto* job = ready_.front();
-  ready_.pop_front();
+bool event_loop::has_jobs() const {
+  return !ready_.empty() || (!postponed_.empty() && replaced_ < max_replaced_workers);
+}
+
+/// Null if there is none, or if deferred steps should come before the next entity.
+caf::resumable* event_loop::take_job() {
+  while (!ready_.empty()) {
+    auto* job = ready_.front();
+    ready_.pop_front();
+    if (replaced_ == 0 || !dynamic_cast<const runs_handlers*>(job))
+      return job;
+    postponed_.push_back(job);
+  }
+  if (!has_jobs() || has_deferred())
+    return nullptr;
+  auto* job = postponed_.front();
+  postponed_.pop_front();
+  return job;
+}
+
+void event_loop::run_job(caf::resumable* job, worker& self, guard& lock) {
   ++jobs_run_;
   lock.unlock();
   const auto has_more = job->resume(&self, max_throughput()) == caf::resumable::resume_later;
@@ -180,6 +226,37 @@ void event_loop::run_job(worker& self, guard& lock) {
   lock.lock();
   if (has_more)
     ready_.push_back(job);
+}
+
+void event_loop::retire(worker_thread& own) {
+  own.has_ended = true;
+  if (--replaced_ == 0) {
+    ready_.insert(ready_.end(), postponed_.begin(), postponed_.end());
+    postponed_.clear();
+  }
+  wake_worker();
+}
+
+/// True if it has replaced any.
+bool event_loop::replace_slow_workers() {
+  const auto before = replaced_;
+  const auto began_before = now() - (replaced_ > 0 ? replace_more_after : replace_after);
+  for (auto x = workers_.begin(); x != workers_.end();) {
+    if (x->has_ended) {
+      x->thread.join();
+      x = workers_.erase(x);
+      continue;
+    }
+    if (!x->is_replaced && x->job_began < began_before
+        && x->handlers->state != handler_thread::stage::idle) {
+      x->is_replaced = true;
+      --busy_;
+      ++replaced_;
+      add_worker();
+    }
+    ++x;
+  }
+  return replaced_ > before;
 }
 
 /// Runs the first stage that has any steps.
@@ -217,7 +294,7 @@ void event_loop::poll(guard& lock, time_point until, bool takes_jobs) {
     lock.lock();
   }
   const auto has_work = wants_send_ || is_stopping_ || is_changing_io_
-                        || (takes_jobs && (!ready_.empty() || has_deferred()));
+                        || (takes_jobs && (has_jobs() || has_deferred()));
   until = blocked_until_ = has_work ? time_point::min() : std::min(until, timers_.next_wake());
   if (io_) {
     lock.unlock();
@@ -236,24 +313,27 @@ void event_loop::poll(guard& lock, time_point until, bool takes_jobs) {
     poll_ended_.notify_all();
 }
 
-/// A handler may compute for seconds, or wait for a disk that hangs. A spare worker then takes
-/// over. Without one, this thread keeps the connections alive, but runs no actors.
+/// A worker that is stuck in a handler is replaced. Any other actor may wait for a disk that hangs.
+/// A spare worker then takes over. Without one, this thread keeps the connections alive, but runs
+/// no actors.
 void event_loop::watch() {
   current_loop = this;
   guard lock{mutex_};
   for (auto jobs_seen = jobs_run_; !is_stopping_;) {
     const auto is_busy = jobs_run_ - std::exchange(jobs_seen, jobs_run_) > jobs_of_a_busy_loop;
-    stop_requested_.wait_for(lock,
-                             is_busy && num_workers() > 1 ? busy_watch_interval : watch_interval);
+    const auto is_urgent = (is_busy && num_workers() > 1) || (replaced_ > 0 && (busy_ > 0 || has_jobs()));
+    stop_requested_.wait_for(lock, is_urgent ? busy_watch_interval : watch_interval);
+    if (is_stopping_ || replace_slow_workers())
+      continue;
     // Work that a handler queues does not wake the poller, so wake it if that handler blocks.
     const auto is_held_up = busy_ > 0 && now() - turn_began_ >= 2 * time_slice;
-    if (is_polled_ && is_held_up && (!ready_.empty() || has_deferred()))
+    if (is_polled_ && is_held_up && (has_jobs() || has_deferred()))
       wake_worker();
     if (is_polled_ || now() - last_poll_ < 2 * time_slice)
       continue;
     const auto stuck_at = jobs_run_;
     while (busy_ == num_workers() && jobs_run_ == stuck_at && !is_polled_ && !is_changing_io_
-           && !is_stopping_)
+           && !is_stopping_ && !replace_slow_workers())
       if (!run_deferred(lock))
         poll(lock, now() + busy_watch_interval, false);
     work_arrived_.notify_one();

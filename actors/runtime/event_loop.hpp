@@ -1,6 +1,7 @@
 // The scheduler of a process. One thread reads the sockets, fires the timers and runs the actors
 // that these make ready, so a command crosses no threads. Further workers join in only when a turn
-// takes long. See docs/adr/0063-one-loop-and-one-log.md.
+// takes long, and a worker that a slow handler holds up is replaced. See
+// docs/adr/0063-one-loop-and-one-log.md.
 #pragma once
 
 #include "actors/runtime/end_of_turn.hpp"
@@ -12,11 +13,19 @@
 #include <array>
 #include <condition_variable>
 #include <deque>
+#include <list>
+#include <memory>
 #include <mutex>
 #include <thread>
 #include <vector>
 
 namespace touchline::actors {
+
+struct handler_thread;
+
+/// Workers that may be held up by slow handlers. While there are so many, other entities wait, and
+/// the rest of the node goes on.
+inline constexpr std::size_t max_replaced_workers = 64;
 
 /// The sockets of an event loop. One thread at a time calls `send` and `wait`.
 class io_source {
@@ -68,8 +77,27 @@ private:
   class worker;
   using guard = std::unique_lock<std::mutex>;
 
-  void work();
-  void run_job(worker& self, guard& lock);
+  /// A thread that runs actors.
+  struct worker_thread {
+    std::thread thread;
+    std::shared_ptr<const handler_thread> handlers;
+    /// `time_point::max()` between jobs.
+    time_point job_began = time_point::max();
+    /// Another thread has taken its place. It ends with its job.
+    bool is_replaced = false;
+    bool has_ended = false;
+  };
+
+  /// The calling thread, if it is a worker of any loop.
+  static worker_thread*& current_worker();
+
+  void add_worker();
+  void work(worker_thread& own);
+  bool has_jobs() const;
+  caf::resumable* take_job();
+  void run_job(caf::resumable* job, worker& self, guard& lock);
+  void retire(worker_thread& own);
+  bool replace_slow_workers();
   bool run_deferred(guard& lock);
   void fire_timers(guard& lock);
   void poll(guard& lock, time_point until, bool takes_jobs);
@@ -80,6 +108,8 @@ private:
 
   std::mutex mutex_;
   std::deque<caf::resumable*> ready_;
+  /// While any worker is replaced, entities wait here until no other actor is ready.
+  std::deque<caf::resumable*> postponed_;
   std::array<std::vector<std::function<void()>>, 2> deferred_;
   timer_queue timers_;
 
@@ -106,7 +136,9 @@ private:
 
   bool is_stopping_ = false;
   std::condition_variable stop_requested_;
-  std::vector<std::thread> threads_;
+  std::list<worker_thread> workers_;
+  std::size_t replaced_ = 0;
+  std::thread watcher_;
 };
 
 } // namespace touchline::actors

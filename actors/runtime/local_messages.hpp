@@ -6,6 +6,7 @@
 #include "actors/runtime/partitions/commit_log.hpp"
 #include "actors/runtime/partitions/inspection.hpp"
 #include "actors/runtime/partitions/outbox.hpp"
+#include "actors/runtime/partitions/snapshot_sweep.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/header.hpp"
 #include "storage/write_batch.hpp"
@@ -67,7 +68,12 @@ struct entity_failed {
   std::string text;
   /// It failed before it could take any message: snapshot or stream cannot be used.
   bool while_activating = false;
+  /// The message is set aside without another attempt.
+  bool is_final = false;
 };
+
+/// From an entity's actor to itself: apply the next stored records.
+struct load_request {};
 
 /// Asks an entity's actor to leave memory.
 struct passivate_request {};
@@ -86,6 +92,10 @@ struct entity_snapshot {
   uint64_t slot = 0;
   uint64_t incarnation = 0;
   storage::write_batch batch;
+  /// The state has been rebuilt from all events. The batch may then be empty.
+  bool is_rebuilt = false;
+  /// The deadline of the rebuilt state; 0 for none.
+  std::optional<int64_t> deadline_ms = {};
 };
 
 /// Asks an entity's actor to set the next message aside, because its handler failed too often.
@@ -227,6 +237,13 @@ CAF_BEGIN_TYPE_ID_BLOCK(touchline_local, first_custom_type_id + 20)
   CAF_ADD_TYPE_ID(touchline_local, (touchline::actors::side_answer))
 CAF_END_TYPE_ID_BLOCK(touchline_local)
 
+CAF_BEGIN_TYPE_ID_BLOCK(touchline_rebuilding, first_custom_type_id + 490)
+  CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::load_request))
+  CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::sweep_page))
+  CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::rebuild_request))
+  CAF_ADD_TYPE_ID(touchline_rebuilding, (touchline::actors::rebuild_status))
+CAF_END_TYPE_ID_BLOCK(touchline_rebuilding)
+
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::entity_outcome)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::entity_failed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::passivate_request)
@@ -257,3 +274,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::snapshot_all)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::snapshot_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::entity_snapshot)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::side_answer)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::load_request)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::sweep_page)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::rebuild_request)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::actors::rebuild_status)

@@ -6,6 +6,8 @@
 #include "storage/archive/archive_step.hpp"
 
 #include <cstdint>
+#include <string>
+#include <vector>
 
 namespace touchline::actors {
 
@@ -39,6 +41,10 @@ struct runtime_options {
   /// How often a message that makes its handler throw is tried before it is set aside as a dead
   /// letter.
   uint32_t handler_attempts = 3;
+  /// How long one call of a handler may run before its message is set aside, in milliseconds.
+  int64_t handler_timeout_ms = 30'000;
+  /// Patterns of the addresses whose handlers must not run on this node.
+  std::vector<std::string> blocked_entities = {};
   /// Supervision of the entities of a partition, and of the partitions of a node.
   restart_policy entities{30, 10'000, 5, 1'000};
   restart_policy partitions_policy{5, 60'000, 50, 5'000};

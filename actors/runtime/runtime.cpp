@@ -33,6 +33,7 @@ void runtime::host(runtime_setup setup, replicated_storage storage) {
   entities->options = setup.options;
   entities->node = std::move(setup.node);
   entities->spans = setup.spans;
+  entities->guard = std::move(setup.guard);
   entities->before_decision = std::move(setup.before_decision);
   running_ = entities->running;
   partition_environment environment{std::move(entities), storage.log, routes_.get(), metrics_.get(),
@@ -103,10 +104,14 @@ uint64_t runtime::active_entities() {
   return static_cast<uint64_t>(metrics_->active_entities->value());
 }
 
-void runtime::passivate_all() {
+void runtime::begin_passivation() {
   for (uint32_t i = 0; i < routes_->partitions(); ++i)
-    if (auto partition = routes_->at(i))
+    if (auto partition = routes_->here(i))
       caf::anon_send(partition, actors::passivate_all{});
+}
+
+void runtime::passivate_all() {
+  begin_passivation();
   settle(10'000);
   store_.trim();
 }

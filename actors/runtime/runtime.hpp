@@ -28,6 +28,8 @@ struct runtime_setup {
   side_reads* aside = nullptr;
   /// Plans the steps of archiving. Without it, the partitions do so on their own thread.
   background_runner background;
+  /// Null for none, as in a simulation.
+  std::shared_ptr<handler_guard> guard;
   /// See entity_environment: the seam through which a test makes handlers fail.
   std::function<void(const header&, uint32_t number)> before_decision;
 };
@@ -83,6 +85,9 @@ public:
 
   /// Entities in memory.
   uint64_t active_entities();
+
+  /// Asks the idle entities of this node to leave memory, and does not wait for it.
+  void begin_passivation();
 
   /// Makes all idle entities leave memory, and gives clean pages back to the system.
   void passivate_all();

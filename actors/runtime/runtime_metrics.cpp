@@ -45,6 +45,10 @@ runtime_metrics::runtime_metrics(caf::actor_system& system)
   partition_restarts = counter("partition-restarts", "Partitions restarted after a failure.");
   activations = counter("activations", "Entities loaded into memory.");
   passivations = counter("passivations", "Entities unloaded from memory.");
+  snapshot_rebuilds
+    = counter("snapshot-rebuilds", "States rebuilt from their events instead of their snapshot.");
+  handler_mistakes = counter("handler-mistakes", "Decisions that lacked a reply, changed something "
+                                                 "in a read, or sent a message to no receiver.");
   archived_records = counter("archived-records", "Records moved into compressed blocks.");
   archive_failures
     = counter("archive-failures", "Attempts to archive that met damage or a nearly full disk.");

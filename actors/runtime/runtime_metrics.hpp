@@ -49,6 +49,8 @@ struct runtime_metrics {
   caf::telemetry::int_counter* partition_restarts;
   caf::telemetry::int_counter* activations;
   caf::telemetry::int_counter* passivations;
+  caf::telemetry::int_counter* snapshot_rebuilds;
+  caf::telemetry::int_counter* handler_mistakes;
   caf::telemetry::int_counter* archived_records;
   caf::telemetry::int_counter* archive_failures;
   caf::telemetry::int_counter* deleted_entities;

@@ -10,6 +10,11 @@
 //
 //   static decided<event> decide(const state&, const timer_fired&, const header&)
 //
+// States are rebuilt from their events after every new build. To rebuild them only when a number
+// changes, it adds
+//
+//   static constexpr uint32_t state_revision
+//
 // `decide` and `apply` must be deterministic: no clock, random numbers, I/O or global state.
 #pragma once
 

@@ -69,8 +69,8 @@ public:
   int64_t now_ms() const;
 
   /// Ends the faults, lets the cluster settle and returns what is wrong, one sentence each: dead
-  /// letters, handlers that are not deterministic, and anything lost or duplicated. Timers that are
-  /// not due yet do not fire.
+  /// letters, handlers that are not deterministic, missing replies, reads with effects, and
+  /// anything lost or duplicated. Timers that are not due yet do not fire.
   std::vector<std::string> finish();
 
   /// The state of an entity, rebuilt from its committed records. It first repairs the current

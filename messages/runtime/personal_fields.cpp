@@ -45,6 +45,16 @@ const classified_type& classified(const protobuf::Descriptor& type) {
   return at->second;
 }
 
+/// The field whose options apply: for the key or the value of a map, that is the map.
+const protobuf::FieldDescriptor& declared_field(const protobuf::FieldDescriptor& field) {
+  const auto& type = *field.containing_type();
+  if (const auto* outer = type.options().map_entry() ? type.containing_type() : nullptr)
+    for (int i = 0; i < outer->field_count(); ++i)
+      if (outer->field(i)->message_type() == &type)
+        return *outer->field(i);
+  return field;
+}
+
 void add_unclassified(const protobuf::Descriptor& type, std::set<const protobuf::Descriptor*>& seen,
                       std::set<std::string>& out) {
   if (!seen.insert(&type).second)
@@ -52,7 +62,7 @@ void add_unclassified(const protobuf::Descriptor& type, std::set<const protobuf:
   const auto& fields = classified(type);
   for (const auto& text : fields.texts)
     if (text.personal == UNCLASSIFIED)
-      out.insert(text.field->full_name());
+      out.insert(declared_field(*text.field).full_name());
   for (const auto* field : fields.messages)
     add_unclassified(*field->message_type(), seen, out);
 }
@@ -87,11 +97,8 @@ bool walk_parts(protobuf::Message& message, std::string_view owner, std::string_
 
 Personal personal_class(const protobuf::FieldDescriptor& field) {
   const auto& type = *field.containing_type();
-  // The key and the value of a map have the class of the map.
-  if (const auto* outer = type.options().map_entry() ? type.containing_type() : nullptr)
-    for (int i = 0; i < outer->field_count(); ++i)
-      if (outer->field(i)->message_type() == &type)
-        return personal_class(*outer->field(i));
+  if (const auto& map = declared_field(field); &map != &field)
+    return personal_class(map);
   // A state can keep the header of a flow, which says who began it and from where.
   if (&type == Origin::descriptor())
     return field.number() == Origin::kAccountFieldNumber ? PERSON_ID : PERSON_DETAIL;

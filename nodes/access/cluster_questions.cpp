@@ -170,6 +170,14 @@ operator_result<cluster::SnapshotBegun> cluster_questions::snapshot() {
   });
 }
 
+operator_result<cluster::Rebuilds> cluster_questions::rebuild(const cluster::RebuildOrder& order) {
+  Request question;
+  *question.mutable_admin()->mutable_rebuild() = order;
+  return ask(std::move(question)).map([](Reply reply) {
+    return answer_of(reply, std::move(*reply.mutable_admin()->mutable_rebuilds()));
+  });
+}
+
 operator_result<done> cluster_questions::change_node(uint32_t node,
                                                      cluster::ChangeNode::Wish wish) {
   return act(change_question(wish, node));

@@ -105,6 +105,9 @@ public:
   /// returns.
   operator_result<cluster::SnapshotBegun> snapshot();
 
+  /// Starts to rebuild states from their events, or asks how far that has come.
+  operator_result<cluster::Rebuilds> rebuild(const cluster::RebuildOrder& order);
+
   /// Changes of the cluster, checked and recorded.
   operator_result<done> change_node(uint32_t node, cluster::ChangeNode::Wish wish);
   operator_result<done> transfer(uint32_t partition, uint32_t node);

@@ -2,6 +2,7 @@
 
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/entities/erasure_ledger.hpp"
+#include "actors/runtime/entities/snapshot_version.hpp"
 #include "actors/runtime/entities/tenant_loader.hpp"
 #include "actors/runtime/entities/tenant_marker.hpp"
 #include "actors/runtime/identity/email_index.hpp"
@@ -91,6 +92,7 @@ std::optional<std::string> install(const application& app) {
     install_policy(std::static_pointer_cast<const access_policy>(own->second));
   install_revisions(parts.revisions);
   actors::install_kinds(parts.kinds);
+  actors::install_program_version(parts.version);
   catalogue_data::install(parts.catalogue, catalogue_setup(parts));
   return mistake = check_application(parts);
 }

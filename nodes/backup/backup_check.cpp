@@ -82,6 +82,35 @@ tl::expected<checked_backups, std::string> check_backups(const std::vector<store
   }
 }
 
+tl::expected<reading_check, std::string> check_reading(const std::vector<stored_backup>& all,
+                                                       const optional_key& key, reading_check out) {
+  const auto from = merged_backups::open(all, backup_section::records, key);
+  if (!from)
+    return tl::unexpected{from.error()};
+  std::string address;
+  auto more = (*from)->next_entity(address);
+  for (; more && *more; more = (*from)->next_entity(address)) {
+    entity_check check{address, std::nullopt, out};
+    for (BackupEntity part; (more = (*from)->next_records(part)) && *more;) {
+      if (part.has_deleted_ms())
+        check.add_tombstone();
+      for (auto position = part.first(); const auto& record : part.record())
+        check.add_record(position++, record);
+    }
+    if (!more)
+      break;
+    check.finish();
+  }
+  return more.map([&out](bool) { return std::move(out); });
+}
+
+std::string schema_of(const std::vector<stored_backup>& all) {
+  for (auto x = all.rbegin(); x != all.rend(); ++x)
+    if (!x->head.schema().empty())
+      return x->head.schema();
+  return {};
+}
+
 tl::expected<void, std::string> check_checksums(const std::vector<stored_backup>& all,
                                                 const optional_key& key,
                                                 const std::function<bool()>& stop) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/backup/backup_folder.hpp"
+#include "nodes/records/reading_check.hpp"
 
 #include <tl/expected.hpp>
 
@@ -22,6 +23,13 @@ struct checked_backups {
 tl::expected<checked_backups, std::string> check_backups(const std::vector<stored_backup>& all,
                                                          const optional_key& key,
                                                          const std::function<bool()>& stop);
+
+/// Replays every entity of a series, and goes on after one that this program cannot read.
+tl::expected<reading_check, std::string> check_reading(const std::vector<stored_backup>& all,
+                                                       const optional_key& key, reading_check out);
+
+/// The newest schema in a series; see `ClusterMap.schema`.
+std::string schema_of(const std::vector<stored_backup>& all);
 
 /// Reads every piece of every backup for its checksum, which is much faster than `check_backups`.
 tl::expected<void, std::string> check_checksums(const std::vector<stored_backup>& all,

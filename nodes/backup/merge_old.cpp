@@ -89,6 +89,7 @@ BackupHead merged_head(const std::vector<stored_backup>& old, const merge_plan& 
   const auto& first = old.front().head;
   auto head = old.back().head;
   head.set_since(1);
+  head.set_schema(schema_of(old));
   head.clear_is_full_again();
   head.clear_late_from_ms();
   head.set_purges(first.purges() + (plan.erasures.empty() ? 0 : 1));

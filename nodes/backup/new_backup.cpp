@@ -6,6 +6,7 @@
 #include "messages/runtime/pseudonym.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/access/remote_store.hpp"
+#include "nodes/backup/backup_check.hpp"
 #include "nodes/backup/backup_file.hpp"
 #include "nodes/backup/erasure/erasure_file.hpp"
 #include "nodes/backup/known_entities.hpp"
@@ -463,6 +464,8 @@ BackupHead next_head(const backup_source& from, const std::vector<stored_backup>
   head.set_cluster(from.cluster);
   head.set_partitions(from.partitions);
   head.set_version(program_version());
+  if (from.schema != schema_of(earlier))
+    head.set_schema(from.schema);
   if (earlier.empty()) {
     std::uint64_t series = 0;
     randombytes_buf(&series, sizeof series);
@@ -488,7 +491,7 @@ tl::expected<backup_source, std::string> source_of(cluster_access& access) {
                        reply->map().birth(),
                        reply->map().cluster(),
                        true,
-                       layout_for(reply->map())};
+                       layout_for(reply->map()), reply->map().schema()};
 }
 
 tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage::store> stored) {
@@ -516,7 +519,7 @@ tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage
                        map.birth(),
                        map.cluster(),
                        false,
-                       layout_for(map)};
+                       layout_for(map), map.schema()};
 }
 
 backup_result<erasure_list> erasures_of(const backup_source& from) {

@@ -33,6 +33,8 @@ struct backup_source {
   bool is_in_use = false;
   /// The first layout until the cluster has finished its upgrade.
   std::uint32_t layout = first_backup_layout;
+  /// See ClusterMap.
+  std::string schema = {};
   /// Dates the backup unless it `is_in_use`: a running cluster's own clocks do that.
   const actors::clock* time = &actors::system_clock();
 };

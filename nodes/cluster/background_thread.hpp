@@ -9,7 +9,7 @@
 
 namespace touchline::nodes {
 
-/// Runs jobs in order. Each partition has at most one waiting, which bounds the queue.
+/// Runs jobs in order. Each partition has only a few waiting, which bounds the queue.
 class background_thread {
 public:
   background_thread() = default;

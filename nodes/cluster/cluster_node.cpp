@@ -16,6 +16,7 @@
 #include "nodes/cluster/membership/directory_rows.hpp"
 #include "nodes/cluster/membership/mistaken_aside.hpp"
 #include "nodes/cluster/membership/node_actor.hpp"
+#include "nodes/cluster/membership/schema.hpp"
 #include "nodes/cluster/peers/connector.hpp"
 #include "nodes/cluster/peers/known_peers.hpp"
 #include "nodes/cluster/peers/network.hpp"
@@ -45,6 +46,9 @@
 #include <spdlog/spdlog.h>
 
 #include <array>
+#include <cstdio>
+#include <cstdlib>
+#include <iostream>
 #include <random>
 #include <thread>
 #include <tuple>
@@ -136,7 +140,7 @@ tl::expected<std::unique_ptr<cluster_node>, refusal> cluster_node::start(
   cluster::register_cluster_types();
   std::unique_ptr<cluster_node> node{new cluster_node};
   for (auto step :
-       {&cluster_node::open, &cluster_node::identify, &cluster_node::adopt, &cluster_node::run})
+       {&cluster_node::open, &cluster_node::check_schema, &cluster_node::identify, &cluster_node::adopt, &cluster_node::run})
     if (auto done = ((*node).*step)(setup); !done)
       return tl::unexpected{done.error()};
   auto done = setup.id == 0 ? node->wait_until_leading() : node->listen(setup);
@@ -209,6 +213,14 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
       roles_.emplace_back("front");
   }
   return {};
+}
+
+tl::expected<void, refusal> cluster_node::check_schema(const cluster_node_setup& /*setup*/) {
+  const auto changes = cluster::compare_with_stored_schema(cluster::stored_schema(*store_));
+  if (changes.breaking.empty())
+    return {};
+  return tl::unexpected<refusal>{
+    {CONFLICT, cluster::breaking_changes_text(changes, data_directory_.string())}};
 }
 
 /// A data directory keeps the number of partitions, the node and the application that it was
@@ -367,7 +379,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   side_reads_ = extension<side_read_factory>().start(*system_, whole_store(setup));
   inside.aside = side_reads_.get();
   background_ = std::make_unique<background_thread>();
-  inside.background = [this](std::function<void()> job) { background_->run(std::move(job)); };
+  inside.background = std::bind_front(&background_thread::run, background_.get());
+  inside.guard = guard_ = actors::handler_guard::create(data_directory_ / "crashes", inside.options);
   runtime_ = actors::runtime::start(
     *system_, std::move(inside),
     {store_.get(), log_.get(), [replicas = replicas_, alone = setup.id == 0](uint32_t partition) {
@@ -404,6 +417,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   env.replicas = replicas_;
   env.peers = peers_;
   env.connections = peer_environment_;
+  env.guard = guard_;
+  env.keeps_schema = true;
   env.runtime = runtime_.get();
   env.store = store_.get();
   env.compaction = &store_->compaction();
@@ -621,7 +636,7 @@ std::shared_ptr<const cluster::replica_reads> cluster_node::replica_reads() cons
   if (!environment_->replica_reader)
     return nullptr;
   return std::make_shared<const cluster::replica_reads>(
-    cluster::replica_reads{environment_->replica_reader, environment_->leaders, self_->id()});
+    cluster::replica_reads{environment_->replica_reader, environment_->leaders, self_->id(), environment_->replica_reader_stall});
 }
 
 bool cluster_node::may_serve() const {
@@ -631,8 +646,10 @@ bool cluster_node::may_serve() const {
 cluster_node::~cluster_node() {
   if (environment_ && environment_->files)
     environment_->files->stop();
-  if (has_door_)
+  if (has_door_) {
     remove_node_door(data_directory_);
+    write_snapshots();
+  }
   if (side_reads_)
     side_reads_->close();
   if (node_) {
@@ -646,9 +663,10 @@ cluster_node::~cluster_node() {
                         caf::exit_reason::user_shutdown);
   stall_watch_.reset();
   connector_.reset();
-  if (peer_environment_)
-    while (peer_environment_->running->load() > 0 || replica_environment_->running->load() > 0)
-      std::this_thread::sleep_for(std::chrono::microseconds{100});
+  if (!wait_for_actors()) {
+    leave_handlers_running();
+    return;
+  }
   runtime_.reset();
   background_.reset();
   if (writer_)
@@ -656,6 +674,48 @@ cluster_node::~cluster_node() {
   environment_.reset();
   if (peer_environment_)
     peer_environment_->owner = nullptr;
+}
+
+/// False if a handler keeps one of them from ending.
+bool cluster_node::wait_for_actors() {
+  if (!peer_environment_)
+    return true;
+  guard_->shorten_time_limit();
+  const auto wait_until = [this](const auto& has_ended) {
+    while (!has_ended()) {
+      const auto is_stuck = std::ranges::any_of(guard_->look(), &actors::slow_call::is_abandoned);
+      if (guard_->has_logged_crash())
+        guard_->let_crash_proceed();
+      if (is_stuck && replica_environment_->running->load() == 0)
+        return false;
+      std::this_thread::sleep_for(std::chrono::microseconds{100});
+    }
+    return true;
+  };
+  const auto have_peers_ended = wait_until([this] {
+    return peer_environment_->running->load() == 0 && replica_environment_->running->load() == 0;
+  });
+  runtime_->begin_end();
+  return have_peers_ended && wait_until([this] { return runtime_->ended(); });
+}
+
+/// A thread cannot be stopped from outside. Whatever it may still use is therefore never destroyed,
+/// and the process exits without destroying its static objects.
+void cluster_node::leave_handlers_running() {
+  spdlog::warn("stopping without waiting for handlers that have not returned");
+  writer_->stop();
+  auto* kept = new std::tuple{std::move(caf_config_), std::move(system_),     std::move(spans_),
+                              std::move(store_),      std::move(clock_),      std::move(writer_),
+                              std::move(log_),        std::move(side_reads_), std::move(background_),
+                              std::move(guard_),      std::move(runtime_),    std::move(environment_)};
+  ::on_exit(
+    [](int status, void* /*kept*/) {
+      spdlog::default_logger()->flush();
+      std::cout.flush();
+      std::ignore = std::fflush(nullptr);
+      std::_Exit(status);
+    },
+    kept);
 }
 
 std::optional<refusal> cluster_node::failure() const {
@@ -711,8 +771,27 @@ tl::expected<cluster::Reply, refusal> cluster_node::ask(const cluster::Request& 
   }
 }
 
+/// For a server that is about to stop: the next leader then has less to replay, and `upgrade check`
+/// has states to compare. It does not wait for entities that stay busy.
+void cluster_node::write_snapshots() {
+  constexpr int64_t timeout_ms = 2'000;
+  constexpr std::chrono::milliseconds step{20};
+  const auto deadline_ms = actors::system_clock().steady_ms() + timeout_ms;
+  if (failure() || runtime_->active_entities() == 0 || !wait_until_readable(timeout_ms))
+    return;
+  runtime_->begin_passivation();
+  for (auto left = UINT64_MAX; actors::system_clock().steady_ms() < deadline_ms;) {
+    std::this_thread::sleep_for(step);
+    const auto active = runtime_->active_entities();
+    if (active == 0 || active >= std::exchange(left, active))
+      break;
+  }
+  std::ignore = wait_until_readable(timeout_ms);
+}
+
 bool cluster_node::drain(int64_t timeout_ms) {
   auto deadline = actors::system_clock().steady_ms() + timeout_ms;
+  write_snapshots();
   caf::scoped_actor self{*system_};
   for (uint32_t led = 1; led > 0;) {
     self->request(node_, std::chrono::seconds{1}, cluster::drain_leadership{})

@@ -96,7 +96,8 @@ public:
   cluster_node(const cluster_node&) = delete;
   cluster_node& operator=(const cluster_node&) = delete;
 
-  /// Ends connections, replicas and entities, writes what was submitted, closes the directory.
+  /// Ends connections, replicas and entities, writes what was submitted, closes the directory. If a
+  /// handler does not return, the directory stays open until the process exits.
   ~cluster_node();
 
   caf::actor_system& system() noexcept { return *system_; }
@@ -153,6 +154,7 @@ private:
   tl::expected<void, refusal> open(const cluster_node_setup& setup);
   tl::expected<void, refusal> look_for_loss(const cluster_node_setup& setup);
   tl::expected<void, refusal> identify(const cluster_node_setup& setup);
+  tl::expected<void, refusal> check_schema(const cluster_node_setup& setup);
   tl::expected<void, refusal> adopt(const cluster_node_setup& setup);
   tl::expected<void, refusal> run(const cluster_node_setup& setup);
   whole_store_opener whole_store(const cluster_node_setup& setup);
@@ -162,6 +164,9 @@ private:
   tl::expected<void, refusal> listen(const cluster_node_setup& setup);
   tl::expected<void, refusal> wait_until_leading();
   void open_door();
+  void write_snapshots();
+  bool wait_for_actors();
+  void leave_handlers_running();
   void describe(cluster::NodeStatus& out) const;
 
   std::unique_ptr<caf::actor_system_config> caf_config_;
@@ -181,6 +186,7 @@ private:
   std::unique_ptr<cluster::replicated_log> log_;
   std::unique_ptr<side_read_worker> side_reads_;
   std::unique_ptr<background_thread> background_;
+  std::shared_ptr<actors::handler_guard> guard_;
   std::unique_ptr<actors::runtime> runtime_;
   std::unique_ptr<cluster::connector> connector_;
   caf::actor node_;

@@ -5,6 +5,7 @@
 #include "nodes/cluster/health/job_board.hpp"
 #include "nodes/cluster/peers/node_address.hpp"
 #include "nodes/cluster/peers/peer_actor.hpp"
+#include "nodes/cluster/reads/reader_stall.hpp"
 #include "nodes/cluster/replicas/leader_watch.hpp"
 #include "nodes/cluster/replicas/replica_actor.hpp"
 
@@ -70,6 +71,11 @@ struct node_environment {
   std::shared_ptr<peer_environment> connections;
   /// Null on a node that is alone.
   caf::actor replica_reader;
+  std::shared_ptr<reader_stall> replica_reader_stall = std::make_shared<reader_stall>();
+  /// Null on a simulated node.
+  std::shared_ptr<actors::handler_guard> guard;
+  /// Whether the node checks and updates the map's schema, which a simulated one need not.
+  bool keeps_schema = false;
   actors::runtime* runtime = nullptr;
   storage::store* store = nullptr;
   /// Null for a store without a data file.

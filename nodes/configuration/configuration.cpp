@@ -1,5 +1,8 @@
 #include "nodes/configuration/configuration.hpp"
 
+#include "actors/runtime/entities/entity.hpp"
+#include "messages/runtime/address_pattern.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/configuration/application_settings.hpp"
@@ -39,6 +42,13 @@ void read_policy(settings_section from, restart_policy& out) {
 
 void read_supervision(settings_section from, runtime_options& out) {
   from.optional_number("handler-attempts", 1, 1'000, out.handler_attempts);
+  from.optional_time("handler-timeout", 100, a_day_ms, out.handler_timeout_ms);
+  out.blocked_entities = from.texts_or("blocked-entities", {});
+  for (const auto& pattern : out.blocked_entities)
+    if (!actors::installed_kinds().find(kind_of(pattern)) || kind_of(pattern) == pattern
+        || pattern.size() > max_pattern_bytes)
+      from.refuse("blocked-entities", "must list addresses such as \"KIND/KEY\" or \"KIND/*\", and \""
+                                        + excerpt(pattern) + "\" is not one of this program");
   read_policy(from.optional_section("entities"), out.entities);
   read_policy(from.optional_section("partitions"), out.partitions_policy);
   from.refuse_others();

@@ -13,6 +13,8 @@ json to_json(const open_step& x) {
            {"id", x.id},           {"causation", x.causation}, {"deadline_ms", x.deadline_ms}};
   if (!x.dead_letter.empty())
     out["dead_letter"] = x.dead_letter;
+  if (x.is_unanswered)
+    out["unanswered"] = true;
   return out;
 }
 

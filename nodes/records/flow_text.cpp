@@ -32,6 +32,8 @@ std::string names_of(const flow_summary& x) {
 }
 
 std::string waiting_text(const open_step& x) {
+  if (x.is_unanswered)
+    return "waiting for " + x.to + " to answer " + x.message;
   auto what = "waiting for " + x.message + " to " + x.to;
   return x.dead_letter.empty() ? what : what + ", dead letter " + x.dead_letter;
 }

@@ -208,6 +208,12 @@ result<std::vector<open_step>> read_undelivered(const storage::store& from, cons
   return std::move(found.steps);
 }
 
+open_step unanswered_step(const std::string& address, const Record& record) {
+  auto step = step_of(to_header(record.cause(), address), record.cause().message(), {});
+  step.is_unanswered = true;
+  return step;
+}
+
 result<std::optional<open_step>> read_letter_step(const storage::store& from,
                                                   const std::string& id) {
   return from.read_dead_letter(id).map(

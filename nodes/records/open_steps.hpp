@@ -1,6 +1,7 @@
 // Messages that were committed and have not been handled yet.
 #pragma once
 
+#include "messages/runtime/record.pb.h"
 #include "storage/store.hpp"
 
 #include <cstdint>
@@ -28,6 +29,8 @@ struct open_step {
   int64_t deadline_ms = 0;
   /// Id of the dead letter that it is; empty when it waits for its receiver.
   std::string dead_letter;
+  /// It is a command that was handled, and whose answer was deferred and has not come.
+  bool is_unanswered = false;
 };
 
 /// The name of a message in the catalogue, or "message NUMBER".
@@ -43,6 +46,9 @@ storage::result<std::vector<open_step>> read_undelivered(const storage::store& f
                                                          const std::string& flow,
                                                          const std::set<std::string>& senders,
                                                          const std::set<std::string>& handled);
+
+/// A deferred command as a step that waits for its answer.
+open_step unanswered_step(const std::string& address, const Record& record);
 
 /// The dead letter with this id, if it still exists.
 storage::result<std::optional<open_step>> read_letter_step(const storage::store& from,

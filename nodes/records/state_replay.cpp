@@ -1,6 +1,8 @@
 #include "nodes/records/state_replay.hpp"
 
 #include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/entities/event_replay.hpp"
+#include "actors/runtime/entities/snapshot_version.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 #include "text/counted.hpp"
@@ -42,12 +44,19 @@ tl::expected<std::unique_ptr<state_replay>, refusal> state_replay::begin(const s
     return tl::unexpected<refusal>{
       {NOT_FOUND, "There is no entity type called \"" + std::string{kind_of(address)} + "\"."}};
   std::unique_ptr<state_replay> out{new state_replay{from, std::move(address), until, *kind}};
+  if (auto blocked
+      = out->guard_ ? actors::why_blocked(out->guard_->options(), out->address_) : std::nullopt)
+    return tl::unexpected{refusal{HANDLER_FAILED, std::move(*blocked)}};
   auto snapshot = from.read_snapshot(out->address_);
   if (!snapshot)
     return tl::unexpected{read_failed(snapshot.error())};
   if (*snapshot && (until == 0 || (*snapshot)->position <= until)) {
     EntitySnapshot x;
-    if (!x.ParseFromString((*snapshot)->bytes) || !out->entity_->load(x.state()))
+    if (!x.ParseFromString((*snapshot)->bytes))
+      return tl::unexpected{out->damaged()};
+    if (!actors::is_current(x, *kind))
+      return out;
+    if (!out->entity_->load(x.state()))
       return tl::unexpected{out->damaged()};
     out->position_ = x.position();
     out->timers_.load(x);
@@ -55,53 +64,39 @@ tl::expected<std::unique_ptr<state_replay>, refusal> state_replay::begin(const s
   return out;
 }
 
-tl::expected<bool, refusal> state_replay::step(size_t max_records) {
+tl::expected<bool, refusal> state_replay::step() {
   if (until_ > 0 && position_ == until_)
     return true;
-  storage::read_limits limits;
-  limits.max_records = max_records;
-  if (until_ > 0)
-    limits.max_records = std::min<uint64_t>(max_records, until_ - position_);
-  bool readable = true;
-  bool is_past_until = false;
-  auto progress = from_.read_stream(address_, position_ + 1, limits,
-                                    [&](uint64_t position, std::string_view bytes) {
-                                      is_past_until = until_ > 0 && position > until_;
-                                      if (is_past_until)
-                                        return false;
-                                      readable = apply(bytes);
-                                      position_ = position;
-                                      return readable;
-                                    });
-  if (!progress)
-    return tl::unexpected{read_failed(progress.error())};
-  if (!readable)
-    return tl::unexpected{damaged()};
+  const auto wanted = until_ > 0 ? until_ - position_ : actors::replay_step_records;
+  auto page = actors::read_record_page(from_, address_, position_ + 1,
+                                       std::min<uint64_t>(wanted, actors::replay_step_records));
+  if (!page)
+    return tl::unexpected{
+      refusal{page.error().code == DAMAGED ? DAMAGED : UNAVAILABLE, page.error().text}};
+  const auto is_past_until = std::erase_if(page->records, [this](const Record& x) {
+                               return until_ > 0 && x.position() > until_;
+                             }) > 0;
+  actors::handler_call call{address_, actors::load_key(address_)};
+  if (auto applied = actors::apply_records(kind_, entity_, page->records, guard_.get(), call);
+      !applied)
+    return tl::unexpected{std::move(applied.error())};
+  for (const auto& x : page->records) {
+    position_ = x.position();
+    timers_.apply(x);
+    if (x.ends_entity())
+      timers_ = {};
+  }
   if (is_past_until && position_ < until_)
     return tl::unexpected<refusal>{{NOT_FOUND, "Record " + std::to_string(until_) + " of "
                                                  + address_
                                                  + " was erased when the entity was deleted."}};
   if (until_ > 0 && position_ == until_)
     return true;
-  if (progress->at_end && until_ > 0)
+  if (page->at_end && until_ > 0)
     return tl::unexpected<refusal>{
       {NOT_FOUND, address_ + " has only " + counted(position_, "record")
                     + ", so it has no position " + std::to_string(until_) + "."}};
-  return progress->at_end;
-}
-
-/// False when it is not a record of this kind of entity.
-bool state_replay::apply(std::string_view bytes) {
-  Record record;
-  if (!record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
-    return false;
-  if (record.ends_entity()) {
-    entity_ = kind_.create();
-    timers_ = {};
-    return true;
-  }
-  timers_.apply(record);
-  return std::ranges::all_of(record.event(), [this](auto& event) { return entity_->apply(event); });
+  return page->at_end;
 }
 
 std::vector<Timer> state_replay::timers() const {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/supervision/handler_guard.hpp"
 #include "actors/runtime/time/timer_table.hpp"
 #include "messages/runtime/error.hpp"
 #include "storage/store.hpp"
@@ -22,18 +23,17 @@ std::string no_entity_text(const storage::store& from, const std::string& addres
 /// One entity on its way to a position. `from` outlives it.
 class state_replay {
 public:
-  /// Records that one step applies by default.
-  static constexpr size_t step_records = 512;
-
   /// To find the state as it was after record `until` (0 for the last one): begins with the newest
-  /// snapshot, or with nothing when that is of a later record. NOT_FOUND for an unknown kind.
+  /// snapshot, or with nothing when that is outdated or of a later record. NOT_FOUND for an unknown
+  /// kind.
   static tl::expected<std::unique_ptr<state_replay>, refusal> begin(const storage::store& from,
                                                                     std::string address,
                                                                     uint64_t until = 0);
 
-  /// Applies at most `max_records` records; true when there are no more to apply. DAMAGED when
-  /// they are not those of such an entity, NOT_FOUND when the stream ends before `until`.
-  tl::expected<bool, refusal> step(size_t max_records = step_records);
+  /// Applies the next records; true when there are no more to apply. DAMAGED when they are not
+  /// those of such an entity, NOT_FOUND when the stream ends before `until`, HANDLER_FAILED when
+  /// `apply` fails.
+  tl::expected<bool, refusal> step();
 
   const actors::entity& state() const noexcept { return *entity_; }
   /// The timers that are running, the earliest first.
@@ -46,7 +46,6 @@ private:
   state_replay(const storage::store& from, std::string address, uint64_t until,
                const actors::entity_kind& kind);
 
-  bool apply(std::string_view record);
   refusal damaged() const;
 
   const storage::store& from_;
@@ -56,6 +55,7 @@ private:
   std::unique_ptr<actors::entity> entity_;
   actors::timer_table timers_;
   uint64_t position_ = 0;
+  std::shared_ptr<actors::handler_guard> guard_ = actors::handler_guard::of_process();
 };
 
 } // namespace touchline::nodes

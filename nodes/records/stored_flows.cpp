@@ -71,6 +71,10 @@ public:
   void add(const std::string& address, const Record& record) {
     const auto& cause = record.cause();
     auto& summary = flows[cause.correlation()];
+    if (record.deferred())
+      deferred_[{address, cause.id()}] = {record.position(), unanswered_step(address, record)};
+    for (const auto& late : record.late_answer())
+      deferred_.erase({address, late.id()});
     summary.ended_ms = std::max(summary.ended_ms, record.handled_ms());
     if (cause.causation().empty()) {
       summary.message = name_of_message(cause.message());
@@ -92,7 +96,7 @@ public:
   }
 
   /// Adds what waits. What was set aside, and neither waits nor was handled, is lost.
-  void end(std::vector<open_step> open) {
+  result<void> end(const storage::store& from, std::vector<open_step> open) {
     for (auto& step : open) {
       settled_.insert(step.dead_letter);
       flows[step.correlation].open.push_back(std::move(step));
@@ -102,11 +106,31 @@ public:
         flows[step.first].lost.push_back(std::move(step.second));
     for (auto& [id, summary] : flows)
       summary.id = id;
+    return add_unanswered(from);
   }
 
   std::map<std::string, flow_summary> flows;
 
 private:
+  /// Where a message is still on its way, that is the better explanation. The answer can belong to
+  /// another flow; the command's id then leads to a later record.
+  result<void> add_unanswered(const storage::store& from) {
+    for (auto& [command, x] : deferred_) {
+      auto& [position, step] = x;
+      auto& open = flows[step.correlation].open;
+      if (!open.empty() && !open.back().is_unanswered)
+        continue;
+      const auto found = from.find_command(step.to, step.id);
+      if (!found)
+        return tl::unexpected{found.error()};
+      if (*found == position)
+        open.push_back(std::move(step));
+    }
+    return {};
+  }
+
+  /// By address and id: the position of the command, and its step.
+  std::map<std::pair<std::string, std::string>, std::pair<uint64_t, open_step>> deferred_;
   const flow_parts& parts_ = extension<flow_parts>();
   /// By id of the dead letter: the flow and the step.
   std::map<std::string, std::pair<std::string, lost_step>> set_aside_;
@@ -247,8 +271,9 @@ public:
       if (auto& letter = *stored)
         open.push_back(std::move(*letter));
     }
-    summary_.end(std::move(open));
-    return std::move(summary_.flows[id_]);
+    return summary_.end(from_, std::move(open)).map([this] {
+      return std::move(summary_.flows[id_]);
+    });
   }
 
   std::vector<flow_step> take_steps() { return step_order{std::move(steps_)}.take(); }
@@ -309,15 +334,15 @@ result<std::map<std::string, flow_summary>> read_flows(const storage::store& fro
   auto open = read_open_steps(from);
   if (!open)
     return tl::unexpected{open.error()};
-  all.end(std::move(*open));
-  return std::move(all.flows);
+  return all.end(from, std::move(*open)).map([&all] { return std::move(all.flows); });
 }
 
 result<flow_story> read_flow(const storage::store& from, const std::string& id) {
   auto ranges = find_ranges(from, id);
   for (int reading = 1; ranges; ++reading) {
     auto story = read_story(from, id, *ranges);
-    if (!story || story->steps.empty() || !story->summary.open.empty()
+    if (!story || story->steps.empty()
+        || !std::ranges::all_of(story->summary.open, &open_step::is_unanswered)
         || reading == max_flow_readings)
       return story;
     // A step that was handled after the look-up is neither in the story nor open.

@@ -443,6 +443,7 @@ std::vector<command> actor_family() {
      "passivate " + example,
      nullptr,
      passivate},
+    rebuild_command(),
     {"log-level",
      {{"NODE", word_kind::node}, {"LEVEL", word_kind::log_level}},
      {},

@@ -28,4 +28,7 @@ std::vector<command> actor_family();
 /// All commands: the families, the shell's own (help, login, whoami, exit), and the application's.
 const command_table& all_commands();
 
+/// A part of `actor_family`.
+command rebuild_command();
+
 } // namespace touchline::shell

@@ -59,8 +59,8 @@ public:
     for (auto& step : story_.steps)
       out += line(step);
     for (auto& step : story_.summary.open)
-      // A dead letter is a step already.
-      if (step.dead_letter.empty())
+      // A dead letter is a step already, and so is an unanswered command.
+      if (step.dead_letter.empty() && !step.is_unanswered)
         out += row("", "", arrow(step.from, step.to, waiting),
                    step.message + red("  waiting", style_));
     return out;
@@ -131,7 +131,7 @@ private:
 };
 
 std::string waits_text(const open_step& step, int64_t now_ms) {
-  auto what = "Waiting for " + step.to + " to handle " + step.message;
+  auto what = "Waiting for " + step.to + (step.is_unanswered ? " to answer " : " to handle ") + step.message;
   if (!step.dead_letter.empty())
     return what + ", which is now dead letter " + step.dead_letter + ". Run `dead-letters show "
            + step.dead_letter + "` to see the error, then retry or drop it.\n";

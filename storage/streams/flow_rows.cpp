@@ -1,9 +1,11 @@
 #include "storage/streams/flow_rows.hpp"
 
+#include "storage/streams/unanswered_commands.hpp"
 #include "storage/varint.hpp"
 
 #include <algorithm>
 #include <functional>
+#include <limits>
 #include <utility>
 
 namespace touchline::storage {
@@ -42,15 +44,33 @@ public:
     const auto newest_ms = records_.front().first;
     if (stored_ms_ != newest_ms)
       erase(batch);
-    std::string payload;
-    for (auto previous_ms = newest_ms; const auto& [began_ms, offset] : records_) {
-      add_varint(payload, std::exchange(previous_ms, began_ms) - began_ms);
-      add_varint(payload, offset);
-    }
-    batch.put_row(table::index, key(newest_ms), payload);
+    put(batch, newest_ms);
+  }
+
+  /// Lists the block's deferred commands that it does not answer itself. The time in this row's key
+  /// is fixed, so that the key differs from that of the set-aside records and is always known.
+  void write_unanswered(write_batch& batch, unanswered_commands commands) {
+    constexpr std::uint64_t key_ms = std::numeric_limits<std::int64_t>::max();
+    records_.clear();
+    for (const auto& [id, x] : commands.take())
+      records_.emplace_back(x.first, x.second - first_);
+    std::ranges::sort(records_, std::greater{});
+    if (records_.empty())
+      batch.erase_row(table::index, key(key_ms));
+    else
+      put(batch, key_ms);
   }
 
 private:
+  void put(write_batch& batch, std::uint64_t key_ms) const {
+    std::string payload;
+    for (auto previous_ms = key_ms; const auto& [began_ms, offset] : records_) {
+      add_varint(payload, std::exchange(previous_ms, began_ms) - began_ms);
+      add_varint(payload, offset);
+    }
+    batch.put_row(table::index, key(key_ms), payload);
+  }
+
   std::string key(std::uint64_t newest_ms) const {
     std::string out(1, tag_);
     for (const auto& number : {to_big_endian(~newest_ms), to_big_endian(first_)})
@@ -67,17 +87,26 @@ private:
   bool is_changed_ = false;
 };
 
-/// Both rows of a block whose records before `first_new` are stored. Passes the position and the
+struct block_rows {
+  block_row beginnings;
+  block_row set_aside;
+  bool has_deferred = false;
+  unanswered_commands unanswered = {};
+};
+
+/// The rows of a block whose records before `first_new` are stored. Passes the position and the
 /// class of each record to `count`.
 template <class Count>
-std::pair<block_row, block_row> rows_of_block(std::string_view address, const record_block& block,
-                                              std::uint64_t first_new, const Count& count) {
-  std::pair rows{block_row{beginnings_row_tag, address, block.first()},
-                 block_row{set_aside_row_tag, address, block.first()}};
+block_rows rows_of_block(std::string_view address, const record_block& block,
+                         std::uint64_t first_new, const Count& count) {
+  block_rows rows{block_row{beginnings_row_tag, address, block.first()},
+                  block_row{set_aside_row_tag, address, block.first()}};
   block.visit(0, [&](std::uint64_t position, std::string_view record) {
     if (const auto facts = facts_of(record); facts.message != 0) {
-      rows.first.offer(facts, position, position < first_new);
-      rows.second.offer(facts, position, position < first_new);
+      rows.beginnings.offer(facts, position, position < first_new);
+      rows.set_aside.offer(facts, position, position < first_new);
+      rows.has_deferred = rows.has_deferred || facts.is_deferred;
+      rows.unanswered.add(facts, position);
       count(position, class_of(facts).key());
     }
     return true;
@@ -121,16 +150,20 @@ void flow_row_writer::add(std::string_view address, const record_block& block, s
     if (position >= first)
       ++changes_[key];
   });
-  rows.first.write(batch);
-  rows.second.write(batch);
+  rows.beginnings.write(batch);
+  rows.set_aside.write(batch);
+  if (rows.has_deferred)
+    rows.set_aside.write_unanswered(batch, std::move(rows.unanswered));
 }
 
 void flow_row_writer::remove(std::string_view address, const record_block& block,
                              write_batch& batch) {
-  const auto rows = rows_of_block(address, block, block.next(),
+  auto rows = rows_of_block(address, block, block.next(),
                                   [this](std::uint64_t, std::uint64_t key) { --changes_[key]; });
-  rows.first.erase(batch);
-  rows.second.erase(batch);
+  rows.beginnings.erase(batch);
+  rows.set_aside.erase(batch);
+  if (rows.has_deferred)
+    rows.set_aside.write_unanswered(batch, {});
 }
 
 void flow_row_writer::write_counts(std::string_view owner, std::string_view stored,

@@ -6,7 +6,8 @@
 // A block row lists the records of one block that began a flow, or those that were set aside. Key:
 // the tag, the inverted time of its newest flow, the block's first position and the address.
 // Payload: for each record, newest first, how much older it is than the one before, and its offset
-// in the block.
+// in the block. A further row with the tag of set-aside records, and the greatest time in its key,
+// lists the deferred commands that the block does not answer.
 #pragma once
 
 #include "storage/archive/archive_layout.hpp"

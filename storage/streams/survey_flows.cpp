@@ -3,6 +3,7 @@
 #include "storage/archive/archive_reader.hpp"
 #include "storage/streams/flow_rows.hpp"
 #include "storage/streams/record_facts.hpp"
+#include "storage/streams/unanswered_commands.hpp"
 
 #include <utility>
 
@@ -49,7 +50,13 @@ private:
   }
 
   result<void> add_unarchived(flow_survey& out) const {
-    return reader_.visit_rows(table::streams, {}, [&](std::string_view key, auto record) {
+    std::string stream;
+    unanswered_commands unanswered;
+    const auto end_stream = [&] {
+      for (const auto& [id, x] : unanswered.take())
+        out.add_set_aside({x.first, stream, x.second});
+    };
+    const auto add = [&](std::string_view key, auto record) {
       const auto [address, suffix] = split_key(key);
       const auto facts = includes(address) ? facts_of(record) : record_facts{};
       if (facts.message == 0)
@@ -59,8 +66,14 @@ private:
         out.add_beginning({facts.began_ms, std::string{address}, read_big_endian(suffix)});
       if (facts.is_set_aside)
         out.add_set_aside({facts.began_ms, std::string{address}, read_big_endian(suffix)});
+      if (address != stream) {
+        end_stream();
+        stream = address;
+      }
+      unanswered.add(facts, read_big_endian(suffix));
       return true;
-    });
+    };
+    return reader_.visit_rows(table::streams, {}, add).map(end_stream);
   }
 
   result<void> add_archived(flow_survey& out) const {

@@ -65,11 +65,6 @@ answer refused(const refusal& why, uint64_t position) {
   return {{}, why.code, why.text, {}, position, false};
 }
 
-/// Release 0.3.0 would report the fields about a doubted time as unreadable.
-bool stores_doubt(uint32_t revision) {
-  return runtime_revision_of(revision) >= touchline_0_4;
-}
-
 /// Protobuf would read the bytes of another type without complaint, as wrong values.
 std::optional<refusal> check_reply_type(const google::protobuf::Descriptor* type, uint32_t number) {
   const auto& info = *catalogue_data::find(number);
@@ -104,10 +99,14 @@ std::optional<refusal> check_letter(const storage::store& store, const header& h
 
 } // namespace
 
+bool has_runtime_0_4(uint32_t revision) {
+  return runtime_revision_of(revision) >= touchline_0_4;
+}
+
 entity_actor::entity_actor(caf::actor_config& config,
                            std::shared_ptr<const entity_environment> environment,
                            const entity_kind& kind, std::string address, uint64_t slot,
-                           uint64_t incarnation, caf::actor partition)
+                           uint64_t incarnation, caf::actor partition, bool must_rebuild)
   : event_based_actor{config},
     environment_{std::move(environment)},
     kind_{kind},
@@ -115,6 +114,8 @@ entity_actor::entity_actor(caf::actor_config& config,
     slot_{slot},
     incarnation_{incarnation},
     partition_{std::move(partition)},
+    key_{load_key(address_)},
+    must_rebuild_{must_rebuild},
     entity_{kind_.create()} {
   environment_->running->fetch_add(1);
   set_exception_handler([this](std::exception_ptr& failure) -> caf::error {
@@ -125,136 +126,56 @@ entity_actor::entity_actor(caf::actor_config& config,
       what = x.what();
     } catch (...) {
     }
-    send(partition_, entity_failed{slot_, incarnation_, HANDLER_FAILED, what, false});
+    send(partition_, entity_failed{slot_, incarnation_, HANDLER_FAILED, what, is_loading_});
     return caf::make_error(caf::sec::runtime_error, what);
   });
 }
 
+template <class Request>
+void entity_actor::when_loaded(Request request) {
+  if (is_loading_)
+    held_.emplace_back(std::move(request));
+  else
+    request();
+}
+
 caf::behavior entity_actor::make_behavior() {
-  if (auto activated = activate(); !activated) {
-    fail(activated.error().code, activated.error().text, true);
+  if (auto begun = begin_load(); !begun)
+    fail(begun.error().code, begun.error().text, true);
+  else
+    continue_load();
+  if (has_failed_)
     return {};
-  }
   // Its partition passes on nothing but `(header, M)` for an M that its kind handles.
   set_default_handler([this](caf::message& content) -> caf::skippable_result {
-    handle(content.get_as<header>(0), number_of_message(content), *body_of_message(content));
+    const auto take = [this](const caf::message& x) {
+      handle(x.get_as<header>(0), number_of_message(x), *body_of_message(x));
+    };
+    if (is_loading_)
+      held_.emplace_back([take, content] { take(content); });
+    else
+      take(content);
     return caf::delegated<caf::message>{};
   });
-  return {[this](passivate_request) { passivate(); },
-          [this](snapshot_request) { write_snapshot(); },
-          [this](const set_aside_request& request) { set_aside(request); }};
+  return {[this](load_request) { continue_load(); },
+          [this](passivate_request) { when_loaded([this] { passivate(); }); },
+          [this](snapshot_request) { when_loaded([this] { write_snapshot(); }); },
+          [this](const set_aside_request& x) { when_loaded([this, x] { set_aside(x); }); }};
 }
 
 void entity_actor::on_exit() {
   environment_->running->fetch_sub(1);
 }
 
-// -- coming into memory and leaving it ------------------------------------------------------------
-
-tl::expected<void, refusal> entity_actor::activate() {
-  auto stored = environment_->store->read_snapshot(address_);
-  if (!stored)
-    return tl::unexpected<refusal>{to_refusal(stored.error())};
-  if (*stored) {
-    EntitySnapshot x;
-    if (!x.ParseFromString((*stored)->bytes) || !entity_->load(x.state()))
-      return refuse(DAMAGED, "The snapshot of " + address_ + " is not valid for the entity type "
-                               + kind_.name + ". Restore the data directory from a backup.");
-    position_ = snapshot_position_ = x.position();
-    snapshot_bytes_ = (*stored)->bytes.size();
-    timers_.load(x);
-    for (auto& mark : x.inbox())
-      inbox_[mark.from()] = mark.sequence();
-  }
-  tl::expected<void, refusal> replayed;
-  for (;;) {
-    auto progress = environment_->store->read_stream(
-      address_, position_ + 1, {}, [this, &replayed](uint64_t position, std::string_view bytes) {
-        // A stream that was loaded after a deletion starts after the tombstone.
-        if (position_ == 0 || ending_)
-          position_ = position - 1;
-        replayed = replay(bytes);
-        return replayed.has_value();
-      });
-    if (!replayed)
-      return replayed;
-    if (!progress)
-      return tl::unexpected<refusal>{to_refusal(progress.error())};
-    if (progress->at_end)
-      break;
-  }
-  auto checked = apply_tombstone();
-  deadline_ms_ = next_deadline_ms();
-  return checked;
-}
-
-tl::expected<void, refusal> entity_actor::replay(std::string_view bytes) {
-  Record x;
-  if (!x.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))
-      || x.position() != position_ + 1)
-    return refuse(DAMAGED, "Record " + std::to_string(position_ + 1) + " of " + address_
-                             + " cannot be parsed. Restore the data directory from a backup.");
-  for (auto& event : x.event())
-    if (!entity_->apply(event))
-      return refuse(DAMAGED, "Record " + std::to_string(x.position()) + " of " + address_
-                               + " has an event that the entity type " + kind_.name
-                               + " does not recognise. Restore the data directory from a backup.");
-  position_ = x.position();
-  timers_.apply(x);
-  if (!x.cause().from().empty())
-    inbox_[x.cause().from()] = x.cause().sequence();
-  ending_.reset();
-  if (x.ends_entity())
-    become_deleted(std::move(x));
-  return {};
-}
-
-std::string entity_actor::snapshot() const {
-  EntitySnapshot x;
-  x.set_position(position_);
-  x.set_state(entity_->save());
-  timers_.save(x);
-  for (auto& [from, sequence] : inbox_) {
-    auto* mark = x.add_inbox();
-    mark->set_from(from);
-    mark->set_sequence(sequence);
-  }
-  return x.SerializeAsString();
-}
-
-std::optional<std::string> entity_actor::take_snapshot() {
-  if (position_ == snapshot_position_)
-    return std::nullopt;
-  auto bytes = snapshot();
-  snapshot_position_ = position_;
-  snapshot_bytes_ = bytes.size();
-  if (bytes.size() > storage::max_value_bytes)
-    return std::nullopt;
-  return bytes;
-}
-
-void entity_actor::passivate() {
-  entity_passivated last{slot_, incarnation_, {}};
-  if (const auto bytes = take_snapshot(); bytes && environment_->routes->uses_archive())
-    last.batch.put_compressed_snapshot(address_, position_, *bytes);
-  else if (bytes)
-    last.batch.put_snapshot(address_, position_, *bytes);
-  send(partition_, std::move(last));
-  quit();
-}
-
-void entity_actor::write_snapshot() {
-  const auto bytes = take_snapshot();
-  if (!bytes)
-    return;
-  entity_snapshot out{slot_, incarnation_, {}};
-  out.batch.put_snapshot(address_, position_, *bytes);
-  send(partition_, std::move(out));
-}
-
 void entity_actor::fail(ErrorCode code, std::string text, bool while_activating) {
+  has_failed_ = true;
   send(partition_, entity_failed{slot_, incarnation_, code, text, while_activating});
   quit(caf::make_error(caf::sec::runtime_error, std::move(text)));
+}
+
+void entity_actor::handler_timed_out(const std::string& why, bool while_loading) {
+  caf::anon_send(partition_,
+                 entity_failed{slot_, incarnation_, HANDLER_FAILED, why, while_loading, true});
 }
 
 // -- handling -------------------------------------------------------------------------------------
@@ -273,7 +194,14 @@ void entity_actor::handle(const header& head, uint32_t number,
   if (environment_->before_decision)
     environment_->before_decision(head, number);
   const auto is_cached = std::ranges::find(kind_.cached_reads, number) != kind_.cached_reads.end();
-  auto decided = is_cached ? decide_cached(head, number, body) : decide(head, number, body);
+  tl::expected<encoded_decision, refusal> decided;
+  try {
+    decided = is_cached ? decide_cached(head, number, body) : decide(head, number, body);
+  } catch (const handler_stopped& stopped) {
+    if (stopped.is_abandoned)
+      throw;
+    return give_up(head, number, body, stopped.what(), 2);
+  }
   if (!decided && head.from_outside() && head.dead_letter.empty() && !as_timer(number, body))
     respond(outcome_kind::answered, refused(decided.error(), position_));
   else if (!decided)
@@ -299,6 +227,38 @@ tl::expected<encoded_decision, refusal> entity_actor::decide_cached(
   return decided;
 }
 
+template <class Decide>
+tl::expected<encoded_decision, refusal> entity_actor::decide_guarded(const header& head,
+                                                                     uint32_t number,
+                                                                     const Decide& decide) {
+  auto* guard = environment_->guard.get();
+  handler_call call{address_, message_key(key_, head, number), &head, this};
+  if (guard && guard->is_suspect(call.key))
+    guard->try_first(call, [&] {
+      if (decide() && catalogue_data::find(number)->mode != message_mode::read)
+        entity_->apply_decided();
+      entity_->deadline_ms();
+    });
+  was_tried_ = call.was_tried;
+  tl::expected<encoded_decision, refusal> decided;
+  handler_guard::run(guard, call, [&] { decided = decide(); });
+  return decided;
+}
+
+void entity_actor::apply_guarded(const header& head, uint32_t number) {
+  const handler_call call{address_, message_key(key_, head, number), &head, this, false,
+                          was_tried_};
+  handler_guard::run(environment_->guard.get(), call, [this] {
+    entity_->apply_decided();
+    state_deadline_ms_ = entity_->deadline_ms();
+  });
+}
+
+void entity_actor::report_mistake(const std::string& mistake) const {
+  environment_->metrics->handler_mistakes->inc();
+  environment_->mistakes->warn(address_, mistake);
+}
+
 tl::expected<encoded_decision, refusal> entity_actor::decide(
   const header& head, uint32_t number, const google::protobuf::Message& body) {
   const auto* passed = as_timer(number, body);
@@ -316,9 +276,11 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
         return postponed;
       }
   const auto handle = [&](const header& with) {
-    if (number == number_of<EntityDelete>)
-      return decide_deletion(with, body);
-    return fired ? entity_->fire(with, {*fired}) : entity_->decide(with, number, body);
+    return decide_guarded(with, number, [&] {
+      if (number == number_of<EntityDelete>)
+        return decide_deletion(with, body);
+      return fired ? entity_->fire(with, {*fired}) : entity_->decide(with, number, body);
+    });
   };
   const auto revision = environment_->routes->revision();
   const auto handle_at_revision = [&](const header& with) {
@@ -330,6 +292,8 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
                                     : handle_at_revision(head);
   if (auto mistake = decided ? check_reply_types(*decided, number) : std::nullopt)
     return tl::unexpected{std::move(*mistake)};
+  if (const auto mistake = decided ? find_answer_mistake(head, number, *decided) : std::nullopt)
+    report_mistake(*mistake);
   const auto is_mark = number == number_of<TenantMark>;
   if (decided && (decided->ends_entity || is_mark) && !environment_->routes->uses_archive())
     return tl::unexpected{needs_finished_upgrade("deletion")};
@@ -383,7 +347,19 @@ void entity_actor::set_aside(const set_aside_request& request) {
   const auto& head = request.content.get_as<header>(0);
   const auto& body = *body_of_message(request.content);
   if (!is_known(head, number, body))
-    record_dead_letter(head, number, body, {HANDLER_FAILED, request.error}, request.attempts);
+    give_up(head, number, body, request.error, request.attempts);
+}
+
+/// A failed read has no effect that an operator could retry.
+void entity_actor::give_up(const header& head, uint32_t number,
+                           const google::protobuf::Message& body, const std::string& error,
+                           uint32_t attempts) {
+  const refusal why{HANDLER_FAILED, error};
+  if (head.from_outside() && head.dead_letter.empty()
+      && catalogue_data::find(number)->mode == message_mode::read)
+    respond(outcome_kind::answered, refused(why, position_));
+  else
+    record_dead_letter(head, number, body, why, attempts);
 }
 
 bool entity_actor::is_known(const header& head, uint32_t number,
@@ -490,7 +466,8 @@ void entity_actor::record(const header& head, uint32_t number,
   for (const auto& [index, delay] : decided.timer_delays) {
     auto& timer
       = *x.mutable_timer(x.timer_size() - static_cast<int>(decided.timers.size() - index));
-    if (!stores_doubt(environment_->routes->revision())) {
+    // Release 0.3.0 would report the fields about a doubted time as unreadable.
+    if (!has_runtime_0_4(environment_->routes->revision())) {
       timer.set_due_ms(delay.latest_due_ms);
       continue;
     }
@@ -512,7 +489,13 @@ void entity_actor::record(const header& head, uint32_t number,
     x.set_command_hash(content_hash(number, body));
   }
   add_late_answers(std::move(decided.late_answers), x, outcome);
-  address_messages(head, std::move(decided.messages), x, outcome.messages);
+  if (!address_messages(head, decided.messages, x, outcome.messages)) {
+    const auto mistake = find_lost_message(number, decided).value_or("");
+    report_mistake(mistake);
+    // The caller would wait for an answer that depends on the lost message.
+    if (outcome.deferred && head.dead_letter.empty())
+      return respond(outcome_kind::answered, refused({HANDLER_FAILED, mistake}, position_));
+  }
   if (outcome.messages.size() > max_messages_per_record
       || x.ByteSizeLong() > storage::max_value_bytes) {
     record_dead_letter(
@@ -524,7 +507,7 @@ void entity_actor::record(const header& head, uint32_t number,
     return;
   }
   if (x.event_size() > 0)
-    entity_->apply_decided();
+    apply_guarded(head, number);
   for (auto& late : x.late_answer()) {
     outcome.batch.put_command(address_, late.id(), x.position());
     remember(late.id(), {x.position(), late.command_hash(), to_answer(late.answer(), x.position()),
@@ -556,7 +539,7 @@ void entity_actor::add_late_answers(std::vector<deferred_answer> late, Record& r
 int64_t entity_actor::next_deadline_ms() const {
   if (ending_)
     return 0;
-  return kind_.has_timers ? timers_.deadline_ms() : entity_->deadline_ms();
+  return kind_.has_timers ? timers_.deadline_ms() : state_deadline_ms_;
 }
 
 void entity_actor::note_deadline(entity_outcome& outcome) {
@@ -565,10 +548,14 @@ void entity_actor::note_deadline(entity_outcome& outcome) {
     return;
   deadline_ms_ = deadline;
   outcome.deadline_ms = deadline;
-  if (deadline > 0)
-    outcome.batch.set_deadline(address_, static_cast<uint64_t>(deadline));
+  put_deadline(outcome.batch);
+}
+
+void entity_actor::put_deadline(storage::write_batch& batch) const {
+  if (deadline_ms_ > 0)
+    batch.set_deadline(address_, static_cast<uint64_t>(deadline_ms_));
   else
-    outcome.batch.clear_deadline(address_);
+    batch.clear_deadline(address_);
 }
 
 DeadLetter entity_actor::earlier_letter(const header& head) const {
@@ -629,7 +616,7 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
   timers_.apply(x);
   const auto now = environment_->time->read();
   x.set_handled_ms(now.now_ms);
-  if (now.doubt.is_doubted() && stores_doubt(environment_->routes->revision())) {
+  if (now.doubt.is_doubted() && has_runtime_0_4(environment_->routes->revision())) {
     x.set_ahead_ms(now.doubt.ahead_ms);
     x.set_behind_ms(now.doubt.behind_ms);
   }
@@ -661,12 +648,16 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
   send(partition_, std::move(outcome));
 }
 
-void entity_actor::address_messages(const header& head, std::vector<outgoing_message> messages,
-                                    Record& record, std::vector<delivery>& out) const {
-  for (auto& message : messages) {
+bool entity_actor::address_messages(const header& head,
+                                    const std::vector<outgoing_message>& messages, Record& record,
+                                    std::vector<delivery>& out) const {
+  auto all_have_receivers = true;
+  for (const auto& message : messages) {
     const auto& info = *catalogue_data::find(message.number);
     std::string bytes;
-    for (auto& to : catalogue_data::addresses_of(info, *message.body)) {
+    const auto addresses = catalogue_data::addresses_of(info, *message.body);
+    all_have_receivers = all_have_receivers && (!addresses.empty() || info.receivers.empty());
+    for (const auto& to : addresses) {
       const auto* receiver = environment_->kinds->find(kind_of(to));
       if (!receiver || !receiver->can_handle(message.number))
         continue;
@@ -682,6 +673,7 @@ void entity_actor::address_messages(const header& head, std::vector<outgoing_mes
                                   head.message_id(), message.body));
     }
   }
+  return all_have_receivers;
 }
 
 void entity_actor::respond(outcome_kind kind, answer reply) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/entities/handler_mistakes.hpp"
 #include "actors/runtime/entities/read_cache.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/options.hpp"
@@ -10,6 +11,7 @@
 #include "actors/runtime/partitions/router.hpp"
 #include "actors/runtime/runtime_metrics.hpp"
 #include "actors/runtime/span.hpp"
+#include "actors/runtime/supervision/handler_guard.hpp"
 #include "actors/runtime/time/clock.hpp"
 #include "actors/runtime/time/timer_table.hpp"
 #include "messages/runtime/operations.hpp"
@@ -41,6 +43,9 @@ struct entity_environment {
   std::string node;
   /// Where the spans of handled messages go; null for nowhere.
   span_sink* spans = nullptr;
+  /// Null in a simulation.
+  std::shared_ptr<handler_guard> guard;
+  std::shared_ptr<mistake_log> mistakes = std::make_shared<mistake_log>();
   /// Entities and partitions that still run: what they were given outlives the last of them.
   std::shared_ptr<std::atomic<int64_t>> running = std::make_shared<std::atomic<int64_t>>(0);
 };
@@ -48,15 +53,20 @@ struct entity_environment {
 /// The refusal of a command to a deleted entity.
 refusal entity_deleted(const std::string& address);
 
+/// Whether the cluster can no longer be rolled back to a program built with Touchline 0.3.
+bool has_runtime_0_4(uint32_t revision);
+
 /// The actor of one entity. Lives within one partition, knows nothing of the others.
-class entity_actor : public caf::event_based_actor {
+class entity_actor : public caf::event_based_actor, public runs_handlers {
 public:
+  /// With `must_rebuild`, the state comes from the events even if the snapshot is current.
   entity_actor(caf::actor_config& config, std::shared_ptr<const entity_environment> environment,
                const entity_kind& kind, std::string address, uint64_t slot, uint64_t incarnation,
-               caf::actor partition);
+               caf::actor partition, bool must_rebuild);
 
   caf::behavior make_behavior() override;
   void on_exit() override;
+  void handler_timed_out(const std::string& why, bool while_loading) override;
 
   const char* name() const override { return "touchline.entity"; }
 
@@ -76,14 +86,21 @@ private:
 
   // -- coming into memory and leaving it ----------------------------------------------------------
 
-  tl::expected<void, refusal> activate();
-  tl::expected<void, refusal> replay(std::string_view record);
+  tl::expected<void, refusal> begin_load();
+  void take_marks_and_timers(const EntitySnapshot& snapshot);
+  /// True when the entity is loaded.
+  tl::expected<bool, refusal> load_step();
+  tl::expected<void, refusal> end_load();
+  void report_rebuild();
+  void continue_load();
+  template <class Request>
+  void when_loaded(Request request);
+  void put_idle_snapshot(storage::write_batch& batch, const std::string& bytes) const;
   void passivate();
   void write_snapshot();
   /// Nothing if the state is too large to store; the entity is then loaded from its records.
   std::optional<std::string> take_snapshot();
   void fail(ErrorCode code, std::string text, bool while_activating);
-  std::string snapshot() const;
 
   // -- handling -----------------------------------------------------------------------------------
 
@@ -92,6 +109,13 @@ private:
                                                         const google::protobuf::Message& body);
   tl::expected<encoded_decision, refusal> decide(const header& head, uint32_t number,
                                                  const google::protobuf::Message& body);
+  template <class Decide>
+  tl::expected<encoded_decision, refusal> decide_guarded(const header& head, uint32_t number,
+                                                         const Decide& decide);
+  void apply_guarded(const header& head, uint32_t number);
+  void report_mistake(const std::string& mistake) const;
+  void give_up(const header& head, uint32_t number, const google::protobuf::Message& body,
+               const std::string& error, uint32_t attempts);
   const DeadlinePassed* as_timer(uint32_t number, const google::protobuf::Message& body) const;
   std::optional<std::string> due_timer(const DeadlinePassed& passed) const;
   void note_fired(const DeadlinePassed& passed, Record& record) const;
@@ -110,9 +134,11 @@ private:
   void add_late_answers(std::vector<deferred_answer> late, Record& record, entity_outcome& outcome);
   int64_t next_deadline_ms() const;
   void note_deadline(entity_outcome& outcome);
+  void put_deadline(storage::write_batch& batch) const;
   void commit(const header& head, Record record, entity_outcome outcome);
-  void address_messages(const header& head, std::vector<outgoing_message> messages, Record& record,
-                        std::vector<delivery>& out) const;
+  /// False if a message has no receiver because a key is empty.
+  bool address_messages(const header& head, const std::vector<outgoing_message>& messages,
+                        Record& record, std::vector<delivery>& out) const;
   void respond(outcome_kind kind, answer reply);
   void remember(const std::string& id, answered_command command);
   void forget_oldest();
@@ -124,6 +150,7 @@ private:
   tl::expected<encoded_decision, refusal> decide_deletion(const header& head,
                                                           const google::protobuf::Message& body);
   void become_deleted(Record ending);
+  void forget_history(Record ending);
   tl::expected<void, refusal> apply_tombstone();
   tl::expected<void, refusal> reactivate_if_loaded();
   tl::expected<std::optional<refusal>, refusal> deletion_refusal(uint32_t number) const;
@@ -137,7 +164,20 @@ private:
   uint64_t incarnation_;
   caf::actor partition_;
 
+  call_key key_;
+  /// The message that is being handled has passed a trial run.
+  bool was_tried_ = false;
+  bool must_rebuild_;
+  bool is_loading_ = true;
+  bool has_failed_ = false;
+  /// What arrived while the entity was loading. The partition limits its number.
+  std::vector<std::function<void()>> held_;
+  /// While the state is being rebuilt: the stored snapshot, without its state.
+  std::unique_ptr<EntitySnapshot> outdated_;
+
   std::unique_ptr<entity> entity_;
+  /// The deadline that the state asks for, in an entity without timers.
+  int64_t state_deadline_ms_ = 0;
   timer_table timers_;
   read_cache cached_;
   uint64_t position_ = 0;

@@ -32,11 +32,15 @@ tl::expected<encoded_decision, refusal> entity_actor::decide_deletion(
 }
 
 void entity_actor::become_deleted(Record ending) {
+  entity_ = kind_.create();
+  forget_history(std::move(ending));
+}
+
+void entity_actor::forget_history(Record ending) {
   position_ = snapshot_position_ = ending.position();
   ending.clear_event();
   ending.clear_outgoing();
   ending_ = std::move(ending);
-  entity_ = kind_.create();
   timers_ = {};
   cached_ = {};
   inbox_.clear();
@@ -70,7 +74,10 @@ tl::expected<void, refusal> entity_actor::reactivate_if_loaded() {
     return {};
   ending_.reset();
   position_ = snapshot_position_ = 0;
-  return activate();
+  auto at_end = begin_load().map([] { return false; });
+  while (at_end && !*at_end)
+    at_end = load_step();
+  return at_end.map([](bool) {});
 }
 
 /// Only an entity without records, or a deleted one, asks: the others are deleted one by one.

@@ -1,5 +1,7 @@
 #include "actors/runtime/entities/redaction_editor.hpp"
 
+#include "actors/runtime/entities/event_replay.hpp"
+#include "actors/runtime/entities/snapshot_version.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/deletion.hpp"
 
@@ -39,7 +41,8 @@ storage::stream_rewrite rewrite_of(const EntityRedact& request) {
 
 redaction_editor::redaction_editor(const std::string& address,
                                    std::shared_ptr<const person_redactor> redactor)
-  : kind_{installed_kinds().find(kind_of(address))},
+  : address_{address},
+    kind_{installed_kinds().find(kind_of(address))},
     redactor_{std::move(redactor)},
     parts_{address,
            {[people = redactor_](const message_part& part) { return people->redact(part); },
@@ -62,12 +65,20 @@ std::optional<std::string> redaction_editor::edit_record(uint64_t position,
   const auto is_changed = redact(record);
   if (rebuilt_ && position <= snapshot_.position()) {
     is_snapshot_outdated_ = is_snapshot_outdated_ || is_changed;
-    for (const auto& event : record.event())
-      rebuilt_->apply(event);
-    if (record.ends_entity())
-      rebuilt_ = kind_->create();
+    apply(record);
   }
   return is_changed ? std::optional{record.SerializeAsString()} : std::nullopt;
+}
+
+/// An erasure must not depend on `apply`. If that fails, or is suspected to, the snapshot is left
+/// without a state and is rebuilt when the entity is loaded.
+void redaction_editor::apply(const Record& record) {
+  const auto guard = handler_guard::of_process();
+  handler_call call{address_, load_key(address_)};
+  has_apply_failed_
+    = has_apply_failed_
+      || (guard && (guard->is_suspect(call.key) || why_blocked(guard->options(), address_)))
+      || !apply_records(*kind_, rebuilt_, {&record, 1}, guard.get(), call);
 }
 
 /// The inbox marks stay, because a restore can have corrected them.
@@ -76,8 +87,9 @@ std::optional<std::string> redaction_editor::edit_snapshot() {
     return std::nullopt;
   auto is_changed = redactor_->renamer().rename(snapshot_);
   if (is_snapshot_outdated_) {
-    auto state = rebuilt_->save();
+    auto state = has_apply_failed_ ? std::string{} : rebuilt_->save();
     is_changed = is_changed || state != snapshot_.state();
+    snapshot_.set_version(has_apply_failed_ ? std::string{} : snapshot_version(*kind_));
     snapshot_.set_state(std::move(state));
   }
   return is_changed ? std::optional{snapshot_.SerializeAsString()} : std::nullopt;

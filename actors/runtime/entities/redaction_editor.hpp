@@ -35,13 +35,16 @@ public:
 
 private:
   bool redact(Record& record);
+  void apply(const Record& record);
   template <class Flow>
   bool forget_network_address(Flow& flow) const;
 
+  std::string address_;
   const entity_kind* kind_;
   std::shared_ptr<const person_redactor> redactor_;
   record_parts parts_;
   EntitySnapshot snapshot_;
+  bool has_apply_failed_ = false;
   /// The state as of the snapshot's position; null if there is no snapshot.
   std::unique_ptr<entity> rebuilt_;
   bool is_snapshot_outdated_ = false;

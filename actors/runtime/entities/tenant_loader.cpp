@@ -66,10 +66,7 @@ void tenant_loader::apply(state& locks, const event& after) {
 }
 
 std::string loader_address(uint32_t partition, uint32_t partitions) {
-  for (uint64_t n = 0;; ++n)
-    if (auto address = std::string{tenant_loader::kind}.append("/").append(std::to_string(n));
-        partition_of(address, partitions) == partition)
-      return address;
+  return address_in_partition(tenant_loader::kind, partition, partitions);
 }
 
 std::string loader_key(uint32_t partition, uint32_t partitions) {

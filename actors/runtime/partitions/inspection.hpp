@@ -24,7 +24,7 @@ struct entity_rows_query {
 /// An entity in memory, as its partition knows it.
 struct entity_row {
   std::string address;
-  /// running, passivating, waiting-for-commits, backing-off.
+  /// running, passivating, waiting-for-commits, backing-off, rebuilding.
   std::string state;
   /// Messages that it has not finished.
   uint32_t waiting = 0;
@@ -65,5 +65,30 @@ struct passivate_entity {
 
 /// Makes every entity that is at rest write a snapshot. Answered with their number (uint64_t).
 struct snapshot_all {};
+
+/// Rebuilds states from their events, whatever their snapshots say. Answered at once with
+/// `rebuild_status`; the same `order` again asks how far it has come.
+struct rebuild_request {
+  /// Never 0.
+  uint64_t order = 0;
+  /// An address or a kind.
+  std::string target;
+  bool may_start = false;
+};
+
+struct rebuild_status {
+  /// False if the partition has not started the order.
+  bool is_known = true;
+  bool is_done = false;
+  uint64_t rebuilt = 0;
+  uint64_t failed = 0;
+  /// Why the first failure happened.
+  std::string error = {};
+
+  void add_failure(const std::string& why) {
+    if (failed++ == 0)
+      error = why;
+  }
+};
 
 } // namespace touchline::actors

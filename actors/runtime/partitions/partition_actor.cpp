@@ -90,6 +90,8 @@ caf::behavior partition_actor::make_behavior() {
           [this](const passivate_entity& x) { return passivate_now(x.address); },
           [this](snapshot_all) { return snapshot_entities(); },
           [this](entity_snapshot& x) { take_snapshot(x); },
+          [this](const rebuild_request& x) { return order_rebuild(x); },
+          [this](sweep_page& x) { take_sweep_page(x); },
           [this](passivate_all) {
             for (auto& [id, x] : slots_)
               passivate(x);
@@ -264,6 +266,12 @@ void partition_actor::deliver_to_entity(const header& head, waiting_message mess
                   head.to);
     return;
   }
+  if (const auto blocked = why_blocked(options_, head.to)) {
+    // A message from an entity stays in its sender's outbox, and a timer stays due.
+    if (message.from_outside)
+      answer_one(message.from, {head.id, HANDLER_FAILED, *blocked, {}, 0, false});
+    return;
+  }
   if (is_taken_for_load(head, message) || is_taken_for_redaction(head, message))
     return;
   auto at = slots_by_address_.find(head.to);
@@ -285,7 +293,7 @@ void partition_actor::deliver_to_entity(const header& head, waiting_message mess
 }
 
 void partition_actor::hand_over(slot& to, const waiting_message& message) {
-  if (message.attempts >= options_.handler_attempts)
+  if (message.attempts >= options_.handler_attempts || message.is_hopeless)
     send(to.actor, set_aside_request{message.content, message.error, message.attempts});
   else
     pass_on(to.actor, message.content, context());
@@ -305,11 +313,8 @@ void partition_actor::finish(entity_outcome& outcome) {
   ++x->handled;
   x->position = std::max(x->position, outcome.position);
   touch(*x);
-  if (outcome.is_deleted) {
-    // It leaves memory at the next tick at which it is idle.
-    x->last_active_ms -= options_.idle_ms;
-    ages_.splice(ages_.begin(), ages_, x->age);
-  }
+  if (outcome.is_deleted)
+    expire(*x);
   if (outcome.kind == outcome_kind::out_of_order)
     return;
   const auto& head = message.content.get_as<header>(0);
@@ -504,8 +509,12 @@ void partition_actor::note_applied() {
     auto* x = find_slot(unapplied_.front().slot);
     unapplied_.pop_front();
     archiver_.note_record();
-    if (x && --x->unapplied == 0 && x->state == slot_state::waiting_for_commits)
+    if (!x || --x->unapplied > 0)
+      continue;
+    if (x->state == slot_state::waiting_for_commits)
       restart_when_possible(*x);
+    else if (x->state == slot_state::rebuilding)
+      start(*x);
   }
 }
 
@@ -857,12 +866,13 @@ partition_actor::slot* partition_actor::find_slot(uint64_t id) {
 }
 
 partition_actor::slot& partition_actor::activate(const std::string& address,
-                                                 const entity_kind& kind) {
+                                                 const entity_kind& kind, bool must_rebuild) {
   auto id = next_slot_++;
   auto& x = slots_[id];
   x.id = id;
   x.address = address;
   x.kind = &kind;
+  x.must_rebuild = must_rebuild;
   x.age = ages_.insert(ages_.end(), id);
   slots_by_address_.emplace(address, id);
   environment_.metrics->activations->inc();
@@ -879,8 +889,9 @@ partition_actor::slot& partition_actor::activate(const std::string& address,
 void partition_actor::start(slot& x) {
   x.state = slot_state::running;
   x.incarnation = next_incarnation_++;
+  x.is_rebuilding = std::exchange(x.must_rebuild, false) || x.is_rebuilding;
   x.actor = spawn<entity_actor>(environment_.entities, *x.kind, x.address, x.id, x.incarnation,
-                                caf::actor{this});
+                                caf::actor{this}, x.is_rebuilding);
   monitor(x.actor);
   for (auto& message : x.waiting)
     hand_over(x, message);
@@ -889,6 +900,11 @@ void partition_actor::start(slot& x) {
 void partition_actor::touch(slot& x) {
   x.last_active_ms = now_ms();
   ages_.splice(ages_.end(), ages_, x.age);
+}
+
+void partition_actor::expire(slot& x) {
+  x.last_active_ms -= options_.idle_ms;
+  ages_.splice(ages_.begin(), ages_, x.age);
 }
 
 void partition_actor::entity_ended(const entity_failed& failure) {
@@ -910,6 +926,7 @@ void partition_actor::entity_ended(const entity_failed& failure) {
     cause = blamed.content;
     flow.emplace(cause.get_as<header>(0));
     ++blamed.attempts;
+    blamed.is_hopeless = failure.is_final;
     blamed.error = failure.text;
   }
   ++x->failures_in_a_row;
@@ -954,13 +971,15 @@ void partition_actor::fail_activation(slot& x, const entity_failed& failure) {
     environment_.metrics->refused[number_of_message(message.content) - 1]->inc();
     message.from.refuse(message.content.get_as<header>(0).id, {failure.code, failure.text});
   }
+  const auto address = x.address;
   forget(x);
+  end_rebuild(address, failure.text);
 }
 
 bool partition_actor::passivate(slot& x) {
   if (x.state == slot_state::passivating)
     return true;
-  if (x.state != slot_state::running || !x.waiting.empty() || x.unapplied > 0)
+  if (x.state != slot_state::running || !x.waiting.empty() || x.unapplied > 0 || x.is_rebuilding)
     return false;
   x.state = slot_state::passivating;
   send(x.actor, passivate_request{});
@@ -975,7 +994,10 @@ void partition_actor::passivated(entity_passivated& last) {
   x->actor = nullptr;
   if (!last.batch.empty())
     submit(std::move(last.batch));
-  if (x->waiting.empty()) {
+  if (x->must_rebuild && x->unapplied > 0) {
+    x->state = slot_state::rebuilding;
+    submit({});
+  } else if (x->waiting.empty() && !x->must_rebuild) {
     environment_.metrics->passivations->inc();
     forget(*x);
     continue_redaction();
@@ -986,8 +1008,22 @@ void partition_actor::passivated(entity_passivated& last) {
 
 void partition_actor::take_snapshot(entity_snapshot& x) {
   auto* from = find_slot(x.slot);
-  if (from && from->incarnation == x.incarnation && !failed_)
+  if (!from || from->incarnation != x.incarnation || failed_)
+    return;
+  const auto writes = !x.batch.empty();
+  if (writes)
     submit(std::move(x.batch));
+  if (!x.is_rebuilt)
+    return;
+  // Until the new snapshot is in the store, loading the entity again would use the old one.
+  if (writes && from->is_rebuilding) {
+    ++from->unapplied;
+    unapplied_.push_back({last_ticket_, from->id});
+  }
+  if (x.deadline_ms)
+    deadlines_.set(from->address, *x.deadline_ms);
+  if (std::exchange(from->is_rebuilding, false) && !from->must_rebuild)
+    end_rebuild(std::string{from->address}, {});
 }
 
 /// Entities that handled nothing for long leave memory, and the longest idle ones while there are
@@ -1023,10 +1059,18 @@ void partition_actor::tick() {
   give_up_waiting();
   report_overdue();
   continue_archiving();
+  tick_sweeps();
   show_gauges({static_cast<int64_t>(waiting_), static_cast<int64_t>(outbox_.size()),
                outbox_.oldest_wait_ms(now_ms()) / 1'000});
   if (!failed_)
     delayed_send(caf::actor{this}, std::chrono::milliseconds{options_.tick_ms}, partition_tick{});
+}
+
+void partition_actor::run_in_background(std::function<void()> job) const {
+  if (environment_.background)
+    environment_.background(std::move(job));
+  else
+    job();
 }
 
 /// Gauges are the sums over all partitions: each adds what changed since it last did.

@@ -99,9 +99,11 @@ private:
     /// Why the last attempt failed.
     std::string error;
     std::chrono::steady_clock::time_point arrived = std::chrono::steady_clock::now();
+    /// It is set aside without another attempt.
+    bool is_hopeless = false;
   };
 
-  enum class slot_state : uint8_t { running, passivating, waiting_for_commits, backing_off };
+  enum class slot_state : uint8_t { running, passivating, waiting_for_commits, backing_off, rebuilding };
 
   /// An entity that is in memory, or on its way there or back.
   struct slot {
@@ -122,6 +124,10 @@ private:
     uint32_t restarts = 0;
     /// An operator has ended its actor.
     bool ended_by_operator = false;
+    /// Its next actor ignores the snapshot's state.
+    bool must_rebuild = false;
+    /// Its present actor does, and has not finished loading.
+    bool is_rebuilding = false;
     uint64_t position = 0;
     std::list<uint64_t>::iterator age;
   };
@@ -242,9 +248,11 @@ private:
 
   slot* find_slot(uint64_t id);
   slot* find_slot(const std::string& address);
-  slot& activate(const std::string& address, const entity_kind& kind);
+  slot& activate(const std::string& address, const entity_kind& kind, bool must_rebuild = false);
   void start(slot& x);
   void touch(slot& x);
+  /// Makes it leave memory at the next tick at which it is idle.
+  void expire(slot& x);
   void entity_ended(const entity_failed& failure);
   void fail_activation(slot& x, const entity_failed& failure);
   void restart_when_possible(slot& x);
@@ -264,6 +272,18 @@ private:
   answer restart_entity_now(const std::string& address);
   answer passivate_now(const std::string& address);
   uint64_t snapshot_entities();
+
+  // -- rebuilding states ---------------------------------------------------------------------------
+
+  sweep_source sweep_from() const;
+  void tick_sweeps();
+  rebuild_status order_rebuild(const rebuild_request& request);
+  void continue_sweeps(bool may_scan);
+  void take_sweep_page(sweep_page& page);
+  void start_rebuild(snapshot_sweep& sweep, const std::string& address);
+  /// `error` is empty after a success.
+  void end_rebuild(const std::string& address, const std::string& error);
+  void end_sweep(snapshot_sweep& sweep);
 
   // -- archiving ----------------------------------------------------------------------------------
 
@@ -296,6 +316,7 @@ private:
   // -- upkeep -------------------------------------------------------------------------------------
 
   void tick();
+  void run_in_background(std::function<void()> job) const;
   void update_marks();
   void show_gauges(const std::array<int64_t, 3>& values);
   activity current_activity(int64_t begun_until_ms);
@@ -345,6 +366,10 @@ private:
   TenantLocks locks_;
   std::optional<pending_load> load_;
   std::optional<pending_redaction> redaction_;
+  std::deque<snapshot_sweep> sweeps_;
+  bool has_begun_sweep_ = false;
+  size_t rebuild_budget_ = 0;
+  uint64_t scan_after_ticket_ = 0;
 
   size_t commands_ = 0;
   size_t waiting_ = 0;

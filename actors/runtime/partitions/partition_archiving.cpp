@@ -35,14 +35,10 @@ void partition_actor::continue_archiving() {
 }
 
 void partition_actor::plan_archive_step(storage::archive_request request) {
-  auto job
-    = [self = caf::actor{this}, store = environment_.entities->store, asked = std::move(request)] {
-        caf::anon_send(self, archiving_planned{store->plan_archiving(asked)});
-      };
-  if (environment_.background)
-    environment_.background(std::move(job));
-  else
-    job();
+  run_in_background(
+    [self = caf::actor{this}, store = environment_.entities->store, asked = std::move(request)] {
+      caf::anon_send(self, archiving_planned{store->plan_archiving(asked)});
+    });
 }
 
 void partition_actor::hurry_archiving() {

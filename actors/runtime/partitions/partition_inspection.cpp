@@ -11,9 +11,9 @@
 namespace touchline::actors {
 
 entity_row partition_actor::row_of(const slot& x) const {
-  constexpr std::array states{"running", "passivating", "waiting-for-commits", "backing-off"};
+  constexpr std::array states{"running", "passivating", "waiting-for-commits", "backing-off", "rebuilding"};
   return {x.address,
-          states[static_cast<size_t>(x.state)],
+          states[static_cast<size_t>(x.is_rebuilding && x.actor ? slot_state::rebuilding : x.state)],
           static_cast<uint32_t>(x.waiting.size()),
           x.handled,
           x.restarts,

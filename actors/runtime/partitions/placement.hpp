@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 namespace touchline::actors {
@@ -21,6 +22,15 @@ constexpr uint32_t partition_of(std::string_view address, uint32_t partitions) {
     hash *= 1'099'511'628'211u;
   }
   return static_cast<uint32_t>((hash ^ (hash >> 32)) % partitions);
+}
+
+/// The first address of the form `kind/NUMBER` that belongs to a partition.
+inline std::string address_in_partition(std::string_view kind, uint32_t partition,
+                                        uint32_t partitions) {
+  for (uint64_t n = 0;; ++n)
+    if (auto address = std::string{kind}.append("/").append(std::to_string(n));
+        partition_of(address, partitions) == partition)
+      return address;
 }
 
 } // namespace touchline::actors

@@ -92,6 +92,8 @@ struct entity_kind {
   bool has_timers = false;
   /// Numbers of the reads whose answers may be repeated until the state changes.
   std::vector<uint32_t> cached_reads = {};
+  /// If it is set, snapshots are rebuilt when it changes, instead of with every build.
+  std::optional<uint32_t> state_revision = {};
 
   bool can_handle(uint32_t number) const;
 };
@@ -252,6 +254,27 @@ std::vector<uint32_t> cached_reads_of() {
     return {};
 }
 
+template <class Entity>
+std::optional<uint32_t> state_revision_of() {
+  if constexpr (requires { Entity::state_revision; })
+    return static_cast<uint32_t>(Entity::state_revision);
+  else
+    return std::nullopt;
+}
+
+/// Declared only, to ask whether a function has these parameters.
+template <class State, class Event, class Result>
+Result result_with(Result (*)(State, Event));
+
+/// Whether `apply` changes a copy of the state, or returns one.
+template <class Entity, class Event, class State = typename Entity::state>
+concept applies_to_copy = requires { result_with<State, Event>(&Entity::apply); }
+                          || requires { static_cast<void (*)(State, Event)>(&Entity::apply); }
+                          || requires {
+  { Entity::apply(std::declval<State&>(), std::declval<Event>()) } -> std::same_as<State>;
+  result_with<const State&, Event>(&Entity::apply);
+};
+
 /// The kind of an entity type. A mistake in the type gives one error, and nothing that would fail
 /// because of it is instantiated.
 template <class Entity>
@@ -265,10 +288,15 @@ entity_kind kind_of_context() {
                        }) {
     static_assert(sizeof(Entity) == 0,
                   "The entity has no `apply`. Add: static void apply(state&, const event&)");
+  } else if constexpr (applies_to_copy<Entity, const typename Entity::event&>
+                       || applies_to_copy<Entity, typename Entity::event>) {
+    static_assert(sizeof(Entity) == 0,
+                  "`apply` works on a copy of the state, so its changes would be lost. Take the "
+                  "state by reference: static void apply(state&, const event&)");
   } else if constexpr (handlers<Entity, typename Entity::messages>::are_complete) {
     return {std::string{Entity::kind}, handlers<Entity, typename Entity::messages>::numbers(),
             [] { return std::make_unique<context_entity<Entity>>(); },
-            decides_on<Entity, timer_fired>, cached_reads_of<Entity>()};
+            decides_on<Entity, timer_fired>, cached_reads_of<Entity>(), state_revision_of<Entity>()};
   }
   return {};
 }

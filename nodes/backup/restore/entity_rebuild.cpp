@@ -1,6 +1,8 @@
 #include "nodes/backup/restore/entity_rebuild.hpp"
 
 #include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/entities/event_replay.hpp"
+#include "actors/runtime/entities/snapshot_version.hpp"
 #include "messages/runtime/catalogue.hpp"
 
 #include <algorithm>
@@ -16,16 +18,19 @@ tl::expected<entity_rebuild, std::string> entity_rebuild::begin(std::string addr
                           + ". Use the version that wrote it."};
   entity_rebuild out;
   out.address_ = std::move(address);
+  out.kind_ = kind;
   out.entity_ = kind->create();
   return out;
 }
 
 tl::expected<void, std::string> entity_rebuild::add(const Record& x, storage::write_batch& to) {
-  for (auto& event : x.event())
-    if (!entity_->apply(event))
-      return tl::unexpected{
-        "Record " + std::to_string(x.position()) + " of " + address_
-        + " has an event that this program does not recognise. Use the version that wrote it."};
+  actors::handler_call call{address_, actors::load_key(address_)};
+  if (const auto applied = actors::apply_records(*kind_, entity_, {&x, 1}, nullptr, call); !applied)
+    return tl::unexpected{
+      applied.error().code == HANDLER_FAILED
+        ? applied.error().text.text()
+        : "Record " + std::to_string(x.position()) + " of " + address_
+            + " has an event that this program does not recognise. Use the version that wrote it."};
   position_ = x.position();
   if (is_deleted_)
     dropped_until_ms_ = std::max<std::int64_t>(dropped_until_ms_, x.handled_ms());
@@ -58,6 +63,7 @@ tl::expected<void, std::string> entity_rebuild::add_tombstone(const storage::tom
 void entity_rebuild::put_into(storage::write_batch& to) const {
   EntitySnapshot x;
   x.set_position(position_);
+  x.set_version(actors::snapshot_version(*kind_));
   x.set_state(entity_->save());
   timers_.save(x);
   for (auto& [from, sequence] : handled_) {

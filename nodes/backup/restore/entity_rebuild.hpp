@@ -58,6 +58,7 @@ private:
   entity_rebuild() = default;
 
   std::string address_;
+  const actors::entity_kind* kind_ = nullptr;
   std::unique_ptr<actors::entity> entity_;
   actors::timer_table timers_;
   std::uint64_t position_ = 0;

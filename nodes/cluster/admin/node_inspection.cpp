@@ -5,6 +5,7 @@
 #include "nodes/cluster/admin/operator_questions.hpp"
 #include "nodes/cluster/health/node_metrics.hpp"
 #include "nodes/cluster/membership/node_messages.hpp"
+#include "nodes/cluster/reads/replica_reads.hpp"
 #include "nodes/records/message_json.hpp"
 
 #include <spdlog/spdlog.h>
@@ -55,6 +56,8 @@ void node_inspection::find(const AdminRequest& x, const reply_callback& then) {
       return carry_out(x.order(), then);
     case AdminRequest::kSnapshot:
       return snapshot(then);
+    case AdminRequest::kRebuild:
+      return rebuild(x.rebuild(), then);
     case AdminRequest::kStatuses:
       return show_status(then);
     case AdminRequest::kMetrics:
@@ -332,6 +335,36 @@ void node_inspection::snapshot(const reply_callback& then) {
   for (auto& [partition, replica] : environment_->replicas->all()) {
     self_->send(replica, cut_log{});
     begun->set_logs(begun->logs() + 1);
+  }
+  close();
+}
+
+void node_inspection::rebuild(const RebuildOrder& order, const reply_callback& then) {
+  if (order.step() == RebuildOrder::FINISH && environment_->replica_reader)
+    self_->send(environment_->replica_reader, forget_copies{});
+  const auto open = std::make_shared<size_t>(1);
+  const auto reply = std::make_shared<Reply>();
+  const auto close = [open, reply, then] {
+    if (--*open == 0)
+      then(*reply);
+  };
+  for (const auto partition : led()) {
+    ++*open;
+    ask(routes().here(partition),
+        actors::rebuild_request{order.id(), order.target(), order.step() == RebuildOrder::START})
+      .then(
+        [reply, close, partition](const actors::rebuild_status& x) {
+          if (x.is_known) {
+            auto& out = *reply->mutable_admin()->mutable_rebuilds()->add_partition();
+            out.set_partition(partition);
+            out.set_is_done(x.is_done);
+            out.set_rebuilt(x.rebuilt);
+            out.set_failed(x.failed);
+            out.set_error(x.error);
+          }
+          close();
+        },
+        [close](const caf::error&) { close(); });
   }
   close();
 }

@@ -58,6 +58,7 @@ private:
   void tail(const TailQuery& query, const reply_callback& then);
   void carry_out(const EntityOrder& order, const reply_callback& then);
   void snapshot(const reply_callback& then);
+  void rebuild(const RebuildOrder& order, const reply_callback& then);
   void show_status(const reply_callback& then);
   Reply set_log_level(const LogLevel& x) const;
   /// The partitions that this node leads.

@@ -63,6 +63,8 @@ need need_of(const Request& x) {
           return x.admin().compact() == COMPACTION_STATUS ? need::look : need::act;
         case AdminRequest::kTail:
           return x.admin().tail().open_only() ? need::nothing : need::look;
+        case AdminRequest::kRebuild:
+          return x.admin().rebuild().step() == RebuildOrder::POLL ? need::look : need::act;
         case AdminRequest::kOrder:
         case AdminRequest::kLogLevel:
         case AdminRequest::kSnapshot:
@@ -130,6 +132,9 @@ std::string describe(const Request& x) {
              + admin.log_level().level();
     case AdminRequest::kSnapshot:
       return "snapshot";
+    case AdminRequest::kRebuild:
+      return (admin.rebuild().step() == RebuildOrder::FINISH ? "finish rebuild " : "rebuild ")
+             + admin.rebuild().target();
     case AdminRequest::kCompact:
       return admin.compact() == ARCHIVE_RECORDS ? "archive all records" : "compact the data files";
     case AdminRequest::kNote:

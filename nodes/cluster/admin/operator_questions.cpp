@@ -395,6 +395,10 @@ Reply merge_replies(const AdminRequest& question, std::vector<Reply>& replies) {
       for (auto& reply : replies)
         answer.mutable_compaction()->MergeFrom(reply.admin().compaction());
       break;
+    case AdminRequest::kRebuild:
+      for (auto& reply : replies)
+        answer.mutable_rebuilds()->MergeFrom(reply.admin().rebuilds());
+      break;
     case AdminRequest::kStatuses:
       for (auto& reply : replies)
         answer.mutable_statuses()->MergeFrom(reply.admin().statuses());

@@ -52,6 +52,7 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
       fmt::format("the job {} keeps failing on {}: {}", job, node_text(x.self), problem)));
     found.back().set_subject(job);
   }
+  found.insert(found.end(), x.handlers.begin(), x.handlers.end());
   if (yields_)
     found.push_back(make_trouble(
       disk_trouble, x.self,

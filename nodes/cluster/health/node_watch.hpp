@@ -47,6 +47,8 @@ struct seen_cluster {
   std::string clock = {};
   /// Why background jobs keep failing, by job.
   std::map<std::string, std::string> failing_jobs = {};
+  /// See handler_watch.
+  std::vector<Trouble> handlers = {};
 };
 
 /// How far clocks may differ.

@@ -144,4 +144,16 @@ void put_directory_revision(storage::write_batch& batch, std::uint32_t revision)
     batch.put_meta(storage::revision_row, std::to_string(revision));
 }
 
+std::string stored_schema(const storage::store& store) {
+  ClusterMap seen;
+  ClusterMap own;
+  if (!seen.ParseFromString(store.meta(map_row).value_or(std::nullopt).value_or("")))
+    seen.Clear();
+  const auto replicated = store.read_snapshot(map_address).value_or(std::nullopt);
+  return replicated && replicated->position > seen.version()
+             && own.ParseFromString(replicated->bytes)
+           ? own.schema()
+           : seen.schema();
+}
+
 } // namespace touchline::cluster

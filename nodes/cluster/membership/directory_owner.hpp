@@ -39,4 +39,7 @@ storage::result<std::uint32_t> directory_revision(const storage::store& store);
 /// `needs_directory_revision(revision)`.
 void put_directory_revision(storage::write_batch& batch, std::uint32_t revision);
 
+/// The schema of the newest cluster map that a directory has; empty for none.
+std::string stored_schema(const storage::store& store);
+
 } // namespace touchline::cluster

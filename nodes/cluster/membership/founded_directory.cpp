@@ -4,6 +4,7 @@
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/cluster/membership/schema.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "nodes/telemetry/program_version.hpp"
 
@@ -23,7 +24,8 @@ storage::result<void> found_directory(storage::store& store, std::uint32_t node,
   self.set_version(nodes::program_version());
   self.set_messages(catalogue_data::messages().back().number);
   const auto server = consensus::server_id_of(node, self.incarnation());
-  const auto map = newborn_map({}, 1, partitions, self, key.bytes());
+  auto map = newborn_map({}, 1, partitions, self, key.bytes());
+  update_schema(map);
   storage::write_batch batch;
   put_directory_owner(batch);
   put_directory_revision(batch, revision_in_use(map));

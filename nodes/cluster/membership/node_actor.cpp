@@ -15,7 +15,8 @@ node_actor::node_actor(caf::actor_config& config, std::shared_ptr<node_environme
     former_peers_{environment_->peer_files, environment_->cluster, environment_->founders},
     purge_{environment_},
     leaders_(environment_->partitions),
-    watch_{environment_->certificates} {
+    watch_{environment_->certificates},
+    handlers_{environment_->guard} {
   // Before `spawn` returns: the caller may open connections at once.
   environment_->connections->owner = caf::actor{this};
 }
@@ -88,6 +89,7 @@ void node_actor::on_exit() {
 
 void node_actor::tick() {
   delayed_send(caf::actor{this}, std::chrono::milliseconds{environment_->tick_ms}, node_tick{});
+  watch_handlers();
   if (environment_->at_tick)
     environment_->at_tick(now_ms());
   if (!founding_) {
@@ -97,6 +99,7 @@ void node_actor::tick() {
     else
       join();
   }
+  keep_schema();
   answer_wishes();
   settle_rivalries();
   if (directory_.compare_content(map_.replicas()))

@@ -3,6 +3,7 @@
 // is the controller as well: the only one who changes the map.
 #pragma once
 
+#include "nodes/cluster/health/handler_watch.hpp"
 #include "nodes/cluster/health/node_watch.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_watch.hpp"
@@ -111,6 +112,7 @@ private:
 
   void read_map();
   void take_map(ClusterMap map);
+  bool can_read_schema(const ClusterMap& map);
   void act_by_map();
   void connect_to(std::vector<node_address> others);
 
@@ -120,6 +122,7 @@ private:
   caf::result<Reply> to_controller(const Request& x);
   bool is_gone(uint32_t node, uint32_t incarnation) const;
   caf::result<Reply> change_map(tl::expected<ClusterMap, refusal> next);
+  void keep_schema();
   void answer_wishes();
 
   // -- node_replicas.cpp --------------------------------------------------------------------------
@@ -142,6 +145,7 @@ private:
   // -- node_health.cpp ----------------------------------------------------------------------------
 
   void watch();
+  void watch_handlers();
   void watch_purge();
   bool awaits_membership() const;
   void yield_leadership(bool yields);
@@ -182,6 +186,11 @@ private:
   int64_t asked_members_ms_ = 0;
   int64_t told_waiting_ms_ = 0;
   node_watch watch_;
+  handler_watch handlers_;
+  /// When the peers were told that a handler has crashed this process; 0 if none has.
+  int64_t told_crash_ms_ = 0;
+  /// The last version of the map whose schema this node, as the controller, found up to date.
+  uint64_t schema_kept_version_ = 0;
   int64_t watched_ms_ = 0;
   /// Leadership is not for this node: its disk is slow, or it ends.
   bool yields_ = false;

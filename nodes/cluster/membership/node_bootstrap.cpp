@@ -1,6 +1,7 @@
 // node_actor: founds a cluster, joins one, and stops after its removal.
 #include "nodes/cluster/membership/node_actor.hpp"
 
+#include "nodes/cluster/membership/schema.hpp"
 #include "storage/writer.hpp"
 
 #include <spdlog/spdlog.h>
@@ -71,6 +72,8 @@ void node_actor::found_cluster() {
     {consensus::server_id_of(self.id(), self.incarnation()), consensus::server_role::voter}};
   auto map = newborn_map(environment_->cluster, environment_->replication, environment_->partitions,
                          self, environment_->identity_key);
+  if (environment_->keeps_schema)
+    update_schema(map);
   storage::write_batch batch;
   batch.put_snapshot(map_address, map.version(), map.SerializeAsString());
   for (uint32_t i = 0; i < environment_->partitions; ++i)

@@ -2,6 +2,7 @@
 #include "nodes/cluster/membership/node_actor.hpp"
 
 #include "nodes/cluster/admin/failed_reply.hpp"
+#include "nodes/cluster/membership/schema.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -77,6 +78,8 @@ caf::result<Reply> node_actor::change_map(tl::expected<ClusterMap, refusal> next
   auto replica = environment_->replicas->at(0);
   if (!replica)
     return failed(UNAVAILABLE, "This node is no longer the leader of partition 0. Try again.");
+  if (environment_->keeps_schema)
+    update_schema(*next);
   storage::write_batch batch;
   batch.put_snapshot(map_address, next->version(), next->SerializeAsString());
   proposed_version_ = next->version();
@@ -85,6 +88,21 @@ caf::result<Reply> node_actor::change_map(tl::expected<ClusterMap, refusal> next
   auto promise = make_response_promise();
   wishes_.push_back({next->version(), promise, now_ms() + wish_patience_ms});
   return promise;
+}
+
+/// Most new schemas arrive with the change that records a node's new version. This covers a new
+/// build of the same version, and a controller that was upgraded last.
+void node_actor::keep_schema() {
+  if (!environment_->keeps_schema || !is_controller() || schema_kept_version_ == map_.version()
+      || (proposed_version_ > map_.version() && now_ms() - proposed_ms_ < proposal_patience_ms))
+    return;
+  auto next = map_;
+  if (!update_schema(next)) {
+    schema_kept_version_ = map_.version();
+    return;
+  }
+  next.set_version(next.version() + 1);
+  change_map(std::move(next));
 }
 
 void node_actor::answer_wishes() {

@@ -19,6 +19,7 @@ void node_actor::take_news(const news_input& x) {
     split_.note_duplicate(now_ms());
   if (x.news.has_twin() || !x.news.turned_away().empty())
     return;
+  handlers_.hear(x.news);
   peer->map_version = x.news.map_version();
   peer->in_cluster = peer->in_cluster || x.news.map_version() > 0;
   peer->mark = x.news.life().mark();
@@ -48,8 +49,10 @@ News node_actor::news_for(const known_peer& peer) const {
       leader->set_term(leaders_[i].term);
       leader->set_node(leaders_[i].node);
     }
-  if (peer.who.node != 0)
+  if (peer.who.node != 0) {
     directory_.introduce(news);
+    handlers_.introduce(news);
+  }
   for (uint32_t i = 0; i < environment_->partitions; ++i)
     if (!is_led(i))
       news.add_leaderless(i);
@@ -57,8 +60,10 @@ News node_actor::news_for(const known_peer& peer) const {
   news.set_write_ms(watch_.write_ms());
   if (peer.map_version < map_.version())
     *news.mutable_map() = map_;
-  if (peer.who.node == 0 && news.has_map())
+  if (peer.who.node == 0 && news.has_map()) {
     news.mutable_map()->clear_identity_key();
+    news.mutable_map()->clear_schema();
+  }
   return news;
 }
 

@@ -62,9 +62,33 @@ void node_actor::watch() {
     return;
   watched_ms_ = now;
   seen.failing_jobs = environment_->jobs->failing();
+  seen.handlers = handlers_.troubles(seen.self);
   for (auto& [begins, text] : watch_.look(seen))
     spdlog::log(begins ? spdlog::level::warn : spdlog::level::info, "{}", text);
   show_findings();
+}
+
+/// A crashed thread waits while the peers are told, so that the next leader is warned.
+void node_actor::watch_handlers() {
+  const auto& guard = environment_->guard;
+  if (!guard)
+    return;
+  const auto slow = handlers_.look(system(), now_ms());
+  environment_->replica_reader_stall->set(
+    std::ranges::any_of(slow, &actors::slow_call::is_replica_read));
+  if (std::cmp_greater(std::ranges::count_if(slow, &actors::slow_call::is_abandoned),
+                       actors::max_abandoned_handlers))
+    environment_->failure->set({HANDLER_FAILED, "Too many abandoned handlers are still running. "
+                                                "The node exits to free their threads."});
+  if (handlers_.has_news())
+    spread_news(true);
+  if (!guard->has_logged_crash())
+    return;
+  constexpr int64_t sending_ms = 250;
+  if (told_crash_ms_ == 0)
+    told_crash_ms_ = now_ms();
+  if (peers_.empty() || now_ms() - told_crash_ms_ >= sending_ms)
+    guard->let_crash_proceed();
 }
 
 /// A leader has heard from a majority, so a node that knows one also knows of every purge that was

@@ -6,6 +6,7 @@
 
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/cluster/membership/schema.hpp"
 #include "storage/writer.hpp"
 
 #include <spdlog/spdlog.h>
@@ -46,6 +47,8 @@ void node_actor::take_map(ClusterMap map) {
   }
   if (map_.birth() != 0 && map.birth() != map_.birth())
     return;
+  if (!can_read_schema(map))
+    return;
   map_ = std::move(map);
   purge_.note_order(map_.purge().number());
   former_peers_.record(map_, environment_->self.id());
@@ -73,6 +76,20 @@ void node_actor::take_map(ClusterMap map) {
   act_by_map();
   answer_wishes();
   spread_news(true);
+}
+
+/// A node that would misread the cluster's data ends instead of joining.
+bool node_actor::can_read_schema(const ClusterMap& map) {
+  if (!environment_->keeps_schema || map.schema() == map_.schema())
+    return true;
+  const auto changes = compare_with_stored_schema(map.schema());
+  if (!changes.breaking.empty()) {
+    environment_->failure->set({CONFLICT, breaking_changes_text(changes, "the cluster")});
+    return false;
+  }
+  for (const auto& change : changes.notable)
+    spdlog::warn("in this version {}, which can break HTTP clients", change);
+  return true;
 }
 
 void node_actor::act_by_map() {

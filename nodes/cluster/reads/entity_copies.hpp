@@ -4,6 +4,7 @@
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/entities/read_cache.hpp"
 #include "actors/runtime/recent_table.hpp"
+#include "actors/runtime/supervision/handler_guard.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/records/stream_follower.hpp"
 
@@ -17,13 +18,19 @@ namespace touchline::cluster {
 /// Copies on one node. The least recently used one is dropped, and loaded again when it is needed.
 inline constexpr std::size_t max_entity_copies = 1'024;
 
+/// Records that one read may apply. The leader answers for an entity that needs more, because all
+/// reads of the node would wait meanwhile.
+inline constexpr uint64_t max_copy_replay_records = 20'000;
+
 /// Not thread safe.
 class entity_copies {
 public:
-  /// `store` must outlive it.
-  entity_copies(const storage::store& store, actors::entity_kinds kinds)
+  /// `store` and `guard`, which may be null, must outlive it.
+  entity_copies(const storage::store& store, actors::entity_kinds kinds,
+                actors::handler_guard* guard = nullptr)
     : store_{store},
-      kinds_{std::move(kinds)} {}
+      kinds_{std::move(kinds)},
+      guard_{guard} {}
 
   /// Answers a read from what the store holds now, as the entity would. Fails if the leader has to
   /// answer instead. A copy that was made at another `content_version` is loaded again.
@@ -47,11 +54,12 @@ private:
   bool load(const std::string& address, const actors::entity_kind& kind, entity_copy& out) const;
   bool advance(const std::string& address, const actors::entity_kind& kind,
                entity_copy& copy) const;
-  static answer decide(const actors::entity_kind& kind, entity_copy& copy, const header& head,
-                       uint32_t number, const google::protobuf::Message& body);
+  answer decide(const actors::entity_kind& kind, entity_copy& copy, const header& head,
+                       uint32_t number, const google::protobuf::Message& body) const;
 
   const storage::store& store_;
   const actors::entity_kinds kinds_;
+  actors::handler_guard* guard_;
   actors::recent_table<entity_copy> copies_{max_entity_copies};
 };
 

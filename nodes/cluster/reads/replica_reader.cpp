@@ -39,7 +39,7 @@ replica_reader::replica_reader(caf::actor_config& config,
                                actors::entity_kinds kinds)
   : event_based_actor{config},
     environment_{std::move(environment)},
-    copies_{*environment_->store, std::move(kinds)},
+    copies_{*environment_->store, std::move(kinds), environment_->guard.get()},
     partitions_(environment_->partitions) {
   // The store outlives this actor.
   environment_->connections->running->fetch_add(1);
@@ -56,6 +56,7 @@ caf::behavior replica_reader::make_behavior() {
             take(std::move(x), is_local);
             return caf::delegated<Reply>{};
           },
+          [this](forget_copies) { copies_.clear(); },
           [this](ClusterMap& x) {
             map_ = std::move(x);
             // The copies may hold people who have been erased.
@@ -299,6 +300,12 @@ tl::expected<ReplicaAnswer, refusal> replica_reader::read(uint32_t partition,
     const auto why = actors::tenant_locked(lock->tenant());
     return to_replica_answer({{}, why.code, why.text, {}});
   }
+  // During an upgrade, two versions can compute different states from the same events.
+  if (const auto* leader
+      = find_node(map_, environment_->replicas_of->signals->at(partition).leader.load());
+      leader && leader->id() != environment_->self.id()
+      && leader->version() != environment_->self.version() && knows_leader(partition))
+    return tl::unexpected{refusal{UNAVAILABLE, "The leader runs another version."}};
   header head;
   head.time_ms = environment_->time->now_ms();
   if (const auto revision = environment_->runtime->routes().revision();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/cluster/cluster.pb.h"
+#include "nodes/cluster/reads/reader_stall.hpp"
 #include "nodes/cluster/replicas/leader_watch.hpp"
 
 #include <caf/actor.hpp>
@@ -24,18 +25,24 @@ struct replica_question {
   std::function<void(Reply)> done = {};
 };
 
+/// Snapshots have been replaced, so the reader loads its copies of entities again.
+struct forget_copies {};
+
 /// Thread safe.
 struct replica_reads {
   /// Takes `replica_question`.
   caf::actor reader;
   std::shared_ptr<const leader_watch> leaders;
   uint32_t node = 0;
+  std::shared_ptr<reader_stall> stall = std::make_shared<reader_stall>();
 };
 
 } // namespace touchline::cluster
 
 CAF_BEGIN_TYPE_ID_BLOCK(touchline_replica_reads, first_custom_type_id + 484)
   CAF_ADD_TYPE_ID(touchline_replica_reads, (touchline::cluster::replica_question))
+  CAF_ADD_TYPE_ID(touchline_replica_reads, (touchline::cluster::forget_copies))
 CAF_END_TYPE_ID_BLOCK(touchline_replica_reads)
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::replica_question)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::forget_copies)

@@ -18,7 +18,8 @@ bool unapplied_changes::take(const replica_progress& progress) {
     if (entry.type == consensus::entry_type::command && !append_frames(*entry.data, batch))
       return false;
     for (const auto& operation : batch.operations())
-      if (operation.what == storage::write_batch::operation::verb::append)
+      if (operation.what == storage::write_batch::operation::verb::append
+          || operation.where == storage::table::snapshots)
         changes_[std::string{storage::split_key(batch.key(operation)).name}] = index;
   }
   seen_ = progress.seen;

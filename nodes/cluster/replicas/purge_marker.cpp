@@ -11,10 +11,7 @@ namespace {
 
 /// Like the cluster map, the marker is a snapshot without a stream, so it is not an entity.
 std::string marker_address(uint32_t partition, uint32_t partitions) {
-  for (uint64_t n = 0;; ++n)
-    if (auto address = "purge-marker/" + std::to_string(n);
-        actors::partition_of(address, partitions) == partition)
-      return address;
+  return actors::address_in_partition("purge-marker", partition, partitions);
 }
 
 } // namespace

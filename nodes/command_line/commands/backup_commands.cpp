@@ -21,6 +21,7 @@
 #include "nodes/backup/restore/restored_directory.hpp"
 #include "nodes/backup/restore/survivors.hpp"
 #include "nodes/backup/restore/tenant_option.hpp"
+#include "nodes/cluster/membership/schema.hpp"
 #include "nodes/cluster/replicas/stored_content.hpp"
 #include "nodes/command_line/commands/tenant_commands.hpp"
 #include "nodes/command_line/serving/end_signals.hpp"
@@ -435,6 +436,9 @@ tl::expected<restore_point, std::string> find_moment(const backup_arguments& arg
   });
   if (!point)
     return point;
+  if (const auto changes = cluster::compare_with_stored_schema(schema_of(point->used));
+      !changes.breaking.empty())
+    return tl::unexpected{cluster::breaking_changes_text(changes, "the backups in " + args.folder)};
   if (auto there = some.place->download(point->used); !there)
     return tl::unexpected{there.error().text};
   const auto unclear = find_unclear_dates(*point, some.all, key, only_tenant(args.tenant),

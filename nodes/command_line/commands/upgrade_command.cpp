@@ -1,76 +1,18 @@
 #include "nodes/command_line/commands/upgrade_command.hpp"
 
-#include "nodes/access/connect_access.hpp"
 #include "nodes/access/local_cluster.hpp"
-#include "nodes/access/open_access.hpp"
-#include "nodes/command_line/application_commands.hpp"
 #include "nodes/command_line/commands/membership_commands.hpp"
+#include "nodes/command_line/commands/upgrade_rehearsal.hpp"
 #include "nodes/command_line/setup/config_check.hpp"
 #include "nodes/command_line/setup/installed_file.hpp"
-#include "nodes/records/directory_copy.hpp"
-#include "nodes/records/reading_check.hpp"
-#include "nodes/records/stored_state.hpp"
-#include "nodes/security/storage_keys.hpp"
-#include "nodes/telemetry/program_version.hpp"
-#include "text/counted.hpp"
 
-#include <algorithm>
-#include <iostream>
+#include <memory>
 
 namespace touchline::nodes {
 
 namespace {
 
 namespace fs = std::filesystem;
-
-/// Prints what is not understood of what is stored; nothing when it cannot be read at all.
-/// `running` is where to ask when the data directory is in use.
-std::optional<bool> check_records(common_options options, std::optional<connection> running) {
-  std::unique_ptr<directory_copy> copy;
-  std::string why_not_copied;
-  auto failed = [](const std::string& why) {
-    fail(why);
-    return std::nullopt;
-  };
-  if (!options.connect) {
-    if (auto there = check_stored(options.config); !there)
-      return failed(there.error());
-    // A process that works on the directory, and lets others in, is asked instead.
-    auto beside = options.config.data_directory;
-    beside += ".upgrade-check";
-    auto made
-      = load_storage_keys(options.config.encryption)
-          .map_error([](const key_error& why) { return why.text; })
-          .and_then([&](const storage::store_keys& keys) {
-            return directory_copy::make(options.config.data_directory, beside, keys,
-                                        ". To check a running cluster, use --connect HOST:PORT.");
-          });
-    if (!made && running) {
-      options.connect = std::move(running);
-      why_not_copied = ' ' + made.error();
-    } else if (!made && !find_door(options.config)) {
-      return failed(made.error());
-    }
-    if (made) {
-      copy = std::move(*made);
-      options.config.data_directory = copy->path();
-    }
-  }
-  auto store = open_records(options, expected_reads::all_records);
-  if (!store)
-    return failed(store.error() + why_not_copied);
-  auto found = check_reading(**store);
-  if (!found)
-    return failed(found.error());
-  std::cout << "Records: " << found->records << " in "
-            << counted(found->entities, "entity", "entities") << ", "
-            << (found->unreadable == 0 ? "all readable"
-                                       : std::to_string(found->unreadable) + " unreadable")
-            << ".\n";
-  for (auto& problem : found->problems)
-    std::cout << "  " << problem << '\n';
-  return found->unreadable == 0;
-}
 
 /// The data directory of the node that a cluster's configuration calls its own.
 void choose_directory(common_options& options) {
@@ -80,9 +22,9 @@ void choose_directory(common_options& options) {
         options.config.data_directory = node.data_directory;
 }
 
-int check_upgrade(arguments args) {
+int check_upgrade(arguments args, const rehearsal_options& how) {
   if (args.config_file.empty() && args.data_directory.empty() && args.connect.empty()
-      && fs::exists(installed_configuration()))
+      && how.backups.empty() && fs::exists(installed_configuration()))
     args.config_file = installed_configuration().string();
   auto is_fine = true;
   if (!args.config_file.empty()) {
@@ -104,15 +46,8 @@ int check_upgrade(arguments args) {
     choose_directory(*options);
     running = find_local_cluster(options->config);
   }
-  auto understood = check_records(*options, std::move(running));
-  if (!understood)
-    return 1;
-  is_fine &= *understood;
-  std::cout << this_program().title << ' ' << program_version()
-            << (is_fine ? " can use this configuration and data.\n"
-                        : " cannot use this configuration and data.\n")
-            << std::flush;
-  return is_fine ? 0 : 1;
+  const auto understood = rehearse_upgrade(*options, std::move(running), how);
+  return understood ? print_upgrade_verdict(is_fine && *understood) : 1;
 }
 
 } // namespace
@@ -122,10 +57,24 @@ void add_upgrade_command(CLI::App& app, arguments& args, chosen_command& chosen)
   upgrade->require_subcommand(1);
   auto* check
     = upgrade->add_subcommand("check", "Check that this version can read the existing data");
-  check->footer("Checks the configuration, the certificates and every event of every entity, "
-                "without changing them. The exit status is 1 if this version cannot use them.");
+  check->footer("Checks the configuration, the certificates and the fields of the .proto files, and "
+                "replays every event of every entity, without changing them. It lists the entities "
+                "whose state would change. The exit status is 1 if this version cannot use the "
+                "data; changed states alone do not count.");
   add_common(*check, args);
-  check->callback([&args, &chosen] { chosen = [&args] { return check_upgrade(args); }; });
+  const auto how = std::make_shared<rehearsal_options>();
+  auto* backups = check->add_option("--backup", how->backups,
+                                    "Check the backups in this folder or bucket instead");
+  backups->excludes("--data-dir")->excludes("--connect");
+  check->add_option("--key", how->key_file, "File containing the backup encryption key")
+    ->needs(backups);
+  check
+    ->add_option("--previous", how->previous,
+                 "Compare the states with those that this program computes from the backups")
+    ->needs(backups);
+  check->add_flag("--all", how->lists_all, "List every affected entity, not only the first 20");
+  check->callback(
+    [&args, &chosen, how] { chosen = [&args, how] { return check_upgrade(args, *how); }; });
   auto* finish
     = upgrade->add_subcommand("finish", "Enable this version's features once all nodes run it");
   finish->footer(

@@ -109,7 +109,7 @@ constexpr written_text usual_texts[] = {
   {"uptime_ms", "The time since the node started, in milliseconds."},
   {"version", "The version of the program."},
   {"voters", "The IDs of the nodes that hold a voting replica."},
-  {"waits_for", "The flow's messages that have not been handled yet."},
+  {"waits_for", "The flow's messages that have not been handled or answered yet."},
   {"zone_warnings", "The zones whose loss would stop partitions. Absent if no node names a zone."},
 };
 

@@ -26,6 +26,15 @@ struct replica_client::shared_state {
       found.mapped()(result);
   }
 
+  /// Sends every pending question to the leader.
+  void finish_all() {
+    std::unique_lock guard{mutex};
+    auto all = std::exchange(pending, {});
+    guard.unlock();
+    for (const auto& [number, done] : all)
+      done(tl::unexpected{replica_failure::ask_leader});
+  }
+
   std::mutex mutex;
   std::unordered_map<uint64_t, callback> pending;
   uint64_t last_number = 0;
@@ -34,13 +43,18 @@ struct replica_client::shared_state {
   int64_t last_stale_ms = 0;
   /// Runs the callbacks, so that writing responses does not hold up the node's reader.
   worker callbacks{max_replica_questions};
+  const cluster::reader_stall::listener on_stall
+    = [this] { callbacks.post([this] { finish_all(); }); };
 };
 
 replica_client::replica_client(std::shared_ptr<const cluster::replica_reads> reads,
                                int64_t max_stale_ms)
   : reads_{std::move(reads)},
     max_stale_ms_{max_stale_ms},
-    state_{std::make_shared<shared_state>()} {}
+    state_{std::make_shared<shared_state>()} {
+  if (reads_)
+    reads_->stall->listen({state_, &state_->on_stall});
+}
 
 void replica_client::close() {
   std::unique_lock guard{state_->mutex};
@@ -55,7 +69,7 @@ void replica_client::close() {
 void replica_client::ask(uint32_t partition, cluster::ReplicaRead question, callback done) {
   std::unique_lock guard{state_->mutex};
   if (const bool is_closed = state_->is_closed;
-      is_closed || state_->pending.size() >= max_replica_questions) {
+      is_closed || state_->pending.size() >= max_replica_questions || reads_->stall->is_stalled()) {
     guard.unlock();
     return done(
       tl::unexpected{is_closed ? replica_failure::unavailable : replica_failure::ask_leader});

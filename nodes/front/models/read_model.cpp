@@ -149,7 +149,7 @@ bool read_model::load(const std::string& address, google::protobuf::Message& sta
   while (done && !*done)
     done = (*replay)->step();
   if (!done)
-    return done.error().code == DAMAGED
+    return done.error().code == DAMAGED || done.error().code == HANDLER_FAILED
              ? tolerates({storage::error_code::damaged, done.error().text.text()})
              : keeper_.note_failure();
   return state.ParseFromString((*replay)->state().save()) || keeper_.note_failure();

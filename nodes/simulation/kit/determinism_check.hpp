@@ -29,6 +29,9 @@ public:
   void apply(const actors::entity_kind& kind, actors::entity& live,
              const std::vector<std::string>& events);
 
+  /// Adds a finding of another check, unless it is there already.
+  void add_finding(const std::string& text) { findings_.emplace(text, text); }
+
   /// Repeats earlier calls, which finds global state that other calls have changed since. Returns
   /// all findings, one for each handler.
   std::vector<std::string> finish();

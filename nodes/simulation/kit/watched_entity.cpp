@@ -1,5 +1,6 @@
 #include "nodes/simulation/kit/watched_entity.hpp"
 
+#include "actors/runtime/entities/handler_mistakes.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/operations.hpp"
 
@@ -54,6 +55,11 @@ private:
     watchers_.on_decision(head.to);
     auto result = watchers_.determinism.decide(kind_, *live_, head, number, subject, call);
     watchers_.request.note(head.message_id(), result);
+    if (result)
+      for (const auto& mistake : {actors::find_answer_mistake(head, number, *result),
+                                  actors::find_lost_message(number, *result)})
+        if (mistake)
+          watchers_.determinism.add_finding(*mistake);
     events_ = result ? result->events : std::vector<std::string>{};
     return result;
   }

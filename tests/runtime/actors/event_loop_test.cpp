@@ -3,12 +3,14 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/event_loop.hpp"
+#include "actors/runtime/supervision/handler_guard.hpp"
 
 #include <caf/actor_system_config.hpp>
 #include <caf/event_based_actor.hpp>
 #include <caf/init_global_meta_objects.hpp>
 #include <caf/send.hpp>
 
+#include <atomic>
 #include <future>
 #include <string>
 #include <thread>
@@ -35,6 +37,32 @@ template <class T>
 bool arrives(std::promise<T>& promise) {
   return promise.get_future().wait_for(60s) == std::future_status::ready;
 }
+
+/// Runs one handler, which waits for `released`.
+class blocked_entity final : public caf::event_based_actor, public touchline::actors::runs_handlers {
+public:
+  blocked_entity(caf::actor_config& config, touchline::actors::handler_guard* guard,
+                 std::shared_future<void> released, std::atomic<size_t>* started)
+    : event_based_actor{config},
+      guard_{guard},
+      released_{std::move(released)},
+      started_{started} {}
+
+  caf::behavior make_behavior() override {
+    touchline::actors::handler_guard::run(guard_, {"team/en/a", {}}, [this] {
+      ++*started_;
+      released_.wait();
+    });
+    return {};
+  }
+
+  void handler_timed_out(const std::string& /*why*/, bool /*while_loading*/) override {}
+
+private:
+  touchline::actors::handler_guard* guard_;
+  std::shared_future<void> released_;
+  std::atomic<size_t>* started_;
+};
 
 } // namespace
 
@@ -144,4 +172,27 @@ BOOST_AUTO_TEST_CASE(timers_fire_while_the_only_worker_blocks) {
     outcome.set_value(arrives(fired));
   });
   BOOST_TEST(outcome.get_future().get());
+}
+
+BOOST_AUTO_TEST_CASE(other_actors_run_however_many_handlers_block) {
+  using touchline::actors::max_replaced_workers;
+  constexpr auto entities = max_replaced_workers + 20;
+  const auto guard = touchline::actors::handler_guard::create({}, {});
+  std::promise<void> release;
+  std::promise<void> has_run;
+  std::atomic<size_t> started = 0;
+  {
+    loop_config config{1};
+    caf::actor_system system{config};
+    const auto released = release.get_future().share();
+    for (size_t i = 0; i < entities; ++i)
+      system.spawn<blocked_entity>(guard.get(), released, &started);
+    while (started < max_replaced_workers)
+      std::this_thread::sleep_for(1ms);
+    system.spawn([&has_run] { has_run.set_value(); });
+    BOOST_TEST(arrives(has_run));
+    BOOST_TEST(started == max_replaced_workers);
+    release.set_value();
+  }
+  BOOST_TEST(started == entities);
 }

@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(every_record_of_every_entity_is_read_to_the_first_that_is_n
   BOOST_TEST(found.problems == problems, boost::test_tools::per_element());
 }
 
-BOOST_AUTO_TEST_CASE(a_snapshot_of_a_newer_program_is_not_understood) {
+BOOST_AUTO_TEST_CASE(a_snapshot_of_a_newer_program_is_a_change_because_it_is_rebuilt) {
   storage::memory_store store;
   storage::write_batch batch;
   batch.append(manager, 1, record_with(1, ""));
@@ -72,6 +72,9 @@ BOOST_AUTO_TEST_CASE(a_snapshot_of_a_newer_program_is_not_understood) {
   snapshot.set_state(newer_part);
   batch.put_snapshot(manager, 1, snapshot.SerializeAsString());
   write(store, std::move(batch));
-  BOOST_TEST(check(store).problems.front()
-             == "the snapshot of team-manager/en has fields that this program does not recognise");
+  const auto found = check(store);
+  BOOST_TEST(found.problems.empty());
+  BOOST_TEST_REQUIRE(found.changes.size() == 1u);
+  BOOST_TEST(found.changes.front().address == manager);
+  BOOST_TEST(found.changes.front().fields.contains("removed field 1000"));
 }

@@ -27,6 +27,8 @@ const inProto = [
 const inSource = [
   ['a missing handler', / {2}static decided<event> decide\(const state& count[^]*?\n {2}}\n/, '', /no handler for it/, /demo::Get/],
   ['a missing apply', /\bapply\(/g, 'add_to(', /has no `apply`/, /counter/],
+  ['an apply that takes a copy', 'apply(state& count', 'apply(state count', /`apply` works on a copy/, /counter/],
+  ['an apply that returns a copy', /void apply\(state& count[^]*?\n {2}}/, 'state apply(const state& count, event) { return count; }', /works on a copy/],
   ['a missing kind', /.*kind = .*/, '', /An entity needs `kind`/, /counter/],
   ['a type that is no message', 'demo::Get>', 'demo::Get, demo::Count>', /not a catalogue message/, /demo::Count/]
 ];

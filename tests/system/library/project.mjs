@@ -39,7 +39,7 @@ export class Project {
   constructor(example, folder) {
     this.folder = folder;
     this.build = path.join(folder, 'build');
-    cpSync(path.join(source, 'examples', example), folder, { recursive: true });
+    cpSync(path.resolve(source, 'examples', example), folder, { recursive: true });
   }
 
   read(file) {

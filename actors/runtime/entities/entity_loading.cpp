@@ -1,0 +1,160 @@
+// The part of an entity's actor that loads it from its snapshot and records, and writes snapshots.
+#include "actors/runtime/entities/entity_actor.hpp"
+#include "actors/runtime/entities/event_replay.hpp"
+#include "actors/runtime/entities/snapshot_version.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+
+namespace touchline::actors {
+
+tl::expected<void, refusal> entity_actor::begin_load() {
+  auto stored = environment_->store->read_snapshot(address_);
+  if (!stored)
+    return tl::unexpected{to_refusal(stored.error())};
+  const auto& snapshot = *stored;
+  if (!snapshot)
+    return {};
+  EntitySnapshot x;
+  const auto is_parsed = x.ParseFromString(snapshot->bytes);
+  const auto is_usable = is_parsed && !must_rebuild_ && is_current(x, kind_);
+  if (!is_parsed || (is_usable && !entity_->load(x.state())))
+    return refuse(DAMAGED, "The snapshot of " + address_ + " is not valid for the entity type "
+                             + kind_.name + ". Restore the data directory from a backup.");
+  snapshot_position_ = x.position();
+  snapshot_bytes_ = snapshot->bytes.size();
+  if (is_usable) {
+    position_ = x.position();
+    take_marks_and_timers(x);
+    return {};
+  }
+  x.clear_state();
+  outdated_ = std::make_unique<EntitySnapshot>(std::move(x));
+  return {};
+}
+
+/// These come from the snapshot even if its state does not: a restore can have corrected them.
+void entity_actor::take_marks_and_timers(const EntitySnapshot& snapshot) {
+  timers_ = {};
+  timers_.load(snapshot);
+  inbox_.clear();
+  for (const auto& mark : snapshot.inbox())
+    inbox_[mark.from()] = mark.sequence();
+}
+
+tl::expected<bool, refusal> entity_actor::load_step() {
+  auto page = read_record_page(*environment_->store, address_, position_ + 1);
+  if (!page)
+    return tl::unexpected{std::move(page.error())};
+  handler_call call{address_, key_, nullptr, this};
+  if (auto applied = apply_records(kind_, entity_, page->records, environment_->guard.get(), call);
+      !applied)
+    return tl::unexpected{std::move(applied.error())};
+  for (auto& x : page->records) {
+    // A stream that was loaded after a deletion starts after the tombstone.
+    if (x.position() != position_ + 1 && position_ != 0 && !ending_)
+      return refuse(DAMAGED, "Record " + std::to_string(position_ + 1) + " of " + address_
+                               + " is missing. Restore the data directory from a backup.");
+    position_ = x.position();
+    timers_.apply(x);
+    if (!x.cause().from().empty())
+      inbox_[x.cause().from()] = x.cause().sequence();
+    ending_.reset();
+    if (x.ends_entity())
+      forget_history(std::move(x));
+    else if (outdated_ && outdated_->position() == position_)
+      take_marks_and_timers(*outdated_);
+  }
+  return page->at_end ? end_load().map([] { return true; }) : false;
+}
+
+tl::expected<void, refusal> entity_actor::end_load() {
+  if (auto checked = apply_tombstone(); !checked)
+    return checked;
+  if (outdated_ && position_ < outdated_->position())
+    return refuse(DAMAGED, "Record " + std::to_string(position_ + 1) + " of " + address_
+                             + " is missing. Restore the data directory from a backup.");
+  handler_guard::run(environment_->guard.get(), {address_, key_, nullptr, this},
+                     [this] { state_deadline_ms_ = entity_->deadline_ms(); });
+  deadline_ms_ = next_deadline_ms();
+  if (std::exchange(outdated_, nullptr) || must_rebuild_)
+    report_rebuild();
+  must_rebuild_ = false;
+  return {};
+}
+
+/// Release 0.3.0 would use the new snapshot after a rollback, so it waits for the next record.
+void entity_actor::report_rebuild() {
+  entity_snapshot out{slot_, incarnation_, {}, true};
+  const auto may_write = must_rebuild_ || has_runtime_0_4(environment_->routes->revision());
+  if (may_write && !ending_ && position_ > 0) {
+    snapshot_position_ = 0;
+    if (const auto bytes = take_snapshot())
+      put_idle_snapshot(out.batch, *bytes);
+  }
+  // Other code can derive another deadline from the same events.
+  if (!kind_.has_timers && kind_.can_handle(number_of<DeadlinePassed>) && !ending_) {
+    out.deadline_ms = deadline_ms_;
+    put_deadline(out.batch);
+  }
+  environment_->metrics->snapshot_rebuilds->inc();
+  send(partition_, std::move(out));
+}
+
+/// A long replay gives way to other actors between its steps.
+void entity_actor::continue_load() {
+  const auto at_end = load_step();
+  if (!at_end)
+    return fail(at_end.error().code, at_end.error().text, true);
+  if (!*at_end)
+    return send(caf::actor{this}, load_request{});
+  is_loading_ = false;
+  for (const auto& request : std::exchange(held_, {}))
+    if (!has_failed_)
+      request();
+}
+
+std::optional<std::string> entity_actor::take_snapshot() {
+  if (position_ == snapshot_position_)
+    return std::nullopt;
+  EntitySnapshot x;
+  x.set_position(position_);
+  x.set_version(snapshot_version(kind_));
+  x.set_state(entity_->save());
+  timers_.save(x);
+  for (const auto& [from, sequence] : inbox_) {
+    auto* mark = x.add_inbox();
+    mark->set_from(from);
+    mark->set_sequence(sequence);
+  }
+  auto bytes = x.SerializeAsString();
+  snapshot_position_ = position_;
+  snapshot_bytes_ = bytes.size();
+  if (bytes.size() > storage::max_value_bytes)
+    return std::nullopt;
+  return bytes;
+}
+
+void entity_actor::put_idle_snapshot(storage::write_batch& batch, const std::string& bytes) const {
+  if (environment_->routes->uses_archive())
+    batch.put_compressed_snapshot(address_, position_, bytes);
+  else
+    batch.put_snapshot(address_, position_, bytes);
+}
+
+void entity_actor::passivate() {
+  entity_passivated last{slot_, incarnation_, {}};
+  if (const auto bytes = take_snapshot())
+    put_idle_snapshot(last.batch, *bytes);
+  send(partition_, std::move(last));
+  quit();
+}
+
+void entity_actor::write_snapshot() {
+  const auto bytes = take_snapshot();
+  if (!bytes)
+    return;
+  entity_snapshot out{slot_, incarnation_, {}};
+  out.batch.put_snapshot(address_, position_, *bytes);
+  send(partition_, std::move(out));
+}
+
+} // namespace touchline::actors
