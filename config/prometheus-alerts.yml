@@ -116,6 +116,13 @@ groups:
         annotations:
           summary: "The background job {{ $labels.name }} keeps failing on {{ $labels.instance }}."
           description: "Its work is retried, but is not getting done. Run `touchline nodes` to see why. See docs/operator/monitoring.md#jobfailing"
+      - alert: SlowHandler
+        expr: touchline_troubles{trouble="slow-handler"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Handlers on {{ $labels.instance }} are slow or stuck."
+          description: "Run `touchline nodes` to see which. See docs/operator/monitoring.md#slowhandler"
       - alert: CertificateExpires
         expr: touchline_troubles{trouble="certificate"} > 0
         labels: {severity: ticket}

@@ -777,8 +777,10 @@ void cluster_node::write_snapshots() {
   constexpr int64_t timeout_ms = 2'000;
   constexpr std::chrono::milliseconds step{20};
   const auto deadline_ms = actors::system_clock().steady_ms() + timeout_ms;
-  if (failure() || runtime_->active_entities() == 0 || !wait_until_readable(timeout_ms))
+  if (failure() || runtime_->active_entities() == 0)
     return;
+  // An entity leaves memory only once its records are in the store.
+  std::ignore = wait_until_readable(timeout_ms);
   runtime_->begin_passivation();
   for (auto left = UINT64_MAX; actors::system_clock().steady_ms() < deadline_ms;) {
     std::this_thread::sleep_for(step);

@@ -1,5 +1,6 @@
 #include "nodes/simulation/simulated_cluster.hpp"
 
+#include "actors/runtime/entities/snapshot_version.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "nodes/cluster/peers/network.hpp"
 
@@ -39,6 +40,7 @@ simulated_cluster::simulated_cluster(const cluster_options& options)
     began_{scheduler_->clock().now()},
     leaders_(options.partitions),
     committed_(options.partitions) {
+  actors::ignore_program_build();
   around_.system = system_.get();
   around_.time = &time_;
   around_.chance = &chance_;

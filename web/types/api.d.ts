@@ -246,6 +246,7 @@ declare namespace Api {
                 id: string;
                 message: string;
                 to: string;
+                unanswered: boolean;
             }[];
         }[];
         next: string | null;

@@ -125,6 +125,8 @@ decided<TeamManagerEvent> configure_division(const TeamManagerState& state,
   result.record(std::move(stored));
   if (const auto season = newest_season(state, message.league()); !season.empty())
     return std::move(result.send(terms_for_season(message, season)));
+  if (message.pyramid().empty())
+    return result;
   PyramidReport done;
   done.set_pyramid(message.pyramid());
   return std::move(result.send(std::move(done)));

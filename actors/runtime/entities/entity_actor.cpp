@@ -198,7 +198,7 @@ void entity_actor::handle(const header& head, uint32_t number,
   try {
     decided = is_cached ? decide_cached(head, number, body) : decide(head, number, body);
   } catch (const handler_stopped& stopped) {
-    if (stopped.is_abandoned)
+    if (stopped.why == handler_stopped::reason::abandoned)
       throw;
     return give_up(head, number, body, stopped.what(), 2);
   }

@@ -48,7 +48,12 @@ tl::expected<void, refusal> apply_records(const entity_kind& kind, std::unique_p
   };
   try {
     if (guard && !records.empty() && guard->is_suspect(call.key))
-      guard->try_first(call, [&] { std::ranges::for_each(records, apply); });
+      guard->try_first(call, [&] {
+        for (const auto& x : records) {
+          note_trial_progress(x.position());
+          apply(x);
+        }
+      });
     for (const auto& x : records) {
       handler_guard::run(guard, call, [&] { apply(x); });
       if (!is_recognised)
@@ -58,7 +63,8 @@ tl::expected<void, refusal> apply_records(const entity_kind& kind, std::unique_p
                                   x.position(), call.address, kind.name));
     }
   } catch (const handler_stopped& stopped) {
-    return refuse(HANDLER_FAILED, std::string{stopped.what()});
+    const auto is_temporary = stopped.why == handler_stopped::reason::too_many_trials;
+    return refuse(is_temporary ? UNAVAILABLE : HANDLER_FAILED, std::string{stopped.what()});
   } catch (const std::exception& failure) {
     return thrown(failure.what());
   } catch (...) {

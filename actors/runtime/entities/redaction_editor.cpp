@@ -70,14 +70,14 @@ std::optional<std::string> redaction_editor::edit_record(uint64_t position,
   return is_changed ? std::optional{record.SerializeAsString()} : std::nullopt;
 }
 
-/// An erasure must not depend on `apply`. If that fails, or is suspected to, the snapshot is left
-/// without a state and is rebuilt when the entity is loaded.
+/// An erasure must not depend on `apply`. If that fails, the snapshot is left without a state, and
+/// is rebuilt when the entity is loaded.
 void redaction_editor::apply(const Record& record) {
   const auto guard = handler_guard::of_process();
   handler_call call{address_, load_key(address_)};
   has_apply_failed_
     = has_apply_failed_
-      || (guard && (guard->is_suspect(call.key) || why_blocked(guard->options(), address_)))
+      || (guard && why_blocked(guard->options(), address_))
       || !apply_records(*kind_, rebuilt_, {&record, 1}, guard.get(), call);
 }
 
@@ -87,7 +87,8 @@ std::optional<std::string> redaction_editor::edit_snapshot() {
     return std::nullopt;
   auto is_changed = redactor_->renamer().rename(snapshot_);
   if (is_snapshot_outdated_) {
-    auto state = has_apply_failed_ ? std::string{} : rebuilt_->save();
+    // Release 0.3.0 ignores the version. It refuses these bytes, but would accept an empty state.
+    auto state = has_apply_failed_ ? std::string{"\xff"} : rebuilt_->save();
     is_changed = is_changed || state != snapshot_.state();
     snapshot_.set_version(has_apply_failed_ ? std::string{} : snapshot_version(*kind_));
     snapshot_.set_state(std::move(state));

@@ -2,11 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <atomic>
 #include <bit>
 #include <cstring>
+#include <filesystem>
 #include <span>
 
 #include <link.h>
+#include <xxhash.h>
 
 namespace touchline::actors {
 
@@ -30,36 +33,64 @@ std::string build_id_in(std::span<const unsigned char> notes, std::size_t alignm
   return {};
 }
 
-/// The first object that is listed is the program itself.
-std::string own_build_id() {
-  std::string out;
-  ::dl_iterate_phdr(
-    [](dl_phdr_info* object, std::size_t, void* result) {
-      auto& id = *static_cast<std::string*>(result);
-      for (const auto& segment : std::span{object->dlpi_phdr, object->dlpi_phnum})
-        if (segment.p_type == PT_NOTE && id.empty())
-          id = build_id_in({std::bit_cast<const unsigned char*>(object->dlpi_addr + segment.p_vaddr),
-                            segment.p_memsz},
-                           segment.p_align == 8 ? 8 : 4);
-      return 1;
-    },
-    &out);
-  return out;
+bool is_system_library(std::string_view path) {
+  return path.starts_with("/lib") || path.starts_with("/usr/lib") || path.starts_with("linux-");
 }
 
-std::string& installed_build() {
-  static std::string build = '+' + own_build_id();
-  return build;
+/// The time at which a file was written stands in for a missing build id.
+std::string identity_of_object(const dl_phdr_info& object) {
+  for (const auto& segment : std::span{object.dlpi_phdr, object.dlpi_phnum}) {
+    if (segment.p_type != PT_NOTE)
+      continue;
+    const auto* notes = std::bit_cast<const unsigned char*>(object.dlpi_addr + segment.p_vaddr);
+    if (auto id = build_id_in({notes, segment.p_memsz}, segment.p_align == 8 ? 8 : 4); !id.empty())
+      return id;
+  }
+  std::error_code ignored;
+  const std::string path = object.dlpi_name;
+  const auto written
+    = std::filesystem::last_write_time(path.empty() ? "/proc/self/exe" : path, ignored);
+  return std::to_string(written.time_since_epoch().count());
+}
+
+/// Of the program and its own shared libraries, which may hold handlers too.
+std::string own_build_id() {
+  std::string all;
+  ::dl_iterate_phdr(
+    [](dl_phdr_info* object, std::size_t, void* out) {
+      if (!is_system_library(object->dlpi_name))
+        static_cast<std::string*>(out)->append(identity_of_object(*object));
+      return 0;
+    },
+    &all);
+  return fmt::format("{:016x}", XXH3_64bits(all.data(), all.size())).substr(0, 2 * build_id_bytes);
+}
+
+struct program_identity {
+  std::string version;
+  std::string build;
+  std::atomic<bool> ignores_build = false;
+};
+
+program_identity& installed_identity() {
+  static program_identity identity;
+  return identity;
 }
 
 } // namespace
 
 void install_program_version(std::string_view version) {
-  installed_build() = std::string{version} + '+' + own_build_id();
+  installed_identity().version = version;
+  installed_identity().build = std::string{version} + '+' + own_build_id();
+}
+
+void ignore_program_build() {
+  installed_identity().ignores_build = true;
 }
 
 const std::string& program_build() {
-  return installed_build();
+  const auto& identity = installed_identity();
+  return identity.ignores_build ? identity.version : identity.build;
 }
 
 std::string snapshot_version(const entity_kind& kind) {

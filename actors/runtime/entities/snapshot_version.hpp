@@ -13,7 +13,11 @@ namespace touchline::actors {
 /// Sets the application's version, before the first node starts.
 void install_program_version(std::string_view version);
 
-/// The version and the linker's build id, as "1.4.2+364f908dce31".
+/// Leaves the build out of `program_build` from now on, so that a simulation's seed gives the same
+/// bytes in every build.
+void ignore_program_build();
+
+/// The version and a hash of the linker's build ids, as "1.4.2+364f908dce31".
 const std::string& program_build();
 
 /// What this program writes into the snapshots of a kind.

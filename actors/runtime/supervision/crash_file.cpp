@@ -93,8 +93,11 @@ void crash_file::merge(const suspect& x) {
     return;
   auto* const known = std::ranges::find(content_->suspects, x.id, &suspect::id);
   if (known != content_->suspects.end()) {
+    const auto is_cleared = known->kind == failure_kind::cleared || x.kind == failure_kind::cleared;
     if (x.age_ms < known->age_ms)
       *known = x;
+    if (is_cleared)
+      known->kind = failure_kind::cleared;
   } else if (auto& room = room_for_suspect(); room.id == 0 || x.age_ms <= room.age_ms
                                               || x.key.handler != room.key.handler) {
     room = x;
@@ -108,6 +111,12 @@ suspect& crash_file::room_for_suspect() {
       all, [&x](const suspect& other) { return other.key.handler == x.key.handler; });
     return std::tuple{x.id == 0, same_handler, x.age_ms};
   });
+}
+
+void crash_file::clear(const call_key& key) {
+  for (auto& x : content_->suspects)
+    if (x.id != 0 && x.key == key && x.kind == failure_kind::killed)
+      x.kind = failure_kind::cleared;
 }
 
 void crash_file::age(int64_t elapsed_ms) {
@@ -127,28 +136,41 @@ std::vector<suspect> crash_file::suspects() const {
   return out;
 }
 
+/// A kill may have been an operator's, so it weighs half as much as a crash.
 verdict crash_file::judge(const call_key& key) const {
-  auto needs_trial = false;
-  auto strikes = 0;
+  constexpr int crash_weight = 2;
+  const auto is_load = key.message == 0;
+  auto has_failed = false;
+  auto against_call = 0;
+  auto against_entity = 0;
+  auto against_handler = 0;
   std::set<uint64_t> entities_of_handler;
   for (const auto& x : content_->suspects) {
     if (x.id == 0)
       continue;
+    const auto is_kill = x.kind == failure_kind::killed || x.kind == failure_kind::cleared;
+    const auto weight = is_kill ? 1 : crash_weight;
     const auto is_recent = x.age_ms < probation_ms;
-    needs_trial = needs_trial || x.key == key;
-    // A trial run did not reproduce the fault. One kill may have been an operator's.
-    if (x.key == key && x.was_tried && is_recent && x.program == content_->program)
-      strikes += x.kind == failure_kind::crashed ? 2 : 1;
+    has_failed = has_failed || x.key == key;
+    // Either a trial run did not reproduce the fault, or another one would only repeat it.
+    if (x.key == key && is_recent && x.program == content_->program
+        && (x.was_tried || (is_load && x.kind == failure_kind::contained)))
+      against_call += weight;
     // Loading is rare, so its trial runs can go on for longer.
-    if (x.kind == failure_kind::killed || (!is_recent && (x.key.message != 0 || key.message != 0)))
+    if (x.kind == failure_kind::cleared || (!is_recent && (x.key.message != 0 || !is_load)))
       continue;
-    needs_trial = needs_trial || x.key.entity == key.entity;
-    if (x.key.handler == key.handler)
+    against_entity += x.key.entity == key.entity ? weight : 0;
+    if (x.key.handler == key.handler) {
+      against_handler += weight;
       entities_of_handler.insert(x.key.entity);
+    }
   }
-  if (strikes >= 2)
+  if (against_call >= crash_weight)
     return verdict::rejected;
-  return needs_trial || entities_of_handler.size() >= 2 ? verdict::trial_run : verdict::nothing;
+  return has_failed || against_entity >= crash_weight
+             || (entities_of_handler.size() > 1 && against_handler > crash_weight)
+           ? verdict::trial_run
+           : verdict::nothing;
 }
 
 } // namespace touchline::actors

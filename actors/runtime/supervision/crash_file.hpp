@@ -42,6 +42,8 @@ enum class failure_kind : uint8_t {
   crashed = 1,
   /// The call failed its trial run or its time limit, and the process survived.
   contained = 2,
+  /// As `killed`, but the call has since passed a trial run.
+  cleared = 3,
 };
 
 /// A call that has failed on this node or another.
@@ -89,6 +91,9 @@ public:
 
   /// Adds a failure that another node reports.
   void merge(const suspect& x);
+
+  /// A call has passed a trial run, so a kill during it says nothing about other calls.
+  void clear(const call_key& key);
 
   /// Lets time pass, and forgets what has expired.
   void age(int64_t elapsed_ms);

@@ -178,10 +178,26 @@ verdict handler_guard::judge(const call_key& key) const {
   return file_.judge(key);
 }
 
+void handler_guard::admit_trial(const handler_call& call) {
+  using enum handler_stopped::reason;
+  const std::lock_guard lock{mutex_};
+  if (file_.judge(call.key) == verdict::rejected) {
+    const auto known = call.head ? load_errors_.end() : load_errors_.find(call.key.entity);
+    throw handler_stopped{known != load_errors_.end()
+                            ? known->second
+                            : as_sentence(describe_call(call, 0)
+                                          + (call.head ? " has crashed a node repeatedly"
+                                                       : " has crashed or timed out on a node")),
+                          failed_trial};
+  }
+  if (!call.head && trial_loads_ >= max_trial_loads)
+    throw handler_stopped{"Too many entities are being loaded after a failure. Retry shortly.",
+                          too_many_trials};
+  trial_loads_ += call.head ? 0 : 1;
+}
+
 void handler_guard::try_first(handler_call& call, const std::function<void()>& body) {
-  if (judge(call.key) == verdict::rejected)
-    throw handler_stopped{as_sentence(describe_call(call, 0) + " has crashed a node repeatedly"),
-                          false};
+  admit_trial(call);
   ++trial_runs_;
   call.was_tried = true;
   auto& thread = *this_handler_thread();
@@ -189,20 +205,30 @@ void handler_guard::try_first(handler_call& call, const std::function<void()>& b
   run(this, call, [&] {
     thread.is_in_trial = true;
     report = run_in_child(body, std::chrono::milliseconds{options_.handler_timeout_ms});
-    thread.is_in_trial = false;
   });
+  thread.is_in_trial = false;
+  std::unique_lock lock{mutex_};
+  trial_loads_ -= call.head ? 0 : 1;
   if (!report)
-    return;
+    return file_.clear(call.key);
   const auto outcome
     = report->has_timed_out ? timeout_text(options_.handler_timeout_ms) : crash_text(*report);
-  std::unique_lock lock{mutex_};
-  call.was_tried = false;
+  const auto error = as_sentence(describe_call(call, report->position) + ' ' + outcome);
   note_failure(call, report->has_timed_out ? "timeout" : "crash", failure_kind::contained);
+  note_load_error(call, error);
   const auto has_trace = may_log_trace();
   lock.unlock();
   spdlog::error("{} {} in a trial run{}", describe_for_log(call, report->position), outcome,
                 has_trace ? report->trace.text() : "");
-  throw handler_stopped{as_sentence(describe_call(call, report->position) + ' ' + outcome), false};
+  throw handler_stopped{error, handler_stopped::reason::failed_trial};
+}
+
+void handler_guard::note_load_error(const handler_call& call, const std::string& text) {
+  if (call.head)
+    return;
+  if (load_errors_.size() >= max_suspects)
+    load_errors_.clear();
+  load_errors_[call.key.entity] = text;
 }
 
 bool handler_guard::may_log_trace() {
@@ -284,7 +310,7 @@ void handler_guard::inspect_slow_call(watched_thread& x) {
     const log_context flow{flow_of_call(call)};
     if (!x.slow) {
       x.slow = {std::string{call.address}, describe_call(call, position), 0, false,
-                call.is_replica_read};
+                call.is_replica_read, call.owner != nullptr};
       count(call, "slow");
       spdlog::warn("{} is slow: it has been running for {} ms", describe_for_log(call, position),
                    x.running_ms);
@@ -301,9 +327,10 @@ void handler_guard::inspect_slow_call(watched_thread& x) {
       const auto outcome = timeout_text(options_.handler_timeout_ms);
       note_failure(call, "timeout", failure_kind::contained);
       spdlog::error("{} {} and was abandoned", describe_for_log(call, position), outcome);
+      const auto error = as_sentence(describe_call(call, position) + ' ' + outcome);
+      note_load_error(call, error);
       if (call.owner)
-        call.owner->handler_timed_out(as_sentence(describe_call(call, position) + ' ' + outcome),
-                                      call.head == nullptr);
+        call.owner->handler_timed_out(error, call.head == nullptr);
     }
   }
   // It may have crashed meanwhile.

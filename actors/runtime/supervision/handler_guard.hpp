@@ -18,15 +18,23 @@ inline constexpr int64_t slow_handler_ms = 1'000;
 /// Abandoned calls that may still be running. With one more, the node exits to free their threads.
 inline constexpr std::size_t max_abandoned_handlers = 32;
 
+/// Loads that may be in a trial run at a time. Another one is refused as UNAVAILABLE, because it can
+/// be repeated without end.
+inline constexpr std::size_t max_trial_loads = 8;
+
 /// Thrown instead of running a call that would crash, and after a call that was abandoned.
 class handler_stopped : public std::runtime_error {
 public:
-  handler_stopped(const std::string& why, bool after_timeout)
-    : runtime_error{why},
-      is_abandoned{after_timeout} {}
+  enum class reason : uint8_t {
+    failed_trial,
+    /// The call may have changed the entity's state.
+    abandoned,
+    too_many_trials,
+  };
 
-  /// The call may have changed the entity's state.
-  bool is_abandoned;
+  handler_stopped(const std::string& text, reason cause) : runtime_error{text}, why{cause} {}
+
+  reason why;
 };
 
 /// The key of the call that loads an entity.
@@ -46,6 +54,8 @@ struct slow_call {
   int64_t running_ms = 0;
   bool is_abandoned = false;
   bool is_replica_read = false;
+  /// It runs on an entity's actor, which can be replaced.
+  bool is_of_entity = false;
 };
 
 /// What the guard counts for each handler.
@@ -84,7 +94,7 @@ public:
       body();
     }
     if (is_abandoned)
-      throw handler_stopped{"The handler was abandoned.", true};
+      throw handler_stopped{"The handler was abandoned.", handler_stopped::reason::abandoned};
   }
 
   /// Whether an earlier failure casts doubt on a call.
@@ -140,6 +150,8 @@ private:
   void adopt_this_thread();
   void look_at(watched_thread& x, int64_t elapsed_ms);
   void inspect_slow_call(watched_thread& x);
+  void admit_trial(const handler_call& call);
+  void note_load_error(const handler_call& call, const std::string& text);
   void note_failure(const handler_call& call, std::string_view what, failure_kind kind);
   void count(const handler_call& call, std::string_view what);
   bool may_log_trace();
@@ -153,6 +165,9 @@ private:
   /// The index is that of the thread's mark.
   std::vector<watched_thread> threads_;
   std::map<handler_incident, uint64_t> incidents_;
+  /// Why loads have failed, by the hash of the address. It is emptied at `max_suspects`.
+  std::map<uint64_t, std::string> load_errors_;
+  std::size_t trial_loads_ = 0;
   std::chrono::steady_clock::time_point last_look_ = std::chrono::steady_clock::now();
   std::optional<std::chrono::steady_clock::time_point> last_trace_;
   bool is_stopping_ = false;

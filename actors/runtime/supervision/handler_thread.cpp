@@ -34,6 +34,9 @@ constexpr std::size_t signal_stack_bytes = std::size_t{64} << 10U;
 /// Where a forked child writes its report.
 constexpr int child_report_descriptor = 3;
 
+/// Below the node's own threads.
+constexpr int trial_priority = 5;
+
 // NOLINTBEGIN(cppcoreguidelines-avoid-non-const-global-variables): a signal handler has no context.
 std::array<struct sigaction, NSIG> earlier_actions{};
 std::atomic<bool> has_crashed_handler = false;
@@ -69,7 +72,7 @@ void on_crash_signal(int signal, siginfo_t* info, void* /*context*/) {
   // Unwinding a damaged stack can end the process, so the mark comes first.
   if (is_in_handler && !is_forked_child)
     thread->mark->state = call_mark::stage::crashed;
-  crash_report report{signal, false, is_in_handler ? thread->call->position.load() : 0, {}};
+  crash_report report{signal, false, false, is_in_handler ? thread->call->position.load() : 0, {}};
   // This function, and the return from the signal.
   report.trace.capture(2);
   if (is_forked_child)
@@ -150,6 +153,7 @@ thread_registration& own_registration() {
   ::close_range(child_report_descriptor + 1, std::numeric_limits<unsigned>::max(), 0);
   const rlimit no_core{0, 0};
   ::setrlimit(RLIMIT_CORE, &no_core);
+  ::setpriority(PRIO_PROCESS, 0, trial_priority);
   // If the handler exhausts the memory, the system should choose this process and not the node.
   write_all(::open("/proc/self/oom_score_adj", O_WRONLY | O_CLOEXEC), "1000");
   try {
@@ -169,6 +173,44 @@ bool wait_until_readable(int descriptor, std::chrono::milliseconds timeout) {
   return false;
 }
 
+struct child_outcome {
+  std::optional<crash_report> report;
+  std::chrono::microseconds processor_time = {};
+};
+
+child_outcome run_child_once(const std::function<void()>& run, std::chrono::milliseconds timeout) {
+  std::array<int, 2> ends{};
+  if (::pipe2(ends.data(), O_CLOEXEC) != 0)
+    return {};
+  const storage::file_descriptor from_child{ends[0]};
+  storage::file_descriptor to_parent{ends[1]};
+  const auto parent = ::getpid();
+  const auto child = ::fork();
+  if (child == 0)
+    become_trial(to_parent.get(), parent, run);
+  if (child < 0)
+    return {};
+  to_parent = {};
+  crash_report report{0, false, true, 0, {}};
+  while (report.is_progress) {
+    report.has_timed_out = !wait_until_readable(from_child.get(), timeout);
+    if (report.has_timed_out || ::read(from_child.get(), &report, sizeof report) != sizeof report)
+      break;
+  }
+  if (report.has_timed_out)
+    ::kill(child, SIGKILL);
+  int status = 0;
+  rusage used{};
+  while (::wait4(child, &status, 0, &used) < 0 && errno == EINTR)
+    continue;
+  if (!report.is_progress && report.signal == 0)
+    return {};
+  if (report.is_progress && WIFSIGNALED(status))
+    report.signal = WTERMSIG(status);
+  return {report, std::chrono::seconds{used.ru_utime.tv_sec}
+                    + std::chrono::microseconds{used.ru_utime.tv_usec}};
+}
+
 } // namespace
 
 const std::shared_ptr<handler_thread>& this_handler_thread() {
@@ -185,32 +227,18 @@ bool is_process_crashing() noexcept {
   return has_crashed_handler.load(std::memory_order_relaxed);
 }
 
+void note_trial_progress(uint64_t position) {
+  const crash_report report{0, false, true, position, {}};
+  std::ignore = ::write(child_report_descriptor, &report, sizeof report);
+}
+
 std::optional<crash_report> run_in_child(const std::function<void()>& run,
                                          std::chrono::milliseconds timeout) {
-  std::array<int, 2> ends{};
-  if (::pipe2(ends.data(), O_CLOEXEC) != 0)
-    return std::nullopt;
-  const storage::file_descriptor from_child{ends[0]};
-  storage::file_descriptor to_parent{ends[1]};
-  const auto parent = ::getpid();
-  const auto child = ::fork();
-  if (child == 0)
-    become_trial(to_parent.get(), parent, run);
-  if (child < 0)
-    return std::nullopt;
-  to_parent = {};
-  crash_report report;
-  const auto has_ended = wait_until_readable(from_child.get(), timeout);
-  const auto has_reported
-    = has_ended && ::read(from_child.get(), &report, sizeof report) == sizeof report;
-  if (!has_ended)
-    ::kill(child, SIGKILL);
-  int status = 0;
-  while (::waitpid(child, &status, 0) < 0 && errno == EINTR)
-    continue;
-  if (has_reported)
-    return report.signal == 0 ? std::nullopt : std::optional{report};
-  return crash_report{WIFSIGNALED(status) ? WTERMSIG(status) : 0, !has_ended, 0, {}};
+  auto first = run_child_once(run, timeout);
+  // A child can inherit a lock that another thread held, and then waits for it for ever.
+  return first.report && first.report->has_timed_out && first.processor_time < timeout / 10
+           ? run_child_once(run, timeout).report
+           : first.report;
 }
 
 } // namespace touchline::actors

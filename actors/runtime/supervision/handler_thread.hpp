@@ -54,6 +54,8 @@ struct crash_report {
   /// 0 if the process ended without a signal.
   int signal = 0;
   bool has_timed_out = false;
+  /// From a child that goes on.
+  bool is_progress = false;
   uint64_t position = 0;
   stack_trace trace;
 };
@@ -95,6 +97,9 @@ void catch_crashes_of_this_thread();
 
 /// Whether a handler has crashed, so that the process is about to end.
 bool is_process_crashing() noexcept;
+
+/// In a forked child: the record at `position` is next, and has the whole time limit.
+void note_trial_progress(uint64_t position);
 
 /// Runs a function in a forked copy of this process, where it can change nothing. Returns a report
 /// if it crashes, or runs for longer than `timeout`. An exception is not a failure, and nor is a

@@ -25,9 +25,9 @@ tl::expected<entity_rebuild, std::string> entity_rebuild::begin(std::string addr
 
 tl::expected<void, std::string> entity_rebuild::add(const Record& x, storage::write_batch& to) {
   actors::handler_call call{address_, actors::load_key(address_)};
-  if (const auto applied = actors::apply_records(*kind_, entity_, {&x, 1}, nullptr, call); !applied)
+  if (const auto applied = actors::apply_records(*kind_, entity_, {&x, 1}, guard_.get(), call); !applied)
     return tl::unexpected{
-      applied.error().code == HANDLER_FAILED
+      applied.error().code != DAMAGED
         ? applied.error().text.text()
         : "Record " + std::to_string(x.position()) + " of " + address_
             + " has an event that this program does not recognise. Use the version that wrote it."};

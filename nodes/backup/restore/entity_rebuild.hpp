@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/runtime/entities/entity.hpp"
+#include "actors/runtime/supervision/handler_guard.hpp"
 #include "actors/runtime/time/timer_table.hpp"
 #include "messages/runtime/record.pb.h"
 #include "storage/store.hpp"
@@ -58,6 +59,7 @@ private:
   entity_rebuild() = default;
 
   std::string address_;
+  std::shared_ptr<actors::handler_guard> guard_ = actors::handler_guard::of_process();
   const actors::entity_kind* kind_ = nullptr;
   std::unique_ptr<actors::entity> entity_;
   actors::timer_table timers_;

@@ -87,7 +87,7 @@ void handler_watch::introduce(News& news) const {
 void handler_watch::hear(const News& news) {
   if (!guard_)
     return;
-  constexpr auto last_kind = static_cast<uint32_t>(actors::failure_kind::contained);
+  constexpr auto last_kind = static_cast<uint32_t>(actors::failure_kind::cleared);
   std::vector<actors::suspect> reported;
   for (const auto& x : news.suspect())
     if (reported.size() < actors::max_suspects)

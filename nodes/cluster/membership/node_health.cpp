@@ -8,6 +8,7 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 namespace touchline::cluster {
@@ -80,6 +81,14 @@ void node_actor::watch_handlers() {
                        actors::max_abandoned_handlers))
     environment_->failure->set({HANDLER_FAILED, "Too many abandoned handlers are still running. "
                                                 "The node exits to free their threads."});
+  // Its thread also has other work, such as archiving. After a restart the call has a trial run.
+  if (std::ranges::any_of(slow, [](const actors::slow_call& x) {
+        return x.is_abandoned && !x.is_of_entity && !x.is_replica_read;
+      })) {
+    spdlog::critical("a handler holds up a background thread, so the node exits");
+    spdlog::default_logger()->flush();
+    std::_Exit(1);
+  }
   if (handlers_.has_news())
     spread_news(true);
   if (!guard->has_logged_crash())

@@ -50,12 +50,8 @@ std::optional<member_step> add_or_promote(const group_view& group) {
 /// Whether the leader can count on a member to acknowledge its entries.
 bool responds(const group_view& group, consensus::server_id id) {
   const auto node = consensus::node_of(id);
-  // A node that came back with an empty directory is connected, but its old replica is gone.
-  const auto is_replaced = std::ranges::any_of(group.wanted, [&](consensus::server_id other) {
-    return other != id && consensus::node_of(other) == node;
-  });
   return id == group.self
-         || (group.is_connected(id) && !is_replaced && std::ranges::count(group.behind, node) == 0);
+         || (group.is_connected(id) && !is_replaced(group.wanted, id) && std::ranges::count(group.behind, node) == 0);
 }
 
 /// A new membership applies as soon as it is appended, so only its own majority can commit it.
@@ -100,6 +96,12 @@ std::optional<member_step> remove_replaced(const group_view& group) {
 }
 
 } // namespace
+
+bool is_replaced(const std::vector<consensus::server_id>& wanted, consensus::server_id id) {
+  return std::ranges::any_of(wanted, [id](consensus::server_id other) {
+    return other != id && consensus::node_of(other) == consensus::node_of(id);
+  });
+}
 
 member_step next_member_step(const group_view& group) {
   if (auto step = remove_replaced(group))

@@ -50,6 +50,10 @@ struct member_step {
 
 member_step next_member_step(const group_view& group);
 
+/// Whether a member's node has come back with an empty directory. The node is then connected, but
+/// this replica is gone.
+bool is_replaced(const std::vector<consensus::server_id>& wanted, consensus::server_id id);
+
 /// The nodes of those members that vote.
 std::vector<uint32_t> voter_nodes(const std::vector<consensus::server>& members);
 

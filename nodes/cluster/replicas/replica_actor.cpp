@@ -1082,7 +1082,8 @@ void replica_actor::watch_members() {
     return lag_.clear();
   lag_watch::members there;
   for (auto& server : core_->members().servers)
-    if (server.id != environment_->self
+    // A replaced replica never catches up, and would make its successor look slow too.
+    if (server.id != environment_->self && !is_replaced(wanted_, server.id)
         && environment_->network->connected(consensus::node_of(server.id)))
       there.emplace_back(server.id, core_->match_index(server.id));
   if (lag_.look(environment_->time->steady_ms(), core_->commit_index(), there)

@@ -3,6 +3,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "actors/runtime/entities/snapshot_version.hpp"
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/pyramid/pyramid.pb.h"
 #include "actors/league/team_manager/team_manager.pb.h"
@@ -133,6 +134,7 @@ public:
     change(*state);
     auto snapshot = snapshot_of(address);
     snapshot.set_state(state->SerializeAsString());
+    snapshot.set_version(actors::program_build());
     std::array<storage::write_batch, 1> batch;
     batch[0].put_snapshot(address, snapshot.position(), snapshot.SerializeAsString());
     BOOST_TEST_REQUIRE(store_->commit(batch).has_value());

@@ -41,10 +41,31 @@ BOOST_AUTO_TEST_CASE(a_kill_casts_doubt_on_one_message_only) {
   crash_file file{{}, 1};
   file.add(poison, failure_kind::killed, false);
   BOOST_TEST(!needs_trial(file, same_entity));
+  file.clear(poison);
   file.add(poison, failure_kind::killed, true);
   BOOST_TEST(needs_trial(file, poison));
+  BOOST_TEST(!needs_trial(file, same_entity));
   file.add(poison, failure_kind::killed, true);
   BOOST_TEST((file.judge(poison) == verdict::rejected));
+}
+
+BOOST_AUTO_TEST_CASE(repeated_kills_cast_doubt_on_the_entity_and_the_handler) {
+  crash_file file{{}, 1};
+  file.add(poison, failure_kind::killed, false);
+  file.add({10, 100, 7}, failure_kind::killed, false);
+  BOOST_TEST(needs_trial(file, same_entity));
+  BOOST_TEST(!needs_trial(file, same_handler));
+  file.add({40, 100, 9}, failure_kind::killed, false);
+  BOOST_TEST(needs_trial(file, same_handler));
+}
+
+BOOST_AUTO_TEST_CASE(a_load_that_has_failed_is_not_tried_again_at_once) {
+  constexpr call_key load{10, 0, 0};
+  crash_file file{{}, 1};
+  file.add(load, failure_kind::contained, false);
+  BOOST_TEST((file.judge(load) == verdict::rejected));
+  file.age(touchline::actors::probation_ms);
+  BOOST_TEST(needs_trial(file, load));
 }
 
 BOOST_AUTO_TEST_CASE(another_build_gets_a_trial_run_of_its_own) {

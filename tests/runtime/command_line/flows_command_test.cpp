@@ -296,12 +296,17 @@ BOOST_AUTO_TEST_CASE(audit_says_what_there_is_and_that_it_adds_up) {
 BOOST_AUTO_TEST_CASE(audit_ends_with_an_error_when_it_does_not_add_up) {
   trading_league league;
   auto data = data_of(league.node);
+  // The program uses only snapshots of its own version.
+  BOOST_TEST_REQUIRE(on(data, {"shell", "-c", "rebuild team/en/ash"}).status == 0);
   {
     storage::lmdb_options options;
     options.path = data;
     auto store = storage::lmdb_store::open(options);
     BOOST_TEST_REQUIRE(store.has_value());
     EntitySnapshot empty;
+    const auto stored = (*store)->read_snapshot("team/en/ash").value_or(std::nullopt);
+    BOOST_TEST_REQUIRE(empty.ParseFromString(stored.value_or(storage::snapshot{}).bytes));
+    empty.clear_state();
     empty.set_position((*store)->last_position("team/en/ash").value_or(0));
     // Only the state is lost. Without its inbox, a message that the team has just received would
     // count as in transit, and the audit would wait for it.

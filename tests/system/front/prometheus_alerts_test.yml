@@ -248,6 +248,22 @@ tests:
               summary: "The background job retention keeps failing on one."
               description: "Its work is retried, but is not getting done. Run `touchline nodes` to see why. See docs/operator/monitoring.md#jobfailing"
 
+  - name: a stuck handler makes a ticket, and one slow call does not
+    interval: 15s
+    input_series:
+      - series: 'touchline_troubles{instance="one", trouble="slow-handler"}'
+        values: 1x30
+      - series: 'touchline_troubles{instance="two", trouble="slow-handler"}'
+        values: 1x5 0x25
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: SlowHandler
+        exp_alerts:
+          - exp_labels: {instance: one, trouble: slow-handler, severity: ticket}
+            exp_annotations:
+              summary: "Handlers on one are slow or stuck."
+              description: "Run `touchline nodes` to see which. See docs/operator/monitoring.md#slowhandler"
+
   - name: a lasting dependence on one zone makes a ticket
     interval: 15s
     input_series:

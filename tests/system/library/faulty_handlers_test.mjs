@@ -134,6 +134,12 @@ describe('faulty handlers', { skip }, () => {
       assert.equal(cluster.crashes.length, how === 'outside-trials' ? 2 : 1);
     });
 
+  test('a handler that gets its process killed stops at most three nodes, whatever the ids', async t => {
+    const cluster = await launch(t, '', 1);
+    for (let i = 0; i < 8; ++i) assert.equal((await cluster.ask('POST', `/v1/lab/k${i}`, { how: 'kill' })).status, 500);
+    assert.ok(cluster.crashes.length <= 3, `${cluster.crashes}`);
+  });
+
   for (const how of ['segv', 'kill'])
     test(`a message that runs beside "${how}" is not set aside`, async t => {
       const cluster = await launch(t, '', 1);
