@@ -321,7 +321,8 @@ void event_loop::watch() {
   guard lock{mutex_};
   for (auto jobs_seen = jobs_run_; !is_stopping_;) {
     const auto is_busy = jobs_run_ - std::exchange(jobs_seen, jobs_run_) > jobs_of_a_busy_loop;
-    const auto is_urgent = (is_busy && num_workers() > 1) || (replaced_ > 0 && (busy_ > 0 || has_jobs()));
+    const auto is_urgent
+      = (is_busy && num_workers() > 1) || (replaced_ > 0 && (busy_ > 0 || has_jobs()));
     stop_requested_.wait_for(lock, is_urgent ? busy_watch_interval : watch_interval);
     if (is_stopping_ || replace_slow_workers())
       continue;

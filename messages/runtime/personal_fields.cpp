@@ -45,14 +45,14 @@ const classified_type& classified(const protobuf::Descriptor& type) {
   return at->second;
 }
 
-/// The field whose options apply: for the key or the value of a map, that is the map.
-const protobuf::FieldDescriptor& declared_field(const protobuf::FieldDescriptor& field) {
+/// The map whose key or value a field is, and whose options apply to it; null for any other field.
+const protobuf::FieldDescriptor* map_of(const protobuf::FieldDescriptor& field) {
   const auto& type = *field.containing_type();
   if (const auto* outer = type.options().map_entry() ? type.containing_type() : nullptr)
     for (int i = 0; i < outer->field_count(); ++i)
       if (outer->field(i)->message_type() == &type)
-        return *outer->field(i);
-  return field;
+        return outer->field(i);
+  return nullptr;
 }
 
 void add_unclassified(const protobuf::Descriptor& type, std::set<const protobuf::Descriptor*>& seen,
@@ -61,8 +61,8 @@ void add_unclassified(const protobuf::Descriptor& type, std::set<const protobuf:
     return;
   const auto& fields = classified(type);
   for (const auto& text : fields.texts)
-    if (text.personal == UNCLASSIFIED)
-      out.insert(declared_field(*text.field).full_name());
+    if (const auto* map = map_of(*text.field); text.personal == UNCLASSIFIED)
+      out.insert((map ? map : text.field)->full_name());
   for (const auto* field : fields.messages)
     add_unclassified(*field->message_type(), seen, out);
 }
@@ -97,8 +97,8 @@ bool walk_parts(protobuf::Message& message, std::string_view owner, std::string_
 
 Personal personal_class(const protobuf::FieldDescriptor& field) {
   const auto& type = *field.containing_type();
-  if (const auto& map = declared_field(field); &map != &field)
-    return personal_class(map);
+  if (const auto* map = map_of(field))
+    return personal_class(*map);
   // A state can keep the header of a flow, which says who began it and from where.
   if (&type == Origin::descriptor())
     return field.number() == Origin::kAccountFieldNumber ? PERSON_ID : PERSON_DETAIL;

@@ -491,7 +491,8 @@ tl::expected<backup_source, std::string> source_of(cluster_access& access) {
                        reply->map().birth(),
                        reply->map().cluster(),
                        true,
-                       layout_for(reply->map()), reply->map().schema()};
+                       layout_for(reply->map()),
+                       reply->map().schema()};
 }
 
 tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage::store> stored) {
@@ -519,7 +520,8 @@ tl::expected<backup_source, std::string> source_of(std::shared_ptr<const storage
                        map.birth(),
                        map.cluster(),
                        false,
-                       layout_for(map), map.schema()};
+                       layout_for(map),
+                       map.schema()};
 }
 
 backup_result<erasure_list> erasures_of(const backup_source& from) {

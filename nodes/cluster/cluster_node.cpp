@@ -139,8 +139,8 @@ tl::expected<std::unique_ptr<cluster_node>, refusal> cluster_node::start(
   actors::register_message_types();
   cluster::register_cluster_types();
   std::unique_ptr<cluster_node> node{new cluster_node};
-  for (auto step :
-       {&cluster_node::open, &cluster_node::check_schema, &cluster_node::identify, &cluster_node::adopt, &cluster_node::run})
+  for (auto step : {&cluster_node::open, &cluster_node::check_schema, &cluster_node::identify,
+                    &cluster_node::adopt, &cluster_node::run})
     if (auto done = ((*node).*step)(setup); !done)
       return tl::unexpected{done.error()};
   auto done = setup.id == 0 ? node->wait_until_leading() : node->listen(setup);
@@ -380,7 +380,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   inside.aside = side_reads_.get();
   background_ = std::make_unique<background_thread>();
   inside.background = std::bind_front(&background_thread::run, background_.get());
-  inside.guard = guard_ = actors::handler_guard::create(data_directory_ / "crashes", inside.options);
+  inside.guard = guard_
+    = actors::handler_guard::create(data_directory_ / "crashes", inside.options);
   runtime_ = actors::runtime::start(
     *system_, std::move(inside),
     {store_.get(), log_.get(), [replicas = replicas_, alone = setup.id == 0](uint32_t partition) {
@@ -636,7 +637,8 @@ std::shared_ptr<const cluster::replica_reads> cluster_node::replica_reads() cons
   if (!environment_->replica_reader)
     return nullptr;
   return std::make_shared<const cluster::replica_reads>(
-    cluster::replica_reads{environment_->replica_reader, environment_->leaders, self_->id(), environment_->replica_reader_stall});
+    cluster::replica_reads{environment_->replica_reader, environment_->leaders, self_->id(),
+                           environment_->replica_reader_stall});
 }
 
 bool cluster_node::may_serve() const {
@@ -704,10 +706,10 @@ bool cluster_node::wait_for_actors() {
 void cluster_node::leave_handlers_running() {
   spdlog::warn("stopping without waiting for handlers that have not returned");
   writer_->stop();
-  auto* kept = new std::tuple{std::move(caf_config_), std::move(system_),     std::move(spans_),
-                              std::move(store_),      std::move(clock_),      std::move(writer_),
-                              std::move(log_),        std::move(side_reads_), std::move(background_),
-                              std::move(guard_),      std::move(runtime_),    std::move(environment_)};
+  auto* kept = new std::tuple{
+    std::move(caf_config_), std::move(system_), std::move(spans_),   std::move(store_),
+    std::move(clock_),      std::move(writer_), std::move(log_),     std::move(side_reads_),
+    std::move(background_), std::move(guard_),  std::move(runtime_), std::move(environment_)};
   ::on_exit(
     [](int status, void* /*kept*/) {
       spdlog::default_logger()->flush();

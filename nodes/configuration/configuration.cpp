@@ -47,8 +47,9 @@ void read_supervision(settings_section from, runtime_options& out) {
   for (const auto& pattern : out.blocked_entities)
     if (!actors::installed_kinds().find(kind_of(pattern)) || kind_of(pattern) == pattern
         || pattern.size() > max_pattern_bytes)
-      from.refuse("blocked-entities", "must list addresses such as \"KIND/KEY\" or \"KIND/*\", and \""
-                                        + excerpt(pattern) + "\" is not one of this program");
+      from.refuse("blocked-entities",
+                  "must list addresses such as \"KIND/KEY\" or \"KIND/*\", and \""
+                    + excerpt(pattern) + "\" is not one of this program");
   read_policy(from.optional_section("entities"), out.entities);
   read_policy(from.optional_section("partitions"), out.partitions_policy);
   from.refuse_others();

@@ -73,9 +73,10 @@ tl::expected<bool, refusal> state_replay::step() {
   if (!page)
     return tl::unexpected{
       refusal{page.error().code == DAMAGED ? DAMAGED : UNAVAILABLE, page.error().text}};
-  const auto is_past_until = std::erase_if(page->records, [this](const Record& x) {
-                               return until_ > 0 && x.position() > until_;
-                             }) > 0;
+  const auto is_past_until
+    = std::erase_if(page->records,
+                    [this](const Record& x) { return until_ > 0 && x.position() > until_; })
+      > 0;
   actors::handler_call call{address_, actors::load_key(address_)};
   if (auto applied = actors::apply_records(kind_, entity_, page->records, guard_.get(), call);
       !applied)

@@ -131,7 +131,8 @@ private:
 };
 
 std::string waits_text(const open_step& step, int64_t now_ms) {
-  auto what = "Waiting for " + step.to + (step.is_unanswered ? " to answer " : " to handle ") + step.message;
+  auto what = "Waiting for " + step.to + (step.is_unanswered ? " to answer " : " to handle ")
+              + step.message;
   if (!step.dead_letter.empty())
     return what + ", which is now dead letter " + step.dead_letter + ". Run `dead-letters show "
            + step.dead_letter + "` to see the error, then retry or drop it.\n";

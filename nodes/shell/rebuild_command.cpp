@@ -89,15 +89,16 @@ tl::expected<report, std::string> rebuild_states(session& with, const invocation
 } // namespace
 
 command rebuild_command() {
-  return {"rebuild",
-          {{"ADDRESS|KIND", word_kind::address}},
-          {},
-          "Rebuild states from their events",
-          "Replaces the snapshot of one entity, or of every entity of a kind, and waits until that\n"
-          "is done. An entity's messages wait while it is being rebuilt.",
-          "rebuild " + application_shell().example_kind(),
-          nullptr,
-          rebuild_states};
+  return {
+    "rebuild",
+    {{"ADDRESS|KIND", word_kind::address}},
+    {},
+    "Rebuild states from their events",
+    "Replaces the snapshot of one entity, or of every entity of a kind, and waits until that\n"
+    "is done. An entity's messages wait while it is being rebuilt.",
+    "rebuild " + application_shell().example_kind(),
+    nullptr,
+    rebuild_states};
 }
 
 } // namespace touchline::shell

@@ -106,8 +106,8 @@ std::vector<std::string> audit_row(const json& x) {
 std::string waits_for(const nodes::flow_summary& x) {
   std::string out;
   for (auto& step : x.open)
-    out += (out.empty() ? "" : ", ") + std::string{step.is_unanswered ? "the answer to " : ""} + step.message + " to " + step.to
-           + (step.dead_letter.empty() ? "" : " (dead letter)");
+    out += (out.empty() ? "" : ", ") + std::string{step.is_unanswered ? "the answer to " : ""}
+           + step.message + " to " + step.to + (step.dead_letter.empty() ? "" : " (dead letter)");
   for (auto& step : x.lost)
     out += (out.empty() ? "" : ", ") + std::string{"lost "} + step.message + " to " + step.to;
   return out;

@@ -159,7 +159,7 @@ void flow_row_writer::add(std::string_view address, const record_block& block, s
 void flow_row_writer::remove(std::string_view address, const record_block& block,
                              write_batch& batch) {
   auto rows = rows_of_block(address, block, block.next(),
-                                  [this](std::uint64_t, std::uint64_t key) { --changes_[key]; });
+                            [this](std::uint64_t, std::uint64_t key) { --changes_[key]; });
   rows.beginnings.erase(batch);
   rows.set_aside.erase(batch);
   if (rows.has_deferred)

@@ -56,7 +56,8 @@ public:
   /// Offers the first record of a flow. False if it is too old, as any older one would be.
   bool add_beginning(dated_record record);
 
-  /// Offers a record that was set aside, or a deferred command that may be unanswered. False if there are too many.
+  /// Offers a record that was set aside, or a deferred command that may be unanswered. False if
+  /// there are too many.
   bool add_set_aside(dated_record record);
 
   /// Whether flows that began at this time are too old to be added.

@@ -141,7 +141,7 @@ void entity_actor::when_loaded(Request request) {
 
 caf::behavior entity_actor::make_behavior() {
   if (auto begun = begin_load(); !begun)
-    fail(begun.error().code, begun.error().text, true);
+    fail(begun.error().code, begun.error().text.text(), true);
   else
     continue_load();
   if (has_failed_)
@@ -246,7 +246,7 @@ tl::expected<encoded_decision, refusal> entity_actor::decide_guarded(const heade
 }
 
 void entity_actor::apply_guarded(const header& head, uint32_t number) {
-  const handler_call call{address_, message_key(key_, head, number), &head, this, false,
+  const handler_call call{address_,  message_key(key_, head, number), &head, this, false,
                           was_tried_};
   handler_guard::run(environment_->guard.get(), call, [this] {
     entity_->apply_decided();

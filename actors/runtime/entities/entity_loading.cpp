@@ -103,7 +103,7 @@ void entity_actor::report_rebuild() {
 void entity_actor::continue_load() {
   const auto at_end = load_step();
   if (!at_end)
-    return fail(at_end.error().code, at_end.error().text, true);
+    return fail(at_end.error().code, at_end.error().text.text(), true);
   if (!*at_end)
     return send(caf::actor{this}, load_request{});
   is_loading_ = false;

@@ -46,10 +46,6 @@ void mistake_log::warn(const std::string& address, const std::string& mistake) {
       return;
     last->second = now;
   }
-  if (auto* f = std::fopen("/tmp/r/mistakes.txt", "a")) { // TEMPORARY
-    std::fprintf(f, "%s\n", mistake.c_str());             // TEMPORARY
-    std::fclose(f);                                       // TEMPORARY
-  }                                                       // TEMPORARY
   spdlog::warn("{}: {}", address, mistake);
 }
 

@@ -75,10 +75,8 @@ std::optional<std::string> redaction_editor::edit_record(uint64_t position,
 void redaction_editor::apply(const Record& record) {
   const auto guard = handler_guard::of_process();
   handler_call call{address_, load_key(address_)};
-  has_apply_failed_
-    = has_apply_failed_
-      || (guard && why_blocked(guard->options(), address_))
-      || !apply_records(*kind_, rebuilt_, {&record, 1}, guard.get(), call);
+  has_apply_failed_ = has_apply_failed_ || (guard && why_blocked(guard->options(), address_))
+                      || !apply_records(*kind_, rebuilt_, {&record, 1}, guard.get(), call);
 }
 
 /// The inbox marks stay, because a restore can have corrected them.

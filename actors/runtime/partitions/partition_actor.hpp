@@ -103,7 +103,13 @@ private:
     bool is_hopeless = false;
   };
 
-  enum class slot_state : uint8_t { running, passivating, waiting_for_commits, backing_off, rebuilding };
+  enum class slot_state : uint8_t {
+    running,
+    passivating,
+    waiting_for_commits,
+    backing_off,
+    rebuilding
+  };
 
   /// An entity that is in memory, or on its way there or back.
   struct slot {
@@ -273,7 +279,8 @@ private:
   answer passivate_now(const std::string& address);
   uint64_t snapshot_entities();
 
-  // -- rebuilding states ---------------------------------------------------------------------------
+  // -- rebuilding states
+  // ---------------------------------------------------------------------------
 
   sweep_source sweep_from() const;
   void tick_sweeps();

@@ -11,14 +11,16 @@
 namespace touchline::actors {
 
 entity_row partition_actor::row_of(const slot& x) const {
-  constexpr std::array states{"running", "passivating", "waiting-for-commits", "backing-off", "rebuilding"};
-  return {x.address,
-          states[static_cast<size_t>(x.is_rebuilding && x.actor ? slot_state::rebuilding : x.state)],
-          static_cast<uint32_t>(x.waiting.size()),
-          x.handled,
-          x.restarts,
-          x.position,
-          now_ms() - x.last_active_ms};
+  constexpr std::array states{"running", "passivating", "waiting-for-commits", "backing-off",
+                              "rebuilding"};
+  return {
+    x.address,
+    states[static_cast<size_t>(x.is_rebuilding && x.actor ? slot_state::rebuilding : x.state)],
+    static_cast<uint32_t>(x.waiting.size()),
+    x.handled,
+    x.restarts,
+    x.position,
+    now_ms() - x.last_active_ms};
 }
 
 /// Before it is open the store may lack what an earlier life committed: it knows nobody yet.

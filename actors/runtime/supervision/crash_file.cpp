@@ -98,8 +98,8 @@ void crash_file::merge(const suspect& x) {
       *known = x;
     if (is_cleared)
       known->kind = failure_kind::cleared;
-  } else if (auto& room = room_for_suspect(); room.id == 0 || x.age_ms <= room.age_ms
-                                              || x.key.handler != room.key.handler) {
+  } else if (auto& room = room_for_suspect();
+             room.id == 0 || x.age_ms <= room.age_ms || x.key.handler != room.key.handler) {
     room = x;
   }
 }

@@ -159,9 +159,8 @@ void handler_guard::adopt_this_thread() {
   catch_crashes_of_this_thread();
   const auto& thread = this_handler_thread();
   const std::lock_guard lock{mutex_};
-  auto place = std::ranges::find_if(threads_, [&](const watched_thread& x) {
-    return x.thread == thread || x.thread->has_ended;
-  });
+  auto place = std::ranges::find_if(
+    threads_, [&](const watched_thread& x) { return x.thread == thread || x.thread->has_ended; });
   if (place == threads_.end())
     place = threads_.emplace(place);
   *place = {thread};
@@ -254,8 +253,8 @@ void handler_guard::count(const handler_call& call, std::string_view what) {
 
 std::vector<slow_call> handler_guard::look() {
   const std::lock_guard lock{mutex_};
-  const auto elapsed = std::chrono::floor<std::chrono::milliseconds>(
-    std::chrono::steady_clock::now() - last_look_);
+  const auto elapsed
+    = std::chrono::floor<std::chrono::milliseconds>(std::chrono::steady_clock::now() - last_look_);
   last_look_ += elapsed;
   const auto elapsed_ms = std::min<int64_t>(elapsed.count(), max_look_interval_ms);
   if (has_suspects_) {
@@ -280,8 +279,9 @@ void handler_guard::look_at(watched_thread& x, int64_t elapsed_ms) {
     const auto& call = *thread.call;
     note_failure(call, "crash", failure_kind::crashed);
     const log_context flow{flow_of_call(call)};
-    spdlog::critical("{} {}; the process will exit{}", describe_for_log(call, thread.crash.position),
-                     crash_text(thread.crash), thread.crash.trace.text());
+    spdlog::critical("{} {}; the process will exit{}",
+                     describe_for_log(call, thread.crash.position), crash_text(thread.crash),
+                     thread.crash.trace.text());
     spdlog::default_logger()->flush();
     return;
   }
@@ -310,7 +310,7 @@ void handler_guard::inspect_slow_call(watched_thread& x) {
     const log_context flow{flow_of_call(call)};
     if (!x.slow) {
       x.slow = {std::string{call.address}, describe_call(call, position), 0, false,
-                call.is_replica_read, call.owner != nullptr};
+                call.is_replica_read,      call.owner != nullptr};
       count(call, "slow");
       spdlog::warn("{} is slow: it has been running for {} ms", describe_for_log(call, position),
                    x.running_ms);

@@ -18,8 +18,8 @@ inline constexpr int64_t slow_handler_ms = 1'000;
 /// Abandoned calls that may still be running. With one more, the node exits to free their threads.
 inline constexpr std::size_t max_abandoned_handlers = 32;
 
-/// Loads that may be in a trial run at a time. Another one is refused as UNAVAILABLE, because it can
-/// be repeated without end.
+/// Loads that may be in a trial run at a time. Another one is refused as UNAVAILABLE, because it
+/// can be repeated without end.
 inline constexpr std::size_t max_trial_loads = 8;
 
 /// Thrown instead of running a call that would crash, and after a call that was abandoned.

@@ -268,9 +268,13 @@ Result result_with(Result (*)(State, Event));
 
 /// Whether `apply` changes a copy of the state, or returns one.
 template <class Entity, class Event, class State = typename Entity::state>
-concept applies_to_copy = requires { result_with<State, Event>(&Entity::apply); }
-                          || requires { static_cast<void (*)(State, Event)>(&Entity::apply); }
-                          || requires {
+concept applies_to_copy = requires {
+  result_with<State, Event>(&Entity::apply);
+}
+|| requires {
+  static_cast<void (*)(State, Event)>(&Entity::apply);
+}
+|| requires {
   { Entity::apply(std::declval<State&>(), std::declval<Event>()) } -> std::same_as<State>;
   result_with<const State&, Event>(&Entity::apply);
 };
@@ -288,15 +292,19 @@ entity_kind kind_of_context() {
                        }) {
     static_assert(sizeof(Entity) == 0,
                   "The entity has no `apply`. Add: static void apply(state&, const event&)");
-  } else if constexpr (applies_to_copy<Entity, const typename Entity::event&>
-                       || applies_to_copy<Entity, typename Entity::event>) {
+  } else if constexpr (applies_to_copy<
+                         Entity, const typename Entity::
+                                   event&> || applies_to_copy<Entity, typename Entity::event>) {
     static_assert(sizeof(Entity) == 0,
                   "`apply` works on a copy of the state, so its changes would be lost. Take the "
                   "state by reference: static void apply(state&, const event&)");
   } else if constexpr (handlers<Entity, typename Entity::messages>::are_complete) {
-    return {std::string{Entity::kind}, handlers<Entity, typename Entity::messages>::numbers(),
+    return {std::string{Entity::kind},
+            handlers<Entity, typename Entity::messages>::numbers(),
             [] { return std::make_unique<context_entity<Entity>>(); },
-            decides_on<Entity, timer_fired>, cached_reads_of<Entity>(), state_revision_of<Entity>()};
+            decides_on<Entity, timer_fired>,
+            cached_reads_of<Entity>(),
+            state_revision_of<Entity>()};
   }
   return {};
 }

@@ -25,7 +25,8 @@ tl::expected<entity_rebuild, std::string> entity_rebuild::begin(std::string addr
 
 tl::expected<void, std::string> entity_rebuild::add(const Record& x, storage::write_batch& to) {
   actors::handler_call call{address_, actors::load_key(address_)};
-  if (const auto applied = actors::apply_records(*kind_, entity_, {&x, 1}, guard_.get(), call); !applied)
+  if (const auto applied = actors::apply_records(*kind_, entity_, {&x, 1}, guard_.get(), call);
+      !applied)
     return tl::unexpected{
       applied.error().code != DAMAGED
         ? applied.error().text.text()

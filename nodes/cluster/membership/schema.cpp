@@ -47,7 +47,9 @@ public:
     for (auto& [name, type] : types_) {
       type.set_name(name);
       std::ranges::sort(type.mutable_field()->pointer_begin(), type.mutable_field()->pointer_end(),
-                        {}, [](const SchemaField* x) { return std::pair{x->number(), x->name()}; });
+                        {}, [](const SchemaField* x) {
+                          return std::pair{x->number(), x->name()};
+                        });
       *out.add_type() = std::move(type);
     }
     return out;
@@ -68,8 +70,9 @@ private:
       const auto& field = *type.field(i);
       if (added_in(field) > revision_)
         continue;
-      auto& out = add_field(type.full_name(), field.number(), field.name(),
-                            std::string{field.is_repeated() ? "repeated " : ""} + field.type_name());
+      auto& out
+        = add_field(type.full_name(), field.number(), field.name(),
+                    std::string{field.is_repeated() ? "repeated " : ""} + field.type_name());
       if (const auto* inner = field.message_type()) {
         out.set_inner(inner->full_name());
         pending_.push_back(inner);
@@ -191,6 +194,12 @@ const Schema& whole_own_schema() {
   return own;
 }
 
+/// The usual case, which every start of a program meets.
+bool is_own_schema(std::string_view stored) {
+  static const auto own = whole_own_schema().SerializeAsString();
+  return storage::decompress(stored, storage::max_value_bytes) == own;
+}
+
 Schema unpack_schema(std::string_view stored) {
   Schema out;
   if (!out.ParseFromString(storage::decompress(stored, storage::max_value_bytes).value_or("")))
@@ -240,8 +249,9 @@ Schema merge_schemas(const Schema& stored, Schema own) {
 }
 
 schema_changes compare_with_stored_schema(std::string_view stored) {
-  return stored.empty() ? schema_changes{}
-                        : compare_schemas(unpack_schema(stored), whole_own_schema());
+  return stored.empty() || is_own_schema(stored)
+           ? schema_changes{}
+           : compare_schemas(unpack_schema(stored), whole_own_schema());
 }
 
 std::string breaking_changes_text(const schema_changes& changes, std::string_view holder) {
@@ -259,10 +269,12 @@ bool update_schema(ClusterMap& map) {
                            [](const Node& x) { return x.version() == nodes::program_version(); }))
     return false;
   const auto revision = map.cluster().empty() ? standalone_revision(map) : revision_in_use(map);
+  if (revision >= current_revision() && is_own_schema(map.schema()))
+    return false;
   const auto stored = unpack_schema(map.schema());
-  const auto merged
-    = merge_schemas(stored, revision >= current_revision() ? whole_own_schema() : schema_at(revision))
-        .SerializeAsString();
+  const auto merged = merge_schemas(stored, revision >= current_revision() ? whole_own_schema()
+                                                                           : schema_at(revision))
+                        .SerializeAsString();
   if (merged == stored.SerializeAsString())
     return false;
   map.set_schema(storage::compress(merged));

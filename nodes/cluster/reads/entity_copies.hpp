@@ -55,7 +55,7 @@ private:
   bool advance(const std::string& address, const actors::entity_kind& kind,
                entity_copy& copy) const;
   answer decide(const actors::entity_kind& kind, entity_copy& copy, const header& head,
-                       uint32_t number, const google::protobuf::Message& body) const;
+                uint32_t number, const google::protobuf::Message& body) const;
 
   const storage::store& store_;
   const actors::entity_kinds kinds_;

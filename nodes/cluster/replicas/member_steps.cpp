@@ -51,7 +51,8 @@ std::optional<member_step> add_or_promote(const group_view& group) {
 bool responds(const group_view& group, consensus::server_id id) {
   const auto node = consensus::node_of(id);
   return id == group.self
-         || (group.is_connected(id) && !is_replaced(group.wanted, id) && std::ranges::count(group.behind, node) == 0);
+         || (group.is_connected(id) && !is_replaced(group.wanted, id)
+             && std::ranges::count(group.behind, node) == 0);
 }
 
 /// A new membership applies as soon as it is appended, so only its own majority can commit it.

@@ -57,10 +57,11 @@ void add_upgrade_command(CLI::App& app, arguments& args, chosen_command& chosen)
   upgrade->require_subcommand(1);
   auto* check
     = upgrade->add_subcommand("check", "Check that this version can read the existing data");
-  check->footer("Checks the configuration, the certificates and the fields of the .proto files, and "
-                "replays every event of every entity, without changing them. It lists the entities "
-                "whose state would change. The exit status is 1 if this version cannot use the "
-                "data; changed states alone do not count.");
+  check->footer(
+    "Checks the configuration, the certificates and the fields of the .proto files, and "
+    "replays every event of every entity, without changing them. It lists the entities "
+    "whose state would change. The exit status is 1 if this version cannot use the "
+    "data; changed states alone do not count.");
   add_common(*check, args);
   const auto how = std::make_shared<rehearsal_options>();
   auto* backups = check->add_option("--backup", how->backups,

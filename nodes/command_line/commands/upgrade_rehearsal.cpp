@@ -140,9 +140,9 @@ tl::expected<reading_check, std::string> compare_with_previous(const rehearsal_o
     return tl::unexpected{"Cannot create " + scratch + ". Set TMPDIR to a writable directory."};
   common_options restored;
   restored.config.data_directory = scratch + "/data";
-  auto command = fmt::format("{} restore {} --accept-problems --data-dir {}",
-                             shell_word(how.previous), shell_word(how.backups),
-                             shell_word(restored.config.data_directory.string()));
+  auto command
+    = fmt::format("{} restore {} --accept-problems --data-dir {}", shell_word(how.previous),
+                  shell_word(how.backups), shell_word(restored.config.data_directory.string()));
   if (!how.key_file.empty())
     command += " --key " + shell_word(how.key_file);
   auto found = command_output(command, ".", restore_timeout_ms, max_output_bytes)
@@ -167,7 +167,8 @@ rehearsed rehearse_backups(const common_options& options, const rehearsal_option
     key = *read;
   }
   const auto place = backup_place::open(how.backups, {});
-  const auto series = place.and_then([&key](const auto& x) { return read_complete_series(*x, key); });
+  const auto series
+    = place.and_then([&key](const auto& x) { return read_complete_series(*x, key); });
   if (!series)
     return tl::unexpected{series.error().text};
   const auto& all = series->usable;

@@ -133,18 +133,19 @@ json flows_schema() {
     open[name] = text();
   open["deadline_ms"] = number();
   open["unanswered"] = {{"type", "boolean"},
- {"description", "The command was handled, but its answer has not come."}};
-  auto flow = object_of({{"id", text()},
-                         {"flow", text("The name of the flow.")},
-                         {"parts", list_of(text())},
-                         {"message", text()},
-                         {"state", text()},
-                         {"began_ms", number()},
-                         {"ended_ms", number()},
-                         {"deadline_ms", number()},
-                         {"handled", number()},
-                         {"waits_for", list_of(object_of(std::move(open), {"dead_letter", "unanswered"}))},
-                         {"lost", list_of(object_of(std::move(lost)))}});
+                        {"description", "The command was handled, but its answer has not come."}};
+  auto flow
+    = object_of({{"id", text()},
+                 {"flow", text("The name of the flow.")},
+                 {"parts", list_of(text())},
+                 {"message", text()},
+                 {"state", text()},
+                 {"began_ms", number()},
+                 {"ended_ms", number()},
+                 {"deadline_ms", number()},
+                 {"handled", number()},
+                 {"waits_for", list_of(object_of(std::move(open), {"dead_letter", "unanswered"}))},
+                 {"lost", list_of(object_of(std::move(lost)))}});
   auto counts = object_of({{"completed", number()},
                            {"running", number()},
                            {"overdue", number()},

@@ -3,10 +3,10 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "actors/runtime/entities/snapshot_version.hpp"
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/pyramid/pyramid.pb.h"
 #include "actors/league/team_manager/team_manager.pb.h"
+#include "actors/runtime/entities/snapshot_version.hpp"
 #include "messages/league/clubs/sponsors.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"

@@ -39,7 +39,8 @@ bool arrives(std::promise<T>& promise) {
 }
 
 /// Runs one handler, which waits for `released`.
-class blocked_entity final : public caf::event_based_actor, public touchline::actors::runs_handlers {
+class blocked_entity final : public caf::event_based_actor,
+                             public touchline::actors::runs_handlers {
 public:
   blocked_entity(caf::actor_config& config, touchline::actors::handler_guard* guard,
                  std::shared_future<void> released, std::atomic<size_t>* started)

@@ -50,8 +50,8 @@ std::string changes_of_show(const std::vector<std::string>& fields) {
 
 BOOST_AUTO_TEST_CASE(new_fields_and_new_type_names_change_nothing) {
   BOOST_TEST(changes_of_show({"1 seats int32", "2 cents int32", "3 title string"}).empty());
-  BOOST_TEST(
-    changes_between(schema_with({"1 seats int32"}), schema_with({"1 seats int32"}, "Play")).empty());
+  BOOST_TEST(changes_between(schema_with({"1 seats int32"}), schema_with({"1 seats int32"}, "Play"))
+               .empty());
 }
 
 BOOST_AUTO_TEST_CASE(changed_numbers_and_types_are_breaking) {

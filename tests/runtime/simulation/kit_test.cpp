@@ -27,6 +27,15 @@ uint64_t seeds(uint64_t usual) {
   return more ? std::max<uint64_t>(usual, usual * std::stoull(more) / 100) : usual;
 }
 
+/// Without the missing reply of flawed.provoke, which most of its flaws have as well.
+std::vector<std::string> problems_of(simulation& cluster) {
+  auto all = cluster.finish();
+  std::erase_if(all, [](const std::string& x) {
+    return x.starts_with("The handler of flawed.provoke gives no reply");
+  });
+  return all;
+}
+
 /// Runs a scenario with faults, once for each seed. Nothing may be wrong afterwards.
 template <class Scenario>
 void for_seeds(uint64_t count, Scenario scenario, testing::simulation_options options = {}) {
@@ -34,7 +43,7 @@ void for_seeds(uint64_t count, Scenario scenario, testing::simulation_options op
     BOOST_TEST_CONTEXT("seed " << seed) {
       simulation cluster{kit::application(), seed, options};
       scenario(cluster);
-      for (const auto& problem : cluster.finish())
+      for (const auto& problem : problems_of(cluster))
         BOOST_ERROR(problem);
     }
 }
@@ -44,7 +53,7 @@ void check_contains(const std::string& text, std::string_view part) {
 }
 
 std::string only_problem(simulation& cluster) {
-  const auto problems = cluster.finish();
+  const auto problems = problems_of(cluster);
   BOOST_TEST(problems.size() == 1u, fmt::format("problems: {}", fmt::join(problems, " | ")));
   return problems.empty() ? "" : problems.front();
 }

@@ -124,29 +124,27 @@ struct flawed {
     constexpr int64_t year_ms = 365LL * 24 * 3'600'000;
     if (x.flaw() == BUSY)
       return refuse(touchline::UNAVAILABLE, "Closed for lunch.");
-    decision<event> answered;
-    answered.answer_with(Counter{});
     if (x.flaw() == ENDLESS)
-      return answered.send(x);
+      return decision<event>{}.send(x);
     event e;
     Counter reply;
     switch (x.place()) {
       case MESSAGE:
-        return answered.send(add("sink", value_of(x.flaw())));
+        return decision<event>{}.send(add("sink", value_of(x.flaw())));
       case TIMER:
-        return answered.start_timer("late", head.time_ms + year_ms + value_of(x.flaw()));
+        return decision<event>{}.start_timer("late", head.time_ms + year_ms + value_of(x.flaw()));
       case ANSWER:
         reply.set_total(value_of(x.flaw()));
-        return answered.answer_with(reply);
+        return decision<event>{}.answer_with(reply);
       case APPLY:
         e.set_computed(x.flaw());
-        return answered.record(e);
+        return decision<event>{}.record(e);
       case TIMER_HANDLER:
         e.set_chosen(x.flaw());
-        return answered.record(e).start_timer("now", head.time_ms);
+        return decision<event>{}.record(e).start_timer("now", head.time_ms);
       default:
         e.set_stored(value_of(x.flaw()));
-        return answered.record(e);
+        return decision<event>{}.record(e);
     }
   }
 

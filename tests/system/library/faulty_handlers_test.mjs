@@ -60,7 +60,9 @@ describe('faulty handlers', { skip }, () => {
   });
 
   test('the test kit reports mistakes', () => {
-    seats.write('test.cpp', `#include "entities.hpp"
+    seats.write(
+      'test.cpp',
+      `#include "entities.hpp"
       #include <touchline/testing.hpp>
       #include <iostream>
       int main() {
@@ -72,9 +74,14 @@ describe('faulty handlers', { skip }, () => {
         cluster.ask<seats::GetLab>("name: 'record-in-read'").value();
         for (const auto& problem : cluster.finish())
           std::cout << problem << '\\n';
-      }`);
+      }`
+    );
     seats.edit('lab.proto', 'LabCounts counts = 2;', 'LabCounts counts = 2;\n  map<string, int32> tags = 3;');
-    seats.edit('lab.cpp', '#include <chrono>', '#include <chrono>\n#include <csignal>\n#include <filesystem>\n#include <thread>');
+    seats.edit(
+      'lab.cpp',
+      '#include <chrono>',
+      '#include <chrono>\n#include <csignal>\n#include <filesystem>\n#include <thread>'
+    );
     seats.edit('lab.cpp', 'void misbehave(const std::string& how) {', moreFaults);
     seats.edit('lab.cpp', 'if (get.name() ==', 'misbehave(get.name());\n  if (get.name() ==');
     seats.compile();
@@ -93,7 +100,10 @@ describe('faulty handlers', { skip }, () => {
     await cluster.ask('POST', '/v1/lab/c2', { how: 'relay-segv' }, { 'idempotency-key': 'poison' });
     const letter = await letterOf(cluster, 'lab/c2-peer');
     assert.match(letter.error, /lab.relayed in lab\/c2-peer crashed with SIGSEGV/);
-    assert.match(cluster.logs(), /lab.relayed in lab\/c2-peer \(message lab\/c2#\d+, flow \S*poison\) crashed .*\n.*#0 .*misbehave/);
+    assert.match(
+      cluster.logs(),
+      /lab.relayed in lab\/c2-peer \(message lab\/c2#\d+, flow \S*poison\) crashed .*\n.*#0 .*misbehave/
+    );
     await assertService(cluster);
     assert.equal(cluster.crashes.length, 1);
 
@@ -102,7 +112,10 @@ describe('faulty handlers', { skip }, () => {
     await assert.rejects(cluster.shell(`dead-letters retry ${letter.id}`), /SIGSEGV/);
     await cluster.succeed('POST', '/v1/lab/c2-peer', {});
     await cluster.stopNode((cluster.crashes[0] % 3) + 1, 'SIGKILL');
-    assert.deepEqual((await eventually(() => cluster.deadLetters(), 'the list')).map(x => x.id), [letter.id]);
+    assert.deepEqual(
+      (await eventually(() => cluster.deadLetters(), 'the list')).map(x => x.id),
+      [letter.id]
+    );
     assert.equal(cluster.crashes.length, 1);
   });
 
@@ -111,7 +124,8 @@ describe('faulty handlers', { skip }, () => {
     for (let i = 0; i < 5; ++i) assert.equal((await cluster.ask('POST', '/v1/lab/c1', { how: 'segv' })).status, 500);
     await cluster.untilHealthy();
     assert.equal(cluster.crashes.length, 1);
-    for (let i = 0; i < 20; ++i) assert.equal((await cluster.ask('POST', `/v1/lab/d${i}`, { how: 'segv' })).status, 500);
+    for (let i = 0; i < 20; ++i)
+      assert.equal((await cluster.ask('POST', `/v1/lab/d${i}`, { how: 'segv' })).status, 500);
     await cluster.untilHealthy();
     assert.equal(cluster.crashes.length, 2);
     await assertService(cluster);
@@ -157,7 +171,10 @@ describe('faulty handlers', { skip }, () => {
   test('a read that crashes a replica is refused, and is no dead letter', async t => {
     const cluster = await launch(t);
     for (let i = 0; i < 4; ++i)
-      assert.equal((await cluster.ask('GET', '/v1/lab/segv', undefined, { 'touchline-consistency': 'replica' })).status, 500);
+      assert.equal(
+        (await cluster.ask('GET', '/v1/lab/segv', undefined, { 'touchline-consistency': 'replica' })).status,
+        500
+      );
     await cluster.untilHealthy();
     assert.equal(cluster.crashes.length, 1);
     assert.deepEqual(await cluster.deadLetters(), []);
@@ -168,7 +185,10 @@ describe('faulty handlers', { skip }, () => {
     const gate = path.join(cluster.folder, 'gate');
     const names = Array.from({ length: 12 }, (_, i) => `slow-${i}`);
     await Promise.all(names.map(x => cluster.succeed('POST', `/v1/lab/${x}`, { how: `relay-wait:${gate}` })));
-    await eventually(async () => /lab.relayed in lab\/slow-0-peer has run for [4-9] s/.test(await cluster.shell('nodes')), 'the shell names it');
+    await eventually(
+      async () => /lab.relayed in lab\/slow-0-peer has run for [4-9] s/.test(await cluster.shell('nodes')),
+      'the shell names it'
+    );
     await assertService(cluster);
     assert.match(cluster.logs(), /lab.relayed in lab\/slow-0-peer \(message .*, flow .*\) is slow/);
     assert.match(await cluster.shell('metrics *handler_incidents*'), /incident=.?slow.*lab\.relayed/);
@@ -201,10 +221,16 @@ describe('faulty handlers', { skip }, () => {
     await eventually(async () => /blocks lab\/\*-peer/.test(await cluster.shell('nodes')), 'the shell says so');
     const configuration = readFileSync(cluster.configuration, 'utf8');
     writeFileSync(cluster.configuration, configuration.replace('lab/*-peer', 'lav/b'));
-    assert.match(attempt(program, ['config', 'check', cluster.configuration]).text, /blocked-entities must list addresses/);
+    assert.match(
+      attempt(program, ['config', 'check', cluster.configuration]).text,
+      /blocked-entities must list addresses/
+    );
     writeFileSync(cluster.configuration, configuration.replace('"lab/*-peer"', ''));
     for (const id of [1, 2, 3]) await cluster.upgradeNode(id, program);
-    await eventually(async () => Number((await cluster.succeed('GET', '/v1/lab/b-peer')).notes) === 1, 'the message arrives');
+    await eventually(
+      async () => Number((await cluster.succeed('GET', '/v1/lab/b-peer')).notes) === 1,
+      'the message arrives'
+    );
   });
 
   test('a message without a receiver, and an unanswered command, are reported', async t => {
@@ -218,8 +244,14 @@ describe('faulty handlers', { skip }, () => {
 
     await cluster.succeed('PUT', '/v1/shows/hamlet', { seats: 2, cents: 100 });
     await cluster.succeed('PUT', '/v1/customers/ann/bookings/y', { line: [{ show: 'hamlet', seat: [1] }] });
-    const confirmed = cluster.ask('POST', '/v1/customers/ann/bookings/y/confirmation', { card: 'good' }, { 'idempotency-key': 'pay' });
-    const isListed = async () => /waiting for booking\/ann\/y to answer booking.confirm/.test(await cluster.run('', 'flows'));
+    const confirmed = cluster.ask(
+      'POST',
+      '/v1/customers/ann/bookings/y/confirmation',
+      { card: 'good' },
+      { 'idempotency-key': 'pay' }
+    );
+    const isListed = async () =>
+      /waiting for booking\/ann\/y to answer booking.confirm/.test(await cluster.run('', 'flows'));
     await eventually(isListed, 'the flow is listed');
     await cluster.run('', 'compact');
     assert.ok(await isListed(), 'after archiving');

@@ -16,7 +16,10 @@ describe('faulty releases', { skip }, () => {
   let cluster;
   const versions = {};
   const inFolder = name => path.join(cluster.folder, name);
-  const check = (version, ...words) => attempt(versions[version], ['upgrade', 'check', ...words], { env: { ...process.env, TOUCHLINE_TOKEN: cluster.token } });
+  const check = (version, ...words) =>
+    attempt(versions[version], ['upgrade', 'check', ...words], {
+      env: { ...process.env, TOUCHLINE_TOKEN: cluster.token }
+    });
   const checkRunning = version => check(version, '--connect', `127.0.0.1:${cluster.ports[0]}`);
   const upgradeAll = async version => {
     for (const id of [1, 2, 3]) await cluster.upgradeNode(id, versions[version]);
@@ -24,8 +27,16 @@ describe('faulty releases', { skip }, () => {
 
   /** What the leader and each replica answer. */
   const answers = show =>
-    Promise.all([[1, {}], [1, replica], [2, replica], [3, replica]].map(async ([id, headers]) =>
-      takingsOf((await cluster.request(id, 'GET', `/v1/shows/${show}`, undefined, headers)).body)));
+    Promise.all(
+      [
+        [1, {}],
+        [1, replica],
+        [2, replica],
+        [3, replica]
+      ].map(async ([id, headers]) =>
+        takingsOf((await cluster.request(id, 'GET', `/v1/shows/${show}`, undefined, headers)).body)
+      )
+    );
 
   async function assertTakings(show, expected) {
     assert.deepEqual(await answers(show), Array(4).fill(expected));
@@ -36,27 +47,48 @@ describe('faulty releases', { skip }, () => {
     versions.first = seats.release('seats-first');
     seats.patch('version2.patch');
     versions.corrected = seats.release('seats-corrected');
-    const withRevision = seats.edit('entities.hpp', 'using state = Show;', 'using state = Show;\n  static constexpr uint32_t state_revision = 1;');
+    const withRevision = seats.edit(
+      'entities.hpp',
+      'using state = Show;',
+      'using state = Show;\n  static constexpr uint32_t state_revision = 1;'
+    );
     versions.revised = seats.release('seats-revised');
-    const doubled = seats.edit('show.cpp', '+ happened.programmes_handed()', '+ old.count() + happened.programmes_handed()');
+    const doubled = seats.edit(
+      'show.cpp',
+      '+ happened.programmes_handed()',
+      '+ old.count() + happened.programmes_handed()'
+    );
     versions.sameRevision = seats.release('seats-same-revision');
     doubled();
     withRevision();
-    const crashing = seats.edit('show.cpp', 'const auto& old =', 'if (happened.programmes().count() == 7)\n    std::abort();\n  const auto& old =');
+    const crashing = seats.edit(
+      'show.cpp',
+      'const auto& old =',
+      'if (happened.programmes().count() == 7)\n    std::abort();\n  const auto& old ='
+    );
     versions.crashing = seats.release('seats-crashing');
     crashing();
     seats.patch('version3-careless.patch');
     versions.careless = seats.release('seats-careless');
 
     cluster = await new SeatsCluster(versions.first).launch();
-    for (const show of ['hamlet', 'cats', 'idle', 'odd']) await cluster.succeed('PUT', `/v1/shows/${show}`, { seats: 10, cents: 2000 });
-    await Promise.all(Array.from({ length: 10 }, async () => {
-      for (let i = 0; i < 120; ++i) await cluster.succeed('POST', '/v1/shows/hamlet/programmes', sale);
-    }));
+    for (const show of ['hamlet', 'cats', 'idle', 'odd'])
+      await cluster.succeed('PUT', `/v1/shows/${show}`, { seats: 10, cents: 2000 });
+    await Promise.all(
+      Array.from({ length: 10 }, async () => {
+        for (let i = 0; i < 120; ++i) await cluster.succeed('POST', '/v1/shows/hamlet/programmes', sale);
+      })
+    );
     for (const show of ['cats', 'idle']) await cluster.succeed('POST', `/v1/shows/${show}/programmes`, sale);
     await cluster.succeed('POST', '/v1/shows/odd/programmes', { count: 7, cents: 1 });
-    await cluster.succeed('PUT', '/v1/customers/ann/bookings/a', { line: [{ show: 'cats', seat: [1] }], hold_seconds: 1 });
-    await eventually(async () => (await cluster.succeed('GET', '/v1/customers/ann/bookings')).bookings?.a === 'EXPIRED', 'the hold expires');
+    await cluster.succeed('PUT', '/v1/customers/ann/bookings/a', {
+      line: [{ show: 'cats', seat: [1] }],
+      hold_seconds: 1
+    });
+    await eventually(
+      async () => (await cluster.succeed('GET', '/v1/customers/ann/bookings')).bookings?.a === 'EXPIRED',
+      'the hold expires'
+    );
     await cluster.shell('snapshot');
     await cluster.run('', 'backup', inFolder('backups'));
   });
@@ -67,12 +99,21 @@ describe('faulty releases', { skip }, () => {
   });
 
   test('the check lists the states that would change, and the renamed fields', async () => {
-    await eventually(() => /show\/hamlet at record 1201/.test(checkRunning('corrected').text), 'the snapshots are stored');
+    await eventually(
+      () => /show\/hamlet at record 1201/.test(checkRunning('corrected').text),
+      'the snapshots are stored'
+    );
     assert.match(checkRunning('first').text, /Fields: compatible.\nStates: \d+ compared, 0 would change/);
-    for (const { status, text } of [checkRunning('corrected'), check('corrected', '--backup', inFolder('backups'), '--previous', versions.first)]) {
+    for (const { status, text } of [
+      checkRunning('corrected'),
+      check('corrected', '--backup', inFolder('backups'), '--previous', versions.first)
+    ]) {
       assert.equal(status, 0, text);
       assert.match(text, /4 would change/);
-      assert.match(text, /show\/hamlet at record 1201: programme_takings \(120000 -> 360000\), programmes_sold \(0 -> 3600\)/);
+      assert.match(
+        text,
+        /show\/hamlet at record 1201: programme_takings \(120000 -> 360000\), programmes_sold \(0 -> 3600\)/
+      );
       assert.match(text, /seats.CreateShow.cents has been renamed to price_cents/);
     }
   });
@@ -87,7 +128,7 @@ describe('faulty releases', { skip }, () => {
     const { status, text } = checkRunning('crashing');
     assert.equal(status, 1, text);
     assert.match(text, /`apply` on record 2 of show\/odd crashed with SIGABRT/);
-  assert.match(text, /cannot use this configuration and data/);
+    assert.match(text, /cannot use this configuration and data/);
   });
 
   test('a program with changed numbers can neither start, join nor restore', async () => {
@@ -97,7 +138,11 @@ describe('faulty releases', { skip }, () => {
     const withData = start();
     rmSync(inFolder('node-3'), { recursive: true });
     const restore = attempt(versions.careless, ['restore', inFolder('backups'), '--data-dir', inFolder('restored')]);
-    for (const [{ status, text }, expected] of [[withData, 2], [start(), 2], [restore, 1]]) {
+    for (const [{ status, text }, expected] of [
+      [withData, 2],
+      [start(), 2],
+      [restore, 1]
+    ]) {
       assert.equal(status, expected, text);
       assert.match(text, /would misread the data .*seats.Show.seats has changed its number from 1 to 2/);
     }
@@ -146,11 +191,11 @@ describe('faulty releases', { skip }, () => {
     await assertTakings('idle', [300, 3]);
 
     let sales = 0;
-    let isRebuilt = false;
+    const rebuild = { isDone: false };
     const selling = (async () => {
-      for (; !isRebuilt; ++sales) await cluster.succeed('POST', '/v1/shows/hamlet/programmes', sale);
+      for (; !rebuild.isDone; ++sales) await cluster.succeed('POST', '/v1/shows/hamlet/programmes', sale);
     })();
-    await cluster.shell('rebuild show').finally(() => (isRebuilt = true));
+    await cluster.shell('rebuild show').finally(() => (rebuild.isDone = true));
     await selling;
     await assertTakings('hamlet', [360300 + 300 * sales, 7203 + 3 * sales]);
     await assertTakings('idle', [300, 6]);

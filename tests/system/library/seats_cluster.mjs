@@ -86,7 +86,11 @@ export class SeatsCluster extends RealCluster {
     for (const id of this.nodes.keys()) await eventually(() => this.isReady(id), `node ${id} is ready`);
     const isComplete = x => x.leader && Object.keys(x.replicas).length === this.nodes.size && x.lag === 0;
     await eventually(
-      () => this.run('', 'partitions', '--format', 'json').then(text => JSON.parse(text).every(isComplete), () => false),
+      () =>
+        this.run('', 'partitions', '--format', 'json').then(
+          text => JSON.parse(text).every(isComplete),
+          () => false
+        ),
       'every partition has all its replicas'
     );
   }

@@ -40,6 +40,16 @@ test('the data directory of the first release is understood and not changed', ()
   assert.deepEqual(contentOf(data), before);
 });
 
+for (const [archive, directory] of [
+  ['29d063c-one.tar.xz', '.'],
+  ['2c41290-office.tar.xz', 'data'],
+  ['6b91ff90-demo.tar.xz', 'data']
+])
+  test(`the events in ${archive} still give the states that the release stored`, () => {
+    const { stdout, stderr } = check('--data-dir', path.join(unpacked(archive), directory));
+    assert.match(stdout, /^States: [1-9]\d* compared, 0 would change\.$/m, stdout + stderr);
+  });
+
 test('of a cluster the configuration is read too', () => {
   const data = unpacked('29d063c-three.tar.xz');
   const before = contentOf(data);
