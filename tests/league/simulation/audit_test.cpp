@@ -520,6 +520,6 @@ BOOST_AUTO_TEST_CASE(records_that_cannot_be_read_are_told_and_not_passed_over) {
   x.add("team/en/ash", std::string{"\xff"});
   auto pyramids = audit_store(x.store());
   BOOST_TEST_REQUIRE(!pyramids.has_value());
-  BOOST_TEST(pyramids.error()
-             == "The snapshot or records of team/en/ash are not valid for the entity type team.");
+  BOOST_TEST(pyramids.error().starts_with("Record 2 of team/en/ash has an event that the entity "
+                                          "type team does not recognise."));
 }

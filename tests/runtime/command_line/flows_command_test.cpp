@@ -295,9 +295,12 @@ BOOST_AUTO_TEST_CASE(audit_says_what_there_is_and_that_it_adds_up) {
 
 BOOST_AUTO_TEST_CASE(audit_ends_with_an_error_when_it_does_not_add_up) {
   trading_league league;
-  auto data = data_of(league.node);
-  // The program uses only snapshots of its own version.
-  BOOST_TEST_REQUIRE(on(data, {"shell", "-c", "rebuild team/en/ash"}).status == 0);
+  // The program uses only its own snapshots, which a restore writes.
+  const work_folder folder;
+  const auto backups = (folder.path() / "backups").string();
+  const auto data = (folder.path() / "restored").string();
+  BOOST_TEST_REQUIRE(on(data_of(league.node), {"backup", backups}).status == 0);
+  BOOST_TEST_REQUIRE(on(data, {"restore", backups}).status == 0);
   {
     storage::lmdb_options options;
     options.path = data;
