@@ -35,6 +35,11 @@ uint32_t current_revision();
 /// current runtime's, even if the application was written for an earlier release of the library.
 uint32_t runtime_revision_of(uint32_t revision);
 
+/// Whether a revision rules out a rollback to a program built with Touchline 0.3.
+inline bool has_runtime_0_4(uint32_t revision) {
+  return runtime_revision_of(revision) >= touchline_0_4;
+}
+
 /// The runtime revision that every program of this revision is known to have.
 uint32_t declared_runtime_revision_of(uint32_t revision);
 

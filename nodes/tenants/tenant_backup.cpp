@@ -2,6 +2,7 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/records/temporary_folder.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/tenants/tenant_download.hpp"
 #include "nodes/tenants/tenant_rules.hpp"
@@ -12,35 +13,6 @@
 #include <set>
 
 namespace touchline::nodes {
-
-namespace {
-
-/// A private folder in TMPDIR that is removed with the object. Its path is empty on failure.
-class rebuild_folder {
-public:
-  rebuild_folder() {
-    std::error_code failed;
-    auto name
-      = (std::filesystem::temp_directory_path(failed) / (program_name() + "-restore-XXXXXX"))
-          .string();
-    if (!failed && ::mkdtemp(name.data()) != nullptr)
-      path_ = name;
-  }
-  rebuild_folder(const rebuild_folder&) = delete;
-  rebuild_folder& operator=(const rebuild_folder&) = delete;
-  ~rebuild_folder() {
-    std::error_code ignored;
-    if (!path_.empty())
-      std::filesystem::remove_all(path_, ignored);
-  }
-
-  const std::filesystem::path& path() const noexcept { return path_; }
-
-private:
-  std::filesystem::path path_;
-};
-
-} // namespace
 
 tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_opener& open,
                                                                   rebuild_request what,
@@ -55,7 +27,7 @@ tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_
   const storage::store_keys temporary_keys{storage::encryption_key::generate()};
   // Which tenants are joined is known only from their data, so each discovery costs another pass.
   for (;;) {
-    const rebuild_folder folder;
+    const temporary_folder folder{program_name() + "-restore"};
     if (folder.path().empty())
       return tl::unexpected{
         std::string{"Cannot create a temporary folder. Set TMPDIR to a writable folder."}};

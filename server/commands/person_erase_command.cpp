@@ -75,8 +75,7 @@ tl::expected<bool, refusal> can_edit_stored_texts(const common_options& options,
                                                   const storage::store& store) {
   const auto archive = store.meta(storage::archive_row);
   if (archive)
-    return !*archive
-           || runtime_revision_of(cluster::directory_revision(store).value_or(0)) >= touchline_0_4;
+    return !*archive || has_runtime_0_4(cluster::directory_revision(store).value_or(0));
   return open_existing(options).and_then([](auto x) { return people::can_edit_texts(*x); });
 }
 

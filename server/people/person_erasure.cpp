@@ -117,8 +117,7 @@ tl::expected<nodes::person_survey, refusal> survey(const storage::store& from,
 }
 
 tl::expected<bool, refusal> can_edit_texts(nodes::league_access& access) {
-  return revision_for_erasure(access).map(
-    [](uint32_t revision) { return runtime_revision_of(revision) >= touchline_0_4; });
+  return revision_for_erasure(access).map(has_runtime_0_4);
 }
 
 tl::expected<mention_list, refusal> planned_mentions(const storage::store& from,

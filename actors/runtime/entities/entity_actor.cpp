@@ -99,10 +99,6 @@ std::optional<refusal> check_letter(const storage::store& store, const header& h
 
 } // namespace
 
-bool has_runtime_0_4(uint32_t revision) {
-  return runtime_revision_of(revision) >= touchline_0_4;
-}
-
 entity_actor::entity_actor(caf::actor_config& config,
                            std::shared_ptr<const entity_environment> environment,
                            const entity_kind& kind, std::string address, uint64_t slot,
@@ -232,7 +228,8 @@ tl::expected<encoded_decision, refusal> entity_actor::decide_guarded(const heade
                                                                      uint32_t number,
                                                                      const Decide& decide) {
   auto* guard = environment_->guard.get();
-  handler_call call{address_, message_key(key_, head, number), &head, this};
+  message_key_ = message_key(key_, head, number);
+  handler_call call{address_, message_key_, &head, this};
   if (guard && guard->is_suspect(call.key))
     guard->try_first(call, [&] {
       if (decide() && catalogue_data::find(number)->mode != message_mode::read)
@@ -245,9 +242,8 @@ tl::expected<encoded_decision, refusal> entity_actor::decide_guarded(const heade
   return decided;
 }
 
-void entity_actor::apply_guarded(const header& head, uint32_t number) {
-  const handler_call call{address_,  message_key(key_, head, number), &head, this, false,
-                          was_tried_};
+void entity_actor::apply_guarded(const header& head) {
+  const handler_call call{address_, message_key_, &head, this, false, was_tried_};
   handler_guard::run(environment_->guard.get(), call, [this] {
     entity_->apply_decided();
     state_deadline_ms_ = entity_->deadline_ms();
@@ -431,8 +427,7 @@ tl::expected<std::optional<entity_actor::answered_command>, refusal> entity_acto
     return tl::unexpected<refusal>{to_refusal(bytes.error())};
   Record x;
   if (!*bytes || !x.ParseFromString(**bytes))
-    return refuse(DAMAGED, "Record " + std::to_string(**position) + " of " + address_
-                             + " is missing. Restore the data directory from a backup.");
+    return missing_record(**position);
   return command_in(x, id);
 }
 
@@ -507,7 +502,7 @@ void entity_actor::record(const header& head, uint32_t number,
     return;
   }
   if (x.event_size() > 0)
-    apply_guarded(head, number);
+    apply_guarded(head);
   for (auto& late : x.late_answer()) {
     outcome.batch.put_command(address_, late.id(), x.position());
     remember(late.id(), {x.position(), late.command_hash(), to_answer(late.answer(), x.position()),

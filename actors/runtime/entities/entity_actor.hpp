@@ -53,9 +53,6 @@ struct entity_environment {
 /// The refusal of a command to a deleted entity.
 refusal entity_deleted(const std::string& address);
 
-/// Whether the cluster can no longer be rolled back to a program built with Touchline 0.3.
-bool has_runtime_0_4(uint32_t revision);
-
 /// The actor of one entity. Lives within one partition, knows nothing of the others.
 class entity_actor : public caf::event_based_actor, public runs_handlers {
 public:
@@ -91,6 +88,7 @@ private:
   /// True when the entity is loaded.
   tl::expected<bool, refusal> load_step();
   tl::expected<void, refusal> end_load();
+  tl::unexpected<refusal> missing_record(uint64_t position) const;
   void report_rebuild();
   void continue_load();
   template <class Request>
@@ -112,7 +110,7 @@ private:
   template <class Decide>
   tl::expected<encoded_decision, refusal> decide_guarded(const header& head, uint32_t number,
                                                          const Decide& decide);
-  void apply_guarded(const header& head, uint32_t number);
+  void apply_guarded(const header& head);
   void report_mistake(const std::string& mistake) const;
   void give_up(const header& head, uint32_t number, const google::protobuf::Message& body,
                const std::string& error, uint32_t attempts);
@@ -165,7 +163,8 @@ private:
   caf::actor partition_;
 
   call_key key_;
-  /// The message that is being handled has passed a trial run.
+  /// Of the message that is being handled, and whether that has passed a trial run.
+  call_key message_key_;
   bool was_tried_ = false;
   bool must_rebuild_;
   bool is_loading_ = true;

@@ -3,6 +3,7 @@
 #include "actors/runtime/entities/event_replay.hpp"
 #include "actors/runtime/entities/snapshot_version.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
+#include "messages/runtime/revision.hpp"
 
 namespace touchline::actors {
 
@@ -40,6 +41,11 @@ void entity_actor::take_marks_and_timers(const EntitySnapshot& snapshot) {
     inbox_[mark.from()] = mark.sequence();
 }
 
+tl::unexpected<refusal> entity_actor::missing_record(uint64_t position) const {
+  return refuse(DAMAGED, "Record " + std::to_string(position) + " of " + address_
+                           + " is missing. Restore the data directory from a backup.");
+}
+
 tl::expected<bool, refusal> entity_actor::load_step() {
   auto page = read_record_page(*environment_->store, address_, position_ + 1);
   if (!page)
@@ -51,8 +57,7 @@ tl::expected<bool, refusal> entity_actor::load_step() {
   for (auto& x : page->records) {
     // A stream that was loaded after a deletion starts after the tombstone.
     if (x.position() != position_ + 1 && position_ != 0 && !ending_)
-      return refuse(DAMAGED, "Record " + std::to_string(position_ + 1) + " of " + address_
-                               + " is missing. Restore the data directory from a backup.");
+      return missing_record(position_ + 1);
     position_ = x.position();
     timers_.apply(x);
     if (!x.cause().from().empty())
@@ -70,8 +75,7 @@ tl::expected<void, refusal> entity_actor::end_load() {
   if (auto checked = apply_tombstone(); !checked)
     return checked;
   if (outdated_ && position_ < outdated_->position())
-    return refuse(DAMAGED, "Record " + std::to_string(position_ + 1) + " of " + address_
-                             + " is missing. Restore the data directory from a backup.");
+    return missing_record(position_ + 1);
   handler_guard::run(environment_->guard.get(), {address_, key_, nullptr, this},
                      [this] { state_deadline_ms_ = entity_->deadline_ms(); });
   deadline_ms_ = next_deadline_ms();

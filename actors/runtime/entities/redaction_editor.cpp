@@ -54,6 +54,7 @@ void redaction_editor::begin(std::string_view snapshot) {
   if (!kind_ || !parse_stored(snapshot_, snapshot))
     return;
   rebuilt_ = kind_->create();
+  has_apply_failed_ = guard_ && why_blocked(guard_->options(), address_);
   is_snapshot_outdated_ = parts_.visit_state(snapshot_.state());
 }
 
@@ -73,10 +74,9 @@ std::optional<std::string> redaction_editor::edit_record(uint64_t position,
 /// An erasure must not depend on `apply`. If that fails, the snapshot is left without a state, and
 /// is rebuilt when the entity is loaded.
 void redaction_editor::apply(const Record& record) {
-  const auto guard = handler_guard::of_process();
   handler_call call{address_, load_key(address_)};
-  has_apply_failed_ = has_apply_failed_ || (guard && why_blocked(guard->options(), address_))
-                      || !apply_records(*kind_, rebuilt_, {&record, 1}, guard.get(), call);
+  has_apply_failed_
+    = has_apply_failed_ || !apply_records(*kind_, rebuilt_, {&record, 1}, guard_.get(), call);
 }
 
 /// The inbox marks stay, because a restore can have corrected them.

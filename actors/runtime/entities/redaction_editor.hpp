@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/runtime/entities/record_parts.hpp"
+#include "actors/runtime/supervision/handler_guard.hpp"
 #include "messages/runtime/person_matcher.hpp"
 #include "storage/archive/stream_editor.hpp"
 
@@ -44,6 +45,7 @@ private:
   std::shared_ptr<const person_redactor> redactor_;
   record_parts parts_;
   EntitySnapshot snapshot_;
+  std::shared_ptr<handler_guard> guard_ = handler_guard::of_process();
   bool has_apply_failed_ = false;
   /// The state as of the snapshot's position; null if there is no snapshot.
   std::unique_ptr<entity> rebuilt_;

@@ -3,6 +3,7 @@
 #include "actors/runtime/partitions/partition_actor.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/revision.hpp"
 #include "text/counted.hpp"
 
 #include <caf/send.hpp>
@@ -73,11 +74,9 @@ void partition_actor::continue_sweeps(bool may_scan) {
       end_sweep(sweep);
   } else if (may_scan && applied_ticket_ >= scan_after_ticket_) {
     sweep.is_scanning = true;
-    run_in_background([self = caf::actor{this}, from = sweep_from(), order = sweep.order,
-                       target = sweep.target, after = sweep.after,
-                       keep_alive = environment_.entities] {
-      caf::anon_send(self, read_sweep_page(from, order, target, after));
-    });
+    run_in_background(
+      [self = caf::actor{this}, from = sweep_from(), order = sweep.order, target = sweep.target,
+       after = sweep.after] { caf::anon_send(self, read_sweep_page(from, order, target, after)); });
   }
 }
 

@@ -121,6 +121,7 @@ private:
   bool is_controller() const;
   caf::result<Reply> to_controller(const Request& x);
   bool is_gone(uint32_t node, uint32_t incarnation) const;
+  bool is_changing_map() const;
   caf::result<Reply> change_map(tl::expected<ClusterMap, refusal> next);
   void keep_schema();
   void answer_wishes();

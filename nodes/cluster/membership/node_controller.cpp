@@ -67,13 +67,17 @@ bool node_actor::is_gone(uint32_t node, uint32_t incarnation) const {
   });
 }
 
+bool node_actor::is_changing_map() const {
+  return proposed_version_ > map_.version() && now_ms() - proposed_ms_ < proposal_patience_ms;
+}
+
 /// One change at a time: the next one begins when the one before is in the map.
 caf::result<Reply> node_actor::change_map(tl::expected<ClusterMap, refusal> next) {
   if (!next)
     return failed(next.error());
   if (next->version() == map_.version())
     return reply_to_change(map_);
-  if (proposed_version_ > map_.version() && now_ms() - proposed_ms_ < proposal_patience_ms)
+  if (is_changing_map())
     return failed(UNAVAILABLE, "Another cluster change is in progress. Try again.");
   auto replica = environment_->replicas->at(0);
   if (!replica)
@@ -94,7 +98,7 @@ caf::result<Reply> node_actor::change_map(tl::expected<ClusterMap, refusal> next
 /// build of the same version, and a controller that was upgraded last.
 void node_actor::keep_schema() {
   if (!environment_->keeps_schema || !is_controller() || schema_kept_version_ == map_.version()
-      || (proposed_version_ > map_.version() && now_ms() - proposed_ms_ < proposal_patience_ms))
+      || is_changing_map())
     return;
   auto next = map_;
   if (!update_schema(next)) {

@@ -12,6 +12,7 @@
 #include "nodes/records/directory_copy.hpp"
 #include "nodes/records/reading_check.hpp"
 #include "nodes/records/stored_state.hpp"
+#include "nodes/records/temporary_folder.hpp"
 #include "nodes/security/command_output.hpp"
 #include "nodes/security/storage_keys.hpp"
 #include "nodes/telemetry/program_version.hpp"
@@ -134,28 +135,25 @@ tl::expected<reading_check, std::string> compare_with_previous(const rehearsal_o
                                                                const common_options& options) {
   constexpr int64_t restore_timeout_ms = int64_t{24} * 60 * 60'000;
   constexpr size_t max_output_bytes = size_t{16} << 20U;
-  std::error_code ignored;
-  auto scratch = (std::filesystem::temp_directory_path(ignored) / "upgrade-check-XXXXXX").string();
-  if (!::mkdtemp(scratch.data()))
-    return tl::unexpected{"Cannot create " + scratch + ". Set TMPDIR to a writable directory."};
+  const temporary_folder scratch{"upgrade-check"};
+  if (scratch.path().empty())
+    return tl::unexpected{
+      std::string{"Cannot create a temporary directory. Set TMPDIR to a writable directory."}};
   common_options restored;
-  restored.config.data_directory = scratch + "/data";
+  restored.config.data_directory = scratch.path() / "data";
   auto command
     = fmt::format("{} restore {} --accept-problems --data-dir {}", shell_word(how.previous),
                   shell_word(how.backups), shell_word(restored.config.data_directory.string()));
   if (!how.key_file.empty())
     command += " --key " + shell_word(how.key_file);
-  auto found = command_output(command, ".", restore_timeout_ms, max_output_bytes)
-                 .map_error([&how](const std::string& why) {
-                   return "The restore by " + how.previous + ' ' + why + '.';
-                 })
-                 .and_then([&](const std::string&) { return open_records(restored); })
-                 .and_then([&](const auto& store) {
-                   const replay_watch watch{options.config.runtime, scratch};
-                   return check_reading(*store, empty_check(how));
-                 });
-  std::filesystem::remove_all(scratch, ignored);
-  return found;
+  return command_output(command, ".", restore_timeout_ms, max_output_bytes)
+    .map_error(
+      [&how](const std::string& why) { return "The restore by " + how.previous + ' ' + why + '.'; })
+    .and_then([&](const std::string&) { return open_records(restored); })
+    .and_then([&](const auto& store) {
+      const replay_watch watch{options.config.runtime, scratch.path()};
+      return check_reading(*store, empty_check(how));
+    });
 }
 
 rehearsed rehearse_backups(const common_options& options, const rehearsal_options& how) {
