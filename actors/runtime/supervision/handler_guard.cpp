@@ -274,10 +274,12 @@ void handler_guard::look_at(watched_thread& x, int64_t elapsed_ms) {
   auto& thread = *x.thread;
   const auto state = thread.guard == id_ ? thread.state.load() : call_stage::idle;
   if (state == call_stage::crashed) {
+    const auto& call = *thread.call;
+    // Reading the symbols can take longer than an election, so the peers are warned before that.
+    if (!std::exchange(x.is_crash_noted, true))
+      return note_failure(call, "crash", failure_kind::crashed);
     if (std::exchange(x.is_crash_logged, true))
       return;
-    const auto& call = *thread.call;
-    note_failure(call, "crash", failure_kind::crashed);
     const log_context flow{flow_of_call(call)};
     spdlog::critical("{} {}; the process will exit{}",
                      describe_for_log(call, thread.crash.position), crash_text(thread.crash),

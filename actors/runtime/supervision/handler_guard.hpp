@@ -143,6 +143,7 @@ private:
     uint64_t call = 0;
     int64_t running_ms = 0;
     std::optional<slow_call> slow = {};
+    bool is_crash_noted = false;
     bool is_crash_logged = false;
   };
 
