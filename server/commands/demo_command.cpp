@@ -4,6 +4,7 @@
 #include "nodes/command_line/serving/end_signals.hpp"
 #include "nodes/command_line/serving/node_tasks.hpp"
 #include "nodes/front/front.hpp"
+#include "nodes/records/temporary_folder.hpp"
 #include "server/demo/demo_league.hpp"
 #include "server/demo/demo_teams.hpp"
 
@@ -11,7 +12,6 @@
 #include <spdlog/spdlog.h>
 
 #include <csignal>
-#include <cstdlib>
 #include <filesystem>
 #include <iostream>
 
@@ -71,14 +71,10 @@ int run_demo(const std::string& listen) {
     return fail(
       "The demo's password is public, so the demo listens only on this machine. Use an address "
       "such as 127.0.0.1:8080.");
-  std::error_code failed;
-  auto directory
-    = (std::filesystem::temp_directory_path(failed) / "touchline-demo-XXXXXX").string();
-  if (failed || ::mkdtemp(directory.data()) == nullptr)
+  const temporary_folder directory{"touchline-demo"};
+  if (directory.path().empty())
     return fail("Cannot create a temporary directory. Set TMPDIR to one that you can write to.");
-  const auto status = serve_demo(directory, page);
-  std::filesystem::remove_all(directory, failed);
-  return status;
+  return serve_demo(directory.path(), page);
 }
 
 } // namespace

@@ -2,11 +2,12 @@
 
 #include "nodes/backup/places/bucket.hpp"
 #include "nodes/configuration/whole_file.hpp"
+#include "nodes/records/temporary_folder.hpp"
 #include "storage/data_directory.hpp"
 #include "storage/private_files.hpp"
 
 #include <algorithm>
-#include <cstdlib>
+#include <memory>
 #include <optional>
 #include <system_error>
 #include <tuple>
@@ -106,8 +107,8 @@ private:
 /// Works in a private temporary folder, which it removes in the end.
 class bucket_place final : public backup_place {
 public:
-  bucket_place(const bucket_settings& settings, bucket_hooks hooks, fs::path work,
-               index_cache* cache)
+  bucket_place(const bucket_settings& settings, bucket_hooks hooks,
+               std::unique_ptr<temporary_folder> work, index_cache* cache)
     : backup_place{settings.name},
       bucket_{settings, std::move(hooks)},
       work_{std::move(work)},
@@ -115,11 +116,6 @@ public:
       unused_{std::exchange(cache_, {})} {}
   bucket_place(const bucket_place&) = delete;
   bucket_place& operator=(const bucket_place&) = delete;
-
-  ~bucket_place() override {
-    std::error_code ignored;
-    fs::remove_all(work_, ignored);
-  }
 
   bool is_local() const noexcept override { return false; }
 
@@ -140,7 +136,7 @@ public:
     const auto index = index_of(x);
     if (!index)
       return tl::unexpected{index.error()};
-    auto path = work_ / x.name;
+    auto path = work_->path() / x.name;
     auto file = whole_file::create(path, true, storage::private_file_mode);
     if (!file)
       return backup_failure(file.error());
@@ -149,7 +145,7 @@ public:
     return path;
   }
 
-  fs::path local_file(const std::string& file) const override { return work_ / file; }
+  fs::path local_file(const std::string& file) const override { return work_->path() / file; }
 
   backup_result<void> fetch(const std::string& file) override {
     return bucket_.fetch(file, local_file(file));
@@ -160,7 +156,7 @@ public:
   }
 
   fs::path file_for(const BackupHead& head) const override {
-    return work_ / fixed_backup_name(head);
+    return work_->path() / fixed_backup_name(head);
   }
 
   backup_result<void> publish(const stored_backup& x) override {
@@ -196,7 +192,7 @@ private:
   }
 
   bucket bucket_;
-  fs::path work_;
+  std::unique_ptr<temporary_folder> work_;
   index_cache own_cache_;
   index_cache& cache_;
   /// Entries go back to the cache when they are used, so those of deleted backups are dropped.
@@ -221,13 +217,12 @@ backup_result<std::unique_ptr<backup_place>> backup_place::open(const std::strin
   const auto settings = bucket_settings::of(name);
   if (!settings)
     return backup_failure(settings.error());
-  std::error_code failed;
-  auto work = (fs::temp_directory_path(failed) / "touchline-backups-XXXXXX").string();
-  if (failed || ::mkdtemp(work.data()) == nullptr)
+  auto work = std::make_unique<temporary_folder>("touchline-backups");
+  if (work->path().empty())
     return backup_failure("A temporary folder for " + name
                           + " cannot be created. Set TMPDIR to a folder with free space.");
   return std::unique_ptr<backup_place>{
-    std::make_unique<bucket_place>(*settings, std::move(hooks), work, cache)};
+    std::make_unique<bucket_place>(*settings, std::move(hooks), std::move(work), cache)};
 }
 
 } // namespace touchline::nodes
