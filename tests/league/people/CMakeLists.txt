@@ -2,6 +2,7 @@
 touchline_test(retention_test SOURCES retention_test.cpp LINKS touchline_installed_league)
 
 touchline_node_test(account_deletion_test account_deletion_test.mjs LABELS api)
+touchline_node_test(blocked_erasure_test blocked_erasure_test.mjs LABELS api)
 touchline_node_test(erasure_caches_test erasure_caches_test.mjs LABELS api)
 touchline_node_test(joining_test joining_test.mjs LABELS api)
 touchline_node_test(lasting_safeguards_test lasting_safeguards_test.mjs LABELS cluster)
