@@ -14,6 +14,8 @@
 #include "nodes/tenants/tenant_writer.hpp"
 
 #include <algorithm>
+#include <chrono>
+#include <thread>
 
 namespace touchline::nodes {
 
@@ -141,8 +143,15 @@ private:
   }
 
   tenant_outcome replace_data(bool may_delete) {
+    // The tenants are locked, so no gateway can renew its lease.
+    const auto leases_end
+      = std::chrono::steady_clock::now()
+        + std::chrono::milliseconds{extension<tenant_rules>().privacy_lease_ms()};
     return (may_delete ? delete_present_data() : tenant_outcome{})
-      .and_then([this] { return lock(LOAD_WRITING); })
+      .and_then([this, leases_end] {
+        std::this_thread::sleep_until(leases_end);
+        return lock(LOAD_WRITING);
+      })
       .and_then([this] {
         return write_tenant_records(access_, client_, file_, checked_, job_, request_.stop);
       })

@@ -72,6 +72,10 @@ public:
   /// models follow the store whether or not a tenant is locked.
   virtual bool guards_privacy(std::string_view /*kind*/) const { return false; }
 
+  /// How long a gateway may use a tenant's cached privacy settings. A load writes nothing for that
+  /// long after locking, so that the old settings are never applied to the new data.
+  virtual int64_t privacy_lease_ms() const { return 0; }
+
   /// Called when a file has passed its checks, before anything is locked or deleted.
   virtual tl::expected<void, refusal> prepare_load(
     actors::client& /*client*/, const std::string& /*tenant*/,

@@ -4,6 +4,7 @@
 #include "actors/league/mail_manager/mail_manager.hpp"
 #include "actors/league/pyramid/league_description.hpp"
 #include "messages/league/administration/league_deletion.hpp"
+#include "messages/league/privacy/rules_lease.hpp"
 #include "messages/league/pyramid.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"
@@ -190,6 +191,8 @@ public:
   bool guards_privacy(std::string_view kind) const override {
     return kind == "team-manager" || kind == "site";
   }
+
+  int64_t privacy_lease_ms() const override { return rules_lease_ms; }
 
   /// A request to delete the league that this one replaces must not delete the loaded one.
   tl::expected<void, refusal> prepare_load(

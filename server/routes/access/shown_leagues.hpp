@@ -3,6 +3,7 @@
 
 #include "actors/runtime/recent_table.hpp"
 #include "messages/league/privacy/publication.hpp"
+#include "messages/league/privacy/rules_lease.hpp"
 #include "nodes/front/client/read_client.hpp"
 #include "nodes/front/http/problem.hpp"
 
@@ -20,10 +21,6 @@ namespace touchline::front {
 
 /// Leagues whose rules are cached.
 inline constexpr std::size_t max_shown_leagues = 1'024;
-
-/// A league's rules are used for this many milliseconds after their read began. A command that
-/// hides something is answered this much later in a cluster, when no gateway uses the old rules.
-inline constexpr int64_t rules_lease_ms = 500;
 
 /// How long other facts about a league are cached, such as the leagues that it is joined with.
 inline constexpr int64_t shown_memory_ms = 2'000;

@@ -13,6 +13,7 @@ import { IdentityLeague } from './identity_league.mjs';
 
 const visitor = undefined;
 const nextSeason = '2025-26';
+const score = /"home":17\b|\b17 ?[-–] ?13\b/u;
 
 /** The first division publishes fixtures only, and Ash have won its first match 17-13. */
 class YouthLeague extends IdentityLeague {
@@ -50,7 +51,6 @@ class YouthLeague extends IdentityLeague {
   }
 
   async assertScoreIsPrivate() {
-    const score = /"home":17\b|\b17 ?[-–] ?13\b/u;
     assert.match((await this.server.ask(this.ash, 'GET', this.path(this.first, '/fixtures'))).text, score);
     const targets = [
       ...[this.first, this.second].flatMap(x => [
@@ -117,6 +117,27 @@ for (const Kind of [RealFront, RealNode])
       await league.assertScoreIsPrivate();
       assert.equal((await league.parentsView()).status, 200);
       assert.deepEqual(await league.lineUpStatuses(['ash.1', 'birch.1']), [200, 403]);
+    });
+
+    test('a visitor keeps reading while a file with private results replaces public ones', async () => {
+      const league = await new YouthLeague(server, 'watched').open();
+      await front.mustRun('download', 'watched', 'watched.touchline');
+      for (let round = 0; round < 3; ++round) {
+        await league.op('PUT', league.path(league.first, '/results'), { number: 1, score: { home: 1, away: 0 } });
+        await league.publish('FIXTURES_AND_RESULTS');
+        const load = { isDone: false };
+        const ended = front
+          .mustRun('load', 'watched.touchline', '--replace', '--yes')
+          .finally(() => (load.isDone = true));
+        const seen = [];
+        while (!load.isDone) seen.push((await server.ask(visitor, 'GET', league.path(league.first, '/fixtures'))).text);
+        await ended;
+        assert.equal(
+          seen.find(text => score.test(text)),
+          undefined
+        );
+        assert.equal(await league.tableStatus(league.first), 401);
+      }
     });
 
     test('the server is restored from a backup, which ends the links', async () => {

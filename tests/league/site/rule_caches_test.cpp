@@ -103,7 +103,7 @@ BOOST_FIXTURE_TEST_CASE(a_new_caller_does_not_share_a_forgotten_read, slow_leagu
 BOOST_FIXTURE_TEST_CASE(the_lease_counts_from_the_start_of_a_read, slow_league) {
   begin_read();
   hide();
-  time.ms += front::rules_lease_ms - 1;
+  time.ms += rules_lease_ms - 1;
   deliver_all();
   ++time.ms;
   BOOST_TEST((hidden_now() == 1));
@@ -113,14 +113,14 @@ BOOST_FIXTURE_TEST_CASE(a_blocking_caller_gets_no_rules_beyond_their_lease, slow
   is_prompt = true;
   BOOST_TEST(shown.known("en").people.hidden_size() == 0);
   hide();
-  time.ms += front::rules_lease_ms;
+  time.ms += rules_lease_ms;
   BOOST_TEST(shown.known("en").people.hidden_size() == 1);
 }
 
 BOOST_FIXTURE_TEST_CASE(callers_share_one_read_within_the_lease, slow_league) {
   begin_read();
   BOOST_TEST((hidden_now() == 0));
-  time.ms += front::rules_lease_ms - 1;
+  time.ms += rules_lease_ms - 1;
   BOOST_TEST((hidden_now() == 0));
   BOOST_TEST(reads == 2);
 }
