@@ -203,4 +203,24 @@ describe('faulty releases', { skip }, () => {
     await assert.rejects(cluster.shell('rebuild shoe'), /no entity type called "shoe"/);
     succeed(versions.sameRevision, ['restore', inFolder('backups'), '--data-dir', inFolder('restored')]);
   });
+
+  test('the background rebuild and the shell go on past one page of addresses', async () => {
+    await cluster.stop();
+    cluster = await new SeatsCluster(versions.first).launch();
+    const shows = 4200;
+    let next = 0;
+    const createShows = async () => {
+      while (next < shows) {
+        const show = `/v1/shows/many-${next++}`;
+        await cluster.succeed('PUT', show, { seats: 1, cents: 1 });
+        await cluster.succeed('POST', `${show}/programmes`, sale);
+      }
+    };
+    await Promise.all(Array.from({ length: 32 }, createShows));
+    assert.match(await cluster.shell('rebuild show'), /Rebuilt the state of 4,?200 entities/);
+    assert.match(checkRunning('corrected').text, / 4200 would change/);
+    await upgradeAll('corrected');
+    await cluster.run('', 'upgrade', 'finish');
+    await eventually(() => / 0 would change/.test(checkRunning('corrected').text), 'every snapshot is current');
+  });
 });
