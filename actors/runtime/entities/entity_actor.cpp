@@ -236,14 +236,14 @@ tl::expected<encoded_decision, refusal> entity_actor::decide_guarded(const heade
         entity_->apply_decided();
       entity_->deadline_ms();
     });
-  was_tried_ = call.was_tried;
+  trial_ = call.trial;
   tl::expected<encoded_decision, refusal> decided;
   handler_guard::run(guard, call, [&] { decided = decide(); });
   return decided;
 }
 
 void entity_actor::apply_guarded(const header& head) {
-  const handler_call call{address_, message_key_, &head, this, false, was_tried_};
+  const handler_call call{address_, message_key_, &head, this, false, trial_};
   handler_guard::run(environment_->guard.get(), call, [this] {
     entity_->apply_decided();
     state_deadline_ms_ = entity_->deadline_ms();

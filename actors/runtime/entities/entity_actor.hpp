@@ -163,9 +163,9 @@ private:
   caf::actor partition_;
 
   call_key key_;
-  /// Of the message that is being handled, and whether that has passed a trial run.
+  /// Of the message that is being handled, and the trial run that it has passed.
   call_key message_key_;
-  bool was_tried_ = false;
+  trial_kind trial_ = trial_kind::none;
   bool must_rebuild_;
   bool is_loading_ = true;
   bool has_failed_ = false;

@@ -71,7 +71,10 @@ void crash_file::take_marks() {
   for (auto& x : content_->marks) {
     if (x.state.exchange(stage::idle) != (has_crashed ? stage::crashed : stage::running))
       continue;
-    add(x.key, has_crashed ? failure_kind::crashed : failure_kind::killed, x.was_tried);
+    if (has_crashed)
+      add(x.key, failure_kind::crashed, x.trial != trial_kind::none);
+    else
+      add(x.key, failure_kind::killed, x.trial == trial_kind::much_memory);
     const auto* info = catalogue_data::find(x.key.message_number());
     spdlog::warn("the previous process {} while {}; that call will first be tried in a child "
                  "process",

@@ -55,8 +55,16 @@ struct suspect {
   uint64_t program = 0;
   int64_t age_ms = 0;
   failure_kind kind = failure_kind::killed;
-  /// It had passed a trial run.
+  /// A trial run did not prevent it. For a kill, only one that used much memory counts.
   bool was_tried = false;
+};
+
+/// The trial run that a call has passed, or is having.
+enum class trial_kind : uint8_t {
+  none,
+  ordinary,
+  /// The system may kill the node for such a call, and a container's processes all at once.
+  much_memory,
 };
 
 /// The call that one thread is running. Each has its own cache line.
@@ -64,7 +72,7 @@ struct alignas(64) call_mark {
   enum class stage : uint8_t { idle, running, crashed };
 
   std::atomic<stage> state = stage::idle;
-  bool was_tried = false;
+  trial_kind trial = trial_kind::none;
   call_key key;
 };
 

@@ -136,7 +136,7 @@ handler_guard::scope::scope(handler_guard& guard, const handler_call& call, bool
     guard.adopt_this_thread();
   auto& mark = *thread_.mark;
   mark.key = call.key;
-  mark.was_tried = call.was_tried;
+  mark.trial = call.trial;
   mark.state.store(call_mark::stage::running, std::memory_order_release);
   thread_.call = &call;
   thread_.calls.store(thread_.calls.load(std::memory_order_relaxed) + 1, std::memory_order_relaxed);
@@ -198,12 +198,13 @@ void handler_guard::admit_trial(const handler_call& call) {
 void handler_guard::try_first(handler_call& call, const std::function<void()>& body) {
   admit_trial(call);
   ++trial_runs_;
-  call.was_tried = true;
+  call.trial = trial_kind::ordinary;
   auto& thread = *this_handler_thread();
   std::optional<crash_report> report;
   run(this, call, [&] {
     thread.is_in_trial = true;
-    report = run_in_child(body, std::chrono::milliseconds{options_.handler_timeout_ms});
+    report = run_in_child(body, std::chrono::milliseconds{options_.handler_timeout_ms},
+                          [&] { thread.mark->trial = call.trial = trial_kind::much_memory; });
   });
   thread.is_in_trial = false;
   std::unique_lock lock{mutex_};
@@ -241,7 +242,7 @@ bool handler_guard::may_log_trace() {
 void handler_guard::note_failure(const handler_call& call, std::string_view what,
                                  failure_kind kind) {
   count(call, what);
-  file_.add(call.key, kind, call.was_tried && kind == failure_kind::crashed);
+  file_.add(call.key, kind, call.trial != trial_kind::none && kind == failure_kind::crashed);
   has_suspects_ = true;
 }
 

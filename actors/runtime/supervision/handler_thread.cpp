@@ -8,8 +8,10 @@
 #include <csignal>
 #include <cstdlib>
 #include <ctime>
+#include <fstream>
 #include <limits>
 #include <mutex>
+#include <string>
 #include <tuple>
 #include <vector>
 
@@ -164,13 +166,27 @@ thread_registration& own_registration() {
 }
 
 /// Counts in steps, so that a pause of the whole machine does not use up the time.
-bool wait_until_readable(int descriptor, std::chrono::milliseconds timeout) {
-  constexpr std::chrono::milliseconds step{100};
+bool wait_until_readable(int descriptor, std::chrono::milliseconds timeout,
+                         const std::function<void()>& at_each_step) {
+  constexpr std::chrono::milliseconds step{10};
   pollfd watched{descriptor, POLLIN, 0};
-  for (auto left = timeout; left.count() > 0; left -= step)
+  for (auto left = timeout; left.count() > 0; left -= step) {
     if (::poll(&watched, 1, static_cast<int>(step.count())) > 0)
       return true;
+    at_each_step();
+  }
   return false;
+}
+
+/// The resident memory of a process, without mapped files; 0 if it is unknown.
+std::size_t allocated_bytes(pid_t process) {
+  std::size_t total = 0;
+  std::size_t resident = 0;
+  std::size_t mapped = 0;
+  std::ifstream pages{"/proc/" + std::to_string(process) + "/statm"};
+  return pages >> total >> resident >> mapped
+           ? (resident - mapped) * static_cast<std::size_t>(::getpagesize())
+           : 0;
 }
 
 struct child_outcome {
@@ -178,22 +194,29 @@ struct child_outcome {
   std::chrono::microseconds processor_time = {};
 };
 
-child_outcome run_child_once(const std::function<void()>& run, std::chrono::milliseconds timeout) {
+child_outcome run_child_once(const std::function<void()>& run, std::chrono::milliseconds timeout,
+                             const std::function<void()>& on_growth) {
   std::array<int, 2> ends{};
   if (::pipe2(ends.data(), O_CLOEXEC) != 0)
     return {};
   const storage::file_descriptor from_child{ends[0]};
   storage::file_descriptor to_parent{ends[1]};
   const auto parent = ::getpid();
+  const auto inherited_bytes = allocated_bytes(parent);
   const auto child = ::fork();
   if (child == 0)
     become_trial(to_parent.get(), parent, run);
   if (child < 0)
     return {};
   to_parent = {};
+  const auto watch_memory = [&] {
+    if (allocated_bytes(child) >= inherited_bytes + large_trial_bytes)
+      on_growth();
+  };
   crash_report report{0, false, true, 0, {}};
   while (report.is_progress) {
-    report.has_timed_out = !wait_until_readable(from_child.get(), timeout);
+    watch_memory();
+    report.has_timed_out = !wait_until_readable(from_child.get(), timeout, watch_memory);
     if (report.has_timed_out || ::read(from_child.get(), &report, sizeof report) != sizeof report)
       break;
   }
@@ -233,11 +256,12 @@ void note_trial_progress(uint64_t position) {
 }
 
 std::optional<crash_report> run_in_child(const std::function<void()>& run,
-                                         std::chrono::milliseconds timeout) {
-  auto first = run_child_once(run, timeout);
+                                         std::chrono::milliseconds timeout,
+                                         const std::function<void()>& on_growth) {
+  auto first = run_child_once(run, timeout, on_growth);
   // A child can inherit a lock that another thread held, and then waits for it for ever.
   return first.report && first.report->has_timed_out && first.processor_time < timeout / 10
-           ? run_child_once(run, timeout).report
+           ? run_child_once(run, timeout, on_growth).report
            : first.report;
 }
 

@@ -43,8 +43,7 @@ struct handler_call {
   runs_handlers* owner = nullptr;
   /// It holds up the node's reads from replicas.
   bool is_replica_read = false;
-  /// It has passed a trial run.
-  bool was_tried = false;
+  trial_kind trial = trial_kind::none;
   /// The stored record that is being applied.
   std::atomic<uint64_t> position = 0;
 };
@@ -101,10 +100,15 @@ bool is_process_crashing() noexcept;
 /// In a forked child: the record at `position` is next, and has the whole time limit.
 void note_trial_progress(uint64_t position);
 
+/// A trial run that allocates this much could be the reason why its node is killed.
+inline constexpr std::size_t large_trial_bytes = std::size_t{16} << 20U;
+
 /// Runs a function in a forked copy of this process, where it can change nothing. Returns a report
 /// if it crashes, or runs for longer than `timeout`. An exception is not a failure, and nor is a
-/// process that cannot be started.
+/// process that cannot be started. Calls `on_growth` while the child has grown by
+/// `large_trial_bytes` or more.
 std::optional<crash_report> run_in_child(const std::function<void()>& run,
-                                         std::chrono::milliseconds timeout);
+                                         std::chrono::milliseconds timeout,
+                                         const std::function<void()>& on_growth);
 
 } // namespace touchline::actors

@@ -26,6 +26,10 @@ void misbehave(const std::string& how) {
     std::raise(SIGKILL);
   if (how == "outside-trials" && std::filesystem::exists("/proc/self/fd/9"))
     std::abort();
+  if (how == "hoard") {
+    static const std::string memory(64 << 20, 'x');
+    std::this_thread::sleep_for(std::chrono::hours{1});
+  }
   if (how.starts_with("wait:"))
     while (!std::filesystem::exists(how.substr(5)))
       std::this_thread::sleep_for(std::chrono::milliseconds{10});
@@ -167,6 +171,37 @@ describe('faulty handlers', { skip }, () => {
       assert.equal((await cluster.deadLetters()).length, 1);
       assert.equal(cluster.crashes.length, 1);
     });
+
+  /** Kills a single server each time that the message to lab/held-peer is running, at first normally and then in trial runs. */
+  async function killDuring(t, how, kills) {
+    const cluster = await launch(t, '', 1);
+    await cluster.succeed('POST', '/v1/lab/held', { how: `relay-${how(cluster)}` });
+    for (let i = 1; i <= kills; ++i) {
+      await eventually(
+        () => cluster.logs().match(/lab\/held-peer .* is slow/g)?.length === i,
+        `run ${i} of the message`
+      );
+      await cluster.stopNode(1, 'SIGKILL');
+      cluster.startNode(1);
+    }
+    return cluster;
+  }
+
+  test('a message is not set aside because its node is killed again and again', async t => {
+    const gateOf = cluster => path.join(cluster.folder, 'gate');
+    const cluster = await killDuring(t, x => `wait:${gateOf(x)}`, 4);
+    writeFileSync(gateOf(cluster), '');
+    await eventually(
+      async () => Number((await cluster.succeed('GET', '/v1/lab/held-peer')).notes) === 1,
+      'the message arrives'
+    );
+    assert.deepEqual(await cluster.deadLetters(), []);
+  });
+
+  test('a message that takes much memory is set aside after three kills, as in a container with a limit', async t => {
+    const cluster = await killDuring(t, () => 'hoard', 3);
+    assert.match((await letterOf(cluster, 'lab/held-peer')).error, /crashed a node repeatedly/);
+  });
 
   test('a read that crashes a replica is refused, and is no dead letter', async t => {
     const cluster = await launch(t);
