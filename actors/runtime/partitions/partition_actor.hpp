@@ -279,8 +279,7 @@ private:
   answer passivate_now(const std::string& address);
   uint64_t snapshot_entities();
 
-  // -- rebuilding states
-  // ----------------------------------------------------------------------------
+  // -- rebuilding states --------------------------------------------------------------------------
 
   sweep_source sweep_from() const;
   void tick_sweeps();

@@ -171,9 +171,9 @@ bool wait_until_readable(int descriptor, std::chrono::milliseconds timeout,
   constexpr std::chrono::milliseconds step{10};
   pollfd watched{descriptor, POLLIN, 0};
   for (auto left = timeout; left.count() > 0; left -= step) {
+    at_each_step();
     if (::poll(&watched, 1, static_cast<int>(step.count())) > 0)
       return true;
-    at_each_step();
   }
   return false;
 }
@@ -215,7 +215,6 @@ child_outcome run_child_once(const std::function<void()>& run, std::chrono::mill
   };
   crash_report report{0, false, true, 0, {}};
   while (report.is_progress) {
-    watch_memory();
     report.has_timed_out = !wait_until_readable(from_child.get(), timeout, watch_memory);
     if (report.has_timed_out || ::read(from_child.get(), &report, sizeof report) != sizeof report)
       break;

@@ -28,6 +28,7 @@ void misbehave(const std::string& how) {
     std::abort();
   if (how == "hoard") {
     static const std::string memory(64 << 20, 'x');
+    std::fputs("the memory is taken\\n", stderr);
     std::this_thread::sleep_for(std::chrono::hours{1});
   }
   if (how.starts_with("wait:"))
@@ -84,7 +85,7 @@ describe('faulty handlers', { skip }, () => {
     seats.edit(
       'lab.cpp',
       '#include <chrono>',
-      '#include <chrono>\n#include <csignal>\n#include <filesystem>\n#include <thread>'
+      '#include <chrono>\n#include <csignal>\n#include <cstdio>\n#include <filesystem>\n#include <thread>'
     );
     seats.edit('lab.cpp', 'void misbehave(const std::string& how) {', moreFaults);
     seats.edit('lab.cpp', 'if (get.name() ==', 'misbehave(get.name());\n  if (get.name() ==');
@@ -173,12 +174,12 @@ describe('faulty handlers', { skip }, () => {
     });
 
   /** Kills a single server each time that the message to lab/held-peer is running, at first normally and then in trial runs. */
-  async function killDuring(t, how, kills) {
+  async function killDuring(t, how, kills, linesOfRun = []) {
     const cluster = await launch(t, '', 1);
     await cluster.succeed('POST', '/v1/lab/held', { how: `relay-${how(cluster)}` });
     for (let i = 1; i <= kills; ++i) {
       await eventually(
-        () => cluster.logs().match(/lab\/held-peer .* is slow/g)?.length === i,
+        () => [/lab\/held-peer .* is slow/g, ...linesOfRun].every(x => cluster.logs().match(x)?.length === i),
         `run ${i} of the message`
       );
       await cluster.stopNode(1, 'SIGKILL');
@@ -199,7 +200,7 @@ describe('faulty handlers', { skip }, () => {
   });
 
   test('a message that takes much memory is set aside after three kills, as in a container with a limit', async t => {
-    const cluster = await killDuring(t, () => 'hoard', 3);
+    const cluster = await killDuring(t, () => 'hoard', 3, [/the memory is taken/g]);
     assert.match((await letterOf(cluster, 'lab/held-peer')).error, /crashed a node repeatedly/);
   });
 
