@@ -2,9 +2,12 @@
 set(contexts identity operations subscriptions)
 list(JOIN contexts "|" any_context)
 
-touchline_batch(hot . entities partitions supervision time)
+touchline_batch(hot . entities partitions supervision time calls)
+touchline_batch(hot effects workflows)
+touchline_batch(warm schedules)
 touchline_library(actors HEADERS actor EXCEPT "^(${any_context})/"
   LINKS touchline_storage touchline_runtime_messages CAF::core spdlog::spdlog touchline_backtrace)
+target_link_libraries(touchline_actors PRIVATE date::date-tz)
 
 file(GLOB protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS */*.proto)
 touchline_batch(warm actors/runtime/identity actors/runtime/operations)

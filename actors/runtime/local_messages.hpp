@@ -2,6 +2,7 @@
 // ids. None of it can be serialized: it never leaves the process.
 #pragma once
 
+#include "actors/runtime/effects/effect_changes.hpp"
 #include "actors/runtime/entities/side_reads.hpp"
 #include "actors/runtime/partitions/commit_log.hpp"
 #include "actors/runtime/partitions/inspection.hpp"
@@ -34,6 +35,8 @@ enum class outcome_kind : uint8_t {
   answered,
   /// A message between entities that was handled before.
   duplicate,
+  /// A message between entities whose receiver is deleted.
+  dropped,
   /// A message between entities that would skip another one; it will be delivered again.
   out_of_order,
 };
@@ -58,6 +61,8 @@ struct entity_outcome {
   std::vector<answer> late_answers;
   /// The entity's deadline, when the record changed it; 0 for none any more.
   std::optional<int64_t> deadline_ms;
+  /// Null unless it concerns the entity's effects.
+  std::shared_ptr<effect_changes> effects;
 };
 
 /// Sent when an entity's actor ends because of a failure.
@@ -112,6 +117,10 @@ struct acknowledgement {
   std::string from;
   std::string to;
   uint64_t sequence = 0;
+
+  /// Set in `sequence` if `to` is deleted and has dropped that message. It is not a field, because
+  /// the wire format is that of release 0.3.0.
+  static constexpr uint64_t dropped_bit = uint64_t{1} << 63U;
 };
 
 template <class Inspector>

@@ -1,3 +1,4 @@
+#include "actors/runtime/effects/effect_messages.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/partitions/archive_messages.hpp"
 #include "actors/runtime/runtime.hpp"
@@ -15,8 +16,8 @@ void register_message_types() {
   std::call_once(once, [] {
     caf::core::init_global_meta_objects();
     register_type_id_blocks<caf::id_block::touchline_protocol, caf::id_block::touchline_local,
-                            caf::id_block::touchline_archive,
-                            caf::id_block::touchline_rebuilding>();
+                            caf::id_block::touchline_archive, caf::id_block::touchline_rebuilding,
+                            caf::id_block::touchline_effects>();
     register_catalogue_types();
   });
 }

@@ -1,5 +1,6 @@
 #include "actors/runtime/runtime.hpp"
 
+#include "actors/runtime/effects/effect_dispatcher.hpp"
 #include "actors/runtime/local_messages.hpp"
 
 #include <caf/actor_system.hpp>
@@ -41,6 +42,10 @@ void runtime::host(runtime_setup setup, replicated_storage storage) {
   environment.failures = failures_;
   environment.aside = setup.aside;
   environment.background = std::move(setup.background);
+  environment.effects = effects_
+    = system_.spawn<effect_dispatcher, caf::lazy_init>(environment.entities);
+  runs_effects_ = environment.runs_effects;
+  watch(effects_, "effect dispatcher", failure_);
   supervisor_ = system_.spawn<supervisor_actor>(std::move(environment), failure_,
                                                 std::move(storage.step_down));
   watch(supervisor_, "partition supervisor", failure_);
@@ -54,14 +59,21 @@ void runtime::follow(uint32_t index, refusal why) {
   caf::anon_send(supervisor_, follow_partition{index, std::move(why)});
 }
 
+void runtime::run_effects(std::shared_ptr<effect_executor> executor) {
+  const auto is_running = executor != nullptr;
+  caf::anon_send(effects_, executor_changed{std::move(executor)});
+  runs_effects_->store(is_running);
+}
+
 void runtime::begin_end() {
+  caf::anon_send_exit(effects_, caf::exit_reason::user_shutdown);
   caf::anon_send_exit(supervisor_, caf::exit_reason::user_shutdown);
 }
 
 runtime::~runtime() {
   {
     caf::scoped_actor self{system_};
-    self->send_exit(supervisor_, caf::exit_reason::user_shutdown);
+    begin_end();
     self->wait_for(supervisor_);
   }
   // Partitions and entities that were told to end may still be in the middle of a message.

@@ -15,6 +15,8 @@
 
 namespace touchline::actors {
 
+class effect_executor;
+
 /// What a runtime is made of.
 struct runtime_setup {
   runtime_options options;
@@ -69,6 +71,10 @@ public:
   void lead(uint32_t index, uint64_t epoch);
   void follow(uint32_t index, refusal why);
 
+  /// Effects run on `executor` from now on, or with null no longer. The change is asynchronous, so
+  /// the previous executor may still be called.
+  void run_effects(std::shared_ptr<effect_executor> executor);
+
   router& routes() noexcept { return *routes_; }
   const runtime_metrics& metrics() const noexcept { return *metrics_; }
   const failure_history& failures() const noexcept { return *failures_; }
@@ -116,6 +122,8 @@ private:
   std::shared_ptr<failure_history> failures_ = std::make_shared<failure_history>();
   std::shared_ptr<node_failure> failure_ = std::make_shared<node_failure>();
   caf::actor supervisor_;
+  caf::actor effects_;
+  std::shared_ptr<std::atomic<bool>> runs_effects_;
   std::shared_ptr<std::atomic<int64_t>> running_;
 };
 

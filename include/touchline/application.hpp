@@ -14,7 +14,90 @@
 
 namespace touchline {
 
+struct effect_attempt;
+
+/// How an effect runs. The limits apply to each node.
+struct effect_options {
+  /// Attempts at the same time, each on a thread of its own: 1 to 1,024.
+  uint32_t concurrency = 8;
+  /// After this time an attempt is asked to stop, and counts as failed.
+  std::chrono::milliseconds timeout = std::chrono::seconds{30};
+  /// The delay after the first failed attempt. It doubles with each further one, up to the longest.
+  std::chrono::milliseconds first_delay = std::chrono::seconds{1};
+  std::chrono::milliseconds longest_delay = std::chrono::minutes{5};
+  /// After so many attempts on one leader, the call ends with DEADLINE_EXCEEDED. 0 is no limit.
+  uint32_t max_attempts = 0;
+  /// While so many calls are pending, a new one is refused with OVERLOADED and does not run.
+  uint32_t max_pending = 100'000;
+  /// Whether it may run after a restore without an operator's consent.
+  bool is_safe_to_repeat = false;
+};
+
+/// A setting that effects can read.
+struct setting_options {
+  /// Without a default, a node refuses to start unless the setting is given.
+  std::optional<std::string> default_value = {};
+  /// The value is never printed or logged.
+  bool is_secret = false;
+};
+
+/// What a schedule does about runs that were due while the cluster was down.
+enum class missed_runs : uint8_t { run_once, skip };
+
+/// How a workflow ends.
+struct workflow_options {
+  /// It is cancelled when it has run for this long.
+  std::chrono::milliseconds deadline = no_timeout;
+  /// It is deleted this long after it has ended.
+  std::chrono::milliseconds expire_after = no_timeout;
+  /// The message that cancels it, as `number_of<Message>`. Operators can cancel any workflow.
+  uint32_t cancelled_by = 0;
+};
+
 namespace detail {
+
+/// An effect, with its reply as bytes.
+struct effect_definition {
+  using function = std::function<tl::expected<std::string, refusal>(
+    const google::protobuf::Message&, const effect_attempt&)>;
+
+  uint32_t number = 0;
+  function run;
+  effect_options options;
+};
+
+template <class Message, class Function>
+effect_definition::function erase_effect_type(Function function) {
+  using result = result_of_call<Message>;
+  constexpr bool fits
+    = std::is_invocable_r_v<result, const Function&, const Message&, const effect_attempt&>;
+  static_assert(fits, "An effect must be a function, or a lambda that is not mutable, of the form: "
+                      "result_of_call<Message>(const Message&, const effect_attempt&)");
+  if constexpr (fits)
+    return [run = std::move(function)](const google::protobuf::Message& body,
+                                       const effect_attempt& current) {
+      return result{run(static_cast<const Message&>(body), current)}.map(stable_bytes);
+    };
+  else
+    return {};
+}
+
+struct setting_definition {
+  std::string name;
+  setting_options options;
+};
+
+struct schedule_definition {
+  std::string name;
+  outgoing_message message;
+  std::string cron;
+  std::string time_zone;
+  missed_runs missed = missed_runs::run_once;
+};
+
+/// Defined in touchline/workflow.hpp.
+template <class Function>
+struct workflow_adapter;
 
 /// A revision of an application's messages, events and states.
 struct application_revision {
@@ -31,6 +114,9 @@ struct application_parts {
   std::vector<actors::entity_kind> kinds = {};
   std::vector<application_revision> revisions = {};
   std::map<std::type_index, std::shared_ptr<const void>> extensions = {};
+  std::vector<effect_definition> effects = {};
+  std::vector<setting_definition> settings = {};
+  std::vector<schedule_definition> schedules = {};
 };
 
 } // namespace detail
@@ -53,6 +139,43 @@ public:
   template <class Entity>
   application& entity() {
     parts_.kinds.push_back(actors::kind_of_context<Entity>());
+    return *this;
+  }
+
+  /// Adds a workflow, whose entities have the addresses `kind/key`; see touchline/workflow.hpp.
+  template <auto Function>
+  application& workflow(std::string kind, const workflow_options& options = {}) {
+    parts_.kinds.push_back(
+      detail::workflow_adapter<decltype(Function)>::kind(Function, std::move(kind), options));
+    return *this;
+  }
+
+  /// Adds the function for a message whose mode is EFFECT; see touchline/effect.hpp.
+  template <class Message, class Function>
+  application& effect(Function function, const effect_options& options = {}) {
+    parts_.effects.push_back(
+      {number_of<Message>, detail::erase_effect_type<Message>(std::move(function)), options});
+    return *this;
+  }
+
+  /// Declares a setting or credential for `effect_attempt::setting`. Its value is never stored.
+  application& setting(std::string name, setting_options options = {}) {
+    parts_.settings.push_back({std::move(name), std::move(options)});
+    return *this;
+  }
+
+  /// Sends a message, once per cluster, whenever a cron expression such as "0 6 * * *" matches the
+  /// time in a zone such as "Europe/London". In its string fields, {date}, {time} and {timestamp}
+  /// stand for the time of the run; see docs/developer/schedules.md.
+  template <class Message>
+  application& schedule(std::string name, Message message, std::string cron,
+                        std::string time_zone = "UTC", missed_runs missed = missed_runs::run_once) {
+    parts_.schedules.push_back(
+      {std::move(name),
+       {number_of<Message>, std::make_shared<const Message>(std::move(message))},
+       std::move(cron),
+       std::move(time_zone),
+       missed});
     return *this;
   }
 

@@ -10,6 +10,11 @@
 //
 //   static decided<event> decide(const state&, const timer_fired&, const header&)
 //
+// To call other entities or effects it adds
+//
+//   using calls = message_list<...>             the messages that it calls with
+//   static decided<event> decide(const state&, const replied<M>&, const header&)    for each
+//
 // States are rebuilt from their events after every new build. To rebuild them only when a number
 // changes, it adds
 //
@@ -24,6 +29,7 @@
 #include <tl/expected.hpp>
 
 #include <algorithm>
+#include <chrono>
 #include <memory>
 #include <optional>
 #include <string>
@@ -50,12 +56,46 @@ struct timer_change {
   int64_t due_ms = 0;
 };
 
+/// Calls that one entity may wait for at a time, and calls that it may have deferred.
+inline constexpr size_t max_open_calls = 4'096;
+
+/// The longest tag of a call, in bytes.
+inline constexpr size_t max_call_tag_bytes = 400;
+
+/// The timeout of a call to an entity that sets none.
+inline constexpr std::chrono::milliseconds default_call_timeout = std::chrono::hours{1};
+
+/// A timeout that never passes.
+inline constexpr std::chrono::milliseconds no_timeout = std::chrono::milliseconds::max();
+
+/// How a call is made.
+struct call_options {
+  /// Comes back with the reply. An erasure keeps it, so it must not contain personal data.
+  std::string tag = {};
+  /// By default, `default_call_timeout` for an entity and `no_timeout` for an effect.
+  std::optional<std::chrono::milliseconds> timeout = {};
+};
+
+/// The reply to a message, or its refusal.
+template <class Message>
+using result_of_call = tl::expected<reply_of<Message>, refusal>;
+
+/// The end of a call. Each call ends exactly once. After DEADLINE_EXCEEDED the outcome is unknown:
+/// the receiver may have handled the message, or may still do so.
+template <class Message>
+struct replied {
+  std::string tag;
+  result_of_call<Message> result;
+};
+
 /// A message of the catalogue that a decision sends. The catalogue says to whom.
 struct outgoing_message {
   uint32_t number = 0;
   std::shared_ptr<const google::protobuf::Message> body;
   /// Null for the flow of the message that was decided upon.
   std::shared_ptr<const FlowHeader> flow = {};
+  /// Null unless the sender waits for a reply.
+  std::shared_ptr<const call_options> call = {};
 };
 
 /// The answer to a command that an earlier decision of the same entity deferred.
@@ -98,6 +138,15 @@ struct decision {
   decision& send(Message message) {
     messages.push_back(
       {number_of<Message>, std::make_shared<const Message>(std::move(message)), {}});
+    return *this;
+  }
+
+  /// Sends a message to its first receiver, or runs its effect. The reply, refusal or timeout
+  /// arrives as `replied<Message>`. The entity handles other messages meanwhile.
+  template <class Message>
+  decision& call(Message message, call_options options = {}) {
+    send(std::move(message));
+    messages.back().call = std::make_shared<const call_options>(std::move(options));
     return *this;
   }
 
@@ -173,8 +222,8 @@ struct decision {
 template <class Event>
 using decided = tl::expected<decision<Event>, refusal>;
 
-/// Refuses a message. A refused command is answered and not recorded. A refused message from
-/// another entity, and a refused timer, become dead letters.
+/// Refuses a message. A refused command is answered and not recorded, and a refused call is
+/// answered. Any other refused message, reply or timer becomes a dead letter.
 inline tl::unexpected<refusal> refuse(ErrorCode code, phrase text) {
   return tl::unexpected<refusal>{refusal{code, std::move(text)}};
 }

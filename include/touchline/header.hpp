@@ -58,6 +58,9 @@ struct header {
   bool is_linearizable = false;
   /// How wrong `time_ms` may be, according to the node that decides. Neither sent nor stored.
   clock_doubt doubt = {};
+  /// If the sending entity waits for a reply, its number for the call. The handler then also gets
+  /// an `id`, with which it can answer later.
+  uint64_t call = 0;
 
   /// The time that has certainly been reached. Compare with it before a step that cannot be undone.
   int64_t earliest_ms() const noexcept { return time_ms - doubt.ahead_ms; }

@@ -15,6 +15,7 @@ namespace {
 message_mode mode_of(Mode mode) {
   switch (mode) {
     case SYNCHRONOUS:
+    case EFFECT:
       return message_mode::synchronous;
     case READ:
       return message_mode::read;
@@ -39,6 +40,7 @@ message_info info_of(const detail::message_type& compiled, const std::vector<int
   info.descriptor = type;
   info.reply_descriptor = reply_type_of(*type);
   info.type = compiled;
+  info.is_effect = entry.mode() == EFFECT;
   if (info.senders.empty())
     info.senders.emplace_back(entry.allow().empty() ? "entities" : "outside");
   for (const auto& permission : entry.allow())
@@ -107,7 +109,11 @@ struct loaded_catalogue {
     auto& passed = *std::ranges::find(messages, number_of<DeadlinePassed>, &message_info::number);
     if (passed.receivers.empty())
       passed.senders.clear();
-    passed.senders.push_back(receiver.context);
+    // The sender "operations" would let the message in from outside.
+    if (receiver.context != "operations")
+      passed.senders.push_back(receiver.context);
+    else if (passed.senders.empty())
+      passed.senders.push_back(kind);
     passed.receivers.push_back(std::move(receiver));
   }
 };
@@ -166,6 +172,10 @@ bool append_address(const google::protobuf::Message& body, const message_receive
 }
 
 } // namespace
+
+bool message_info::goes_to_any_kind() const {
+  return !receivers.empty() && receivers.front().kind.starts_with('{');
+}
 
 bool message_info::is_sent_by(std::string_view sender) const {
   return std::ranges::find(senders, sender) != senders.end();
@@ -231,6 +241,9 @@ std::vector<std::string> addresses_of(const message_info& info,
 
 tl::expected<std::string, refusal> first_address_of(const message_info& info,
                                                     const google::protobuf::Message& body) {
+  if (info.is_effect)
+    return tl::unexpected<refusal>{
+      {UNSUPPORTED, info.name + " is an effect, which only entities can call."}};
   if (info.receivers.empty())
     return tl::unexpected<refusal>{{INVALID_ARGUMENT, info.name + " has no receiver."}};
   const auto& receiver = info.receivers.front();
@@ -239,8 +252,7 @@ tl::expected<std::string, refusal> first_address_of(const message_info& info,
     return tl::unexpected<refusal>{
       {INVALID_ARGUMENT,
        info.name + " is missing a field that identifies its receiver. Fill in every field of "
-         + (receiver.kind.starts_with('{') ? receiver.kind + '/' : "") + receiver.key_template
-         + '.'}};
+         + (info.goes_to_any_kind() ? receiver.kind + '/' : "") + receiver.key_template + '.'}};
   return address;
 }
 

@@ -53,6 +53,11 @@ struct message_info {
   /// Of `reply`; null for none.
   const google::protobuf::Descriptor* reply_descriptor = nullptr;
   detail::message_type type;
+  /// A function handles it. It has no receivers, and its mode is synchronous.
+  bool is_effect = false;
+
+  /// Whether its fields name the kind of its receiver, as those of entity.delete do.
+  bool goes_to_any_kind() const;
 
   /// Whether a context sends it; "outside" for people and programs.
   bool is_sent_by(std::string_view sender) const;

@@ -40,7 +40,7 @@ mistake check_basics(const Descriptor& type) {
            != std::string::npos)
     return "needs a `name` of lower-case letters, digits and dots, such as \"wallet.credit\".";
   if (entry.mode() == MODE_UNSPECIFIED)
-    return "has no `mode`. Choose SYNCHRONOUS, ASYNCHRONOUS or READ.";
+    return "has no `mode`. Choose SYNCHRONOUS, ASYNCHRONOUS, READ or EFFECT.";
   if (!entry.reply().empty() && !reply_type_of(type))
     return "has the reply \"" + entry.reply() + "\", but there is no message of that name.";
   return std::nullopt;
@@ -60,6 +60,11 @@ mistake check_key_fields(const Descriptor& type, const std::string& key) {
 
 mistake check_receivers(const Descriptor& type) {
   const auto& entry = options_of(type);
+  if (entry.mode() == EFFECT) {
+    if (entry.receiver().empty() && entry.allow().empty() && entry.http().empty())
+      return std::nullopt;
+    return "is an EFFECT, which only entities can call. Remove its `receiver`, `allow` and `http`.";
+  }
   // The receivers of deadline.passed are only known when the application starts.
   if (entry.receiver().empty() && type.full_name() != "touchline.DeadlinePassed")
     return R"(has no receiver. Add one, such as receiver: { context: "wallet" key: "{wallet}" }.)";

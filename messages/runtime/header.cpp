@@ -37,6 +37,7 @@ Cause to_cause(const header& x, uint32_t message) {
   cause.set_id(x.id);
   cause.set_from(x.from);
   cause.set_sequence(x.sequence);
+  cause.set_call(x.call);
   cause.set_correlation(x.correlation);
   cause.set_causation(x.causation);
   cause.set_time_ms(x.time_ms);

@@ -1,6 +1,7 @@
 #include "messages/runtime/personal_fields.hpp"
 
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/payload.hpp"
 #include "messages/runtime/record.pb.h"
 
 #include <google/protobuf/descriptor.h>
@@ -83,6 +84,13 @@ bool walk_parts(protobuf::Message& message, std::string_view owner, std::string_
   }
   if (std::ranges::count(fields.texts, EMBEDDED_MESSAGE, &classified_field::personal) == 0)
     return is_changed;
+  if (auto* payload = dynamic_cast<Payload*>(&message)) {
+    const auto inner = parse_payload(*payload);
+    if (!inner || !walk(*inner))
+      return is_changed;
+    payload->set_body(stable_bytes(*inner));
+    return true;
+  }
   const auto* number = message.GetDescriptor()->FindFieldByName("number");
   is_changed |= number && part.edit([&](const classified_field& field, std::string& bytes) {
     const auto inner = field.personal == EMBEDDED_MESSAGE

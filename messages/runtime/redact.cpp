@@ -1,5 +1,6 @@
 #include "messages/runtime/redact.hpp"
 
+#include "messages/runtime/payload.hpp"
 #include "touchline/options.pb.h"
 
 #include <google/protobuf/descriptor.h>
@@ -25,6 +26,14 @@ bool clear_secrets(Message& message) {
   const auto& reflection = *message.GetReflection();
   auto found = !reflection.GetUnknownFields(message).empty();
   reflection.MutableUnknownFields(&message)->Clear();
+  if (message.GetDescriptor() == Payload::descriptor()) {
+    auto& payload = dynamic_cast<Payload&>(message);
+    const auto inner = parse_payload(payload);
+    if (inner ? !clear_secrets(*inner) : payload.body().empty())
+      return found;
+    payload.set_body(inner ? stable_bytes(*inner) : std::string{});
+    return true;
+  }
   std::vector<const FieldDescriptor*> fields;
   reflection.ListFields(message, &fields);
   for (const auto* field : fields) {
@@ -42,6 +51,8 @@ bool clear_secrets(Message& message) {
 }
 
 bool any_secret(const Descriptor& type, std::set<const Descriptor*>& seen) {
+  if (&type == Payload::descriptor())
+    return true;
   if (!seen.insert(&type).second)
     return false;
   for (int i = 0; i < type.field_count(); ++i) {

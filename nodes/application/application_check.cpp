@@ -1,10 +1,12 @@
 #include "nodes/application/application_check.hpp"
 
+#include "actors/runtime/effects/effect_executor.hpp"
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/partitions/placement.hpp"
+#include "actors/runtime/schedules/schedule_definitions.hpp"
+#include "actors/runtime/workflows/workflow_entity.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue_check.hpp"
-#include "messages/runtime/deletion.hpp"
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -83,7 +85,7 @@ mistake check_since(const Descriptor& type) {
 }
 
 mistake check_receiver(const message_info& info, const message_receiver& receiver) {
-  if (info.number == number_of<EntityDelete>)
+  if (info.goes_to_any_kind())
     return std::nullopt;
   const auto* kind = actors::installed_kinds().find(receiver.kind);
   if (!kind)
@@ -103,7 +105,54 @@ mistake check_receiver(const message_info& info, const message_receiver& receive
   return std::nullopt;
 }
 
+mistake check_effect(const detail::effect_definition& effect) {
+  constexpr uint32_t max_concurrency = 1'024;
+  const auto* info = catalogue_data::find(effect.number);
+  if (!info)
+    return fmt::format("The effect for message {} is not in the application's catalogue. Add its "
+                       "file to touchline_catalogue().",
+                       effect.number);
+  if (!info->is_effect)
+    return fmt::format("{} is registered as an effect. Give it `mode: EFFECT`.", info->name);
+  if (actors::find_effect(effect.number) != &effect)
+    return fmt::format("The effect {} is registered twice. Remove one.", info->name);
+  const auto& x = effect.options;
+  if (x.concurrency == 0 || x.concurrency > max_concurrency)
+    return fmt::format("The effect {} needs a `concurrency` from 1 to {}.", info->name,
+                       max_concurrency);
+  if (x.max_pending == 0 || x.timeout.count() <= 0)
+    return fmt::format("The effect {} needs a `timeout` and a `max_pending` above zero.",
+                       info->name);
+  if (x.first_delay.count() <= 0 || x.first_delay > x.longest_delay
+      || x.longest_delay > std::chrono::years{1})
+    return fmt::format("The effect {} needs a `first_delay` above zero, and a `longest_delay` "
+                       "between that and a year.",
+                       info->name);
+  return std::nullopt;
+}
+
+mistake check_settings(const std::vector<detail::setting_definition>& settings) {
+  std::set<std::string> names;
+  for (const auto& setting : settings) {
+    static const std::regex format{"[a-z][a-z0-9-]{0,63}"};
+    if (!std::regex_match(setting.name, format))
+      return fmt::format(R"("{}" is not a valid name for a setting. Use up to 64 lower-case )"
+                         "letters, digits and hyphens, starting with a letter.",
+                         setting.name);
+    if (setting.name.ends_with("-file"))
+      return fmt::format("The setting {} ends in -file, which operators add to read a value from a "
+                         "file. Remove that ending, or use -path.",
+                         setting.name);
+    if (!names.insert(setting.name).second)
+      return fmt::format("The setting {} is declared twice. Remove one.", setting.name);
+  }
+  return std::nullopt;
+}
+
 mistake check_message(const message_info& info) {
+  if (info.is_effect && !actors::find_effect(info.number))
+    return fmt::format("{} is an effect, but has no function. Register one with .effect<{}>(...).",
+                       info.name, info.descriptor->name());
   for (const auto& receiver : info.receivers)
     if (auto wrong = check_receiver(info, receiver))
       return wrong;
@@ -129,15 +178,15 @@ mistake check_kind(const actors::entity_kind& kind) {
       return fmt::format(R"(The entity type "{}" handles message {}, which is not in the )"
                          "application's catalogue. Add its file to touchline_catalogue().",
                          kind.name, number);
-    if (
-      number
-        != number_of<
-          EntityDelete> && std::ranges::count(info->receivers, kind.name, &message_receiver::kind) == 0)
+    if (!info->goes_to_any_kind()
+        && std::ranges::count(info->receivers, kind.name, &message_receiver::kind) == 0)
       return fmt::format(
         R"(The entity type "{}" handles {}, but is not among its receivers. Add a )"
         "`receiver` to the message.",
         kind.name, info->name);
   }
+  if (auto wrong = kind.workflow ? actors::check_workflow(kind) : std::nullopt)
+    return wrong;
   const auto entity = kind.create();
   auto wrong = check_since(*entity->state_message().GetDescriptor());
   return wrong ? wrong : check_since(*entity->event_message("")->GetDescriptor());
@@ -150,13 +199,18 @@ std::optional<std::string> check_application(const detail::application_parts& ap
     return wrong;
   if (auto wrong = check_revisions(app))
     return wrong;
+  if (auto wrong = check_settings(app.settings))
+    return wrong;
+  for (const auto& effect : actors::installed_effects())
+    if (auto wrong = check_effect(effect))
+      return wrong;
   for (const auto& info : catalogue_data::messages())
     if (auto wrong = check_message(info))
       return wrong;
   for (const auto& kind : actors::installed_kinds().all())
     if (auto wrong = check_kind(kind))
       return wrong;
-  return std::nullopt;
+  return actors::check_schedules(app.schedules);
 }
 
 } // namespace touchline::nodes

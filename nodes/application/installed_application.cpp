@@ -1,5 +1,7 @@
 #include "nodes/application/installed_application.hpp"
 
+#include "actors/runtime/effects/effect_control.hpp"
+#include "actors/runtime/effects/effect_executor.hpp"
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/entities/erasure_ledger.hpp"
 #include "actors/runtime/entities/snapshot_version.hpp"
@@ -7,10 +9,14 @@
 #include "actors/runtime/entities/tenant_marker.hpp"
 #include "actors/runtime/identity/email_index.hpp"
 #include "actors/runtime/identity/identity.hpp"
+#include "actors/runtime/identity/service_tokens.hpp"
 #include "actors/runtime/operations/operations.hpp"
+#include "actors/runtime/schedules/schedule_definitions.hpp"
+#include "actors/runtime/schedules/schedule_entity.hpp"
 #include "actors/runtime/subscriptions/feed.hpp"
 #include "actors/runtime/subscriptions/replacements.hpp"
 #include "actors/runtime/subscriptions/subscription_list.hpp"
+#include "actors/runtime/workflows/workflow_entity.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
@@ -42,6 +48,8 @@ void complete(detail::application_parts& app) {
         actors::kind_of_context<actors::wanted_feeds>(),
         actors::kind_of_context<actors::subscription_list>(),
         actors::kind_of_context<actors::replacements>(),
+        actors::kind_of_context<actors::effect_control>(), actors::schedule_kind(app.effects),
+        actors::kind_of_context<actors::service_tokens>(),
         actors::kind_of_context<actors::tenant_loader>(),
         actors::kind_of_context<actors::tenant_marker>()})
     if (std::ranges::find(app.kinds, own.name, &actors::entity_kind::name) == app.kinds.end())
@@ -91,9 +99,14 @@ std::optional<std::string> install(const application& app) {
   if (auto own = parts.extensions.find(typeid(access_policy)); own != parts.extensions.end())
     install_policy(std::static_pointer_cast<const access_policy>(own->second));
   install_revisions(parts.revisions);
-  actors::install_kinds(parts.kinds);
   actors::install_program_version(parts.version);
   catalogue_data::install(parts.catalogue, catalogue_setup(parts));
+  for (auto& kind : parts.kinds)
+    if (kind.workflow)
+      actors::add_workflow_messages(kind);
+  actors::install_kinds(parts.kinds);
+  actors::install_effects(parts.effects);
+  actors::install_schedules(parts.schedules);
   return mistake = check_application(parts);
 }
 

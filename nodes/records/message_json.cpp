@@ -1,6 +1,8 @@
 #include "nodes/records/message_json.hpp"
 
+#include "messages/runtime/payload.hpp"
 #include "messages/runtime/redact.hpp"
+#include "messages/runtime/workflows.hpp"
 
 #include <google/protobuf/util/json_util.h>
 
@@ -8,16 +10,55 @@ namespace touchline::nodes {
 
 using nlohmann::json;
 
+namespace {
+
+bool has_payloads(const google::protobuf::Message& message) {
+  const auto* file = message.GetDescriptor()->file();
+  return file == WorkflowState::descriptor()->file() || file == EntityReply::descriptor()->file();
+}
+
+/// Replaces the bytes of each payload in `shown`, the JSON of `message`, by their fields.
+void expand_payloads(const google::protobuf::Message& message, json& shown) {
+  if (const auto* payload = dynamic_cast<const Payload*>(&message)) {
+    const auto* info = catalogue_data::find(payload->number());
+    const auto inner = parse_payload(*payload);
+    shown = {{payload->is_reply() ? "reply_to" : "name", info ? info->name : "?"},
+             {"body", inner ? to_json(*inner) : json::object()}};
+    return;
+  }
+  const auto& values = *message.GetReflection();
+  std::vector<const google::protobuf::FieldDescriptor*> fields;
+  values.ListFields(message, &fields);
+  for (const auto* field : fields) {
+    if (!field->message_type())
+      continue;
+    auto& part = shown[field->name()];
+    if (!field->is_repeated())
+      expand_payloads(values.GetMessage(message, field), part);
+    for (int i = 0; field->is_repeated() && i < values.FieldSize(message, field); ++i)
+      expand_payloads(values.GetRepeatedMessage(message, field, i), part[static_cast<size_t>(i)]);
+  }
+}
+
+} // namespace
+
 json to_json(const google::protobuf::Message& message) {
   google::protobuf::util::JsonPrintOptions options;
   options.preserve_proto_field_names = true;
   std::string out;
   auto done
     = google::protobuf::util::MessageToJsonString(*redacted(message).message, &out, options);
-  return done.ok() ? json::parse(out) : json::object();
+  if (!done.ok())
+    return json::object();
+  auto shown = json::parse(out);
+  if (has_payloads(message))
+    expand_payloads(message, shown);
+  return shown;
 }
 
 std::string message_json(const google::protobuf::Message& message) {
+  if (has_payloads(message))
+    return to_json(message).dump();
   google::protobuf::util::JsonPrintOptions options;
   options.preserve_proto_field_names = true;
   options.always_print_primitive_fields = true;

@@ -1,11 +1,16 @@
 #include "nodes/records/open_steps.hpp"
 
+#include "actors/runtime/calls/call_table.hpp"
+#include "actors/runtime/effects/effect_executor.hpp"
+#include "actors/runtime/entities/inbox.hpp"
 #include "actors/runtime/partitions/outbox.hpp"
+#include "actors/runtime/time/deadline_table.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/header.hpp"
 #include "nodes/records/whole_stream.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 namespace touchline::nodes {
@@ -110,7 +115,15 @@ public:
           return tl::unexpected{std::move(read.error())};
         known = inboxes_.emplace(step.to, std::move(*read)).first;
       }
-      if (known->second.awaits(step.from, sequence))
+      if (!known->second.awaits(step.from, sequence))
+        continue;
+      const auto handled
+        = actors::is_indexed_sender(step.from)
+            ? from_.find_command(step.to, actors::indexed_message_id(step.from, sequence))
+            : std::optional<uint64_t>{};
+      if (!handled)
+        return tl::unexpected{handled.error()};
+      if (!handled->has_value())
         steps.push_back(std::move(step));
     }
     return {};
@@ -158,6 +171,20 @@ result<void> add_dead_letters(const storage::store& from, std::vector<open_step>
       return {};
     after = letters->back().id;
   }
+}
+
+/// It has no deadline, because an effect may take longer than its flow's client waits.
+open_step step_of_effect(const std::string& caller, const OpenCall& call) {
+  open_step step;
+  step.number = call.request().number();
+  step.message = name_of_message(step.number);
+  step.from = caller;
+  step.to = "effect";
+  step.id = caller + '#' + std::to_string(call.id());
+  step.causation = call.flow().causation();
+  step.correlation = call.flow().correlation();
+  step.is_effect = true;
+  return step;
 }
 
 /// A text that sorts before `address`, with no other address between them.
@@ -212,6 +239,53 @@ open_step unanswered_step(const std::string& address, const Record& record) {
   auto step = step_of(to_header(record.cause(), address), record.cause().message(), {});
   step.is_unanswered = true;
   return step;
+}
+
+result<std::vector<open_step>> read_pending_effects(const storage::store& from) {
+  std::vector<open_step> steps;
+  for (std::string after; !actors::installed_effects().empty();) {
+    const auto rows = from.deadlines(after, mark_page);
+    if (!rows)
+      return tl::unexpected{rows.error()};
+    for (const auto& row : *rows) {
+      if (!actors::stored_deadline::decode(row.deadline_ms).has_effects)
+        continue;
+      auto own = read_pending_effects(from, row.address);
+      if (!own)
+        return own;
+      std::ranges::move(*own, std::back_inserter(steps));
+    }
+    if (rows->size() < mark_page)
+      break;
+    after = rows->back().address;
+  }
+  return steps;
+}
+
+result<std::vector<open_step>> read_pending_effects(const storage::store& from,
+                                                    const std::string& address) {
+  const auto stored = from.read_snapshot(address);
+  if (!stored)
+    return tl::unexpected{stored.error()};
+  actors::call_table calls;
+  uint64_t first = 1;
+  const auto& snapshot = *stored;
+  if (EntitySnapshot x; snapshot && x.ParseFromString(snapshot->bytes)) {
+    calls.apply(x.calls());
+    first = x.position();
+  }
+  const auto add = [&calls](const Record& x) {
+    calls.apply(x.calls());
+    if (x.ends_entity())
+      calls = {};
+  };
+  return read_matching_records(from, address, first, {}, add).map([&] {
+    std::vector<open_step> steps;
+    for (const auto& [id, call] : calls.open())
+      if (actors::is_effect(call))
+        steps.push_back(step_of_effect(address, call));
+    return steps;
+  });
 }
 
 result<std::optional<open_step>> read_letter_step(const storage::store& from,

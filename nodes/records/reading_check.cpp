@@ -1,8 +1,10 @@
 #include "nodes/records/reading_check.hpp"
 
+#include "actors/runtime/effects/effect_executor.hpp"
 #include "actors/runtime/entities/event_replay.hpp"
 #include "actors/runtime/entities/snapshot_version.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/workflows.hpp"
 #include "nodes/records/stored_state.hpp"
 
 #include <fmt/format.h>
@@ -71,6 +73,7 @@ bool entity_check::add_record(uint64_t position, std::string_view bytes) {
 }
 
 void entity_check::add_tombstone() {
+  calls_ = {};
   if (kind_)
     state_ = kind_->create();
 }
@@ -91,8 +94,11 @@ std::string entity_check::read_record(uint64_t position, std::string_view bytes)
     if (!is_known(*message))
       return problem("has an event that this program does not recognise");
   }
-  if (record.ends_entity())
+  calls_.apply(record.calls());
+  if (record.ends_entity()) {
     snapshot_.reset();
+    calls_ = {};
+  }
   actors::handler_call call{address_, actors::load_key(address_)};
   const auto applied = actors::apply_records(*kind_, state_, {&record, 1}, guard_.get(), call);
   return applied ? std::string{} : applied.error().text.text();
@@ -121,10 +127,37 @@ std::string entity_check::compare_with_snapshot() {
                        : "this program wrote it, so `apply` is probably not deterministic");
 }
 
+std::string entity_check::check_open_work() {
+  for (const auto& [id, call] : calls_.open()) {
+    const auto number = call.request().number();
+    if ((actors::is_effect(call) && !actors::find_effect(number))
+        || (call.has_tag() && !kind_->workflow && std::ranges::count(kind_->calls, number) == 0))
+      return fmt::format("{} waits for a call of message {}, whose effect or reply this program "
+                         "does not handle",
+                         address_, number);
+  }
+  const auto* workflow = dynamic_cast<const WorkflowState*>(&state_->state_message());
+  if (!workflow || workflow->journal().empty())
+    return {};
+  ++out_.workflows;
+  std::string problem;
+  try {
+    actors::handler_guard::run(guard_.get(), {address_, actors::load_key(address_)},
+                               [&] { problem = state_->replay_problem(address_); });
+  } catch (const actors::handler_stopped& stopped) {
+    problem = stopped.what();
+  }
+  if (problem.ends_with('.'))
+    problem.pop_back();
+  return problem.empty() ? problem : "the workflow " + address_ + " would be paused. " + problem;
+}
+
 void entity_check::finish() {
   ++out_.entities;
   out_.compared += is_compared_ ? 1 : 0;
   out_.partly_compared += has_later_records_ ? 1 : 0;
+  if (problem_.empty())
+    problem_ = check_open_work();
   if (problem_.empty())
     return;
   ++out_.unreadable;

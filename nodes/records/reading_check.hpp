@@ -2,6 +2,7 @@
 // arrives at the same states.
 #pragma once
 
+#include "actors/runtime/calls/call_table.hpp"
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/supervision/handler_guard.hpp"
 #include "messages/runtime/record.pb.h"
@@ -35,6 +36,8 @@ struct reading_check {
 
   uint64_t entities = 0;
   uint64_t records = 0;
+  /// Open workflows that were replayed.
+  uint64_t workflows = 0;
   /// Entities of which something is not understood, and a clause about each.
   uint64_t unreadable = 0;
   std::vector<std::string> problems = {};
@@ -67,6 +70,8 @@ public:
 private:
   std::string read_record(uint64_t position, std::string_view bytes);
   std::string compare_with_snapshot();
+  /// Whether this program can finish the open calls, and continue a workflow.
+  std::string check_open_work();
 
   const std::string address_;
   const actors::entity_kind* kind_;
@@ -76,6 +81,7 @@ private:
   std::optional<EntitySnapshot> snapshot_;
   bool is_compared_ = false;
   bool has_later_records_ = false;
+  actors::call_table calls_;
   std::string problem_;
 };
 

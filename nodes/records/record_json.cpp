@@ -3,6 +3,7 @@
 #include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/payload.hpp"
 #include "nodes/records/message_json.hpp"
 
 namespace touchline::nodes {
@@ -43,6 +44,13 @@ json record_json(const std::string& address, const Record& record, const fact_fi
   }
   for (auto& x : record.outgoing())
     out["sent"].push_back({{"message", name_of(x.message())}, {"to", x.to()}});
+  for (const auto& x : record.calls().opened()) {
+    out["calls"].push_back({{"call", x.id()}, {"message", name_of(x.request().number())}});
+    if (x.to().empty())
+      out["sent"].push_back({{"message", name_of(x.request().number())}, {"to", "effect"}});
+  }
+  if (const auto& ended = record.calls().ended(); ended.id() != 0)
+    out["ended_call"] = {{"call", ended.id()}, {"result", error_name(stored_code(ended.code()))}};
   for (const auto& x : record.timer())
     out["timers"].push_back(x.due_ms() == 0 ? json{{"name", x.name()}, {"removed", true}}
                                             : json{{"name", x.name()}, {"due_ms", x.due_ms()}});

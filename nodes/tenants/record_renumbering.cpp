@@ -1,6 +1,7 @@
 #include "nodes/tenants/record_renumbering.hpp"
 
 #include "actors/runtime/client.hpp"
+#include "actors/runtime/entities/inbox.hpp"
 #include "actors/runtime/entities/tenant_loader.hpp"
 #include "nodes/backup/restore/entity_rebuild.hpp"
 
@@ -70,7 +71,9 @@ void record_renumbering::renumber(const std::string& address, Cause& cause) cons
   detach_foreign_cause(file_, cause);
   if (file_.entities().contains(cause.from()))
     cause.set_sequence(sequence(cause.from(), cause.sequence()));
-  cause.set_id(command_id(address, cause.id()));
+  cause.set_id(actors::is_indexed_sender(cause.from())
+                 ? actors::indexed_message_id(cause.from(), cause.sequence())
+                 : command_id(address, cause.id()));
   cause.set_causation(message_id(cause.causation()));
 }
 
@@ -87,6 +90,11 @@ void record_renumbering::renumber(const std::string& address, Record& record) co
   for (auto& x : messages)
     if (x.has_flow())
       x.mutable_flow()->set_causation(message_id(x.flow().causation()));
+  for (int i = 0; i < record.calls().opened_size(); ++i)
+    if (auto& call = *record.mutable_calls()->mutable_opened(i); actors::is_effect(call)) {
+      call.set_is_loaded(true);
+      call.mutable_flow()->set_causation(message_id(call.flow().causation()));
+    }
 }
 
 void record_renumbering::renumber(DeadLetter& letter) const {

@@ -68,6 +68,10 @@ private:
     });
     if (!done)
       return done;
+    if (source_ == file_source::anybody && !has_only_own_calls(rebuilt->calls()))
+      return invalid_tenant_file(address
+                                 + " has a call that leads outside the file. Download it "
+                                   "again when that call has ended.");
     links_ += rebuilt->handled().size() + rebuilt->sent().size();
     handled_[address] = rebuilt->handled();
     sent_[address] = rebuilt->sent();
@@ -75,6 +79,13 @@ private:
       found.email = account->rights().mail();
     return check_letters(*entity.head, letters).and_then([&] {
       return check_references(address, rebuilt->state());
+    });
+  }
+
+  /// An effect would run with this server's credentials, and a reply would reach another tenant.
+  bool has_only_own_calls(const actors::call_table& calls) const {
+    return !calls.has_effects() && std::ranges::all_of(calls.deferred(), [this](const auto& x) {
+      return file_.covers(x.second.from());
     });
   }
 

@@ -1,6 +1,7 @@
 #include "actors/runtime/entities/command_check.hpp"
 
 #include "actors/runtime/client.hpp"
+#include "actors/runtime/entities/inbox.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/loading.hpp"
 #include "messages/runtime/text.hpp"
@@ -16,14 +17,16 @@ namespace {
 
 /// Whether a command id is one that the runtime makes.
 bool is_reserved(std::string_view id) {
-  return id.starts_with("deadline/") || id.starts_with(retry_prefix);
+  return id.starts_with("deadline/") || id.starts_with(retry_prefix)
+         || id.starts_with(runtime_id_prefix);
 }
 
 bool has_control_characters(std::string_view text) {
   return std::ranges::any_of(text, [](char c) { return static_cast<unsigned char>(c) < 0x20; });
 }
 
-/// What is wrong with an address from outside, if anything.
+} // namespace
+
 std::optional<refusal> check_address(const std::string& to, const entity_kinds& kinds) {
   auto kind = kind_of(to);
   if (to.size() > max_address_bytes || kind.size() + 1 >= to.size() || has_control_characters(to))
@@ -38,8 +41,6 @@ std::optional<refusal> check_address(const std::string& to, const entity_kinds& 
                    "The context " + std::string{kind} + " is not available in this version."};
   return refusal{NOT_FOUND, "There is no entity type called \"" + std::string{kind} + "\"."};
 }
-
-} // namespace
 
 std::optional<refusal> check_command(const entity_kinds& kinds, const header& head, uint32_t number,
                                      const google::protobuf::Message& body) {
@@ -66,7 +67,14 @@ std::optional<refusal> check_command(const entity_kinds& kinds, const header& he
   if (head.dead_letter.empty() && is_reserved(head.id))
     return refusal{
       INVALID_ARGUMENT,
-      "Command ids that begin with deadline/ or retry/ are reserved. Choose another id."};
+      "Command ids that begin with deadline/, retry/ or entity# are reserved. Choose another id."};
+  if (!head.traceparent.empty() && !is_traceparent(head.traceparent))
+    return refusal{INVALID_ARGUMENT, "The traceparent is not valid. It must have the form "
+                                     "00-TRACE-SPAN-FLAGS, with 32, 16 and 2 hex digits."};
+  return check_content(number, body);
+}
+
+std::optional<refusal> check_content(uint32_t number, const google::protobuf::Message& body) {
   // A load carries records and snapshots, which have a limit of their own.
   if (auto bytes = body.ByteSizeLong();
       bytes > max_message_bytes && number != number_of<TenantLoad>)
@@ -74,9 +82,6 @@ std::optional<refusal> check_command(const entity_kinds& kinds, const header& he
       TOO_LARGE, phrase("runtime.request-too-large",
                         "The request is too large: it has {bytes} bytes, and the limit is {limit}.",
                         {{"bytes", bytes}, {"limit", max_message_bytes}})};
-  if (!head.traceparent.empty() && !is_traceparent(head.traceparent))
-    return refusal{INVALID_ARGUMENT, "The traceparent is not valid. It must have the form "
-                                     "00-TRACE-SPAN-FLAGS, with 32, 16 and 2 hex digits."};
   if (auto wrong = check_text_fields(body))
     return refusal{INVALID_ARGUMENT, *wrong};
   return std::nullopt;

@@ -15,6 +15,12 @@
 
 namespace touchline::actors {
 
+/// What is wrong with the address of a command or call, if anything.
+std::optional<refusal> check_address(const std::string& to, const entity_kinds& kinds);
+
+/// The same for its size and its texts.
+std::optional<refusal> check_content(uint32_t number, const google::protobuf::Message& body);
+
 /// Why the message `number` of the catalogue is refused, whoever sends it; nothing if it is sound.
 std::optional<refusal> check_command(const entity_kinds& kinds, const header& head, uint32_t number,
                                      const google::protobuf::Message& body);

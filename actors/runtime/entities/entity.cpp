@@ -1,6 +1,8 @@
 #include "actors/runtime/entities/entity.hpp"
 
+#include "messages/runtime/calls.hpp"
 #include "messages/runtime/deletion.hpp"
+#include "messages/runtime/effects.hpp"
 
 #include <algorithm>
 
@@ -24,7 +26,10 @@ void install_kinds(std::vector<entity_kind> kinds) {
 }
 
 bool entity_kind::can_handle(uint32_t number) const {
-  return std::ranges::find(handles, number) != handles.end() || number == number_of<EntityDelete>;
+  return std::ranges::find(handles, number) != handles.end()
+         || number
+              == number_of<
+                EntityDelete> || number == number_of<EntityReply> || number == number_of<EffectsFail>;
 }
 
 const entity_kind* entity_kinds::find(std::string_view name) const {

@@ -1,6 +1,7 @@
 #include "actors/runtime/entities/entity_actor.hpp"
 
 #include "actors/runtime/entities/command_check.hpp"
+#include "actors/runtime/entities/inbox.hpp"
 #include "actors/runtime/entities/revision_gate.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
@@ -9,6 +10,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/deletion.hpp"
+#include "messages/runtime/effects.hpp"
 #include "messages/runtime/log_context.hpp"
 #include "messages/runtime/redact.hpp"
 #include "messages/runtime/revision.hpp"
@@ -21,11 +23,8 @@ namespace touchline::actors {
 
 namespace {
 
-/// Answers of commands that may not be on disk yet are remembered here. More than the commands that
-/// a partition admits.
-constexpr size_t max_remembered_commands = 8'192;
-
-/// After so many more answers, the store is asked which of them it has.
+/// Answers are remembered until the store has them, so the unapplied log bounds their number. After
+/// so many more, the store is asked which of them it has.
 constexpr size_t answers_between_checks = 16;
 
 /// Messages that one decision may send, all receivers counted: their place in the record has 16
@@ -63,6 +62,15 @@ const std::string& sender_of(const LateAnswer& late, const Record& record) {
 
 answer refused(const refusal& why, uint64_t position) {
   return {{}, why.code, why.text, {}, position, false};
+}
+
+encoded_decision answer_only(tl::expected<encoded_decision, refusal> decided) {
+  encoded_decision out;
+  if (decided)
+    out.reply = std::move(decided->reply);
+  else
+    out.refused = std::move(decided.error());
+  return out;
 }
 
 /// Protobuf would read the bytes of another type without complaint, as wrong values.
@@ -181,7 +189,7 @@ void entity_actor::handle(const header& head, uint32_t number,
   const log_context flow{head};
   if (auto current = ending_ ? reactivate_if_loaded() : tl::expected<void, refusal>{}; !current)
     return fail(current.error().code, current.error().text.text(), true);
-  if (is_known(head, number, body))
+  if (is_known(head, number, body) || !find_call(head, number, body))
     return;
   if (auto dropped = check_letter(*environment_->store, head, number, body)) {
     respond(outcome_kind::answered, refused(*dropped, position_));
@@ -198,11 +206,16 @@ void entity_actor::handle(const header& head, uint32_t number,
       throw;
     return give_up(head, number, body, stopped.what(), 2);
   }
-  if (!decided && head.from_outside() && head.dead_letter.empty() && !as_timer(number, body))
+  const auto is_read = catalogue_data::find(number)->mode == message_mode::read;
+  // A faulty handler leaves its caller waiting, so that the dead letter's retry can still answer.
+  if (caller_ && (decided ? is_read : decided.error().code != HANDLER_FAILED))
+    record(head, number, body, answer_only(std::move(decided)));
+  else if (!decided && head.from_outside() && head.dead_letter.empty() && !result_
+           && !as_timer(number, body))
     respond(outcome_kind::answered, refused(decided.error(), position_));
   else if (!decided)
     record_dead_letter(head, number, body, decided.error(), 1);
-  else if (catalogue_data::find(number)->mode == message_mode::read)
+  else if (is_read)
     respond(outcome_kind::answered, {{}, OK, {}, std::move(decided->reply), position_, false});
   else
     record(head, number, body, std::move(*decided));
@@ -234,7 +247,7 @@ tl::expected<encoded_decision, refusal> entity_actor::decide_guarded(const heade
     guard->try_first(call, [&] {
       if (decide() && catalogue_data::find(number)->mode != message_mode::read)
         entity_->apply_decided();
-      entity_->deadline_ms();
+      derive_from_state();
     });
   trial_ = call.trial;
   tl::expected<encoded_decision, refusal> decided;
@@ -242,11 +255,17 @@ tl::expected<encoded_decision, refusal> entity_actor::decide_guarded(const heade
   return decided;
 }
 
+void entity_actor::derive_from_state() {
+  state_deadline_ms_ = entity_->deadline_ms();
+  if (kind_.has_standing_effect)
+    standing_ = entity_->wanted_effect(address_.substr(kind_.name.size() + 1));
+}
+
 void entity_actor::apply_guarded(const header& head) {
   const handler_call call{address_, message_key_, &head, this, false, trial_};
   handler_guard::run(environment_->guard.get(), call, [this] {
     entity_->apply_decided();
-    state_deadline_ms_ = entity_->deadline_ms();
+    derive_from_state();
   });
 }
 
@@ -256,17 +275,21 @@ void entity_actor::report_mistake(const std::string& mistake) const {
 }
 
 tl::expected<encoded_decision, refusal> entity_actor::decide(
-  const header& head, uint32_t number, const google::protobuf::Message& body) {
+  const header& sent, uint32_t number, const google::protobuf::Message& body) {
+  std::optional<header> amended;
+  const auto& head = caller_ || kind_.workflow ? amended.emplace(header_for_handler(sent)) : sent;
   const auto* passed = as_timer(number, body);
   const auto fired = passed ? due_timer(*passed) : std::nullopt;
   // The timer was cancelled or moved while its deadline was on the way.
   if (passed && !fired)
     return encoded_decision{};
-  const auto doubt = environment_->time->doubt_about(head.time_ms, head.from_outside());
+  const auto doubt
+    = environment_->time->doubt_about(head.time_ms, head.from_outside() || kind_.workflow);
   // A delay must be over by the trusted time, and by the one that the clock shows.
   if (fired && !passed->has_timer())
     for (const auto time_ms : {head.time_ms - doubt.ahead_ms, head.time_ms})
       if (const auto later_ms = timers_.postponement(*fired, time_ms)) {
+        result_.reset();
         encoded_decision postponed;
         postponed.timers.push_back({*fired, *later_ms});
         return postponed;
@@ -275,6 +298,8 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
     return decide_guarded(with, number, [&] {
       if (number == number_of<EntityDelete>)
         return decide_deletion(with, body);
+      if (result_ || number == number_of<EntityReply> || number == number_of<EffectsFail>)
+        return decide_result(with, number);
       return fired ? entity_->fire(with, {*fired}) : entity_->decide(with, number, body);
     });
   };
@@ -286,26 +311,40 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
   };
   auto decided = doubt.is_doubted() ? decide_with_doubt(head, doubt, handle_at_revision)
                                     : handle_at_revision(head);
-  if (auto mistake = decided ? check_reply_types(*decided, number) : std::nullopt)
-    return tl::unexpected{std::move(*mistake)};
-  if (const auto mistake = decided ? find_answer_mistake(head, number, *decided) : std::nullopt)
+  if (auto wrong = decided ? check_decision(head, number, fired, *decided) : std::nullopt)
+    return tl::unexpected{std::move(*wrong)};
+  return decided;
+}
+
+std::optional<refusal> entity_actor::check_decision(const header& head, uint32_t number,
+                                                    const std::optional<std::string>& fired,
+                                                    const encoded_decision& decided) {
+  if (auto mistake = check_reply_types(decided, number))
+    return mistake;
+  if (const auto mistake = find_answer_mistake(head, number, decided))
     report_mistake(*mistake);
   const auto is_mark = number == number_of<TenantMark>;
-  if (decided && (decided->ends_entity || is_mark) && !environment_->routes->uses_archive())
-    return tl::unexpected{needs_finished_upgrade("deletion")};
-  if (!decided || decided->timers.empty() || decided->ends_entity)
-    return decided;
-  if (!kind_.has_timers)
-    return refuse(HANDLER_FAILED, "The entity type " + kind_.name
-                                    + " sets a timer but has no `decide` for timer_fired.");
-  if (auto excess = timers_.check(decided->timers, head.dead_letter.empty() ? fired : std::nullopt))
-    return tl::unexpected{std::move(*excess)};
-  return decided;
+  if ((decided.ends_entity || is_mark) && !environment_->routes->uses_archive())
+    return needs_finished_upgrade("deletion");
+  if (auto wrong = check_calls(decided))
+    return wrong;
+  if (decided.timers.empty() || decided.ends_entity)
+    return std::nullopt;
+  if (!kind_.has_timers || kind_.times_only_calls)
+    return refusal{HANDLER_FAILED, "The entity type " + kind_.name
+                                     + " sets a timer but has no `decide` for timer_fired."};
+  return timers_.check(decided.timers, head.dead_letter.empty() ? fired : std::nullopt);
 }
 
 std::optional<refusal> entity_actor::check_reply_types(const encoded_decision& decided,
                                                        uint32_t number) {
   for (const auto& late : decided.late_answers) {
+    if (late.command.starts_with(runtime_id_prefix)) {
+      const auto* call = calls_.find_deferred(late.command);
+      if (auto mistake = call ? check_reply_type(late.reply_type, call->message()) : std::nullopt)
+        return mistake;
+      continue;
+    }
     // A store that cannot be read is left to add_late_answers.
     const auto command = find_command(late.command).value_or(std::nullopt);
     if (!command || !command->open)
@@ -342,7 +381,7 @@ void entity_actor::set_aside(const set_aside_request& request) {
   auto number = number_of_message(request.content);
   const auto& head = request.content.get_as<header>(0);
   const auto& body = *body_of_message(request.content);
-  if (!is_known(head, number, body))
+  if (!is_known(head, number, body) && find_call(head, number, body))
     give_up(head, number, body, request.error, request.attempts);
 }
 
@@ -360,19 +399,33 @@ void entity_actor::give_up(const header& head, uint32_t number,
 
 bool entity_actor::is_known(const header& head, uint32_t number,
                             const google::protobuf::Message& body) {
+  // The open calls tell whether a result from the partition is new.
+  if (head.from_outside() && number == number_of<EntityReply> && head.dead_letter.empty())
+    return false;
   if (head.from_outside())
     return is_known_command(head, number, body) || is_gone(head, number);
   if (is_gone(head, number))
     return true;
-  auto mark = inbox_.find(head.from);
-  auto seen = mark == inbox_.end() ? 0 : mark->second;
-  if (head.sequence <= seen)
+  const auto is_duplicate = has_handled(head.from, head.sequence);
+  if (is_duplicate.value_or(false))
     respond(outcome_kind::duplicate, {{}, OK, {}, {}, position_, true});
-  else if (head.previous > seen)
+  else if (!is_duplicate || !has_handled(head.from, head.previous).value_or(false))
     respond(outcome_kind::out_of_order, {{}, OK, {}, {}, position_, false});
   else
     return false;
   return true;
+}
+
+tl::expected<bool, refusal> entity_actor::has_handled(const std::string& from, uint64_t sequence) {
+  if (sequence == 0)
+    return true;
+  if (const auto mark = inbox_.find(from); mark != inbox_.end())
+    return sequence <= mark->second;
+  if (!is_indexed_sender(from))
+    return false;
+  return find_command(indexed_message_id(from, sequence)).map([](const auto& found) {
+    return found.has_value();
+  });
 }
 
 bool entity_actor::is_known_command(const header& head, uint32_t number,
@@ -469,6 +522,7 @@ void entity_actor::record(const header& head, uint32_t number,
     timer.set_latest_due_ms(delay.latest_due_ms);
     timer.set_delay_ms(delay.delay_ms);
   }
+  add_replies(decided, x);
   entity_outcome outcome;
   outcome.reply = {{}, OK, {}, std::move(decided.reply), position_ + 1, false};
   if (decided.refused)
@@ -514,6 +568,8 @@ void entity_actor::record(const header& head, uint32_t number,
 void entity_actor::add_late_answers(std::vector<deferred_answer> late, Record& record,
                                     entity_outcome& outcome) {
   for (auto& x : late) {
+    if (x.command.starts_with(runtime_id_prefix))
+      continue;
     auto command = find_command(x.command);
     if (!command)
       throw std::runtime_error{command.error().text};
@@ -531,26 +587,19 @@ void entity_actor::add_late_answers(std::vector<deferred_answer> late, Record& r
   }
 }
 
-int64_t entity_actor::next_deadline_ms() const {
+stored_deadline entity_actor::next_deadline() const {
   if (ending_)
-    return 0;
-  return kind_.has_timers ? timers_.deadline_ms() : state_deadline_ms_;
+    return {};
+  return {kind_.has_timers ? timers_.deadline_ms() : state_deadline_ms_, calls_.has_effects()};
 }
 
 void entity_actor::note_deadline(entity_outcome& outcome) {
-  auto deadline = next_deadline_ms();
-  if (deadline == deadline_ms_)
+  const auto deadline = next_deadline();
+  if (deadline == deadline_)
     return;
-  deadline_ms_ = deadline;
-  outcome.deadline_ms = deadline;
-  put_deadline(outcome.batch);
-}
-
-void entity_actor::put_deadline(storage::write_batch& batch) const {
-  if (deadline_ms_ > 0)
-    batch.set_deadline(address_, static_cast<uint64_t>(deadline_ms_));
-  else
-    batch.clear_deadline(address_);
+  deadline_ = deadline;
+  outcome.deadline_ms = deadline.deadline_ms;
+  deadline_.put(address_, outcome.batch);
 }
 
 DeadLetter entity_actor::earlier_letter(const header& head) const {
@@ -583,9 +632,9 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
   if (letter.id().empty()) {
     letter.set_id(outcome.dead_letter);
     letter.set_to(address_);
-    *letter.mutable_cause() = to_cause(head, number);
-    auto kept = redacted(body);
-    if (auto name = passed ? due_timer(*passed) : std::nullopt)
+    *letter.mutable_cause() = to_cause(head, result_ ? number_of<EntityReply> : number);
+    auto kept = redacted(result_ ? *result_ : body);
+    if (auto name = passed && !result_ ? due_timer(*passed) : std::nullopt)
       dynamic_cast<DeadlinePassed&>(*kept.message).set_timer(std::move(*name));
     letter.set_body(kept.message->SerializeAsString());
     letter.set_redacted(kept.had_secrets);
@@ -608,6 +657,8 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
 
 void entity_actor::commit(const header& head, Record x, entity_outcome outcome) {
   position_ = x.position();
+  end_call(head, x);
+  outcome.effects = apply_calls(x);
   timers_.apply(x);
   const auto now = environment_->time->read();
   x.set_handled_ms(now.now_ms);
@@ -622,8 +673,14 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
     outcome.batch.put_command(address_, head.id, position_);
     remember(head.id, {position_, x.command_hash(), outcome.reply, outcome.deferred,
                        head.by.account, x.cause().message()});
+  } else if (const auto mark = inbox_.find(head.from); mark != inbox_.end()) {
+    mark->second = head.sequence;
+  } else if (is_indexed_sender(head.from)) {
+    x.mutable_cause()->set_id(indexed_message_id(head.from, head.sequence));
+    outcome.batch.put_command(address_, x.cause().id(), position_);
+    remember(x.cause().id(), {position_, 0, {}});
   } else {
-    inbox_[head.from] = head.sequence;
+    inbox_.emplace(head.from, head.sequence);
   }
   outcome.batch.append(address_, position_, x.SerializeAsString());
   const auto interval = std::max<uint64_t>(environment_->options.snapshot_every,
@@ -648,31 +705,41 @@ bool entity_actor::address_messages(const header& head,
                                     std::vector<delivery>& out) const {
   auto all_have_receivers = true;
   for (const auto& message : messages) {
+    if (open_call(head, message, record, out))
+      continue;
     const auto& info = *catalogue_data::find(message.number);
-    std::string bytes;
     const auto addresses = catalogue_data::addresses_of(info, *message.body);
     all_have_receivers = all_have_receivers && (!addresses.empty() || info.receivers.empty());
     for (const auto& to : addresses) {
       const auto* receiver = environment_->kinds->find(kind_of(to));
-      if (!receiver || !receiver->can_handle(message.number))
-        continue;
-      if (bytes.empty())
-        bytes = message.body->SerializeAsString();
-      auto* stored = record.add_outgoing();
-      stored->set_to(to);
-      stored->set_message(message.number);
-      stored->set_body(bytes);
-      if (message.flow)
-        *stored->mutable_flow() = *message.flow;
-      out.push_back(make_delivery(record, static_cast<size_t>(record.outgoing_size()) - 1, address_,
-                                  head.message_id(), message.body));
+      if (receiver && receiver->can_handle(message.number))
+        add_outgoing(head, message, to, 0, record, out);
     }
   }
   return all_have_receivers;
 }
 
-void entity_actor::respond(outcome_kind kind, answer reply) {
+void entity_actor::add_outgoing(const header& head, const outgoing_message& message,
+                                const std::string& to, uint64_t call, Record& record,
+                                std::vector<delivery>& out) const {
+  // A message with several receivers is serialized once.
+  auto bytes = !out.empty() && out.back().body == message.body ? record.outgoing().rbegin()->body()
+                                                               : message.body->SerializeAsString();
+  auto* stored = record.add_outgoing();
+  stored->set_to(to);
+  stored->set_message(message.number);
+  stored->set_body(std::move(bytes));
+  stored->set_call(call);
+  if (message.flow)
+    *stored->mutable_flow() = *message.flow;
+  out.push_back(make_delivery(record, static_cast<size_t>(record.outgoing_size()) - 1, address_,
+                              head.message_id(), message.body));
+}
+
+void entity_actor::respond(outcome_kind kind, answer reply,
+                           std::shared_ptr<effect_changes> effects) {
   entity_outcome outcome;
+  outcome.effects = std::move(effects);
   outcome.slot = slot_;
   outcome.incarnation = incarnation_;
   outcome.kind = kind;
@@ -683,9 +750,7 @@ void entity_actor::respond(outcome_kind kind, answer reply) {
 }
 
 void entity_actor::remember(const std::string& id, answered_command command) {
-  if (recent_order_.size() == max_remembered_commands)
-    forget_oldest();
-  else if (!recent_order_.empty() && recent_order_.size() % answers_between_checks == 0)
+  if (!recent_order_.empty() && recent_order_.size() % answers_between_checks == 0)
     forget_stored();
   auto [at, added] = recent_.insert_or_assign(id, std::move(command));
   if (added)

@@ -2,6 +2,7 @@
 // after the other, and hands each outcome to its partition. It never waits for the disk.
 #pragma once
 
+#include "actors/runtime/calls/call_table.hpp"
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/entities/handler_mistakes.hpp"
 #include "actors/runtime/entities/read_cache.hpp"
@@ -13,7 +14,9 @@
 #include "actors/runtime/span.hpp"
 #include "actors/runtime/supervision/handler_guard.hpp"
 #include "actors/runtime/time/clock.hpp"
+#include "actors/runtime/time/deadline_table.hpp"
 #include "actors/runtime/time/timer_table.hpp"
+#include "messages/runtime/calls.hpp"
 #include "messages/runtime/operations.hpp"
 #include "storage/store.hpp"
 
@@ -105,11 +108,15 @@ private:
   void handle(const header& head, uint32_t number, const google::protobuf::Message& body);
   tl::expected<encoded_decision, refusal> decide_cached(const header& head, uint32_t number,
                                                         const google::protobuf::Message& body);
-  tl::expected<encoded_decision, refusal> decide(const header& head, uint32_t number,
+  tl::expected<encoded_decision, refusal> decide(const header& sent, uint32_t number,
                                                  const google::protobuf::Message& body);
   template <class Decide>
   tl::expected<encoded_decision, refusal> decide_guarded(const header& head, uint32_t number,
                                                          const Decide& decide);
+  std::optional<refusal> check_decision(const header& head, uint32_t number,
+                                        const std::optional<std::string>& fired,
+                                        const encoded_decision& decided);
+  void derive_from_state();
   void apply_guarded(const header& head);
   void report_mistake(const std::string& mistake) const;
   void give_up(const header& head, uint32_t number, const google::protobuf::Message& body,
@@ -119,6 +126,7 @@ private:
   void note_fired(const DeadlinePassed& passed, Record& record) const;
   void set_aside(const set_aside_request& request);
   bool is_known(const header& head, uint32_t number, const google::protobuf::Message& body);
+  tl::expected<bool, refusal> has_handled(const std::string& from, uint64_t sequence);
   std::optional<refusal> check_reply_types(const encoded_decision& decided, uint32_t number);
   bool is_known_command(const header& head, uint32_t number, const google::protobuf::Message& body);
   tl::expected<std::optional<answered_command>, refusal> find_command(const std::string& id);
@@ -130,18 +138,39 @@ private:
                           uint32_t attempts);
   DeadLetter earlier_letter(const header& head) const;
   void add_late_answers(std::vector<deferred_answer> late, Record& record, entity_outcome& outcome);
-  int64_t next_deadline_ms() const;
+  stored_deadline next_deadline() const;
   void note_deadline(entity_outcome& outcome);
-  void put_deadline(storage::write_batch& batch) const;
   void commit(const header& head, Record record, entity_outcome outcome);
   /// False if a message has no receiver because a key is empty.
   bool address_messages(const header& head, const std::vector<outgoing_message>& messages,
                         Record& record, std::vector<delivery>& out) const;
-  void respond(outcome_kind kind, answer reply);
+  void add_outgoing(const header& head, const outgoing_message& message, const std::string& to,
+                    uint64_t call, Record& record, std::vector<delivery>& out) const;
+  void respond(outcome_kind kind, answer reply, std::shared_ptr<effect_changes> effects = {});
   void remember(const std::string& id, answered_command command);
   void forget_oldest();
   void forget_stored();
   static std::optional<answered_command> command_in(const Record& record, const std::string& id);
+
+  // -- calls --------------------------------------------------------------------------------------
+
+  /// Sets `caller_` and `result_`. Responds, and returns false, if there is nothing to decide.
+  bool find_call(const header& head, uint32_t number, const google::protobuf::Message& body);
+  void find_caller(const header& head, uint32_t number);
+  bool find_result(const header& head, const EntityReply& reply);
+  void take_result(const OpenCall& call, EntityReply reply);
+  header header_for_handler(header head) const;
+  tl::expected<encoded_decision, refusal> decide_result(const header& head, uint32_t number);
+  std::optional<refusal> check_calls(const encoded_decision& decided) const;
+  /// Turns the decision's answers to calls into messages.
+  void add_replies(encoded_decision& decided, Record& record) const;
+  /// False if the message is neither a call nor an effect.
+  bool open_call(const header& head, const outgoing_message& message, Record& record,
+                 std::vector<delivery>& out) const;
+  void end_call(const header& head, Record& record) const;
+  /// Null if the record concerns no effect.
+  std::shared_ptr<effect_changes> apply_calls(const Record& record);
+  std::shared_ptr<effect_changes> effect_report() const;
 
   // -- deletion -----------------------------------------------------------------------------------
 
@@ -177,7 +206,12 @@ private:
   std::unique_ptr<entity> entity_;
   /// The deadline that the state asks for, in an entity without timers.
   int64_t state_deadline_ms_ = 0;
+  std::optional<standing_effect> standing_;
   timer_table timers_;
+  call_table calls_;
+  /// Set if the message that is being handled is a call, or ends one.
+  std::unique_ptr<IncomingCall> caller_;
+  std::unique_ptr<EntityReply> result_;
   read_cache cached_;
   uint64_t position_ = 0;
   uint64_t snapshot_position_ = 0;
@@ -185,7 +219,7 @@ private:
   /// The record that deleted the entity, without its events and messages.
   std::optional<Record> ending_;
   /// The deadline that is on disk.
-  int64_t deadline_ms_ = 0;
+  stored_deadline deadline_;
   std::map<std::string, uint64_t> inbox_;
   std::unordered_map<std::string, answered_command> recent_;
   /// Keys of `recent_`, oldest first.

@@ -42,6 +42,7 @@ void entity_actor::forget_history(Record ending) {
   ending.clear_outgoing();
   ending_ = std::move(ending);
   timers_ = {};
+  calls_ = {};
   cached_ = {};
   inbox_.clear();
   recent_order_.clear();
@@ -98,7 +99,8 @@ tl::expected<std::optional<refusal>, refusal> entity_actor::deletion_refusal(
 }
 
 bool entity_actor::is_gone(const header& head, uint32_t number) {
-  if ((position_ > 0 && !ending_) || catalogue_data::find(number)->mode == message_mode::read)
+  if ((position_ > 0 && !ending_)
+      || (head.call == 0 && catalogue_data::find(number)->mode == message_mode::read))
     return false;
   const auto found = deletion_refusal(number);
   const auto why = found.value_or(std::nullopt);
@@ -107,7 +109,7 @@ bool entity_actor::is_gone(const header& head, uint32_t number) {
   const auto& reason = why ? *why : found.error();
   if (!head.from_outside())
     // After a storage error the message is not acknowledged, so its sender delivers it again.
-    respond(found ? outcome_kind::duplicate : outcome_kind::out_of_order,
+    respond(found ? outcome_kind::dropped : outcome_kind::out_of_order,
             {{}, OK, {}, {}, position_, true});
   else if (found && number == number_of<DeadlinePassed> && head.dead_letter.empty())
     respond(outcome_kind::answered, {{}, OK, {}, {}, position_, true});

@@ -1,6 +1,7 @@
 // The part of an entity's actor that loads it from its snapshot and records, and writes snapshots.
 #include "actors/runtime/entities/entity_actor.hpp"
 #include "actors/runtime/entities/event_replay.hpp"
+#include "actors/runtime/entities/inbox.hpp"
 #include "actors/runtime/entities/snapshot_version.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/revision.hpp"
@@ -36,6 +37,8 @@ tl::expected<void, refusal> entity_actor::begin_load() {
 void entity_actor::take_marks_and_timers(const EntitySnapshot& snapshot) {
   timers_ = {};
   timers_.load(snapshot);
+  calls_ = {};
+  calls_.apply(snapshot.calls());
   inbox_.clear();
   for (const auto& mark : snapshot.inbox())
     inbox_[mark.from()] = mark.sequence();
@@ -60,7 +63,9 @@ tl::expected<bool, refusal> entity_actor::load_step() {
       return missing_record(position_ + 1);
     position_ = x.position();
     timers_.apply(x);
-    if (!x.cause().from().empty())
+    if (x.has_calls())
+      calls_.apply(x.calls());
+    if (!x.cause().from().empty() && !x.cause().id().starts_with(runtime_id_prefix))
       inbox_[x.cause().from()] = x.cause().sequence();
     ending_.reset();
     if (x.ends_entity())
@@ -77,8 +82,8 @@ tl::expected<void, refusal> entity_actor::end_load() {
   if (outdated_ && position_ < outdated_->position())
     return missing_record(position_ + 1);
   handler_guard::run(environment_->guard.get(), {address_, key_, nullptr, this},
-                     [this] { state_deadline_ms_ = entity_->deadline_ms(); });
-  deadline_ms_ = next_deadline_ms();
+                     [this] { derive_from_state(); });
+  deadline_ = next_deadline();
   if (std::exchange(outdated_, nullptr) || must_rebuild_)
     report_rebuild();
   must_rebuild_ = false;
@@ -96,8 +101,8 @@ void entity_actor::report_rebuild() {
   }
   // Other code can derive another deadline from the same events.
   if (!kind_.has_timers && kind_.can_handle(number_of<DeadlinePassed>) && !ending_) {
-    out.deadline_ms = deadline_ms_;
-    put_deadline(out.batch);
+    out.deadline_ms = deadline_.deadline_ms;
+    deadline_.put(address_, out.batch);
   }
   environment_->metrics->snapshot_rebuilds->inc();
   send(partition_, std::move(out));
@@ -124,6 +129,7 @@ std::optional<std::string> entity_actor::take_snapshot() {
   x.set_version(snapshot_version(kind_));
   x.set_state(entity_->save());
   timers_.save(x);
+  calls_.save(x);
   for (const auto& [from, sequence] : inbox_) {
     auto* mark = x.add_inbox();
     mark->set_from(from);

@@ -17,8 +17,8 @@ std::optional<std::string> find_answer_mistake(const header& head, uint32_t numb
                        info.name);
   const auto is_answered
     = decided.reply_type || !decided.reply.empty() || decided.deferred || decided.refused;
-  if (!is_answered && info.reply_descriptor && head.from_outside() && !info.aside
-      && info.mode != message_mode::asynchronous)
+  if (!is_answered && info.reply_descriptor && !info.aside
+      && (head.call != 0 || (head.from_outside() && info.mode != message_mode::asynchronous)))
     return fmt::format("The handler of {} gives no reply, although the message's `reply` is {}. "
                        "Call `answer_with` or `defer`.",
                        info.name, info.reply);
@@ -28,7 +28,8 @@ std::optional<std::string> find_answer_mistake(const header& head, uint32_t numb
 std::optional<std::string> find_lost_message(uint32_t number, const encoded_decision& decided) {
   for (const auto& message : decided.messages) {
     const auto& info = *catalogue_data::find(message.number);
-    if (!info.receivers.empty() && catalogue_data::addresses_of(info, *message.body).empty())
+    if (!message.call && !info.receivers.empty()
+        && catalogue_data::addresses_of(info, *message.body).empty())
       return fmt::format("The handler of {} sends {}, which reaches no receiver because a field "
                          "of the key {} is empty. Fill in the field, or do not send the message.",
                          catalogue_data::find(number)->name, info.name,

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/payload.hpp"
 #include "messages/runtime/pseudonym.hpp"
 
 #include <google/protobuf/message.h>
@@ -12,15 +13,12 @@ namespace touchline::actors {
 
 namespace {
 
-std::unique_ptr<google::protobuf::Message> parse_reply(uint32_t number, const std::string& bytes) {
-  const auto* info = catalogue_data::find(number);
-  if (!info || !info->reply_descriptor)
-    return nullptr;
-  std::unique_ptr<google::protobuf::Message> reply{
-    google::protobuf::MessageFactory::generated_factory()
-      ->GetPrototype(info->reply_descriptor)
-      ->New()};
-  return reply->ParseFromString(bytes) ? std::move(reply) : nullptr;
+/// A read is stored if an entity calls with it, and a workflow's status is the reply to one.
+bool is_stored_read(const message_info& info) {
+  return std::ranges::any_of(installed_kinds().all(), [&info](const entity_kind& kind) {
+    return kind.workflow ? !is_for_built_in(info) && !info.aside
+                         : std::ranges::count(kind.calls, info.number) > 0;
+  });
 }
 
 } // namespace
@@ -40,6 +38,7 @@ bool record_parts::visit(Record& record) {
     is_changed |= visit_body(prototype_ ? prototype_->event_message(event) : nullptr, event);
   for (auto& sent : *record.mutable_outgoing())
     is_changed |= visit_body(parse_message(sent.message(), sent.body()), *sent.mutable_body());
+  is_changed |= record.has_calls() && visit(*record.mutable_calls());
   if (record.deferred())
     deferred_[record.cause().id()] = record.cause().message();
   if (record.has_answer())
@@ -48,6 +47,15 @@ bool record_parts::visit(Record& record) {
     const auto command = deferred_.extract(late.id());
     is_changed |= visit_answer(command ? command.mapped() : 0, *late.mutable_answer());
   }
+  return is_changed;
+}
+
+bool record_parts::visit(CallChanges& calls) {
+  auto is_changed = false;
+  for (auto& call : *calls.mutable_opened())
+    if (!call.request().body().empty())
+      is_changed
+        |= visit_body(parse_payload(call.request()), *call.mutable_request()->mutable_body());
   return is_changed;
 }
 
@@ -93,7 +101,7 @@ std::set<std::string> unclassified_stored_fields() {
       add_unclassified_fields(*event->GetDescriptor(), out);
   }
   for (const auto& info : catalogue_data::messages()) {
-    if (info.mode == message_mode::read)
+    if (info.mode == message_mode::read && !is_stored_read(info))
       continue;
     add_unclassified_fields(*info.descriptor, out);
     if (info.reply_descriptor)

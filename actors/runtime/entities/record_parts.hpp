@@ -29,6 +29,7 @@ public:
   /// Records must come in order, because only a command's own record gives its answer's type.
   bool visit(Record& record);
   bool visit(DeadLetter& letter);
+  bool visit(CallChanges& calls);
 
   /// Visits a copy of a snapshot's state.
   bool visit_state(const std::string& state);

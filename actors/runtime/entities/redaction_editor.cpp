@@ -84,6 +84,7 @@ std::optional<std::string> redaction_editor::edit_snapshot() {
   if (!rebuilt_)
     return std::nullopt;
   auto is_changed = redactor_->renamer().rename(snapshot_);
+  is_changed |= snapshot_.has_calls() && redact_calls(*snapshot_.mutable_calls());
   if (is_snapshot_outdated_) {
     // Release 0.3.0 ignores the version. It refuses these bytes, but would accept an empty state.
     auto state = has_apply_failed_ ? std::string{"\xff"} : rebuilt_->save();
@@ -114,7 +115,8 @@ std::optional<std::string> redaction_editor::edit_tombstone(std::string_view byt
 bool redaction_editor::is_in_snapshot(std::string_view snapshot) {
   EntitySnapshot stored;
   return parse_stored(stored, snapshot)
-         && (parts_.visit_state(stored.state()) || redactor_->renamer().rename(stored));
+         && (parts_.visit_state(stored.state()) || redactor_->renamer().rename(stored)
+             || redact_calls(*stored.mutable_calls()));
 }
 
 bool redaction_editor::redact(Record& record) {
@@ -123,6 +125,14 @@ bool redaction_editor::redact(Record& record) {
   is_changed |= record.has_cause() && forget_network_address(*record.mutable_cause());
   for (auto& sent : *record.mutable_outgoing())
     is_changed |= sent.has_flow() && forget_network_address(*sent.mutable_flow());
+  is_changed |= record.has_calls() && redact_calls(*record.mutable_calls());
+  return is_changed;
+}
+
+bool redaction_editor::redact_calls(CallChanges& calls) {
+  auto is_changed = parts_.visit(calls);
+  for (auto& call : *calls.mutable_opened())
+    is_changed |= call.has_flow() && forget_network_address(*call.mutable_flow());
   return is_changed;
 }
 

@@ -36,6 +36,7 @@ public:
 
 private:
   bool redact(Record& record);
+  bool redact_calls(CallChanges& calls);
   void apply(const Record& record);
   template <class Flow>
   bool forget_network_address(Flow& flow) const;

@@ -37,6 +37,7 @@ delivery make_delivery(const Record& record, size_t place, const std::string& fr
   head.to = stored.to();
   head.from = from;
   head.sequence = record.position() << 16 | place;
+  head.call = stored.call();
   head.correlation = cause.correlation();
   head.causation = cause_id;
   head.time_ms = cause.time_ms();
@@ -119,6 +120,40 @@ void outbox::acknowledge(const std::string& from, const std::string& to, uint64_
     ready_.emplace_back(from, to);
 }
 
+outbox::pair_queue* outbox::find_queue(const std::string& from, const std::string& to) {
+  const auto at = senders_.find(from);
+  if (at == senders_.end())
+    return nullptr;
+  const auto pair = at->second.to.find(to);
+  return pair == at->second.to.end() ? nullptr : &pair->second;
+}
+
+std::optional<delivery> outbox::drop(const std::string& from, const std::string& to,
+                                     uint64_t sequence, bool is_call_ended, int64_t now_ms) {
+  auto* queue = find_queue(from, to);
+  if (!queue)
+    return std::nullopt;
+  queue->dropped_sequence = std::max(queue->dropped_sequence, sequence);
+  const auto at = std::ranges::lower_bound(queue->messages, sequence, {},
+                                           [](const delivery& x) { return x.head.sequence; });
+  if (at != queue->messages.end() && at->head.sequence == sequence && at->head.call != 0) {
+    if (!is_call_ended)
+      return *at;
+    at->head.call = 0;
+  }
+  const auto kept = std::ranges::find_if(queue->messages, [queue](const delivery& x) {
+    return x.head.call != 0 || x.head.sequence > queue->dropped_sequence;
+  });
+  if (kept != queue->messages.begin())
+    acknowledge(from, to, std::prev(kept)->head.sequence, now_ms);
+  return std::nullopt;
+}
+
+bool outbox::has_message(const std::string& from, const std::string& to, uint32_t number) {
+  const auto* queue = find_queue(from, to);
+  return queue && std::ranges::count(queue->messages, number, &delivery::number) > 0;
+}
+
 bool outbox::is_telling(const std::string& from, const std::string& flow) const {
   auto at = senders_.find(from);
   return at != senders_.end() && at->second.telling.contains(flow);
@@ -133,13 +168,10 @@ delivery outbox::prepared(const pair_queue& queue, size_t index) const {
 std::vector<delivery> outbox::take_ready() {
   std::vector<delivery> result;
   for (auto& [from, to] : ready_) {
-    auto at = senders_.find(from);
-    if (at == senders_.end())
+    auto* found = find_queue(from, to);
+    if (!found)
       continue;
-    auto pair = at->second.to.find(to);
-    if (pair == at->second.to.end())
-      continue;
-    auto& queue = pair->second;
+    auto& queue = *found;
     for (; queue.sent < queue.messages.size() && queue.sent < window_; ++queue.sent)
       result.push_back(prepared(queue, queue.sent));
   }

@@ -60,6 +60,14 @@ public:
   void acknowledge(const std::string& from, const std::string& to, uint64_t sequence,
                    int64_t now_ms);
 
+  /// Takes notice that `to` is deleted. Its messages up to `sequence` count as acknowledged, but
+  /// calls only once `is_call_ended`. Returns the message if it is a call that must be ended first.
+  std::optional<delivery> drop(const std::string& from, const std::string& to, uint64_t sequence,
+                               bool is_call_ended, int64_t now_ms);
+
+  /// Whether a message with this number is on its way between two entities.
+  bool has_message(const std::string& from, const std::string& to, uint32_t number);
+
   /// Whether `from` has messages of a flow that began at a front, which are not acknowledged.
   bool is_telling(const std::string& from, const std::string& flow) const;
 
@@ -107,6 +115,8 @@ private:
     /// Of the messages up to this one, those with a deadline before this time were reported.
     uint64_t reported_sequence = 0;
     int64_t reported_ms = 0;
+    /// The last message that the receiver has dropped.
+    uint64_t dropped_sequence = 0;
   };
 
   struct sender {
@@ -121,6 +131,7 @@ private:
 
   static void take_newly_overdue(pair_queue& queue, int64_t time_ms,
                                  std::vector<overdue_flow>& out);
+  pair_queue* find_queue(const std::string& from, const std::string& to);
   delivery prepared(const pair_queue& queue, size_t index) const;
   int64_t patience(const pair_queue& queue) const;
 

@@ -1,13 +1,16 @@
 #include "actors/runtime/partitions/partition_actor.hpp"
 
+#include "actors/runtime/effects/effect_messages.hpp"
 #include "actors/runtime/entities/command_check.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/deletion.hpp"
+#include "messages/runtime/effects.hpp"
 #include "messages/runtime/log_context.hpp"
 #include "messages/runtime/operations.hpp"
+#include "messages/runtime/revision.hpp"
 #include "messages/runtime/trace_context.hpp"
 
 #include <caf/send.hpp>
@@ -78,6 +81,7 @@ caf::behavior partition_actor::make_behavior() {
           [this](entity_passivated& x) { passivated(x); },
           [this](restart_entity x) { restarted(x.slot); },
           [this](partition_tick) { tick(); },
+          [this](const effect_finished& x) { deliver_own(x.command); },
           [this](side_answer& x) { take_side_answer(x); },
           [this](archiving_planned& x) { take_archive_step(x); },
           [this](archive_all) { return archive_everything(); },
@@ -226,6 +230,11 @@ void partition_actor::receive(caf::message content) {
       = check_command(*environment_.entities->kinds, head, number, *body_of_message(content));
     if (!refused)
       refused = check_suspension(*environment_.entities->routes, number);
+    if (!refused && (number == number_of<EffectsList> || number == number_of<EffectsRetry>)) {
+      from.promise.delegate(environment_.effects,
+                            effects_question{content, index_, open_ && unreported_.empty()});
+      return;
+    }
     if (!refused)
       refused = check_room(number);
     if (refused) {
@@ -338,8 +347,14 @@ void partition_actor::finish(entity_outcome& outcome) {
   entry.deferred = outcome.deferred;
   entry.late_answers = std::move(outcome.late_answers);
   entry.deadline_ms = outcome.deadline_ms;
+  entry.effects = std::move(outcome.effects);
+  entry.dropped_call = std::move(message.dropped_call);
+  const auto is_dropped = outcome.kind == outcome_kind::dropped
+                          && (head.call != 0 || has_runtime_0_4(environment_.routes->revision()));
+  entry.is_dropped_call = is_dropped && head.call != 0;
   if (!entry.from_outside)
-    entry.acknowledge = acknowledgement{head.from, x->address, head.sequence};
+    entry.acknowledge = acknowledgement{
+      head.from, x->address, head.sequence | (is_dropped ? acknowledgement::dropped_bit : 0)};
   entry.arrived = message.arrived;
   if (entry.reply.ok() && catalogue_data::find(entry.number)->aside)
     entry.side_read = message.content;
@@ -597,6 +612,7 @@ void partition_actor::release(in_flight entry, std::vector<acknowledgement>& ent
   }
   if (!entry.settled_letter.empty())
     letters_.remove(entry.settled_letter);
+  release_calls(entry);
   if (entry.number != 0)
     count(entry.number, entry.reply);
   if (entry.acknowledge)
@@ -695,7 +711,7 @@ void partition_actor::take_side_answer(side_answer& x) {
 /// Under the same id each time, until the entity has moved its deadline.
 void partition_actor::tell_deadlines() {
   const auto now = environment_.entities->time->read();
-  while (!failed_) {
+  while (!failed_ && has_room_for_own()) {
     auto due = deadlines_.take_due(now.earliest_ms(), options_.redelivery_ms);
     if (!due)
       return;
@@ -712,11 +728,8 @@ void partition_actor::tell_deadlines() {
       head.id.append("/").append(std::to_string(XXH3_64bits(address.data(), address.size())));
     head.correlation = head.id;
     head.time_ms = now.now_ms;
-    ++commands_;
-    environment_.metrics->commands_in_flight->inc();
     environment_.metrics->deadlines->inc();
-    deliver_to_entity(head,
-                      {to_caf_message(head, number_of<DeadlinePassed>, body), {}, true, 0, {}});
+    deliver_own(to_caf_message(std::move(head), number_of<DeadlinePassed>, body));
   }
 }
 
@@ -728,7 +741,7 @@ tl::expected<void, storage::storage_error> partition_actor::recover_deadlines() 
       return tl::unexpected{page.error()};
     for (auto& x : *page)
       if (environment_.routes->index_of(x.address) == index_)
-        deadlines_.set(x.address, static_cast<int64_t>(x.deadline_ms));
+        take_stored_deadline(x);
     if (page->size() < outbox_page)
       return {};
     after = page->back().address;
@@ -851,7 +864,10 @@ void partition_actor::send_acknowledgements(std::vector<acknowledgement> entries
 
 void partition_actor::take_acknowledgements(const acknowledgements& x) {
   for (auto& entry : x.entries)
-    outbox_.acknowledge(entry.from, entry.to, entry.sequence, now_ms());
+    if ((entry.sequence & acknowledgement::dropped_bit) != 0)
+      take_dropped(entry);
+    else
+      outbox_.acknowledge(entry.from, entry.to, entry.sequence, now_ms());
   for (auto& [address, flow] : outbox_.take_told())
     for (auto& held : held_.take(address, flow))
       answer_one(held.from, std::move(held.reply));
@@ -1054,6 +1070,9 @@ void partition_actor::tick() {
   flush_backlog();
   update_marks();
   send_again();
+  find_standing_effects();
+  request_effects();
+  update_schedules();
   tell_deadlines();
   ++ticks_;
   give_up_waiting();

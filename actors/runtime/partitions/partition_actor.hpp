@@ -52,6 +52,9 @@ struct partition_environment {
   side_reads* aside = nullptr;
   /// See runtime_setup.
   background_runner background = {};
+  /// The node's effect_dispatcher, and whether it has an executor.
+  caf::actor effects = {};
+  std::shared_ptr<std::atomic<bool>> runs_effects = std::make_shared<std::atomic<bool>>(false);
 };
 
 /// The actor of one partition. See the head of this file.
@@ -101,6 +104,8 @@ private:
     std::chrono::steady_clock::time_point arrived = std::chrono::steady_clock::now();
     /// It is set aside without another attempt.
     bool is_hopeless = false;
+    /// The call in the outbox that this message ends, because its receiver is deleted.
+    std::shared_ptr<const acknowledgement> dropped_call = {};
   };
 
   enum class slot_state : uint8_t {
@@ -165,6 +170,11 @@ private:
     std::optional<span> traced;
     /// A read whose answer is still to be made beside the actors.
     caf::message side_read;
+    std::shared_ptr<effect_changes> effects;
+    /// See waiting_message.
+    std::shared_ptr<const acknowledgement> dropped_call;
+    /// It is a call, and its receiver is deleted.
+    bool is_dropped_call = false;
   };
 
   /// A record that is committed and cannot be read from the store yet.
@@ -180,6 +190,8 @@ private:
     uint64_t ticket = 0;
     std::vector<storage::outbox_mark> marks = {};
     std::vector<storage::entity_deadline> deadlines = {};
+    /// The entities that are complete with this batch.
+    std::vector<std::string> entities = {};
   };
 
   /// An entity whose stored records are being rewritten.
@@ -249,6 +261,21 @@ private:
   void tell_deadlines();
   void report_overdue();
   caf::response_promise drop_dead_letter(const std::string& id);
+
+  // -- calls and effects --------------------------------------------------------------------------
+
+  /// Delivers a command that the node itself makes, and whose answer nobody waits for.
+  void deliver_own(const caf::message& content,
+                   std::shared_ptr<const acknowledgement> dropped_call = {});
+  /// Whether timers and requests for effects may load more entities now.
+  bool has_room_for_own() const;
+  void take_dropped(acknowledgement entry);
+  void release_calls(in_flight& entry);
+  void take_stored_deadline(const storage::entity_deadline& row);
+  /// Has the entity report its effects again, if it can have any.
+  void refresh_effects(const std::string& address);
+  void find_standing_effects();
+  void request_effects();
 
   // -- entities -----------------------------------------------------------------------------------
 
@@ -322,6 +349,7 @@ private:
   // -- upkeep -------------------------------------------------------------------------------------
 
   void tick();
+  void update_schedules();
   void run_in_background(std::function<void()> job) const;
   void update_marks();
   void show_gauges(const std::array<int64_t, 3>& values);
@@ -361,6 +389,13 @@ private:
   std::unordered_map<uint64_t, in_flight> aside_;
   uint64_t side_reads_ = 0;
   deadline_table deadlines_;
+  /// Entities with pending effects, and those that have yet to report theirs.
+  std::unordered_set<std::string> effect_callers_;
+  deadline_table unreported_;
+  bool has_found_standing_ = false;
+  /// When the schedules are next updated, and whether the last update was during an upgrade.
+  int64_t schedules_due_ms_ = 0;
+  bool was_upgrading_ = false;
   restart_tracker restarts_;
   awaited_flows awaited_;
   archiver archiver_;

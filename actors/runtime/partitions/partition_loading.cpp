@@ -84,7 +84,8 @@ bool partition_actor::is_taken_for_load(const header& head, waiting_message& mes
     const auto* lock = find_lock(locks_, policy().tenant_of(head.to));
     // A batch in flight belongs to the load that held the lock before.
     const auto lets_deletion_in = lock && lock->stage() == LOAD_CLEARING && !load_;
-    const auto is_of_deletion = !message.from_outside || number == number_of<EntityDelete>;
+    const auto is_of_deletion
+      = !message.from_outside || number == number_of<EntityDelete> || message.dropped_call;
     if (lock && !(lets_deletion_in && is_of_deletion))
       refused = tenant_locked(lock->tenant());
   }
@@ -113,6 +114,8 @@ std::optional<refusal> partition_actor::begin_load(const std::string& id, const 
       else if (is_put && operation.where == table::deadlines)
         load.deadlines.push_back(
           {loaded_address(*batch, operation), loaded_number(*batch, operation)});
+      else if (is_put && operation.where == table::snapshots)
+        load.entities.push_back(loaded_address(*batch, operation));
     }
   }
   load.ticket = last_ticket_ + (*is_new ? 2 : 1);
@@ -164,7 +167,9 @@ void partition_actor::finish_load() {
   auto load = std::move(*load_);
   load_.reset();
   for (const auto& x : load.deadlines)
-    deadlines_.set(x.address, static_cast<int64_t>(x.deadline_ms));
+    take_stored_deadline(x);
+  for (const auto& address : load.entities)
+    refresh_effects(address);
   archiver_.note_record();
   answer reply{load.id, OK, {}, {}, 0, false};
   count(number_of<TenantLoad>, reply);

@@ -127,6 +127,9 @@ void partition_actor::end_redaction(const refusal& outcome) {
   if (!ended)
     return;
   archiver_.note_record();
+  // The dispatcher's copies of its pending effects still name the person.
+  refresh_effects(ended->rewrite.address);
+  request_effects();
   answer reply{ended->id, outcome.code, outcome.text, {}, 0, false};
   count(number_of<EntityRedact>, reply);
   answer_one(ended->from, std::move(reply));

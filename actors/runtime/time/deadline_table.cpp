@@ -2,6 +2,14 @@
 
 namespace touchline::actors {
 
+void stored_deadline::put(const std::string& address, storage::write_batch& batch) const {
+  const auto time_ms = deadline_ms > 0 ? static_cast<uint64_t>(deadline_ms) : 0;
+  if (const auto value = time_ms | (has_effects ? effects_bit : 0); value != 0)
+    batch.set_deadline(address, value);
+  else
+    batch.clear_deadline(address);
+}
+
 void deadline_table::set(const std::string& address, int64_t deadline_ms) {
   if (auto at = entries_.find(address); at != entries_.end()) {
     due_.erase({at->second.due_ms, address});

@@ -2,6 +2,8 @@
 // actor and no clock. Times in milliseconds since 1970.
 #pragma once
 
+#include "storage/write_batch.hpp"
+
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -10,6 +12,25 @@
 #include <utility>
 
 namespace touchline::actors {
+
+/// An entity's row in the store's deadlines. Its highest bit tells a new leader which entities have
+/// pending effects.
+struct stored_deadline {
+  /// 0 for none.
+  int64_t deadline_ms = 0;
+  bool has_effects = false;
+
+  static constexpr uint64_t effects_bit = uint64_t{1} << 63U;
+
+  static constexpr stored_deadline decode(uint64_t value) {
+    return {static_cast<int64_t>(value & ~effects_bit), (value & effects_bit) != 0};
+  }
+
+  /// Writes the row, or removes it if it would be empty.
+  void put(const std::string& address, storage::write_batch& batch) const;
+
+  bool operator==(const stored_deadline&) const = default;
+};
 
 /// An entity and its deadline.
 struct entity_alarm {
@@ -25,6 +46,8 @@ public:
   /// The entity to be told next, if its time has come. It moves its deadline when it has been told;
   /// until then it is told again, `pause_ms` later.
   std::optional<entity_alarm> take_due(int64_t now_ms, int64_t pause_ms);
+
+  bool empty() const noexcept { return entries_.empty(); }
 
 private:
   struct entry {

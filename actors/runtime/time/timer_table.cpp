@@ -1,5 +1,6 @@
 #include "actors/runtime/time/timer_table.hpp"
 
+#include "actors/runtime/calls/call_table.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -66,6 +67,9 @@ std::optional<refusal> timer_table::check(std::span<const timer_change> changes,
   auto count = timers_.size();
   for (const auto& [name, runs] : is_running)
     count = count + (runs ? 1 : 0) - timers_.count(std::string{name});
+  // Calls have a limit of their own.
+  for (auto at = timers_.begin(); count > max_timers && at != timers_.end(); ++at)
+    count -= call_of_timer(at->first) != 0 && at->first != fired ? 1U : 0U;
   if (count <= max_timers)
     return std::nullopt;
   return refusal{TOO_LARGE, "An entity can have at most " + std::to_string(max_timers)

@@ -15,11 +15,20 @@
 
 namespace touchline::actors {
 
+/// A delay that can be added to a time; nothing for `no_timeout`, or over 1,000 years.
+inline std::optional<int64_t> finite_delay_ms(std::chrono::milliseconds delay) {
+  if (delay > std::chrono::years{1'000})
+    return std::nullopt;
+  return std::max<int64_t>(delay.count(), 0);
+}
+
 class timer_table {
 public:
   void apply(const Record& record);
   void load(const EntitySnapshot& snapshot);
   void save(EntitySnapshot& snapshot) const;
+
+  bool contains(const std::string& name) const { return timers_.contains(name); }
 
   /// When the next timer fires, in milliseconds since 1970; 0 if there is none.
   int64_t deadline_ms() const;

@@ -40,6 +40,36 @@ struct encoded_decision {
   std::map<size_t, timer_delay> timer_delays = {};
 };
 
+/// The end of a call, with its reply as bytes.
+struct call_result {
+  /// Of the message that was called.
+  uint32_t number = 0;
+  std::string tag = {};
+  refusal outcome{OK, {}};
+  std::string reply = {};
+
+  template <class Message>
+  result_of_call<Message> parsed() const {
+    if (outcome.code != OK)
+      return tl::unexpected<refusal>{outcome};
+    reply_of<Message> body;
+    if (!body.ParseFromString(reply))
+      return refuse(HANDLER_FAILED, "The reply is not a valid " + body.GetTypeName() + '.');
+    return body;
+  }
+};
+
+/// An effect that follows from a state instead of a decision. Nothing about it is stored. It runs
+/// whenever it is due, so it must change the state by sending commands.
+struct standing_effect {
+  uint32_t number = 0;
+  std::shared_ptr<const google::protobuf::Message> body;
+  /// Called on another thread, so it must not refer to the state.
+  std::function<bool(int64_t now_ms, const clock_doubt& doubt)> is_due;
+};
+
+struct workflow_definition;
+
 /// State that decides and applies.
 class entity {
 public:
@@ -57,6 +87,19 @@ public:
   /// The same for a timer that is due.
   virtual tl::expected<encoded_decision, refusal> fire(const header& head, const timer_fired& timer)
     = 0;
+
+  /// The same for the end of a call.
+  virtual tl::expected<encoded_decision, refusal> take_reply(const header& head,
+                                                             const call_result& result)
+    = 0;
+
+  /// The effect that the state asks for. `key` is the entity's.
+  virtual std::optional<standing_effect> wanted_effect(const std::string& /*key*/) const {
+    return std::nullopt;
+  }
+
+  /// Why this program cannot continue the workflow; empty if it can, or if this is none.
+  virtual std::string replay_problem(const std::string& /*address*/) const { return {}; }
 
   /// Applies the events of the last decision.
   virtual void apply_decided() = 0;
@@ -88,12 +131,19 @@ struct entity_kind {
   /// Numbers of the messages that it handles.
   std::vector<uint32_t> handles;
   std::function<std::unique_ptr<entity>()> create;
-  /// Whether it handles `timer_fired`.
+  /// Whether it has named timers: its own, or the timeouts of its calls.
   bool has_timers = false;
   /// Numbers of the reads whose answers may be repeated until the state changes.
   std::vector<uint32_t> cached_reads = {};
   /// If it is set, snapshots are rebuilt when it changes, instead of with every build.
   std::optional<uint32_t> state_revision = {};
+  /// Numbers of the messages that it calls with. A workflow may call with any.
+  std::vector<uint32_t> calls = {};
+  /// It has timers for its calls, but does not handle `timer_fired`.
+  bool times_only_calls = false;
+  bool has_standing_effect = false;
+  /// Null unless it is a workflow.
+  std::shared_ptr<const workflow_definition> workflow = {};
 
   bool can_handle(uint32_t number) const;
 };
@@ -104,10 +154,32 @@ concept decides_on
   { Entity::decide(state, message, head) } -> std::convertible_to<decided<typename Entity::event>>;
 };
 
+template <class Entity>
+concept has_state_deadline = requires(const typename Entity::state& state) {
+  Entity::deadline_ms(state);
+};
+
+template <class Entity>
+concept wants_effects = requires(const typename Entity::state& state, const std::string& key) {
+  Entity::wanted_effect(state, key);
+};
+
+/// The entity's `calls`. Entities from before Touchline 0.4 may use that name for something else.
+template <class Entity>
+auto calls_of() {
+  if constexpr (requires { message_list{typename Entity::calls{}}; })
+    return typename Entity::calls{};
+  else
+    return message_list<>{};
+}
+
 /// An entity of the given type. Besides what touchline/entity.hpp lists, the type may have
 ///
 ///   static int64_t deadline_ms(const state&)
-///     in place of timers: when it wants to handle deadline.passed; 0 for never
+///     in place of timers: when it wants to handle deadline.passed; 0 for never. Its calls then
+///     have no timeouts
+///   static std::optional<standing_effect> wanted_effect(const state&, const std::string& key)
+///     for work that must go on during an upgrade from Touchline 0.3, when calls cannot be stored
 ///   static void add_consequences(const state&, const header&, decision<event>&)
 ///     adds to each decision what follows from its events; the state is the one before them
 ///   using cached_reads = message_list<...>
@@ -132,6 +204,19 @@ public:
       return refuse(UNSUPPORTED, "This entity does not handle timers.");
   }
 
+  tl::expected<encoded_decision, refusal> take_reply(const header& head,
+                                                     const call_result& result) override {
+    decided_.clear();
+    return dispatch_reply(calls_of<Context>(), head, result);
+  }
+
+  std::optional<standing_effect> wanted_effect(const std::string& key) const override {
+    if constexpr (wants_effects<Context>)
+      return Context::wanted_effect(state_, key);
+    else
+      return std::nullopt;
+  }
+
   void apply_decided() override {
     for (auto& x : decided_)
       Context::apply(state_, x);
@@ -147,7 +232,7 @@ public:
   }
 
   int64_t deadline_ms() const override {
-    if constexpr (requires(const state& x) { Context::deadline_ms(x); })
+    if constexpr (has_state_deadline<Context>)
       return Context::deadline_ms(state_);
     else
       return 0;
@@ -191,6 +276,21 @@ private:
       if (x.number == number)
         return encode(head, x.decide(state_, body, head));
     return refuse(UNSUPPORTED, "This entity does not handle the message.");
+  }
+
+  static tl::expected<encoded_decision, refusal> dispatch_reply(message_list<>, const header&,
+                                                                const call_result&) {
+    return refuse(UNSUPPORTED, "This entity no longer lists the message in its `calls`.");
+  }
+
+  template <class Message, class... Others>
+  tl::expected<encoded_decision, refusal> dispatch_reply(message_list<Message, Others...>,
+                                                         const header& head,
+                                                         const call_result& result) {
+    if (result.number != number_of<Message>)
+      return dispatch_reply(message_list<Others...>{}, head, result);
+    const replied<Message> reply{result.tag, result.parsed<Message>()};
+    return encode(head, Context::decide(state_, reply, head));
   }
 
   tl::expected<encoded_decision, refusal> encode(const header& head, decided<event> x) {
@@ -246,6 +346,16 @@ struct handlers<Entity, message_list<Messages...>> {
   static std::vector<uint32_t> numbers() { return {number_of<Messages>...}; }
 };
 
+template <class Entity, class List = decltype(calls_of<Entity>())>
+struct reply_handlers;
+
+template <class Entity, class... Messages>
+struct reply_handlers<Entity, message_list<Messages...>> {
+  static constexpr bool are_complete = (decides_on<Entity, replied<Messages>> && ...);
+  static constexpr bool need_timers = sizeof...(Messages) > 0 && !has_state_deadline<Entity>;
+  static std::vector<uint32_t> numbers() { return {number_of<Messages>...}; }
+};
+
 template <class Entity>
 std::vector<uint32_t> cached_reads_of() {
   if constexpr (requires { typename Entity::cached_reads; })
@@ -298,13 +408,22 @@ entity_kind kind_of_context() {
     static_assert(sizeof(Entity) == 0,
                   "`apply` works on a copy of the state, so its changes would be lost. Take the "
                   "state by reference: static void apply(state&, const event&)");
+  } else if constexpr (!reply_handlers<Entity>::are_complete) {
+    static_assert(sizeof(Entity) == 0,
+                  "The entity lists a message in `calls` but does not handle its reply. Add: "
+                  "static decided<event> decide(const state&, const replied<Message>&, const "
+                  "header&)");
   } else if constexpr (handlers<Entity, typename Entity::messages>::are_complete) {
+    constexpr bool handles_timers = decides_on<Entity, timer_fired>;
     return {std::string{Entity::kind},
             handlers<Entity, typename Entity::messages>::numbers(),
             [] { return std::make_unique<context_entity<Entity>>(); },
-            decides_on<Entity, timer_fired>,
+            handles_timers || reply_handlers<Entity>::need_timers,
             cached_reads_of<Entity>(),
-            state_revision_of<Entity>()};
+            state_revision_of<Entity>(),
+            reply_handlers<Entity>::numbers(),
+            !handles_timers && reply_handlers<Entity>::need_timers,
+            wants_effects<Entity>};
   }
   return {};
 }

@@ -2,7 +2,9 @@
 
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/entities/event_replay.hpp"
+#include "actors/runtime/entities/inbox.hpp"
 #include "actors/runtime/entities/snapshot_version.hpp"
+#include "actors/runtime/time/deadline_table.hpp"
 #include "messages/runtime/catalogue.hpp"
 
 #include <algorithm>
@@ -37,10 +39,13 @@ tl::expected<void, std::string> entity_rebuild::add(const Record& x, storage::wr
     dropped_until_ms_ = std::max<std::int64_t>(dropped_until_ms_, x.handled_ms());
   is_deleted_ = x.ends_entity();
   timers_.apply(x);
+  calls_.apply(x.calls());
+  if (is_deleted_)
+    calls_ = {};
   const auto& cause = x.cause();
   if (!cause.from().empty())
     handled_[cause.from()] = cause.sequence();
-  else if (!cause.id().empty())
+  if (!cause.id().empty())
     to.put_command(address_, cause.id(), position_);
   for (auto& late : x.late_answer())
     to.put_command(address_, late.id(), position_);
@@ -67,16 +72,17 @@ void entity_rebuild::put_into(storage::write_batch& to) const {
   x.set_version(actors::snapshot_version(*kind_));
   x.set_state(entity_->save());
   timers_.save(x);
+  calls_.save(x);
   for (auto& [from, sequence] : handled_) {
+    if (actors::is_indexed_sender(from))
+      continue;
     auto& mark = *x.add_inbox();
     mark.set_from(from);
     mark.set_sequence(sequence);
   }
   to.put_snapshot(address_, position_, x.SerializeAsString());
-  if (auto deadline = std::max(entity_->deadline_ms(), timers_.deadline_ms()); deadline > 0)
-    to.set_deadline(address_, static_cast<std::uint64_t>(deadline));
-  else
-    to.clear_deadline(address_);
+  const auto deadline_ms = std::max(entity_->deadline_ms(), timers_.deadline_ms());
+  actors::stored_deadline{deadline_ms, calls_.has_effects()}.put(address_, to);
 }
 
 } // namespace touchline::nodes

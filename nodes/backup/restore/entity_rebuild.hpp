@@ -1,6 +1,7 @@
 // Derives from the records of an entity what a store keeps of it besides them.
 #pragma once
 
+#include "actors/runtime/calls/call_table.hpp"
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/supervision/handler_guard.hpp"
 #include "actors/runtime/time/timer_table.hpp"
@@ -37,6 +38,7 @@ public:
   const std::string& address() const noexcept { return address_; }
   std::uint64_t position() const noexcept { return position_; }
   const google::protobuf::Message& state() const { return entity_->state_message(); }
+  const actors::call_table& calls() const noexcept { return calls_; }
 
   /// The number of records after its last tombstone.
   std::uint64_t records() const noexcept { return position_ - tombstone_position_; }
@@ -63,6 +65,7 @@ private:
   const actors::entity_kind* kind_ = nullptr;
   std::unique_ptr<actors::entity> entity_;
   actors::timer_table timers_;
+  actors::call_table calls_;
   std::uint64_t position_ = 0;
   std::uint64_t tombstone_position_ = 0;
   bool is_deleted_ = false;

@@ -1,6 +1,7 @@
 #include "nodes/backup/restore/league_rebuild.hpp"
 
 #include "actors/runtime/client.hpp"
+#include "actors/runtime/entities/inbox.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/backup/backup_folder.hpp"
 #include "nodes/backup/restore/entity_rebuild.hpp"
@@ -210,13 +211,63 @@ private:
     if (entity.dropped_until_ms() > 0)
       marks_->put_command(entity.address(), dropped_note,
                           static_cast<std::uint64_t>(entity.dropped_until_ms()));
-    EntitySnapshot sent;
-    for (auto& [to, sequence] : entity.sent()) {
-      auto& mark = *sent.add_inbox();
-      mark.set_from(to);
+    for (const auto& [id, call] : entity.calls().open())
+      marks_->put_command(entity.address(), call_note(call.to()), id);
+    const auto is_workflow = [](const auto& x) { return actors::is_indexed_sender(x.first); };
+    if (std::ranges::any_of(entity.handled(), is_workflow)
+        || std::ranges::any_of(entity.sent(), is_workflow))
+      return marks_->put_command(entity.address(), workflows_note, 1);
+    const auto sent = as_marks(entity.sent());
+    marks_->put_snapshot(entity.address(), entity.position(), sent.SerializeAsString());
+  }
+
+  /// Marks an entity that deals with workflows. They can be too many for one stored value.
+  static constexpr std::string_view workflows_note = "workflows";
+
+  /// Marks an entity that waits for the reply of `to`.
+  static std::string call_note(const std::string& to) { return actors::indexed_message_id(to, 0); }
+
+  enum class direction : std::uint8_t { handled, sent };
+
+  /// As inbox marks, the last message that an entity handled of each sender, or sent to each
+  /// receiver.
+  tl::expected<EntitySnapshot, std::string> last_messages(const std::string& address,
+                                                          direction which) {
+    const auto has_workflows = notes_.find_command(address, workflows_note);
+    if (!has_workflows)
+      return failed(has_workflows.error());
+    if (has_workflows->has_value())
+      return last_messages_in_records(address, which);
+    const auto stored = (which == direction::handled ? to_ : notes_).read_snapshot(address);
+    if (!stored)
+      return failed(stored.error());
+    EntitySnapshot out;
+    if (const auto& snapshot = *stored; !snapshot || !out.ParseFromString(snapshot->bytes))
+      return tl::unexpected{"The state of " + address + " cannot be read back."};
+    return out;
+  }
+
+  tl::expected<EntitySnapshot, std::string> last_messages_in_records(const std::string& address,
+                                                                     direction which) {
+    std::map<std::string, std::uint64_t> last;
+    const auto read = each_record(address, 1, [&](const Record& x, std::string_view) {
+      if (which == direction::handled && !x.cause().from().empty())
+        last[x.cause().from()] = x.cause().sequence();
+      for (int i = 0; which == direction::sent && i < x.outgoing_size(); ++i)
+        last[x.outgoing(i).to()] = sequence_of(x.position(), i);
+      return true;
+    });
+    return read.map([&last] { return as_marks(last); });
+  }
+
+  static EntitySnapshot as_marks(const std::map<std::string, std::uint64_t>& last) {
+    EntitySnapshot out;
+    for (const auto& [address, sequence] : last) {
+      auto& mark = *out.add_inbox();
+      mark.set_from(address);
       mark.set_sequence(sequence);
     }
-    marks_->put_snapshot(entity.address(), entity.position(), sent.SerializeAsString());
+    return out;
   }
 
   tl::expected<std::int64_t, std::string> dropped_until_ms(const std::string& address) const {
@@ -315,14 +366,11 @@ private:
   /// The last record that can stay; nothing when all of them can.
   tl::expected<std::optional<std::uint64_t>, std::string> last_with_cause(
     const std::string& address) {
-    auto stored = to_.read_snapshot(address);
-    EntitySnapshot snapshot;
-    if (!stored)
-      return failed(stored.error());
-    if (!*stored || !snapshot.ParseFromString((*stored)->bytes))
-      return tl::unexpected{"The state of " + address + " cannot be read back."};
+    const auto handled = last_messages(address, direction::handled);
+    if (!handled)
+      return tl::unexpected{handled.error()};
     auto is_whole = true;
-    for (auto& mark : snapshot.inbox()) {
+    for (const auto& mark : handled->inbox()) {
       const auto check = [&] { return lacks_cause(mark.from(), mark.sequence()); };
       auto lacks = check();
       if (lacks && *lacks)
@@ -373,10 +421,8 @@ private:
   /// Takes the records behind `last` away, and derives what is left anew.
   outcome shorten(const std::string& address, std::uint64_t last) {
     // What it had handled counts no more.
-    auto stored = to_.read_snapshot(address);
-    EntitySnapshot snapshot;
-    if (stored && *stored && snapshot.ParseFromString((*stored)->bytes))
-      for (auto& mark : snapshot.inbox())
+    if (const auto handled = last_messages(address, direction::handled))
+      for (const auto& mark : handled->inbox())
         marks_->put_command(address, mark.from(), 0);
     marks_->put_command(address, dropped_note, 0);
     auto erase = [&](storage::table where, std::string_view key) {
@@ -386,7 +432,7 @@ private:
     auto erased = each_record(address, last + 1, [&](const Record& x, std::string_view) {
       ++records;
       erase(storage::table::streams, storage::key_buffer{address, x.position()}.view());
-      if (x.cause().from().empty() && !x.cause().id().empty())
+      if (!x.cause().id().empty())
         erase(storage::table::commands, storage::key_buffer{address, x.cause().id()}.view());
       for (auto& late : x.late_answer())
         erase(storage::table::commands, storage::key_buffer{address, late.id()}.view());
@@ -449,12 +495,11 @@ private:
 
   /// The first record with a message that its receiver has not handled; 0 for none.
   tl::expected<std::uint64_t, std::string> lowest_unhandled(const std::string& address) {
-    auto stored = notes_.read_snapshot(address);
-    EntitySnapshot sent;
-    if (!stored || !*stored || !sent.ParseFromString((*stored)->bytes))
-      return tl::unexpected{"The messages that " + address + " sent cannot be read back."};
+    const auto sent = last_messages(address, direction::sent);
+    if (!sent)
+      return tl::unexpected{sent.error()};
     std::uint64_t lowest = 0;
-    for (auto& last : sent.inbox()) {
+    for (const auto& last : sent->inbox()) {
       auto handled = notes_.find_command(last.from(), address);
       if (!handled)
         return failed(handled.error());
@@ -464,12 +509,14 @@ private:
       const auto dropped_ms = dropped_until_ms(last.from());
       if (!dropped_ms)
         return tl::unexpected{dropped_ms.error()};
-      if (*dropped_ms == for_ever_ms)
+      // A deleted receiver drops what it gets, and that ends the calls which still wait for it.
+      if (*dropped_ms == for_ever_ms
+          && !notes_.find_command(address, call_note(last.from())).value_or(std::nullopt))
         continue;
       // A tenant is loaded as a whole, and its records keep their old times.
       const auto tenant = policy().tenant_of(address);
       const auto is_loaded_along = !tenant.empty() && tenant == policy().tenant_of(last.from());
-      const auto after_ms = is_loaded_along ? 0 : *dropped_ms;
+      const auto after_ms = is_loaded_along || *dropped_ms == for_ever_ms ? 0 : *dropped_ms;
       auto read = each_record(address, std::max<std::uint64_t>(sending_position(mark), 1),
                               [&](const Record& x, std::string_view) {
                                 if (lowest > 0 && x.position() >= lowest)

@@ -314,6 +314,8 @@ void peer_actor::forward(const caf::message& content) {
     add_origin(head.by, x.body);
   if (is_linearizable)
     add_linearizable(x.body);
+  if (head.call != 0)
+    add_call(head.call, x.body);
   auto bytes = x.body.size() + x.head.to.size() + x.head.id.size() + overhead_bytes;
   // What nodes say to each other for their groups shares the buffer, and must find room.
   constexpr size_t share = 4;
@@ -494,6 +496,8 @@ void peer_actor::take_message(wire_message& x) {
     return;
   }
   x.head.is_linearizable = take_linearizable(body);
+  const auto call = take_call(body);
+  x.head.call = x.head.from_outside() ? 0 : call;
   x.head.by = take_origin(body);
   if (is_program && !rights_.is_node())
     x.head.by = origin_of_program(x.head.by, rights_.grant(), rights_.may_do_all());

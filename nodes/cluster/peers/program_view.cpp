@@ -36,6 +36,7 @@ void conceal_record(const Grant& who, TailRecord& x) {
       sent.mutable_flow()->clear_by();
   }
   record.clear_timer();
+  record.clear_calls();
   record.clear_answer();
   record.clear_late_answer();
   record.clear_command_hash();

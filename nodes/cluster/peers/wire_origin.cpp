@@ -15,6 +15,7 @@ namespace {
 /// The largest number that a field may have.
 constexpr int origin_field = (1 << 29) - 1;
 constexpr int linearizable_field = origin_field - 1;
+constexpr int call_field = origin_field - 2;
 constexpr uint32_t length_delimited = 2;
 
 /// What a program of the first release means by what it leaves out.
@@ -24,6 +25,28 @@ void complete(google::protobuf::Message& body) {
   auto* update = dynamic_cast<AccountUpdate*>(&body);
   if (update && !update->has_suspended())
     update->set_suspended(false);
+}
+
+void add_number(int field, uint64_t value, std::string& body) {
+  google::protobuf::io::StringOutputStream stream{&body};
+  google::protobuf::io::CodedOutputStream out{&stream};
+  out.WriteTag(static_cast<uint32_t>(field) << 3);
+  out.WriteVarint64(value);
+}
+
+/// 0 if the body has no such field.
+uint64_t take_number(int field, google::protobuf::Message& body) {
+  const auto& access = *body.GetReflection();
+  if (access.GetUnknownFields(body).empty())
+    return 0;
+  auto& unknown = *access.MutableUnknownFields(&body);
+  uint64_t value = 0;
+  for (int i = 0; i < unknown.field_count(); ++i)
+    if (const auto& x = unknown.field(i);
+        x.number() == field && x.type() == google::protobuf::UnknownField::TYPE_VARINT)
+      value = x.varint();
+  unknown.DeleteByNumber(field);
+  return value;
 }
 
 } // namespace
@@ -70,20 +93,19 @@ bool confirms_reads(uint32_t revision) {
 }
 
 void add_linearizable(std::string& body) {
-  google::protobuf::io::StringOutputStream stream{&body};
-  google::protobuf::io::CodedOutputStream out{&stream};
-  out.WriteTag(static_cast<uint32_t>(linearizable_field) << 3);
-  out.WriteVarint32(1);
+  add_number(linearizable_field, 1, body);
 }
 
 bool take_linearizable(google::protobuf::Message& body) {
-  const auto& access = *body.GetReflection();
-  const auto before = access.GetUnknownFields(body).field_count();
-  if (before == 0)
-    return false;
-  auto& unknown = *access.MutableUnknownFields(&body);
-  unknown.DeleteByNumber(linearizable_field);
-  return unknown.field_count() < before;
+  return take_number(linearizable_field, body) != 0;
+}
+
+void add_call(uint64_t call, std::string& body) {
+  add_number(call_field, call, body);
+}
+
+uint64_t take_call(google::protobuf::Message& body) {
+  return take_number(call_field, body);
 }
 
 std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,

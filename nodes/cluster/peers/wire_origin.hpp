@@ -36,6 +36,10 @@ void add_linearizable(std::string& body);
 /// Removes that mark, and returns whether the message had it.
 bool take_linearizable(google::protobuf::Message& body);
 
+/// `header::call` travels in the same way.
+void add_call(uint64_t call, std::string& body);
+uint64_t take_call(google::protobuf::Message& body);
+
 /// Why a node of `revision` must not get this message, as the words that follow "The older version
 /// on node 2 "; empty when it may.
 std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,

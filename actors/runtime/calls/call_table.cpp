@@ -1,0 +1,65 @@
+#include "actors/runtime/calls/call_table.hpp"
+
+#include "actors/runtime/entities/inbox.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace touchline::actors {
+
+namespace {
+
+constexpr std::string_view timeout_prefix = "entity#timeout-";
+
+} // namespace
+
+std::string id_of(const IncomingCall& call) {
+  return std::string{runtime_id_prefix} + std::to_string(call.id()) + '/' + call.from();
+}
+
+std::string timeout_timer(uint64_t call) {
+  return std::string{timeout_prefix} + std::to_string(call);
+}
+
+uint64_t call_of_timer(std::string_view name) {
+  uint64_t call = 0;
+  if (name.starts_with(timeout_prefix))
+    std::from_chars(name.data() + timeout_prefix.size(), name.data() + name.size(), call);
+  return call;
+}
+
+void call_table::apply(const CallChanges& changes) {
+  if (const auto ended = open_.extract(changes.ended().id()); ended && is_effect(ended.mapped()))
+    --effects_;
+  last_id_ = std::max(last_id_, changes.last_id());
+  for (const auto& call : changes.opened()) {
+    last_id_ = std::max(last_id_, call.id());
+    if (open_.emplace(call.id(), call).second && is_effect(call))
+      ++effects_;
+  }
+  for (const auto& call : changes.deferred())
+    deferred_.emplace(id_of(call), call);
+  for (const auto& call : changes.answered())
+    deferred_.erase(id_of(call));
+}
+
+void call_table::save(EntitySnapshot& snapshot) const {
+  if (last_id_ != 0)
+    snapshot.mutable_calls()->set_last_id(last_id_);
+  for (const auto& [id, call] : open_)
+    *snapshot.mutable_calls()->add_opened() = call;
+  for (const auto& [id, call] : deferred_)
+    *snapshot.mutable_calls()->add_deferred() = call;
+}
+
+const OpenCall* call_table::find(uint64_t id) const {
+  const auto at = open_.find(id);
+  return at == open_.end() ? nullptr : &at->second;
+}
+
+const IncomingCall* call_table::find_deferred(const std::string& id) const {
+  const auto at = deferred_.find(id);
+  return at == deferred_.end() ? nullptr : &at->second;
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,145 @@
+// The part of a workflow's execution that ends it: completion, restart, cancellation and
+// compensation.
+#include "actors/runtime/workflows/workflow_run.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/payload.hpp"
+
+#include <fmt/format.h>
+
+#include <stdexcept>
+#include <utility>
+
+namespace touchline::actors {
+
+namespace {
+
+refusal too_late_to_cancel(const std::string& address) {
+  return {CONFLICT, "The workflow " + address + " can no longer be cancelled."};
+}
+
+} // namespace
+
+void workflow_run::compensate(outgoing_message message) {
+  compensations_.push_back(std::move(message));
+}
+
+void workflow_run::on_failure(std::function<void(const refusal&)> update) {
+  on_failure_ = std::move(update);
+}
+
+void workflow_run::commit() {
+  if (failure_)
+    return;
+  is_committed_ = true;
+  compensations_.clear();
+  cancellation_.reset();
+  for (const auto request : std::exchange(cancellations_, {}))
+    answer(request, too_late_to_cancel(address_), nullptr);
+  for (auto& planned : std::exchange(postponed_, {}))
+    make_call(std::move(planned));
+}
+
+void workflow_run::fail(refusal why) {
+  if (why.code == OK)
+    throw std::logic_error{"`fail` needs an error code other than OK."};
+  why.text = to_result(to_outcome({0, {}, why})).outcome.text;
+  if (!failure_)
+    failure_ = std::move(why);
+}
+
+void workflow_run::restart(outgoing_message start) {
+  if (start.number != definition_.start)
+    throw std::logic_error{"`restart` needs a message of the type that starts the workflow."};
+  restart_ = std::move(start);
+}
+
+void workflow_run::cancel(const WorkflowInput& input) {
+  const auto request = add_request(input);
+  if (stage_ != WorkflowTurn::RUNNING)
+    return answer(request, workflow_has_ended(address_), nullptr);
+  if (is_committed_)
+    return answer(request, too_late_to_cancel(address_), nullptr);
+  cancellations_.push_back(request);
+  if (cancellation_)
+    return;
+  if (input.kind() == WorkflowInput::DEADLINE)
+    cancellation_
+      = {DEADLINE_EXCEEDED, "The workflow " + address_ + " was cancelled at its deadline."};
+  else
+    cancellation_ = {CONFLICT, "The workflow " + address_ + " was cancelled."};
+}
+
+void workflow_run::settle() {
+  if (stage_ == WorkflowTurn::RUNNING) {
+    // A loop of restarts never completes, so a cancellation goes before a restart.
+    is_cancelled_ = cancellation_ && !failure_ && awaited_calls_ == 0 && (is_running() || restart_);
+    if (is_cancelled_)
+      failure_ = cancellation_;
+    if (failure_)
+      begin_compensation(*failure_);
+    else if (restart_ ? calls_.empty() : !is_running())
+      complete();
+  }
+  if (stage_ == WorkflowTurn::COMPENSATING)
+    continue_compensation();
+}
+
+void workflow_run::complete() {
+  commit();
+  stage_ = restart_ ? WorkflowTurn::RESTARTED : WorkflowTurn::COMPLETED;
+  if (restart_) {
+    auto& start = out_.carried.emplace_back();
+    *start.mutable_message() = message_payload(restart_->number, *restart_->body);
+    start.set_account(account_);
+    start.set_step(steps_);
+  }
+  for (auto& [request, signal] : std::exchange(signals_, {})) {
+    if (restart_)
+      out_.carried.push_back(std::move(signal));
+    else
+      answer(request, workflow_has_ended(address_), nullptr);
+    requests_.erase(request);
+  }
+  while (!requests_.empty())
+    answer_with_status(requests_.begin()->first);
+}
+
+void workflow_run::begin_compensation(const refusal& why) {
+  stage_ = WorkflowTurn::COMPENSATING;
+  if (on_failure_)
+    on_failure_(why);
+  for (const auto request : std::exchange(cancellations_, {}))
+    answer_with_status(request);
+  while (!requests_.empty())
+    answer(requests_.begin()->first, why, nullptr);
+}
+
+/// A compensation must not overtake the call that it undoes, so it waits for all open calls.
+void workflow_run::continue_compensation() {
+  if (awaited_calls_ > 0)
+    return;
+  if (const auto ended = std::exchange(compensating_, nullptr)) {
+    const auto outcome = ended->value_or(call_result{}).outcome;
+    // NOT_FOUND means that there is nothing to undo.
+    if (outcome.code != OK && outcome.code != NOT_FOUND) {
+      refused_.push_back(compensations_.back());
+      refusal_text_ = outcome.text.text();
+    }
+    compensations_.pop_back();
+  }
+  if (!compensations_.empty()) {
+    compensating_ = std::make_shared<step_result::element_type>();
+    make_call({compensations_.back(), no_timeout, compensating_});
+  } else if (refused_.empty()) {
+    stage_ = is_cancelled_ ? WorkflowTurn::CANCELLED : WorkflowTurn::FAILED;
+  }
+}
+
+std::string workflow_run::refused_compensation() const {
+  if (refused_.empty() || !compensations_.empty())
+    return {};
+  return fmt::format("Its compensation {} was refused: {}",
+                     catalogue_data::find(refused_.back().number)->name, refusal_text_);
+}
+
+} // namespace touchline::actors

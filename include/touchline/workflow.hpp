@@ -1,0 +1,271 @@
+// Workflows: coroutines that survive restarts, failover and upgrades.
+//
+//   task<> book(workflow<Booking>& w, Hold hold) { ... co_await w.call(...); ... }
+//   app.workflow<book>("booking");
+//
+// Of the messages whose receiver is "booking", `Hold` starts a workflow, reads return its status
+// (`Booking`), and the others are signals. The function is run again from its start whenever the
+// workflow is loaded, with the recorded results, so it must be deterministic like `decide`. Its
+// destructors run whenever the workflow is unloaded. See docs/developer/workflows.md.
+#pragma once
+
+#include "touchline/task.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <stdexcept>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace touchline {
+
+/// A workflow that takes more steps, or whose journal grows larger, is paused. Use `restart`.
+inline constexpr size_t max_workflow_steps = 10'000;
+inline constexpr size_t max_workflow_journal_bytes = size_t{4} << 20;
+
+/// Signals that a workflow has not taken yet. One more is refused with OVERLOADED.
+inline constexpr size_t max_waiting_signals = 1'000;
+
+/// A signal, or nothing after a timeout. The sender of a SYNCHRONOUS one waits until it is
+/// answered, or the workflow ends.
+template <class Message>
+class received {
+public:
+  received() = default;
+
+  /// For the runtime.
+  explicit received(actors::workflow_request request)
+    : index_{request.index},
+      account_{std::move(request.account)} {
+    message_.ParseFromString(request.body);
+  }
+
+  explicit operator bool() const noexcept { return index_ != 0; }
+
+  /// These throw after a timeout.
+  const Message& operator*() const { return checked().message_; }
+  const Message* operator->() const { return &checked().message_; }
+
+  /// The account that sent it; empty if nobody was signed in.
+  const std::string& account() const noexcept { return account_; }
+
+  void answer(const reply_of<Message>& reply = {}) const {
+    actors::workflow_context::current().answer(checked().index_, {OK, {}}, &reply);
+  }
+
+  /// Refuses the signal. The workflow continues.
+  void refuse(refusal why) const {
+    actors::workflow_context::current().answer(checked().index_, std::move(why), nullptr);
+  }
+  void refuse(ErrorCode code, phrase text) const { refuse(refusal{code, std::move(text)}); }
+
+private:
+  const received& checked() const {
+    if (index_ == 0)
+      throw std::logic_error{"A signal is used although waiting for it timed out."};
+    return *this;
+  }
+
+  size_t index_ = 0;
+  Message message_;
+  std::string account_;
+};
+
+/// What a workflow can do. `Status` is the reply of its reads.
+template <class Status = google::protobuf::Empty>
+class workflow {
+public:
+  /// For the runtime.
+  explicit workflow(actors::workflow_context& runtime) : context_{runtime} {}
+
+  // -- steps --------------------------------------------------------------------------------------
+
+  /// Calls an entity, another workflow or an effect. See `call_options` for the timeout.
+  template <class Message>
+  task<result_of_call<Message>> call(Message message,
+                                     std::optional<std::chrono::milliseconds> timeout = {}) {
+    return detail::polled_task<result_of_call<Message>>(
+      [step = context_.call(outgoing(std::move(message)), timeout)] {
+        const auto& result = *step;
+        return result ? std::optional{result->template parsed<Message>()} : std::nullopt;
+      });
+  }
+
+  /// Sends a message or runs an effect, without waiting for its result.
+  template <class Message>
+  void send(Message message) {
+    context_.send(outgoing(std::move(message)));
+  }
+
+  task<> sleep(std::chrono::milliseconds time) {
+    return detail::polled_task<void>([step = context_.wait(0, time)] {
+      return *step ? std::optional{std::monostate{}} : std::nullopt;
+    });
+  }
+
+  /// Takes the oldest signal of this type, which may have arrived earlier.
+  template <class Message>
+  task<received<Message>> signal(std::chrono::milliseconds timeout = no_timeout) {
+    return detail::polled_task<received<Message>>(
+      [&runtime = context_,
+       step = context_.wait(number_of<Message>, timeout)]() -> std::optional<received<Message>> {
+        if (auto request = runtime.take_signal(number_of<Message>))
+          return received<Message>{std::move(*request)};
+        return *step ? std::optional{received<Message>{}} : std::nullopt;
+      });
+  }
+
+  // -- several tasks ------------------------------------------------------------------------------
+
+  /// The results of all tasks, as a tuple.
+  template <class... T>
+  auto all(task<T>... tasks) {
+    using values = std::tuple<detail::task_value<T>...>;
+    return detail::polled_task<values>([tasks...]() -> std::optional<values> {
+      size_t ended = 0;
+      ((ended += tasks.state()->poll() ? 1U : 0U), ...);
+      if (ended < sizeof...(T))
+        return std::nullopt;
+      return values{*tasks.state()->value...};
+    });
+  }
+
+  /// The results of all tasks, in the order of the tasks.
+  template <class T>
+  auto all(std::vector<task<T>> tasks) {
+    using values = std::vector<detail::task_value<T>>;
+    return detail::polled_task<values>([each = std::move(tasks)]() -> std::optional<values> {
+      if (std::ranges::count_if(each, [](const auto& x) { return !x.state()->poll(); }) > 0)
+        return std::nullopt;
+      values results;
+      for (const auto& x : each)
+        results.push_back(*x.state()->value);
+      return results;
+    });
+  }
+
+  /// The result of the first task that ends, as a variant with that task's index. If several have
+  /// already ended, the leftmost wins. The others go on, but take no signal unless they are
+  /// awaited.
+  template <class... T>
+  auto any(task<T>... tasks) {
+    return first_of(std::index_sequence_for<T...>{}, std::move(tasks)...);
+  }
+
+  /// The same as a pair of index and result. Throws if there are no tasks.
+  template <class T>
+  auto any(std::vector<task<T>> tasks) {
+    using winner = std::pair<size_t, detail::task_value<T>>;
+    if (tasks.empty())
+      throw std::logic_error{"`any` would wait for ever, because it has no tasks."};
+    return detail::polled_task<winner>([each = std::move(tasks)]() -> std::optional<winner> {
+      for (size_t i = 0; i < each.size(); ++i)
+        if (each[i].state()->poll())
+          return winner{i, *each[i].state()->value};
+      return std::nullopt;
+    });
+  }
+
+  // -- answering and ending -----------------------------------------------------------------------
+
+  /// What reads return. It is stored whenever the workflow waits or ends.
+  Status& status() { return static_cast<Status&>(context_.status()); }
+
+  /// Answers the message that started the workflow, which is otherwise answered at the end.
+  void answer(const google::protobuf::Message& reply) { context_.answer(0, {OK, {}}, &reply); }
+
+  /// Adds a call that undoes a step. If the workflow fails or is cancelled, these are made one at a
+  /// time, the last one first.
+  template <class Message>
+  void compensate(Message message) {
+    context_.compensate(outgoing(std::move(message)));
+  }
+
+  /// Sets how a failure or cancellation changes the status. The function cannot capture anything,
+  /// because the coroutine may have ended by then.
+  void on_failure(void (*update)(Status&, const refusal&)) {
+    context_.on_failure([update, &now = status()](const refusal& why) { update(now, why); });
+  }
+
+  /// The point of no return: drops the compensations, the deadline and any cancellation.
+  void commit() { context_.commit(); }
+
+  /// Ends the workflow: `co_return w.fail(...)`. Whoever waits for an answer gets the refusal, and
+  /// the compensations run. Before the first step, this only refuses the start and stores nothing.
+  void fail(refusal why) { context_.fail(std::move(why)); }
+  void fail(ErrorCode code, phrase text) { fail(refusal{code, std::move(text)}); }
+
+  /// Starts the function again with an empty journal: `co_return w.restart(...)`. The status, the
+  /// deadline and signals that were not taken are kept. Compensations are dropped.
+  template <class Message>
+  void restart(Message start) {
+    context_.restart(outgoing(std::move(start)));
+  }
+
+  // -- surroundings -------------------------------------------------------------------------------
+
+  /// Whether this workflow takes the steps that the application's `revision` added. It is false if
+  /// the workflow first passed such a check's place before the upgrade to it was finished.
+  bool since(uint32_t revision) { return context_.since(revision); }
+
+  /// "b1" of "booking/b1".
+  std::string key() const { return context_.key(); }
+
+  /// The account that started the workflow; empty if nobody was signed in.
+  const std::string& account() const { return context_.account(); }
+
+  /// When the workflow last woke up, in milliseconds since 1970. A replay gets the same value.
+  int64_t now_ms() const { return context_.now_ms(); }
+
+private:
+  template <class Message>
+  static outgoing_message outgoing(Message message) {
+    return {number_of<Message>, std::make_shared<const Message>(std::move(message))};
+  }
+
+  template <size_t... Index, class... T>
+  static auto first_of(std::index_sequence<Index...>, task<T>... tasks) {
+    using winner = std::variant<detail::task_value<T>...>;
+    return detail::polled_task<winner>([tasks...] {
+      std::optional<winner> first;
+      const auto offer = [&first](auto index, auto& state) {
+        if (!first && state.poll() && state.value)
+          first.emplace(index, *state.value);
+      };
+      (offer(std::in_place_index<Index>, *tasks.state()), ...);
+      return first;
+    });
+  }
+
+  actors::workflow_context& context_;
+};
+
+template <class Function>
+struct detail::workflow_adapter {
+  static actors::entity_kind kind(Function, const std::string&, const workflow_options&) {
+    static_assert(sizeof(Function) == 0,
+                  "A workflow must take its message by value, because it outlives the call. "
+                  "Declare it as: task<> name(workflow<Status>& w, Message start)");
+    return {};
+  }
+};
+
+template <class Status, std::derived_from<google::protobuf::Message> Start>
+struct detail::workflow_adapter<task<> (*)(workflow<Status>&, Start)> {
+  static actors::entity_kind kind(task<> (*function)(workflow<Status>&, Start), std::string name,
+                                  const workflow_options& options) {
+    const auto begin = [function](actors::workflow_context& runtime, const std::string& bytes) {
+      Start start;
+      start.ParseFromString(bytes);
+      const auto handle = std::make_shared<workflow<Status>>(runtime);
+      return actors::started_workflow{handle, function(*handle, std::move(start)).state()};
+    };
+    return actors::kind_of_workflow(
+      {std::move(name), number_of<Start>, &Status::default_instance(), options, begin});
+  }
+};
+
+} // namespace touchline

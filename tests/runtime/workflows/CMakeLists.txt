@@ -1,0 +1,4 @@
+# Calls, effects and workflows, on simulated clusters.
+touchline_catalogue(steps_messages steps.proto)
+touchline_tests(workflow_tests TESTS calls_test workflows_test SOURCES steps_application.cpp
+  LINKS steps_messages touchline_testing)
