@@ -444,6 +444,7 @@ std::vector<command> actor_family() {
      nullptr,
      passivate},
     rebuild_command(),
+    schedules_command(),
     {"log-level",
      {{"NODE", word_kind::node}, {"LEVEL", word_kind::log_level}},
      {},

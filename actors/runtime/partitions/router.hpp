@@ -52,6 +52,10 @@ public:
   uint32_t revision() const noexcept { return revision_.load(); }
   void set_revision(uint32_t x) noexcept { revision_.store(x); }
 
+  /// Whether a node of the cluster runs another version of the program than this one.
+  bool has_mixed_versions() const noexcept { return has_mixed_versions_.load(); }
+  void set_has_mixed_versions(bool x) noexcept { has_mixed_versions_.store(x); }
+
   /// Whether the cluster uses store format 7, and so may archive records and delete entities.
   bool uses_archive() const noexcept { return uses_archive_.load(); }
   void set_uses_archive(bool x) noexcept { uses_archive_.store(x); }
@@ -89,6 +93,7 @@ private:
   std::vector<caf::actor> elsewhere_;
   std::atomic<uint64_t> version_ = 0;
   std::atomic<uint32_t> revision_ = UINT32_MAX;
+  std::atomic<bool> has_mixed_versions_ = false;
   std::atomic<bool> uses_archive_ = false;
   std::atomic<bool> is_suspended_ = false;
   std::string suspension_;

@@ -71,6 +71,10 @@ void node_actor::take_map(ClusterMap map) {
     put_directory_revision(batch, revision);
   environment_->replicas_of->writer->submit(
     std::move(batch), 0, locks_out ? storage::urgency::now : storage::urgency::later);
+  environment_->runtime->routes().set_has_mixed_versions(
+    !environment_->alone && std::ranges::any_of(map_.node(), [this](const Node& x) {
+      return x.version() != environment_->self.version();
+    }));
   environment_->runtime->routes().set_revision(environment_->alone ? standalone_revision(map_)
                                                                    : revision);
   act_by_map();
