@@ -27,3 +27,4 @@ foreach(name commit_path season_replay pyramid idle_memory)
 endforeach()
 
 add_subdirectory(cluster)
+add_subdirectory(workflows)

@@ -5,3 +5,5 @@ touchline_tests(benchmark_tests TESTS benchmarks_test NEEDS ${benchmarks} LABELS
 list(REMOVE_ITEM benchmarks bench_cluster_operator)
 list(JOIN benchmarks " " names)
 target_compile_definitions(benchmark_tests PRIVATE TOUCHLINE_BENCHMARKS="${names}")
+
+touchline_node_test(workflow_benchmark_test workflow_benchmark_test.mjs LABELS cluster)

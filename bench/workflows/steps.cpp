@@ -1,0 +1,135 @@
+// The application of the workflow benchmark, and its load through the C++ client.
+//
+//   bench_workflows run-steps|start-sleepers CONFIG PREFIX CLIENTS SECONDS COUNT
+//
+// The load ends after SECONDS or COUNT workflows. Other arguments are those of any application.
+#include "bench_workflow_messages.hpp"
+
+#include <touchline/client.hpp>
+#include <touchline/effect.hpp>
+#include <touchline/workflow.hpp>
+
+#include <iostream>
+#include <latch>
+#include <mutex>
+
+namespace {
+
+using namespace touchline;
+using steady = std::chrono::steady_clock;
+
+constexpr uint32_t step_count = 3;
+
+result_of_call<steps::Increment> increment(const steps::Increment& x, const effect_attempt&) {
+  steps::Number sum;
+  sum.set_value(x.value() + 1);
+  return sum;
+}
+
+task<> three_steps(workflow<steps::Number>& w, steps::Run start) {
+  steps::Increment step;
+  step.set_value(start.value());
+  for (uint32_t i = 0; i < step_count; ++i) {
+    const auto sum = co_await w.call(step);
+    if (!sum)
+      co_return w.fail(sum.error());
+    step.set_value(sum->value());
+  }
+  w.status().set_value(step.value());
+  w.answer(w.status());
+}
+
+task<> sleeper(workflow<steps::Number>& w, steps::Sleep start) {
+  w.status().set_value(start.value());
+  w.answer(w.status());
+  co_await w.sleep(std::chrono::days{30});
+  w.status().Clear();
+}
+
+/// Each client starts its next workflow when the last one has answered with its value plus `Added`.
+template <class Start, uint32_t Added>
+class closed_loop {
+public:
+  closed_loop(client cluster, const std::vector<std::string>& words)
+    : prefix_{words[2]},
+      clients_{std::stoi(words[3])},
+      seconds_{std::stod(words[4])},
+      count_{std::stoul(words[5])},
+      cluster_{std::move(cluster)} {}
+
+  /// Prints the figures as JSON, and returns the exit status.
+  int measure() {
+    for (int i = 0; i < clients_; ++i) {
+      const std::lock_guard lock{mutex_};
+      start_next();
+    }
+    ended_.wait();
+    const auto seconds = seconds_since(began_);
+    if (!error_.empty() || latencies_.empty()) {
+      std::cerr << "The load failed. " << error_ << '\n';
+      return 1;
+    }
+    std::ranges::sort(latencies_);
+    const auto count = latencies_.size();
+    std::cout << R"({"count":)" << count << R"(,"seconds":)" << seconds << R"(,"median":)"
+              << latencies_[count / 2] << R"(,"p99":)" << latencies_[count * 99 / 100] << "}\n";
+    return 0;
+  }
+
+private:
+  static double seconds_since(steady::time_point time) {
+    return std::chrono::duration<double>{steady::now() - time}.count();
+  }
+
+  void start_next() {
+    if (!error_.empty() || started_ == count_ || seconds_since(began_) >= seconds_)
+      return ended_.count_down();
+    Start start;
+    start.set_value(++started_);
+    start.set_key(prefix_ + std::to_string(started_));
+    const auto take = [this, value = started_, at = steady::now()](const client_result<Start>& x) {
+      const std::lock_guard lock{mutex_};
+      if (!x || x->value() != value + Added)
+        error_ = x ? "A workflow returned a wrong value." : x.error().text.text();
+      latencies_.push_back(seconds_since(at) * 1'000);
+      start_next();
+    };
+    if (const auto sent = cluster_.ask_then(start, take); !sent) {
+      error_ = sent.error().text.text();
+      ended_.count_down();
+    }
+  }
+
+  std::string prefix_;
+  int clients_;
+  double seconds_;
+  size_t count_;
+  steady::time_point began_ = steady::now();
+  std::latch ended_{clients_};
+  std::mutex mutex_;
+  uint32_t started_ = 0;
+  std::vector<double> latencies_;
+  std::string error_;
+  /// Last, so that its callbacks end before the other members do.
+  client cluster_;
+};
+
+} // namespace
+
+int main(int argc, char** argv) {
+  application app{"steps", bench_workflow_messages()};
+  app.effect<steps::Increment>(increment).workflow<three_steps>("steps").workflow<sleeper>(
+    "sleeper");
+  const std::vector<std::string> words{argv + 1, argv + argc};
+  if (words.size() != 6 || (words[0] != "run-steps" && words[0] != "start-sleepers"))
+    return run(app, argc, argv);
+  auto cluster
+    = client::connect(app, {.config = words[1], .max_in_flight = std::stoul(words[3]) + 1});
+  if (!cluster) {
+    std::cerr << cluster.error().text.text() << '\n';
+    return 1;
+  }
+  if (words[0] == "run-steps")
+    return closed_loop<steps::Run, step_count>{std::move(*cluster), words}.measure();
+  return closed_loop<steps::Sleep, 0>{std::move(*cluster), words}.measure();
+}
