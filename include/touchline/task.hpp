@@ -102,7 +102,10 @@ public:
   }
 
 protected:
-  void set(task_value<T> value) { state_->value = std::move(value); }
+  void set(task_value<T> value) {
+    if (actors::workflow_context::current().may_return())
+      state_->value = std::move(value);
+  }
 
 private:
   std::shared_ptr<task_state<T>> state_ = std::make_shared<task_state<T>>();

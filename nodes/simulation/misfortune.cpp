@@ -130,7 +130,10 @@ void misfortune::split() {
 void misfortune::cut_one_way() {
   auto from = victim();
   auto to = some_node();
-  cuts_ += from != to ? 1 : 0;
+  if (from != to) {
+    ++cuts_;
+    cluster_.note(from, "cannot reach node " + std::to_string(to));
+  }
   cluster_.network().cut(from, to);
   cluster_.after(cluster_.chance().between(100 * millisecond, 5 * second),
                  [this, from, to] { cluster_.network().cut(from, to, false); });
@@ -157,6 +160,7 @@ void misfortune::disturb_network() {
 
 void misfortune::fill_disk() {
   auto node = victim();
+  cluster_.note(node, "has a full disk");
   cluster_.node(node).disk().set_disk_full(true);
   cluster_.after(cluster_.chance().between(10 * millisecond, 4 * second),
                  [this, node] { cluster_.node(node).disk().set_disk_full(false); });
@@ -166,6 +170,7 @@ void misfortune::fill_disk() {
 void misfortune::break_disk() {
   auto node = victim();
   cluster_.node(node).disk().set_broken(true);
+  cluster_.note(node, "has a broken disk");
   broken_.insert(node);
   cluster_.after(cluster_.chance().between(500 * millisecond, 4 * second), [this, node] {
     if (over_)
@@ -180,6 +185,7 @@ void misfortune::break_disk() {
 
 void misfortune::slow_disk() {
   auto node = victim();
+  cluster_.note(node, "has a slow disk");
   cluster_.node(node).set_disk_speed({50 * millisecond, 500 * millisecond});
   cluster_.after(cluster_.chance().between(second, 4 * second),
                  [this, node] { cluster_.node(node).set_disk_speed({}); });
@@ -232,6 +238,7 @@ void misfortune::put_in_old_disk() {
   if (!image || !can_lose_disk())
     return;
   crash_and_start(node, cluster_.chance().between(millisecond, 2 * second));
+  cluster_.note(node, "gets an old copy of its disk");
   cluster_.node(node).put_in(image->image());
   ++losses_;
 }

@@ -75,7 +75,7 @@ simulated_cluster::simulated_cluster(const cluster_options& options)
 
 simulated_cluster::~simulated_cluster() {
   for (uint32_t i = 1; i <= nodes(); ++i)
-    if (is_up(i))
+    if (node(i).has_process())
       crash(i, 1'000);
   end_twin();
   // Events hold actors, which must not outlive their system.
@@ -131,6 +131,8 @@ void simulated_cluster::run_actors() {
       return;
     }
     std::swap(jobs.front(), jobs[chance_.below(std::min(reach, jobs.size()))]);
+    if (around_.observer)
+      around_.observer->resuming(*jobs.front());
     scheduler_->run_once();
   }
 }
@@ -147,6 +149,20 @@ void simulated_cluster::crash(uint32_t node, uint32_t loss_permille) {
       notice_loss(other, node);
 }
 
+void simulated_cluster::halt(uint32_t node, int64_t down_us) {
+  around_.nodes[node]->crash(1'000);
+  after(0, [this, node] { finish_halt(node); });
+  after(down_us, [this, node] {
+    if (!is_up(node))
+      start(node);
+  });
+}
+
+void simulated_cluster::finish_halt(uint32_t node) {
+  if (!is_up(node) && around_.nodes[node]->has_process())
+    crash(node);
+}
+
 void simulated_cluster::end_process(simulated_node& node, uint32_t loss_permille) {
   node.crash(loss_permille);
   run_actors();
@@ -157,8 +173,9 @@ void simulated_cluster::end_process(simulated_node& node, uint32_t loss_permille
 }
 
 void simulated_cluster::begin_anew(uint32_t node) {
-  if (is_up(node))
+  if (around_.nodes[node]->has_process())
     crash(node);
+  note(node, "loses its disk");
   spdlog::info("{} us: node {} gets an empty disk", now_us(), node);
   around_.nodes[node]->put_in_empty();
   start(node);
@@ -197,6 +214,7 @@ void simulated_cluster::disconnect(uint32_t one, uint32_t other, int64_t us) {
 }
 
 void simulated_cluster::start(uint32_t node, bool accepts_loss) {
+  finish_halt(node);
   spdlog::info("{} us: node {} starts", now_us(), node);
   // One whose disk takes nothing ends at once, and is started again by whoever looks after it.
   if (!around_.nodes[node]->start(accepts_loss))
@@ -204,9 +222,13 @@ void simulated_cluster::start(uint32_t node, bool accepts_loss) {
       if (!is_up(node))
         start(node, accepts_loss);
     });
+  else if (around_.observer)
+    around_.observer->node_started(node);
 }
 
 void simulated_cluster::isolate(const std::vector<uint32_t>& some) {
+  for (const auto node : some)
+    note(node, "is cut off from the majority");
   auto is_one = [&some](uint32_t node) { return std::ranges::find(some, node) != some.end(); };
   for (uint32_t from = 1; from <= nodes(); ++from)
     for (uint32_t to = 1; to <= nodes(); ++to)
@@ -245,6 +267,8 @@ void simulated_cluster::heard(uint32_t node, const cluster::replica_news& news) 
     return;
   }
   auto [at, added] = leaders_[news.partition].emplace(news.term, leader);
+  if (added)
+    note(leader, "leads partition " + std::to_string(news.partition));
   if (at->second != leader)
     report("Partition " + std::to_string(news.partition) + " has two leaders in term "
            + std::to_string(news.term) + ": node " + std::to_string(at->second)
@@ -383,6 +407,11 @@ bool simulated_cluster::is_quiet() {
   run_actors();
   return sum->idle == sum->asked
          && std::ranges::all_of(sum->applied, [](auto& x) { return x.second.size() == 1; });
+}
+
+void simulated_cluster::note(uint32_t node, const std::string& what) const {
+  if (around_.observer)
+    around_.observer->note("node " + std::to_string(node) + ' ' + what);
 }
 
 void simulated_cluster::report(std::string what) {

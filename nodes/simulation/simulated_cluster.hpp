@@ -70,6 +70,9 @@ public:
   /// The process of a node ends; of the messages that it sent, so many in a thousand are lost. The
   /// others notice, soon or never.
   void crash(uint32_t node, uint32_t loss_permille = 500);
+  /// A crash in the middle of an actor's step: nothing more leaves the node or reaches its disk. It
+  /// starts again after `down_us`.
+  void halt(uint32_t node, int64_t down_us);
   /// `accepts_loss`: as with `--accept-loss`.
   void start(uint32_t node, bool accepts_loss = false);
   bool is_up(uint32_t node) const { return around_.nodes[node]->is_up(); }
@@ -128,12 +131,19 @@ public:
 
   trace& seen() noexcept { return seen_; }
 
+  /// Null for none.
+  void set_observer(cluster_observer* observer) noexcept { around_.observer = observer; }
+
+  /// Tells the observer about something that happens to a node: "loses its disk".
+  void note(uint32_t node, const std::string& what) const;
+
 private:
   struct system_config : caf::actor_system_config {
     system_config();
   };
 
   void end_process(simulated_node& node, uint32_t loss_permille);
+  void finish_halt(uint32_t node);
   void notice_loss(uint32_t node, uint32_t lost);
   void step(int64_t until_us);
   void run_actors();

@@ -107,6 +107,26 @@ struct simulated_node::network_of_node final : cluster::replica_network {
   simulated_node& self;
 };
 
+/// Shows each batch to the observer before it is replicated.
+struct simulated_node::log_of_node final : actors::commit_log {
+  explicit log_of_node(simulated_node& node)
+    : self{node},
+      log{node.life_->replicas, node.life_->queues, node.around_.replica} {}
+
+  storage::submitted submit(uint64_t epoch, storage::write_batch&& batch,
+                            storage::commit_token token) override {
+    if (auto* observer = self.around_.observer; observer && self.place_ == self.id_ && self.is_up())
+      observer->submitting(self.id_, batch, token);
+    return log.submit(epoch, std::move(batch), token);
+  }
+
+  bool is_shared(uint32_t partition) const override { return log.is_shared(partition); }
+  std::string last_error() const override { return log.last_error(); }
+
+  simulated_node& self;
+  cluster::replicated_log log;
+};
+
 simulated_node& surroundings::reached_as(uint32_t node) const {
   constexpr uint64_t half = 500;
   auto has_twin = twin && twin->is_up() && twin->id() == node;
@@ -152,8 +172,7 @@ bool simulated_node::start(bool accepts_loss) {
       cluster::tell_replicas(*replicas, tokens, error);
     },
     options);
-  life_->log
-    = std::make_unique<cluster::replicated_log>(life_->replicas, life_->queues, around_.replica);
+  life_->log = std::make_unique<log_of_node>(*this);
   make_links();
   make_runtime();
   make_replicas();
@@ -361,7 +380,10 @@ void simulated_node::heard(const cluster::replica_news& news) {
 }
 
 void simulated_node::crash(uint32_t loss_permille) {
-  life_->ending = true;
+  if (std::exchange(life_->ending, true))
+    return;
+  if (around_.observer && place_ == id_)
+    around_.observer->node_ended(id_);
   around_.network->node_down(place_, loss_permille);
   life_->writer->discard();
   for (auto& [partition, replica] : life_->replicas->all())

@@ -6,6 +6,7 @@
 #include "actors/runtime/runtime.hpp"
 #include "nodes/cluster/health/clock_watch.hpp"
 #include "nodes/cluster/replicas/replica_actor.hpp"
+#include "nodes/simulation/cluster_observer.hpp"
 #include "nodes/simulation/simulated_clock.hpp"
 #include "nodes/simulation/simulated_network.hpp"
 #include "storage/streams/memory_store.hpp"
@@ -30,6 +31,8 @@ struct surroundings {
   dice* chance = nullptr;
   trace* seen = nullptr;
   simulated_network* network = nullptr;
+  /// Null for none.
+  cluster_observer* observer = nullptr;
   uint32_t partitions = 1;
   cluster::replica_options replica;
   actors::runtime_options runtime;
@@ -116,6 +119,9 @@ public:
 
   bool is_up() const noexcept { return life_ && !life_->ending; }
 
+  /// Whether it is up, or has crashed and still needs `bury`.
+  bool has_process() const noexcept { return life_ != nullptr; }
+
   /// The process ends here and now: what its writer had not synced is lost, and so many in a
   /// thousand of the messages on their way. Its actors are gone when they have been run, and then
   /// `bury` takes the rest.
@@ -161,6 +167,7 @@ public:
 
 private:
   struct network_of_node;
+  struct log_of_node;
 
   /// A command that somebody at this node waits for.
   using waiting = std::unordered_map<uint64_t, std::function<void(const answer&)>>;
@@ -172,7 +179,7 @@ private:
     /// Null if the node trusts every time.
     std::unique_ptr<cluster::clock_watch> clock;
     std::unique_ptr<storage::writer> writer;
-    std::unique_ptr<cluster::replicated_log> log;
+    std::unique_ptr<actors::commit_log> log;
     std::unique_ptr<actors::runtime> runtime;
     std::shared_ptr<cluster::replica_environment> environment;
     /// Takes the answers of partitions.

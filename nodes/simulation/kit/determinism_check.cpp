@@ -1,10 +1,12 @@
 #include "nodes/simulation/kit/determinism_check.hpp"
 
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/workflows.hpp"
 #include "nodes/simulation/kit/shifted_clocks.hpp"
 
 #include <fmt/format.h>
 
+#include <bit>
 #include <memory>
 #include <stdexcept>
 #include <utility>
@@ -22,6 +24,17 @@ constexpr size_t usual_repeats = 2;
 /// Calls that are kept for `finish`: for each handler, and in bytes of all their states.
 constexpr uint64_t max_kept_calls = 64;
 constexpr size_t max_kept_bytes = size_t{64} << 20;
+
+/// Each check of a workflow replays its journal. Beyond this length, it is checked only when the
+/// length has doubled, so that the total cost stays linear.
+constexpr size_t always_checked_turns = 32;
+
+bool is_worth_checking(const actors::entity& live) {
+  const auto* workflow = dynamic_cast<const WorkflowState*>(&live.state_message());
+  const auto turns
+    = workflow ? static_cast<size_t>(workflow->journal_size() + workflow->queue_size()) : 0;
+  return turns <= always_checked_turns || std::has_single_bit(turns);
+}
 
 /// Decades forward and back in turn, so that a comparison with a simulated time changes its result.
 /// Every unit from days to nanoseconds changes too.
@@ -65,12 +78,16 @@ constexpr std::string_view state_part = "states";
 } // namespace
 
 std::string determinism_check::recorded_call::handler() const {
+  if (kind->workflow)
+    return fmt::format(R"(The workflow "{}", up to its turn for {},)", kind->name, subject);
   return fmt::format(R"(`{}` of "{}" for {})", function, kind->name, subject);
 }
 
 decision_result determinism_check::decide(const actors::entity_kind& kind, actors::entity& live,
                                           const header& head, uint32_t number,
                                           const std::string& subject, const decide_call& call) {
+  if (!is_worth_checking(live))
+    return call(live);
   recorded_call recorded{
     &kind,
     "decide",
@@ -95,6 +112,9 @@ decision_result determinism_check::decide(const actors::entity_kind& kind, actor
 
 void determinism_check::apply(const actors::entity_kind& kind, actors::entity& live,
                               const std::vector<std::string>& events) {
+  // A workflow's events are applied by the runtime's own code.
+  if (kind.workflow)
+    return live.apply_decided();
   auto state = live.save();
   bool is_explained = false;
   recorded_call last;
@@ -161,9 +181,14 @@ determinism_check::effects determinism_check::effects_of(const decision_result& 
   }
   for (const auto& event : result->events)
     append_field(out["events"], event);
-  for (const auto& message : result->messages)
+  for (const auto& message : result->messages) {
     append_field(out["messages"],
                  fmt::format("{} {}", message.number, stable_bytes(*message.body)));
+    const auto& call = message.call;
+    append_field(out["options of calls"], call ? "tag " + call->tag : "");
+    append_field(out["options of calls"],
+                 call && call->timeout ? std::to_string(call->timeout->count()) : "");
+  }
   for (const auto& timer : result->timers)
     append_field(out["timers"], fmt::format("{} {}", timer.due_ms, timer.name));
   return out;
@@ -206,10 +231,13 @@ void determinism_check::repeat(const recorded_call& call, size_t round) {
 }
 
 void determinism_check::report_difference(const recorded_call& call, std::string_view part) {
-  findings_.emplace(call.handler(),
-                    fmt::format("{} is not deterministic: the same input gave different {}. Do not "
-                                "use clocks, random numbers, global state or the order of a map.",
-                                call.handler(), part));
+  // One flaw in a workflow shows in all its later turns.
+  findings_.emplace(
+    call.kind->workflow ? call.kind->name : call.handler(),
+    fmt::format("{} is not deterministic: the same input gave different {}. Do not "
+                "use clocks, random numbers, global state or the order of a map.",
+                call.handler(),
+                call.kind->workflow && part == "events" ? "steps or statuses" : part));
 }
 
 } // namespace touchline::simulated

@@ -1,7 +1,11 @@
 #include "nodes/simulation/kit/test_cluster.hpp"
 
 #include "actors/runtime/client.hpp"
+#include "actors/runtime/effects/effect_control.hpp"
+#include "actors/runtime/effects/effect_dispatcher.hpp"
 #include "actors/runtime/partitions/placement.hpp"
+#include "actors/runtime/time/deadline_table.hpp"
+#include "messages/runtime/codec.hpp"
 #include "nodes/simulation/simulation_run.hpp"
 
 #include <fmt/format.h>
@@ -18,11 +22,19 @@ constexpr int64_t max_faulty_wait_us = 8 * second;
 /// A cluster without faults settles within this time, unless its entities keep it busy.
 constexpr int64_t max_settling_us = 120 * second;
 
+/// Each planned crash needs an election, and extends that time. An endless exchange of messages
+/// would cause crashes for ever, so only a limited number count.
+constexpr int64_t settling_us_per_crash = 5 * second;
+constexpr uint32_t max_extending_crashes = 1'000;
+
+/// Settling waits for the random faults of effects, so they stop when it has taken this long.
+constexpr int64_t max_faulty_settling_ms = 20'000;
+
 /// Timers that become due while the cluster settles are waited for only during this time. Otherwise
 /// a timer with a short period would keep it from settling.
 constexpr int64_t timer_grace_ms = 2'000;
 
-/// A deferred command waits for its answer through this many skips to the next timer.
+/// A deferred command waits for its answer through this many skips to the next timer or retry.
 constexpr int max_skips_for_answer = 100;
 
 cluster_options options_of_test(uint64_t seed, const testing::simulation_options& options,
@@ -38,94 +50,156 @@ cluster_options options_of_test(uint64_t seed, const testing::simulation_options
 
 } // namespace
 
-struct test_cluster::request {
-  header head;
-  outgoing_message message;
-  std::optional<answer> outcome = std::nullopt;
-  std::string last_failure = "No node answered.";
-};
-
 test_cluster::test_cluster(uint64_t seed, const testing::simulation_options& options)
   : cluster_{options_of_test(seed, options, watchers_)},
     calendar_{cluster_.calendar()} {
-  watchers_.on_decision = [this](const std::string& address) { aim_at(address); };
-  settle(max_settling_us);
+  settle();
   calendar_.jump(simulated_clock::first_ms - now_ms());
+  watchers_.requests = &requests_;
+  watchers_.log = &log_;
+  watchers_.on_decision = [this](const std::string& address) {
+    has_new_pauses_ = has_new_pauses_ || address == actors::effect_control_address;
+    aim_at(address);
+  };
+  cluster_.set_observer(this);
+  for (uint32_t node = 1; node <= cluster_.nodes(); ++node)
+    effects_.node_started(node);
   if (options.faults)
     faults_ = std::make_unique<misfortune>(cluster_);
 }
 
 /// Entities may still decide while the cluster shuts down.
 test_cluster::~test_cluster() {
-  watchers_.on_decision = [](const std::string&) {};
+  cluster_.set_observer(nullptr);
+  watchers_.requests = nullptr;
+  watchers_.log = nullptr;
+  watchers_.on_decision = nullptr;
+}
+
+void test_cluster::node_started(uint32_t node) {
+  cluster_.note(node, "starts");
+  effects_.node_started(node);
+}
+
+void test_cluster::node_ended(uint32_t node) {
+  cluster_.note(node, "crashes");
+  effects_.node_ended(node);
+  crashes_.node_ended(node);
+}
+
+void test_cluster::submitting(uint32_t node, const storage::write_batch& batch,
+                              storage::commit_token token) {
+  crashes_.submitting(node, batch, token);
 }
 
 // -- requests -------------------------------------------------------------------------------------
 
-answer test_cluster::ask(const message_info& info, const google::protobuf::Message& body) {
+uint64_t test_cluster::add_request(const message_info& info,
+                                   const google::protobuf::Message& body) {
   const auto to = catalogue_data::first_address_of(info, body);
-  if (!to)
-    return {{}, to.error().code, to.error().text, {}};
   header head;
-  head.to = *to;
-  head.id = head.correlation = "ask-" + std::to_string(++requests_);
+  head.to = to.value_or("no receiver");
   head.time_ms = now_ms();
   head.deadline_ms = head.time_ms + actors::client_options{}.deadline_ms;
   const std::shared_ptr<google::protobuf::Message> copy{body.New()};
   copy->CopyFrom(body);
-  const outgoing_message message{info.number, copy};
-  watchers_.request.begin(head.id);
-  if (info.mode == message_mode::read) {
-    // A leader that is cut off may answer a read from an old state.
-    settle(max_settling_us);
-    return exchange(head, message);
-  }
-  begin_faults();
-  auto outcome = exchange(head, message);
-  if (!outcome.ok() && watchers_.request.is_final(outcome)) {
-    // Another copy may have succeeded meanwhile. Once none can any more, the answer is certain.
-    watchers_.request.withdraw({outcome.code, outcome.text});
-    outcome = exchange(head, message);
-  }
-  watchers_.request.begin({});
-  // A command that the partition handles itself has no record at its address.
-  if (outcome.ok() && outcome.position > 0)
-    acknowledged_.push_back({head.id, head.to, outcome.position});
-  return outcome;
+  const auto number = requests_.add(std::move(head), {info.number, copy});
+  if (!to)
+    requests_.end(requests_.at(number), {{}, to.error().code, to.error().text, {}});
+  return number;
 }
 
-answer test_cluster::exchange(const header& head, const outgoing_message& message) {
-  const auto x = std::make_shared<request>(request{head, message});
-  const condition is_answered = [&x] { return x->outcome.has_value(); };
-  send_until_answered(x);
+answer test_cluster::ask(const message_info& info, const google::protobuf::Message& body) {
+  const auto asked_ms = now_ms();
+  // A leader that is cut off may answer a read from an old state.
+  if (info.mode == message_mode::read)
+    settle();
+  else
+    begin_faults();
+  auto& x = requests_.at(add_request(info, body));
+  x.head.time_ms = asked_ms;
+  requests_.send_until_answered(x);
+  return await_answer(x);
+}
+
+uint64_t test_cluster::send(const message_info& info, const google::protobuf::Message& body) {
+  // Messages that are sent together share one fault.
+  if (struck_us_ != cluster_.now_us())
+    begin_faults();
+  const auto number = add_request(info, body);
+  requests_.send_until_answered(requests_.at(number));
+  return number;
+}
+
+answer test_cluster::wait(uint64_t request) {
+  auto& x = requests_.at(request);
+  if (!x.outcome && faults_ && !faults_->is_active())
+    begin_faults();
+  return await_answer(x);
+}
+
+answer test_cluster::retry(const std::string& letter_id) {
+  const auto bytes = settled_store().read_dead_letter(letter_id).value_or(std::nullopt);
+  DeadLetter letter;
+  if (!bytes || !letter.ParseFromString(*bytes))
+    return {{}, NOT_FOUND, "There is no dead letter " + letter_id + '.', {}};
+  const auto number = letter.cause().message();
+  const outgoing_message message{number, parse_message(number, letter.body())};
+  if (letter.redacted() || !message.body)
+    return {{},
+            CONFLICT,
+            "The dead letter " + letter_id
+              + " was not stored in full. Its sender must send the message again.",
+            {}};
+  auto head = to_header(letter.cause(), letter.to());
+  if (head.causation.empty()) {
+    head.time_ms = now_ms();
+    head.deadline_ms = head.time_ms + actors::client_options{}.deadline_ms;
+  }
+  head.causation = head.message_id();
+  head.from.clear();
+  head.sequence = 0;
+  head.dead_letter = letter_id;
+  begin_faults();
+  auto& x = requests_.at(requests_.add(std::move(head), message));
+  requests_.send_until_answered(x);
+  return await_answer(x);
+}
+
+answer test_cluster::await_answer(test_request& x) {
+  const condition is_answered = [&x] { return x.outcome.has_value(); };
   cluster_.run_until(is_answered, faults_ && faults_->is_active() ? max_faulty_wait_us : second);
   if (!is_answered()) {
     end_faults();
-    cluster_.run_until([&] { return is_answered() || watchers_.request.is_deferred(); },
-                       max_settling_us);
+    const auto is_decided = [&] { return is_answered() || x.is_deferred; };
+    const auto before = crashes_.count();
+    if (!cluster_.run_until(is_decided, max_settling_us) && crashes_.count() > before)
+      settle(is_decided);
   }
-  if (watchers_.request.is_deferred())
+  if (x.is_deferred)
     wait_for_late_answer(is_answered);
   if (is_answered())
-    return *x->outcome;
-  const auto& name = catalogue_data::find(message.number)->name;
-  auto text = fmt::format("{} deferred its answer to {} and never gave it.", head.to, name);
-  if (!watchers_.request.is_deferred()) {
-    text = fmt::format("{} did not answer {}. {}", head.to, name, x->last_failure);
+    return *x.outcome;
+  const auto& name = catalogue_data::find(x.message.number)->name;
+  auto text = fmt::format("{} deferred its answer to {} and never gave it.", x.head.to, name);
+  if (!x.is_deferred) {
+    text = fmt::format("{} did not answer {}. {}", x.head.to, name, x.last_failure);
     cluster_.report(text);
   }
-  x->outcome = {head.id, DEADLINE_EXCEEDED, std::move(text), {}};
-  return *x->outcome;
+  requests_.end(x, {x.head.id, DEADLINE_EXCEEDED, std::move(text), {}});
+  return *x.outcome;
 }
 
-/// When no message is under way, only a timer can bring the answer.
+/// When no message is under way, only a timer or an effect can bring the answer.
 void test_cluster::wait_for_late_answer(const condition& is_answered) {
   for (int skips = 0; !is_answered() && skips < max_skips_for_answer; ++skips) {
-    const auto is_settled = settle(max_settling_us, is_answered);
-    // The answer may be recorded already: a retry fetches it, even if leadership moves meanwhile.
-    if (cluster_.run_until(is_answered, 3 * second) || !is_settled)
+    if (!settle(is_answered)) {
+      cluster_.run_until(is_answered, 3 * second);
       return;
-    const auto next = next_timer_ms();
+    }
+    if (is_answered())
+      return;
+    const auto next = next_due_ms();
     if (!next) {
       cluster_.run_until(is_answered, 10 * second);
       return;
@@ -133,22 +207,6 @@ void test_cluster::wait_for_late_answer(const condition& is_answered) {
     skip_to(*next);
   }
 }
-
-// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
-void test_cluster::send_until_answered(const std::shared_ptr<request>& x) {
-  if (x->outcome)
-    return;
-  const auto node = static_cast<uint32_t>(cluster_.chance().between(1, cluster_.nodes()));
-  cluster_.send(node, x->head, x->message.number, x->message.body, [this, x](const answer& y) {
-    if (!watchers_.request.is_final(y))
-      x->last_failure = y.text;
-    else if (!x->outcome)
-      x->outcome = y;
-  });
-  cluster_.after(cluster_.chance().between(50 * millisecond, 400 * millisecond),
-                 [this, x] { send_until_answered(x); });
-}
-// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 // -- faults ---------------------------------------------------------------------------------------
 
@@ -160,6 +218,8 @@ void test_cluster::begin_faults() {
   if (!faults_->is_active())
     faults_->begin();
   faults_->strike_now();
+  struck_us_ = cluster_.now_us();
+  effects_.set_faults(true);
   aimed_crashes_left_ = 2;
 }
 
@@ -197,52 +257,73 @@ void test_cluster::run_for(int64_t ms) {
     }
     if (now_ms() >= end_ms)
       return;
-    if (settle(at_most(max_settling_us)))
-      skip_to(std::min(end_ms, next_timer_ms().value_or(end_ms)));
+    if (settle({}, end_ms))
+      skip_to(std::min(end_ms, next_due_ms().value_or(end_ms)));
     else
       skip_to(end_ms);
   }
 }
 
-/// Ends the faults, and runs until no message is under way and no timer is due.
-bool test_cluster::settle(int64_t limit_us, const condition& is_interrupted) {
+/// Ends the faults, and runs until no message is under way and nothing is due. It stops at
+/// `end_ms`. Without that, it also skips ahead until effects have overcome their random faults.
+bool test_cluster::settle(const condition& is_interrupted, std::optional<int64_t> end_ms) {
   constexpr int64_t poll_us = 50 * millisecond;
   end_faults();
   if (is_restless_)
     return false;
-  const auto last_timer_ms = now_ms() + timer_grace_ms;
-  const auto is_timer_due = [&] {
-    const auto next = next_timer_ms();
-    return next && *next <= std::min(now_ms(), last_timer_ms);
+  const auto began_ms = now_ms();
+  const auto began_us = cluster_.now_us();
+  const auto end_us = end_ms ? began_us + (*end_ms - began_ms) * millisecond : INT64_MAX;
+  const auto limit_us = [this, before = crashes_.count()] {
+    return max_settling_us
+           + settling_us_per_crash * std::min(crashes_.count() - before, max_extending_crashes);
   };
-  for (const auto end_us = cluster_.now_us() + limit_us; cluster_.now_us() < end_us;) {
-    if (!is_timer_due() && cluster_.is_quiet())
-      return true;
+  for (auto last_due_ms = began_ms + timer_grace_ms; cluster_.now_us() - began_us < limit_us();) {
+    effects_.set_faults(faults_ && !is_finished_ && now_ms() - began_ms < max_faulty_settling_ms);
+    auto wait_us = poll_us;
+    if (is_idle(std::min(now_ms(), last_due_ms))) {
+      if (std::exchange(has_new_pauses_, false)) {
+        wait_us = 2 * actors::pause_check_ms * millisecond;
+      } else if (!end_ms && effects_.is_recovering()) {
+        skip_to(next_due_ms().value_or(0));
+        last_due_ms = now_ms() + timer_grace_ms;
+      } else {
+        return true;
+      }
+    }
     if (cluster_.run_until([&] { return is_interrupted && is_interrupted(); },
-                           std::min(poll_us, end_us - cluster_.now_us())))
+                           std::min(wait_us, end_us - cluster_.now_us()))
+        || cluster_.now_us() >= end_us) {
+      has_new_pauses_ = has_new_pauses_ || wait_us != poll_us;
       return false;
+    }
   }
-  if (limit_us == max_settling_us) {
-    is_restless_ = true;
-    cluster_.report(
-      fmt::format("The cluster is still busy {} seconds after the last fault. Look for "
-                  "entities that keep sending messages to each other, or a timer that "
-                  "is always restarted in the past.",
-                  max_settling_us / second));
-  }
+  is_restless_ = true;
+  cluster_.report(fmt::format("The cluster is still busy {} seconds after the last fault. Look for "
+                              "entities that keep sending messages to each other, or a timer that "
+                              "is always restarted in the past.",
+                              max_settling_us / second));
   return false;
 }
 
-/// Node 1 knows all timers once the cluster is quiet.
-std::optional<int64_t> test_cluster::next_timer_ms() {
+/// Whether nothing is under way, and nothing is due by `due_ms`.
+bool test_cluster::is_idle(int64_t due_ms) {
+  return next_due_ms().value_or(INT64_MAX) > due_ms && cluster_.is_quiet() && !effects_.is_busy()
+         && requests_.is_idle();
+}
+
+/// The next timer or step of an effect. Node 1 knows all timers once the cluster is quiet.
+std::optional<int64_t> test_cluster::next_due_ms() {
   constexpr size_t page_size = 1'000;
-  std::optional<int64_t> next;
+  auto next = effects_.next_ms();
   for (std::string after;;) {
     const auto page = cluster_.node(1).disk().deadlines(after, page_size);
     if (!page || page->empty())
       return next;
     for (const auto& x : *page)
-      next = std::min(static_cast<int64_t>(x.deadline_ms), next.value_or(INT64_MAX));
+      if (const auto due_ms = actors::stored_deadline::decode(x.deadline_ms).deadline_ms;
+          due_ms != 0)
+        next = std::min(due_ms, next.value_or(INT64_MAX));
     after = page->back().address;
   }
 }
@@ -251,24 +332,35 @@ void test_cluster::skip_to(int64_t time_ms) {
   calendar_.jump(std::max<int64_t>(time_ms - now_ms(), 0));
 }
 
+void test_cluster::unload() {
+  settle();
+  log_.add("the test unloads all entities");
+  for (uint32_t node = 1; node <= cluster_.nodes(); ++node)
+    if (cluster_.is_up(node))
+      cluster_.node(node).runtime().begin_passivation();
+  cluster_.run_for(millisecond);
+  settle();
+}
+
 // -- results --------------------------------------------------------------------------------------
 
 const storage::store& test_cluster::settled_store() {
-  settle(max_settling_us);
+  settle();
   return cluster_.node(1).disk();
 }
 
 std::vector<std::string> test_cluster::finish() {
   constexpr int max_upkeeps = 10;
   is_finished_ = true;
-  settle(max_settling_us);
+  settle();
+  crashes_.stop();
   // No more timers may become due while the outboxes are cleared.
   calendar_.set_speed(0);
-  for (int i = 0; settle(max_settling_us) && i < max_upkeeps && has_outbox_marks(cluster_); ++i)
+  for (int i = 0; settle() && i < max_upkeeps && has_outbox_marks(cluster_); ++i)
     cluster_.run_for(300 * millisecond);
   calendar_.set_speed(1'000);
   if (!is_restless_)
-    check_cluster(cluster_, acknowledged_);
+    check_cluster(cluster_, requests_.acknowledged());
   auto problems = watchers_.determinism.finish();
   for (const auto& problem : cluster_.problems())
     if (std::ranges::find(problems, problem) == problems.end())

@@ -4,6 +4,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/simulation/cluster_checks.hpp"
+#include "nodes/simulation/kit/simulated_effects.hpp"
 #include "nodes/simulation/kit/watched_entity.hpp"
 #include "nodes/simulation/misfortune.hpp"
 #include "nodes/simulation/simulated_cluster.hpp"
@@ -18,18 +19,27 @@
 namespace touchline::simulated {
 
 /// Runs the installed application. See testing::simulation for its functions.
-class test_cluster {
+class test_cluster : cluster_observer {
 public:
   test_cluster(uint64_t seed, const testing::simulation_options& options);
-  ~test_cluster();
+  ~test_cluster() override;
 
   answer ask(const message_info& info, const google::protobuf::Message& body);
+  uint64_t send(const message_info& info, const google::protobuf::Message& body);
+  answer wait(uint64_t request);
+  const test_request& request_at(uint64_t request) { return requests_.at(request); }
+  answer retry(const std::string& letter_id);
+  void unload();
   void run_for(int64_t ms);
   int64_t now_ms() const { return calendar_.now_ms(); }
   std::vector<std::string> finish();
 
   /// Lets the cluster settle, and returns a disk with everything that is committed.
   const storage::store& settled_store();
+
+  simulated_effects& effects() noexcept { return effects_; }
+  planned_crashes& crashes() noexcept { return crashes_; }
+  const event_log& log() const noexcept { return log_; }
 
   /// Null without faults.
   const misfortune* faults() const noexcept { return faults_.get(); }
@@ -38,19 +48,26 @@ public:
   uint64_t trace() { return cluster_.seen().value(); }
 
 private:
-  struct request;
   using condition = std::function<bool()>;
 
-  answer exchange(const header& head, const outgoing_message& message);
+  void node_started(uint32_t node) override;
+  void node_ended(uint32_t node) override;
+  void submitting(uint32_t node, const storage::write_batch& batch,
+                  storage::commit_token token) override;
+  void resuming(caf::resumable& job) override { crashes_.resuming(job); }
+  void note(const std::string& text) override { log_.add(text); }
+
+  uint64_t add_request(const message_info& info, const google::protobuf::Message& body);
+  answer await_answer(test_request& x);
   void wait_for_late_answer(const condition& is_answered);
-  void send_until_answered(const std::shared_ptr<request>& x);
 
   void begin_faults();
   void end_faults();
   void aim_at(const std::string& address);
 
-  bool settle(int64_t limit_us, const condition& is_interrupted = {});
-  std::optional<int64_t> next_timer_ms();
+  bool settle(const condition& is_interrupted = {}, std::optional<int64_t> end_ms = {});
+  bool is_idle(int64_t due_ms);
+  std::optional<int64_t> next_due_ms();
   void skip_to(int64_t time_ms);
 
   entity_watchers watchers_;
@@ -58,15 +75,21 @@ private:
   /// The time of day for entities. It runs with the cluster's time, and jumps over idle periods.
   /// Heartbeats and timeouts use the nodes' steady clocks, which do not jump with it.
   simulated_clock& calendar_;
+  event_log log_{calendar_};
+  request_table requests_{cluster_, log_};
+  planned_crashes crashes_{cluster_, log_};
+  simulated_effects effects_{cluster_, crashes_, log_};
   std::unique_ptr<misfortune> faults_;
+  /// When a step of the test last got a fault of its own.
+  int64_t struck_us_ = 0;
   /// How many more decisions may be followed by a crash of their node in this step.
   uint32_t aimed_crashes_left_ = 0;
   bool has_aimed_ = false;
   bool is_finished_ = false;
   /// The cluster failed to settle once, and is not waited for again.
   bool is_restless_ = false;
-  uint64_t requests_ = 0;
-  std::vector<acknowledged_command> acknowledged_;
+  /// An effect was paused or resumed, and the dispatchers may not know yet.
+  bool has_new_pauses_ = false;
 };
 
 } // namespace touchline::simulated

@@ -1,8 +1,13 @@
 #include "nodes/simulation/kit/watched_entity.hpp"
 
 #include "actors/runtime/entities/handler_mistakes.hpp"
+#include "messages/runtime/calls.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/cron_schedules.hpp"
+#include "messages/runtime/effects.hpp"
 #include "messages/runtime/operations.hpp"
+
+#include <fmt/format.h>
 
 #include <memory>
 #include <utility>
@@ -20,18 +25,39 @@ public:
 
   decision_result decide(const header& head, uint32_t number,
                          const google::protobuf::Message& body) override {
-    if (head.from_outside() && number != number_of<DeadlinePassed>)
-      if (auto obstacle = watchers_.request.obstacle(head.id))
+    // Nodes send these all the time. They would fill the trace and use up the aimed crashes.
+    if ((number == number_of<PausedEffectsGet>) || (number == number_of<CronUpdate>)) {
+      events_.clear();
+      return live_->decide(head, number, body);
+    }
+    if (head.from_outside() && watchers_.requests)
+      if (auto obstacle = watchers_.requests->obstacle(head.id))
         return tl::unexpected{std::move(*obstacle)};
     const std::shared_ptr<google::protobuf::Message> copy{body.New()};
     copy->CopyFrom(body);
     return watch(head, number, catalogue_data::find(number)->name,
+                 show_message(number, body) + (head.from_outside() ? "" : " from " + head.from),
                  [head, number, copy](entity& x) { return x.decide(head, number, *copy); });
   }
 
   decision_result fire(const header& head, const timer_fired& timer) override {
-    return watch(head, number_of<DeadlinePassed>, "timer_fired",
+    return watch(head, number_of<DeadlinePassed>, "timer_fired", "timer \"" + timer.name + '"',
                  [head, timer](entity& x) { return x.fire(head, timer); });
+  }
+
+  decision_result take_reply(const header& head, const actors::call_result& result) override {
+    const auto subject = "the reply to " + catalogue_data::find(result.number)->name;
+    return watch(head, number_of<EntityReply>, subject,
+                 subject + ", " + show_outcome(result.number, result.outcome, result.reply),
+                 [head, result](entity& x) { return x.take_reply(head, result); });
+  }
+
+  std::optional<actors::standing_effect> wanted_effect(const std::string& key) const override {
+    return live_->wanted_effect(key);
+  }
+
+  std::string replay_problem(const std::string& address) const override {
+    return live_->replay_problem(address);
   }
 
   void apply_decided() override {
@@ -51,10 +77,24 @@ public:
 
 private:
   decision_result watch(const header& head, uint32_t number, const std::string& subject,
-                        const decide_call& call) {
-    watchers_.on_decision(head.to);
-    auto result = watchers_.determinism.decide(kind_, *live_, head, number, subject, call);
-    watchers_.request.note(head.message_id(), result);
+                        const std::string& input, const decide_call& call) {
+    const auto log = [&](const std::string& outcome) {
+      if (watchers_.log)
+        watchers_.log->add(fmt::format("{} gets {}: {}", head.to, input, outcome));
+    };
+    if (watchers_.on_decision)
+      watchers_.on_decision(head.to);
+    decision_result result;
+    try {
+      result = watchers_.determinism.decide(kind_, *live_, head, number, subject, call);
+    } catch (const std::exception& failure) {
+      log(fmt::format("throws ({})", failure.what()));
+      throw;
+    }
+    log(result ? show_decision(*live_, *result)
+               : "refuses with " + show_outcome(number, result.error(), {}));
+    if (watchers_.requests)
+      watchers_.requests->note(head.message_id(), result);
     if (result)
       for (const auto& mistake : {actors::find_answer_mistake(head, number, *result),
                                   actors::find_lost_message(number, *result)})

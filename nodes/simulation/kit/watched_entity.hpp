@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/runtime/entities/entity.hpp"
-#include "nodes/simulation/kit/current_request.hpp"
 #include "nodes/simulation/kit/determinism_check.hpp"
+#include "nodes/simulation/kit/request_table.hpp"
 
 #include <functional>
 #include <string>
@@ -13,7 +13,9 @@ namespace touchline::simulated {
 /// Who is told about decisions.
 struct entity_watchers {
   determinism_check determinism;
-  current_request request;
+  /// These three are not set while the cluster starts and shuts down.
+  request_table* requests = nullptr;
+  event_log* log = nullptr;
   /// Called with the entity's address, before the decision is committed.
   std::function<void(const std::string&)> on_decision;
 };

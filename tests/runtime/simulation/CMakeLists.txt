@@ -12,3 +12,4 @@ touchline_test(catch_up_test SOURCES catch_up_test.cpp LINKS touchline_installed
 
 # The test kit, with an application of its own.
 touchline_test(kit_test SOURCES kit_test.cpp LINKS kit_messages touchline_testing)
+touchline_test(kit_workflows_test SOURCES kit_workflows_test.cpp LINKS booking_application touchline_testing)

@@ -84,6 +84,8 @@ test('libtouchline-dev has the library, and nothing of the program', { skip: mis
   for (const name of [
     'include/touchline/application.hpp',
     'include/touchline/options.proto',
+    'include/touchline/workflow.hpp',
+    'share/doc/libtouchline-dev/examples/booking/payment_service.mjs',
     'lib/libtouchline.a',
     'lib/cmake/Touchline/TouchlineConfig.cmake',
     'libexec/touchline/touchline-catalogue',

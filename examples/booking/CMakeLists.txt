@@ -1,0 +1,21 @@
+cmake_minimum_required(VERSION 3.25)
+project(booking CXX)
+
+# Already there if this folder is part of a project that fetched Touchline.
+if(NOT TARGET Touchline::touchline)
+  find_package(Touchline 0.4 REQUIRED)
+endif()
+find_package(CURL REQUIRED)
+
+touchline_catalogue(booking_messages booking.proto)
+
+add_library(booking_application STATIC application.cpp payments.cpp show.cpp workflow.cpp)
+target_link_libraries(booking_application PUBLIC booking_messages PRIVATE CURL::libcurl)
+
+add_executable(booking main.cpp)
+target_link_libraries(booking PRIVATE booking_application)
+
+enable_testing()
+add_executable(booking_simulation_test simulation_test.cpp)
+target_link_libraries(booking_simulation_test PRIVATE booking_application Touchline::testing)
+add_test(NAME booking_simulation_test COMMAND booking_simulation_test)
