@@ -26,8 +26,9 @@ namespace touchline {
 inline constexpr size_t max_workflow_steps = 10'000;
 inline constexpr size_t max_workflow_journal_bytes = size_t{4} << 20;
 
-/// Signals that a workflow has not taken yet. One more is refused with OVERLOADED.
+/// Signals that a workflow has not taken yet. At either limit, more are refused with OVERLOADED.
 inline constexpr size_t max_waiting_signals = 1'000;
+inline constexpr size_t max_waiting_signal_bytes = size_t{1} << 20;
 
 /// A signal, or nothing after a timeout. The sender of a SYNCHRONOUS one waits until it is
 /// answered, or the workflow ends.
@@ -148,8 +149,7 @@ public:
   }
 
   /// The result of the first task that ends, as a variant with that task's index. If several have
-  /// already ended, the leftmost wins. The others go on, but take no signal unless they are
-  /// awaited.
+  /// already ended, the leftmost wins. The others go on, but a losing `signal` takes nothing.
   template <class... T>
   auto any(task<T>... tasks) {
     return first_of(std::index_sequence_for<T...>{}, std::move(tasks)...);
@@ -190,7 +190,7 @@ public:
     context_.on_failure([update, &now = status()](const refusal& why) { update(now, why); });
   }
 
-  /// The point of no return: drops the compensations, the deadline and any cancellation.
+  /// The point of no return: drops the compensations, and refuses cancellation until a restart.
   void commit() { context_.commit(); }
 
   /// Ends the workflow: `co_return w.fail(...)`. Whoever waits for an answer gets the refusal, and

@@ -2,6 +2,7 @@
 #include "actors/runtime/entities/command_check.hpp"
 #include "actors/runtime/entities/entity_actor.hpp"
 #include "actors/runtime/entities/inbox.hpp"
+#include "actors/runtime/workflows/workflow_entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/effects.hpp"
 #include "messages/runtime/payload.hpp"
@@ -42,6 +43,8 @@ std::string_view find_call_mistake(const entity_kind& kind, const outgoing_messa
     return {};
   if (!kind.workflow && std::ranges::count(kind.calls, message.number) == 0)
     return "Add the message to the entity type's `calls`, with a `decide` for its `replied`.";
+  if (kind.workflow && !may_workflow_call(kind, message.number))
+    return "Add the workflow's context to the read's `sender` options.";
   if (catalogue_data::find(message.number)->aside)
     return "A read that is computed in the background cannot be called.";
   if (!kind.has_timers && message.call->timeout.value_or(no_timeout) != no_timeout)
@@ -66,6 +69,17 @@ tl::expected<std::string, refusal> receiver_of_call(const entity_kinds& kinds,
   if (to && !kinds.find(kind_of(*to))->can_handle(message.number))
     return refuse(UNSUPPORTED, info.name + " is not supported by " + *to + '.');
   return to;
+}
+
+/// A restore uses numbers again, so only the same request gets the same key. A workflow's calls
+/// count by the step at the end of their tag, which a repeated compensation keeps.
+std::string idempotency_key(const entity_kind& kind, const std::string& caller,
+                            const OpenCall& call) {
+  const auto number
+    = kind.workflow ? call.tag().substr(call.tag().rfind('/') + 1) : std::to_string(call.id());
+  return hex_hash(
+    fmt::format("{} {}\n{} {}", program_name(), caller, number, call.request().body()),
+    call.request().number());
 }
 
 void start_timeout(uint64_t call, std::chrono::milliseconds timeout, const clock_reading& now,
@@ -100,7 +114,7 @@ bool entity_actor::find_call(const header& head, uint32_t number,
   };
   if (number == number_of<EffectsFail>) {
     const auto& order = dynamic_cast<const EffectsFail&>(body);
-    if (const auto* call = calls_.find(order.call()); call && is_effect(*call))
+    if (const auto* call = calls_.find(order.call()))
       end_with(*call, CONFLICT,
                "was ended by an operator" + (order.reason().empty() ? "." : ": " + order.reason()));
   } else if (const auto* passed = calls_.open().empty() ? nullptr : as_timer(number, body)) {
@@ -166,7 +180,7 @@ header entity_actor::header_for_handler(header head) const {
 tl::expected<encoded_decision, refusal> entity_actor::decide_result(const header& head,
                                                                     uint32_t number) {
   if (!result_ && number == number_of<EffectsFail>)
-    return refuse(NOT_FOUND, address_ + " has no pending effect with this number.");
+    return refuse(NOT_FOUND, address_ + " has no pending call with this number.");
   if (!result_ || !result_->has_tag())
     return encoded_decision{};
   auto result = to_result(result_->outcome());
@@ -190,7 +204,8 @@ std::optional<refusal> entity_actor::check_calls(const encoded_decision& decided
                      fmt::format("The entity type {} cannot call {}. {}", kind_.name,
                                  catalogue_data::find(message.number)->name, mistake)};
   }
-  if ((opened > 0 || (kind_.workflow && !decided.events.empty()))
+  // A call or a result proves that the upgrade is finished, even if this node has not heard yet.
+  if ((opened > 0 || (kind_.workflow && !decided.events.empty())) && !caller_ && !result_
       && !has_runtime_0_4(environment_->routes->revision()))
     return needs_finished_upgrade("calls, effects and workflows");
   if (opened > 0 && calls_.open().size() + opened > max_open_calls + (result_ ? 1 : 0))
@@ -253,10 +268,7 @@ bool entity_actor::open_call(const header& head, const outgoing_message& message
     *call.mutable_request() = message_payload(message.number, *message.body);
     *call.mutable_flow() = message.flow ? *message.flow : flow_after(head);
     call.mutable_flow()->set_time_ms(now.now_ms);
-    // A restore uses ids again. With the body, only the same request gets the same key.
-    call.set_idempotency_key(hex_hash(
-      fmt::format("{} {}\n{} {}", program_name(), address_, message.number, call.request().body()),
-      call.id()));
+    call.set_idempotency_key(idempotency_key(kind_, address_, call));
   } else {
     add_outgoing(head, message, *to, call.id(), record, out);
   }

@@ -633,7 +633,9 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
     letter.set_id(outcome.dead_letter);
     letter.set_to(address_);
     *letter.mutable_cause() = to_cause(head, result_ ? number_of<EntityReply> : number);
-    auto kept = redacted(result_ ? *result_ : body);
+    // A result keeps its secrets, because nobody can send it again. They are never shown.
+    auto kept
+      = result_ ? redaction{std::make_unique<EntityReply>(*result_), false} : redacted(body);
     if (auto name = passed && !result_ ? due_timer(*passed) : std::nullopt)
       dynamic_cast<DeadlinePassed&>(*kept.message).set_timer(std::move(*name));
     letter.set_body(kept.message->SerializeAsString());
@@ -646,6 +648,12 @@ void entity_actor::record_dead_letter(const header& head, uint32_t number,
   x.set_position(position_ + 1);
   *x.mutable_cause() = to_cause(head, number);
   x.set_dead_letter(letter.id());
+  // The letter cannot be retried, so its caller must not wait for that.
+  if (caller_ && letter.redacted()) {
+    auto reply = answer_only(tl::unexpected{why});
+    add_replies(reply, x);
+    address_messages(head, reply.messages, x, outcome.messages);
+  }
   if (passed)
     note_fired(*passed, x);
   if (head.from_outside()) {

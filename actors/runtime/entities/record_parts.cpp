@@ -1,5 +1,6 @@
 #include "actors/runtime/entities/record_parts.hpp"
 
+#include "actors/runtime/workflows/workflow_entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/payload.hpp"
@@ -16,8 +17,9 @@ namespace {
 /// A read is stored if an entity calls with it, and a workflow's status is the reply to one.
 bool is_stored_read(const message_info& info) {
   return std::ranges::any_of(installed_kinds().all(), [&info](const entity_kind& kind) {
-    return kind.workflow ? !is_for_built_in(info) && !info.aside
-                         : std::ranges::count(kind.calls, info.number) > 0;
+    return kind.workflow
+             ? !is_for_built_in(info) && !info.aside && may_workflow_call(kind, info.number)
+             : std::ranges::count(kind.calls, info.number) > 0;
   });
 }
 

@@ -151,7 +151,9 @@ std::optional<delivery> outbox::drop(const std::string& from, const std::string&
 
 bool outbox::has_message(const std::string& from, const std::string& to, uint32_t number) {
   const auto* queue = find_queue(from, to);
-  return queue && std::ranges::count(queue->messages, number, &delivery::number) > 0;
+  return queue && std::ranges::any_of(queue->messages, [&](const delivery& x) {
+           return x.number == number && x.head.sequence > queue->dropped_sequence;
+         });
 }
 
 bool outbox::is_telling(const std::string& from, const std::string& flow) const {

@@ -3,6 +3,7 @@
 #include "actors/runtime/workflows/workflow_entity.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/workflows.hpp"
+#include "touchline/options.pb.h"
 
 #include <fmt/format.h>
 
@@ -23,6 +24,15 @@ uint32_t status_message_of(const workflow_definition& definition) {
       if (catalogue_data::find(number)->reply_descriptor == definition.status->GetDescriptor())
         return number;
   return 0;
+}
+
+bool may_workflow_call(const entity_kind& kind, uint32_t number) {
+  const auto& info = *catalogue_data::find(number);
+  if (info.mode != message_mode::read || is_for_built_in(info) || kind.can_handle(number)
+      || info.descriptor->options().GetExtension(catalogue).sender().empty())
+    return true;
+  const auto* context = catalogue_data::context_of_kind(kind.name);
+  return info.is_sent_by(context ? context->name : kind.name);
 }
 
 std::optional<std::string> check_workflow(const entity_kind& kind) {

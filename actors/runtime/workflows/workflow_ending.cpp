@@ -11,16 +11,12 @@
 
 namespace touchline::actors {
 
-namespace {
-
 refusal too_late_to_cancel(const std::string& address) {
   return {CONFLICT, "The workflow " + address + " can no longer be cancelled."};
 }
 
-} // namespace
-
 void workflow_run::compensate(outgoing_message message) {
-  compensations_.push_back(std::move(message));
+  compensations_.push_back({std::move(message), no_timeout, nullptr});
 }
 
 void workflow_run::on_failure(std::function<void(const refusal&)> update) {
@@ -33,6 +29,8 @@ void workflow_run::commit() {
   is_committed_ = true;
   compensations_.clear();
   cancellation_.reset();
+  for (const auto& fired : std::exchange(postponed_timers_, {}))
+    fired->emplace();
   for (const auto request : std::exchange(cancellations_, {}))
     answer(request, too_late_to_cancel(address_), nullptr);
   for (auto& planned : std::exchange(postponed_, {}))
@@ -114,8 +112,18 @@ void workflow_run::begin_compensation(const refusal& why) {
     answer(requests_.begin()->first, why, nullptr);
 }
 
+void workflow_run::wind_down() {
+  const auto final_status = status_->SerializeAsString();
+  is_winding_down_ = true;
+  resume_coroutines();
+  is_winding_down_ = false;
+  status_->ParseFromString(final_status);
+}
+
 /// A compensation must not overtake the call that it undoes, so it waits for all open calls.
 void workflow_run::continue_compensation() {
+  if (!compensating_)
+    wind_down();
   if (awaited_calls_ > 0)
     return;
   if (const auto ended = std::exchange(compensating_, nullptr)) {
@@ -129,7 +137,10 @@ void workflow_run::continue_compensation() {
   }
   if (!compensations_.empty()) {
     compensating_ = std::make_shared<step_result::element_type>();
-    make_call({compensations_.back(), no_timeout, compensating_});
+    auto& next = compensations_.back();
+    make_call({next.message, next.timeout, compensating_, next.first_step});
+    if (next.first_step == 0)
+      next.first_step = steps_;
   } else if (refused_.empty()) {
     stage_ = is_cancelled_ ? WorkflowTurn::CANCELLED : WorkflowTurn::FAILED;
   }
@@ -139,7 +150,7 @@ std::string workflow_run::refused_compensation() const {
   if (refused_.empty() || !compensations_.empty())
     return {};
   return fmt::format("Its compensation {} was refused: {}",
-                     catalogue_data::find(refused_.back().number)->name, refusal_text_);
+                     catalogue_data::find(refused_.back().message.number)->name, refusal_text_);
 }
 
 } // namespace touchline::actors

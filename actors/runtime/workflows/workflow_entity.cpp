@@ -192,13 +192,21 @@ private:
     return refuse(CONFLICT, fmt::format("The workflow {} is paused. {}", head.to, why));
   }
 
-  bool is_full(const header& head) {
+  /// Keeps senders from filling the state. A cancellation still has room after a flood of signals.
+  std::optional<refusal> check_room(const header& head, bool is_cancellation) {
     restore_run(head.to);
-    const auto waiting
+    if (is_cancellation && run_ && run_->is_committed())
+      return too_late_to_cancel(head.to);
+    const auto count
       = static_cast<size_t>(state_.queue_size()) + (run_ ? run_->waiting_requests() : 0);
-    const auto bytes
-      = run_ && state_.queue().empty() ? run_->journal_bytes() : state_.ByteSizeLong();
-    return waiting >= max_waiting_signals || bytes > 2 * max_workflow_journal_bytes;
+    auto bytes = run_ ? run_->waiting_bytes() : 0;
+    for (const auto& input : state_.queue())
+      bytes += input.message().body().size();
+    if (is_cancellation ? count < 2 * max_waiting_signals
+                        : count < max_waiting_signals && bytes < max_waiting_signal_bytes)
+      return std::nullopt;
+    return refusal{OVERLOADED,
+                   "Too many signals are waiting for the workflow " + head.to + ". Retry later."};
   }
 
   workflow_decision take_message(const header& head, const message_info& info,
@@ -214,10 +222,12 @@ private:
                == number_of<WorkflowCancel> || info.number == definition_->options.cancelled_by)
       input.set_kind(WorkflowInput::CANCEL);
     const auto is_operators = info.number == number_of<WorkflowCancel>;
-    if (!is_operators && is_full(head))
-      return refuse(OVERLOADED,
-                    "Too many signals are waiting for the workflow " + head.to + ". Retry later.");
-    *input.mutable_message() = message_payload(info.number, body);
+    const auto is_cancellation = input.kind() == WorkflowInput::CANCEL;
+    if (auto why = check_room(head, is_cancellation))
+      return has_caller || !is_cancellation ? tl::unexpected{std::move(*why)} : workflow_decision{};
+    input.mutable_message()->set_number(info.number);
+    if (!is_cancellation)
+      input.mutable_message()->set_body(stable_bytes(body));
     input.set_account(head.by.account);
     const auto waits = has_caller && info.mode == message_mode::synchronous;
     if (waits)

@@ -18,4 +18,8 @@ std::optional<std::string> check_workflow(const entity_kind& kind);
 /// stored as such a reply, so that erasures and `inspect` know its type.
 uint32_t status_message_of(const workflow_definition& definition);
 
+/// False for a read whose `sender` options leave out the workflow's context. Such a read is never
+/// stored in a journal, so it needs no `personal` options.
+bool may_workflow_call(const entity_kind& kind, uint32_t number);
+
 } // namespace touchline::actors

@@ -117,11 +117,16 @@ tl::expected<turn_output, std::string> workflow_run::take(const WorkflowInput& i
   journal_bytes_ += out_.turn.ByteSizeLong();
   if (is_running() && out_.turn.steps_size() > 0
       && (steps_ - steps_before_restart_ > max_workflow_steps
-          || journal_bytes_ > max_workflow_journal_bytes))
+          || journal_bytes_ - signal_bytes_ > max_workflow_journal_bytes))
     return tl::unexpected{
       fmt::format("Its journal would exceed {} steps or {} MiB. Deploy a version "
                   "that calls `restart` at this step.",
                   max_workflow_steps, max_workflow_journal_bytes >> 20U)};
+  // One timer is kept for the deadline.
+  if (timers_.size() >= max_timers || calls_.size() > max_open_calls)
+    return tl::unexpected{fmt::format(
+      "It would wait for more than {} timers or {} calls at once. Start them in batches.",
+      max_timers - 1, max_open_calls)};
   return std::move(out_);
 }
 
@@ -171,21 +176,30 @@ void workflow_run::accept(const WorkflowInput& input) {
       function_ = definition_.run(*this, input.message().body());
       break;
     case WorkflowInput::SIGNAL:
+      signal_bytes_ += input.message().body().size();
       if (stage_ == WorkflowTurn::RUNNING)
         signals_.emplace(add_request(input), input);
       else
         answer(add_request(input), workflow_has_ended(address_), nullptr);
       break;
     case WorkflowInput::RESULT:
+      // A loaded file's replies were checked as the type that they claim to be.
+      if (const auto called = called_messages_.extract(input.step());
+          called && !input.outcome().reply().body().empty()
+          && called.mapped() != input.outcome().reply().number())
+        throw std::logic_error{"A call has the reply to another type of message."};
       if (const auto ended = calls_.extract(input.step()); ended && ended.mapped()) {
         *ended.mapped() = to_result(input.outcome());
         --awaited_calls_;
       }
       break;
     case WorkflowInput::TIMER:
-      if (const auto fired = timers_.extract(input.step()))
-        if (const auto result = fired.mapped().result.lock())
+      if (const auto fired = timers_.extract(input.step())) {
+        if (auto result = fired.mapped().result.lock(); result && cancellation_)
+          postponed_timers_.push_back(std::move(result));
+        else if (result)
           result->emplace();
+      }
       break;
     case WorkflowInput::RETRY:
       compensations_.insert(compensations_.begin(), refused_.rbegin(), refused_.rend());
@@ -209,7 +223,8 @@ bool workflow_run::is_running() const {
 
 void workflow_run::resume_coroutines() {
   for (auto has_resumed = true; std::exchange(has_resumed, false);)
-    for (auto at = suspended_.begin(); at != suspended_.end() && is_running();) {
+    for (auto at = suspended_.begin();
+         at != suspended_.end() && (is_running() || is_winding_down_);) {
       if (!at->until->poll()) {
         ++at;
         continue;
@@ -267,8 +282,12 @@ void workflow_run::make_call(planned_call planned) {
   auto& message = planned.message;
   const auto step = add_step(planned.result ? WorkflowStep::CALL : WorkflowStep::SEND,
                              message.number, message.body.get());
+  called_messages_.emplace(step, message.number);
+  auto tag = std::to_string(step);
+  if (planned.first_step != 0)
+    tag += '/' + std::to_string(planned.first_step);
   message.call
-    = std::make_shared<const call_options>(call_options{std::to_string(step), planned.timeout});
+    = std::make_shared<const call_options>(call_options{std::move(tag), planned.timeout});
   out_.messages.push_back(std::move(message));
   awaited_calls_ += planned.result ? 1U : 0U;
   calls_.emplace(step, std::move(planned.result));
@@ -288,6 +307,8 @@ step_result workflow_run::call(outgoing_message message,
 
 /// The result of an effect is tracked, so that the workflow does not expire before it.
 void workflow_run::send(outgoing_message message) {
+  if (is_winding_down_)
+    return;
   if (info_of_step(message.number).is_effect)
     return make_call({std::move(message), no_timeout, nullptr});
   add_step(WorkflowStep::SEND, message.number, message.body.get());
@@ -317,9 +338,10 @@ step_result workflow_run::wait(uint32_t signal, std::chrono::milliseconds timeou
 std::optional<workflow_request> workflow_run::take_signal(uint32_t number) {
   const auto at = std::ranges::find(signals_, number,
                                     [](const auto& x) { return x.second.message().number(); });
-  if (at == signals_.end() || !is_running())
+  if (at == signals_.end() || !is_running() || cancellation_)
     return std::nullopt;
   workflow_request taken{at->first, at->second.message().body(), at->second.account()};
+  signal_bytes_ -= taken.body.size();
   signals_.erase(at);
   return taken;
 }

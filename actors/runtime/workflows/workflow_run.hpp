@@ -27,6 +27,9 @@ struct turn_output {
 /// The refusal of a message that comes too late.
 refusal workflow_has_ended(const std::string& address);
 
+/// The refusal of a cancellation after `commit`.
+refusal too_late_to_cancel(const std::string& address);
+
 class workflow_run final : public workflow_context {
 public:
   workflow_run(const workflow_definition& definition, std::string address);
@@ -45,10 +48,12 @@ public:
   /// Why compensations wait for an operator; empty if none do.
   std::string refused_compensation() const;
   size_t waiting_requests() const noexcept { return signals_.size() + cancellations_.size(); }
-  size_t journal_bytes() const noexcept { return journal_bytes_; }
+  size_t waiting_bytes() const noexcept { return signal_bytes_; }
+  bool is_committed() const noexcept { return is_committed_; }
 
   void suspend(std::coroutine_handle<> coroutine, std::shared_ptr<pollable> until) override;
   void note_exception() override;
+  bool may_return() const override { return !failure_ || is_winding_down_; }
   step_result call(outgoing_message message,
                    std::optional<std::chrono::milliseconds> timeout) override;
   void send(outgoing_message message) override;
@@ -77,6 +82,8 @@ private:
     std::optional<std::chrono::milliseconds> timeout;
     /// Null for an effect that is only sent.
     step_result result;
+    /// For a compensation that is repeated: the step of its first call, whose key it keeps.
+    uint32_t first_step = 0;
   };
 
   struct step_timer {
@@ -106,6 +113,7 @@ private:
   void answer_with_status(size_t request);
   void complete();
   void begin_compensation(const refusal& why);
+  void wind_down();
   void continue_compensation();
 
   const workflow_definition& definition_;
@@ -130,6 +138,8 @@ private:
   size_t journal_bytes_ = 0;
   std::map<uint32_t, bool> revisions_;
   std::map<uint32_t, step_result> calls_;
+  /// The message numbers of the same calls.
+  std::map<uint32_t, uint32_t> called_messages_;
   size_t awaited_calls_ = 0;
   std::map<uint32_t, step_timer> timers_;
 
@@ -137,21 +147,25 @@ private:
   std::map<size_t, open_request> requests_;
   /// By request.
   std::map<size_t, WorkflowInput> signals_;
+  size_t signal_bytes_ = 0;
   std::vector<size_t> cancellations_;
 
   /// A cancellation waits for the open calls, whose results may need compensating. Meanwhile new
   /// calls are postponed, and are made only if the workflow commits or completes.
   std::optional<refusal> cancellation_;
   std::vector<planned_call> postponed_;
+  std::vector<step_result> postponed_timers_;
   bool is_committed_ = false;
   bool is_cancelled_ = false;
   std::optional<refusal> failure_;
   std::optional<outgoing_message> restart_;
   std::function<void(const refusal&)> on_failure_;
-  std::vector<outgoing_message> compensations_;
+  /// After a failure, other coroutines run on only to add the compensations of their calls.
+  bool is_winding_down_ = false;
+  std::vector<planned_call> compensations_;
   /// The result of the last of them, once it has been called.
   step_result compensating_;
-  std::vector<outgoing_message> refused_;
+  std::vector<planned_call> refused_;
   std::string refusal_text_;
 };
 

@@ -40,6 +40,8 @@ public:
   virtual void suspend(std::coroutine_handle<> coroutine, std::shared_ptr<pollable> until) = 0;
   /// Called while an exception leaves a coroutine.
   virtual void note_exception() = 0;
+  /// False for the coroutine that has called `fail`, whose callers must not continue.
+  virtual bool may_return() const = 0;
 
   virtual step_result call(outgoing_message message,
                            std::optional<std::chrono::milliseconds> timeout)

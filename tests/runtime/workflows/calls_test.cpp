@@ -2,6 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/runtime/effects.hpp"
 #include "tests/runtime/workflows/steps_application.hpp"
 
 namespace {
@@ -78,6 +79,13 @@ BOOST_AUTO_TEST_CASE(the_retry_of_a_dead_letter_completes_the_call_on_either_sid
     BOOST_TEST(x.log("a") == fmt::format("{0}={0};", how));
     BOOST_TEST(x.dead_letters().empty());
   }
+}
+
+BOOST_AUTO_TEST_CASE(an_operator_can_end_a_call_that_will_never_be_answered) {
+  world x;
+  dial(x, "to: 'b' how: 'throw' timeout_minutes: -1");
+  BOOST_TEST(x.ask<touchline::EffectsFail>("kind: 'peer' key: 'a' call: 1").has_value());
+  BOOST_TEST(x.log("a") == "throw=CONFLICT;");
 }
 
 BOOST_AUTO_TEST_CASE(an_undeclared_call_and_too_many_calls_are_refused) {

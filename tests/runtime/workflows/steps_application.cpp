@@ -96,6 +96,30 @@ task<> saga(job& w, Begin begin) {
   co_await w.signal<Poke>();
 }
 
+task<> pay_with_refund(job& w) {
+  co_await w.call(Pay{});
+  w.compensate(asking("a", "refund"));
+  note(w, "paid");
+  w.send(asking("a", "ticket"));
+}
+
+task<> fail_after_nudge(job& w) {
+  co_await w.signal<Nudge>();
+  note(w, "nudged");
+  w.fail(CONFLICT, "No.");
+}
+
+task<> branches(job& w, Begin) {
+  const auto payment = pay_with_refund(w);
+  co_await w.all(payment, fail_after_nudge(w));
+  w.compensate(asking("a", "never"));
+}
+
+task<> unprint(job& w, Begin) {
+  w.compensate(Print{});
+  co_await w.signal<Poke>();
+}
+
 task<> versions(job& w, Begin) {
   co_await w.signal<Nudge>();
   const auto version = current_release().version;
@@ -146,9 +170,10 @@ task<> farewell(job& w, Begin) {
 
 task<> run_job(job& w, Begin begin) {
   static const std::map<std::string, task<> (*)(job&, Begin)> scripts{
-    {"every", every_step}, {"race", race},       {"fan", fan_out},       {"saga", saga},
-    {"stubborn", saga},    {"commit", saga},     {"versions", versions}, {"loop", loop},
-    {"spin", spin},        {"endless", endless}, {"cycle", cycle},       {"farewell", farewell}};
+    {"every", every_step},  {"race", race},       {"fan", fan_out},       {"saga", saga},
+    {"stubborn", saga},     {"commit", saga},     {"versions", versions}, {"loop", loop},
+    {"spin", spin},         {"endless", endless}, {"cycle", cycle},       {"farewell", farewell},
+    {"branches", branches}, {"unprint", unprint}};
   const auto script = scripts.find(begin.script());
   if (script == scripts.end())
     co_return w.fail(INVALID_ARGUMENT, "There is no such script.");

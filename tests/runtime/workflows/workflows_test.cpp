@@ -122,6 +122,58 @@ BOOST_AUTO_TEST_CASE(a_refused_compensation_waits_for_an_operator_after_the_othe
   BOOST_TEST(x.dead_letters().empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_failure_in_one_branch_refunds_the_payment_of_another) {
+  world x;
+  slow_payments(x, 1h);
+  start(x, "branches");
+  nudge(x, "");
+  x.run_for(2h);
+  BOOST_TEST(x.log("a") == "refund;");
+  BOOST_TEST(x.job() == "nudged;");
+  BOOST_TEST(is_at(x, stage::failed));
+  BOOST_TEST(x.problems() == "");
+}
+
+BOOST_AUTO_TEST_CASE(no_signal_is_taken_after_the_deadline) {
+  world x;
+  slow_payments(x, 50h);
+  start(x, "branches");
+  x.run_for(49h);
+  nudge(x, "");
+  x.run_for(2h);
+  BOOST_TEST(x.job() == "paid;");
+  BOOST_TEST(is_at(x, stage::cancelled));
+}
+
+BOOST_AUTO_TEST_CASE(a_repeated_compensation_keeps_its_idempotency_key) {
+  world x;
+  std::vector<std::string> keys;
+  x.fake<Print>([&](const auto&, const touchline::effect_attempt& attempt) {
+    keys.push_back(attempt.idempotency_key);
+    return touchline::try_again("No answer.");
+  });
+  start(x, "unprint");
+  BOOST_TEST(x.cancel("job/j").has_value());
+  x.run_for(1min);
+  BOOST_TEST(x.retry(x.dead_letters().at(0)).has_value());
+  x.run_for(1min);
+  BOOST_TEST(std::ranges::count(keys, keys.at(0)) == 4);
+}
+
+BOOST_AUTO_TEST_CASE(a_flood_of_signals_is_refused_and_does_not_pause_the_workflow) {
+  world x;
+  slow_payments(x, 1h);
+  start(x, "saga");
+  Nudge large;
+  large.set_key("j");
+  large.set_text(std::string(900'000, 'x'));
+  for (int i = 0; i < 5; ++i)
+    BOOST_TEST(x.ask(large).has_value() == (i < 2));
+  x.run_for(2h);
+  BOOST_TEST(x.log("a") == "reserve;sell;");
+  BOOST_TEST(x.ask<Stop>("key: 'j'").has_value());
+}
+
 BOOST_AUTO_TEST_CASE(a_changed_step_pauses_the_workflow_until_it_is_behind_since) {
   world x;
   start(x, "versions");
