@@ -4,6 +4,7 @@
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 
+#include <algorithm>
 #include <vector>
 
 namespace touchline {
@@ -69,9 +70,22 @@ phrase not_permitted(const Grant& who, const message_info& what,
 
 } // namespace
 
+bool is_open_to_services(const message_info& what) {
+  return !what.allowed.empty() && !what.goes_to_any_kind() && !is_for_built_in(what);
+}
+
+refusal beyond_service_token(std::string_view account, std::string_view what) {
+  return {FORBIDDEN, "The token of " + std::string{account} + " does not allow " + std::string{what}
+                       + ". A service token can only send the messages that it was created for."};
+}
+
 std::optional<refusal> check_permission(const Grant& who, const message_info& what,
                                         const Message& body) {
   const auto& rules = policy();
+  const bool is_from_service = is_service(who.account());
+  if (is_from_service
+      && (std::ranges::count(who.messages(), what.number) == 0 || !is_open_to_services(what)))
+    return beyond_service_token(who.account(), what.name);
   if (ends_own_office(who, body))
     return refusal{
       FORBIDDEN, phrase("permission.self-lockout",
@@ -83,6 +97,8 @@ std::optional<refusal> check_permission(const Grant& who, const message_info& wh
     return refusal{FORBIDDEN, "Only an operator can use " + what.name + " for "
                                 + std::string{rules.operators_accounts()} + ". The account "
                                 + excerpt(who.account()) + " is not an operator."};
+  if (is_from_service)
+    return rules.check_consent(who, body);
   std::vector<field_name> scopes;
   for (const auto& permission : what.allowed) {
     if (permission.role != who.role() || who.role() == ROLE_UNSPECIFIED)

@@ -42,19 +42,31 @@ tl::expected<std::unique_ptr<league_session>, refusal> league_session::start(
   return result;
 }
 
+std::optional<refusal> check_not_internal(const message_info& info) {
+  if (info.is_effect)
+    return refusal{UNSUPPORTED, info.name + " is an effect, which only entities can call."};
+  if (info.is_sent_by("operations"))
+    return refusal{UNSUPPORTED, info.name + " is an internal message that only nodes can send."};
+  return std::nullopt;
+}
+
+std::optional<refusal> league_session::check(const message_info& info,
+                                             const google::protobuf::Message& body) const {
+  if (auto wrong = check_not_internal(info))
+    return wrong;
+  if (auto wrong = holder_ ? check_permission(*holder_, info, body) : std::nullopt)
+    return wrong;
+  if (const auto* deletion = dynamic_cast<const AccountDelete*>(&body))
+    return check_last_administrator(access_->store(), holder_.value_or(Grant{}),
+                                    deletion->account());
+  return std::nullopt;
+}
+
 answer league_session::ask(const std::string& id,
                            std::shared_ptr<const google::protobuf::Message> body,
                            const message_info& info, bool is_linearizable) {
-  if (info.is_sent_by("operations"))
-    return {id, UNSUPPORTED, info.name + " is an internal message that only nodes can send.",
-            {}, 0,           false};
-  if (holder_)
-    if (auto wrong = check_permission(*holder_, info, *body))
-      return {id, wrong->code, wrong->text, {}, 0, false};
-  if (const auto* deletion = dynamic_cast<const AccountDelete*>(body.get()))
-    if (auto wrong = check_last_administrator(access_->store(), holder_.value_or(Grant{}),
-                                              deletion->account()))
-      return {id, wrong->code, wrong->text, {}, 0, false};
+  if (auto wrong = check(info, *body))
+    return {id, wrong->code, wrong->text, {}, 0, false};
   answer reply;
   client_.post(
     id, info.number, std::move(body), [&reply](const answer& x) { reply = x; }, is_linearizable);

@@ -15,6 +15,9 @@ namespace touchline::nodes {
 /// What records say of commands that came from here.
 inline constexpr std::string_view command_line_origin = "command line";
 
+/// Refuses a message that only nodes and entities can send.
+std::optional<refusal> check_not_internal(const message_info& info);
+
 /// Sends messages as the holder of a token, or, without one, as the operator, who owns the data
 /// directory or a client certificate of the cluster and may send everything.
 class league_session {
@@ -27,6 +30,10 @@ public:
   static tl::expected<std::unique_ptr<league_session>, refusal> start(
     std::unique_ptr<league_access> access, const std::string& token, std::string_view from,
     const actors::client_options& sending);
+
+  /// Why the session may not send a message, if so. Thread-safe.
+  std::optional<refusal> check(const message_info& info,
+                               const google::protobuf::Message& body) const;
 
   /// Sends a message under `id` and waits for its answer. FORBIDDEN when the holder of the token
   /// may not send it.

@@ -1,5 +1,6 @@
 # nodes/command_line/: the program: its options, and one file for each family of commands.
 touchline_batch(cold . commands)
 touchline_batch(cold serving setup)
+touchline_batch(warm embedding)
 touchline_library(command_line HEADERS actor LEVEL cold
   LINKS touchline_backup touchline_front touchline_shell touchline_simulation touchline_tenants CLI11::CLI11)

@@ -10,6 +10,7 @@
 #include "nodes/command_line/commands/key_command.hpp"
 #include "nodes/command_line/commands/simulation_command.hpp"
 #include "nodes/command_line/commands/tenant_commands.hpp"
+#include "nodes/command_line/commands/token_commands.hpp"
 #include "nodes/command_line/commands/upgrade_command.hpp"
 #include "nodes/command_line/help_layout.hpp"
 #include "nodes/command_line/setup/setup_command.hpp"
@@ -65,6 +66,7 @@ int run_program(int argc, char** argv) {
   add_key_command(app, chosen);
   add_membership_commands(app, args, chosen);
   add_account_commands(app, args, chosen);
+  add_token_commands(app, args, chosen);
   app.group(help_groups::inspect);
   add_shell_command(app, args, chosen);
   add_inspection_commands(app, args, chosen);

@@ -1,6 +1,7 @@
 #include "nodes/security/authentication.hpp"
 
 #include "actors/runtime/identity/identity.hpp"
+#include "actors/runtime/identity/service_tokens.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/security/base64.hpp"
 
@@ -15,6 +16,8 @@ namespace {
 
 constexpr std::string_view token_purpose = "touchline token 1";
 constexpr std::string_view invitation_purpose = "touchline invitation 1";
+constexpr std::string_view service_token_prefix = "service_";
+constexpr size_t service_secret_bytes = 32;
 constexpr size_t token_signature_bytes = crypto_auth_BYTES;
 /// Short enough to be typed: 22 characters.
 constexpr size_t invitation_signature_bytes = 16;
@@ -88,6 +91,38 @@ tl::expected<Grant, refusal> read_token(const identity_key& key, std::string_vie
   return bare(grant);
 }
 
+std::string draw_service_token() {
+  return std::string{service_token_prefix} + random_hex(service_secret_bytes);
+}
+
+bool is_service_token(std::string_view text) {
+  return text.starts_with(service_token_prefix);
+}
+
+std::string service_token_hash(std::string_view token) {
+  std::string hash(crypto_hash_sha256_BYTES, '\0');
+  crypto_hash_sha256(reinterpret_cast<unsigned char*>(hash.data()),
+                     reinterpret_cast<const unsigned char*>(token.data()), token.size());
+  return hash;
+}
+
+tl::expected<token_query, refusal> query_for_token(const identity_key& key, std::string_view text,
+                                                   int64_t now_ms) {
+  if (is_service_token(text)) {
+    if (text.size() != service_token_prefix.size() + 2 * service_secret_bytes)
+      return tl::unexpected{actors::invalid_service_token()};
+    auto check = std::make_shared<ServiceTokenCheck>();
+    check->set_hash(service_token_hash(text));
+    return token_query{number_of<ServiceTokenCheck>, std::move(check)};
+  }
+  return read_token(key, text, now_ms).map([](const Grant& shown) {
+    auto check = std::make_shared<TokenCheck>();
+    check->set_account(shown.account());
+    check->set_token(shown.token());
+    return token_query{number_of<TokenCheck>, std::move(check)};
+  });
+}
+
 // -- invitations ----------------------------------------------------------------------------------
 
 std::string invitation_code(const identity_key& key, const invitation& what) {
@@ -128,13 +163,14 @@ tl::expected<std::string, refusal> key_signer::issue(const TokenIssue& what) {
 }
 
 tl::expected<Grant, refusal> key_signer::check(std::string_view token) {
-  auto shown = read_token(key_, token, time_.now_ms());
-  if (!shown)
-    return shown;
-  TokenCheck check;
-  check.set_account(shown->account());
-  check.set_token(shown->token());
-  return reply_of<Grant>(client_.ask(new_id(), check));
+  const auto query = query_for_token(key_, token, time_.now_ms());
+  if (!query)
+    return tl::unexpected{query.error()};
+  std::optional<answer> reply;
+  client_.post(new_id(), query->number, query->body, [&reply](const answer& x) { reply = x; });
+  while (!reply)
+    client_.wait();
+  return reply_of<Grant>(*reply);
 }
 
 tl::expected<std::string, refusal> key_signer::activate(std::string_view code,

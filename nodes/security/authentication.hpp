@@ -7,6 +7,7 @@
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/password.hpp"
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -25,6 +26,26 @@ std::string sign_token(const identity_key& key, const Grant& grant);
 /// token.check knows.
 tl::expected<Grant, refusal> read_token(const identity_key& key, std::string_view text,
                                         int64_t now_ms);
+
+/// A new service token: a prefix and 32 random bytes. It has no signature, so `read_token` and
+/// earlier releases reject it.
+std::string draw_service_token();
+
+/// Whether a text is meant as a service token.
+bool is_service_token(std::string_view text);
+
+/// What the cluster stores of a service token.
+std::string service_token_hash(std::string_view token);
+
+/// A read of the identity context that replies with a token's current Grant.
+struct token_query {
+  uint32_t number = 0;
+  std::shared_ptr<const google::protobuf::Message> body;
+};
+
+/// The read that checks a token of an account or a service. Fails like `read_token`.
+tl::expected<token_query, refusal> query_for_token(const identity_key& key, std::string_view text,
+                                                   int64_t now_ms);
 
 /// An invitation, as it was read from a code.
 struct invitation {

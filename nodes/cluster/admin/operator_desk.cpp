@@ -3,6 +3,7 @@
 #include "actors/runtime/operations/operations.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/permissions.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/admin/operator_questions.hpp"
@@ -197,25 +198,25 @@ void operator_desk::admit_holder(const task_ptr& x) {
     admitted(x);
 }
 
-/// A token is genuine by its signature, and good as long as its account says so.
+/// A token is valid as long as the identity context says so.
 void operator_desk::admit_account(const task_ptr& x) {
-  auto shown
-    = nodes::read_token(*x->key, x->request.body.who().token(), environment_->time->now_ms());
-  if (!shown) {
-    deliver(x, failed(shown.error()));
+  const auto query
+    = nodes::query_for_token(*x->key, x->request.body.who().token(), environment_->time->now_ms());
+  if (!query) {
+    deliver(x, failed(query.error()));
     return;
   }
-  TokenCheck check;
-  check.set_account(shown->account());
-  check.set_token(shown->token());
-  ask_entity(to_entity("token", std::move(check), [this, x](const answer& reply) {
+  ask_entity(to_entity("token", query->number, query->body, [this, x](const answer& reply) {
     auto grant = read_identity<Grant>(reply);
     if (!grant) {
       deliver(x, failed(grant.error()));
       return;
     }
     x->authority = authority_of(*grant);
-    admitted(x);
+    if (is_service(grant->account()) && !x->request.body.admin().has_who_am_i())
+      finish(x, failed(beyond_service_token(grant->account(), "this request")));
+    else
+      admitted(x);
   }));
 }
 
@@ -540,17 +541,24 @@ void operator_desk::audit(const task_ptr& x, const Reply& reply,
 template <class Message>
 actors::sent_message operator_desk::to_entity(std::string id, Message message,
                                               actors::answer_callback then) const {
+  return to_entity(std::move(id), number_of<Message>,
+                   std::make_shared<const Message>(std::move(message)), std::move(then));
+}
+
+actors::sent_message operator_desk::to_entity(std::string id, uint32_t number,
+                                              std::shared_ptr<const google::protobuf::Message> body,
+                                              actors::answer_callback then) const {
+  const auto& info = *catalogue_data::find(number);
   actors::sent_message out;
-  out.head.to
-    = catalogue_data::addresses_of(*catalogue_data::find(number_of<Message>), message).front();
+  out.head.to = catalogue_data::addresses_of(info, *body).front();
   out.head.correlation = id;
   out.head.id = std::move(id);
   out.head.time_ms = environment_->time->now_ms();
   // Passwords that come this way, above all.
-  if (catalogue_data::find(number_of<Message>)->receivers.front().context == "identity")
+  if (info.receivers.front().context == "identity")
     out.head.by.from = program_origin;
-  out.number = number_of<Message>;
-  out.body = std::make_shared<const Message>(std::move(message));
+  out.number = number;
+  out.body = std::move(body);
   out.done = std::move(then);
   out.since_ms = now_ms();
   out.patience_ms = entity_patience_ms;

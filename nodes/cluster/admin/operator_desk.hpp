@@ -115,6 +115,9 @@ private:
   template <class Message>
   actors::sent_message to_entity(std::string id, Message message,
                                  actors::answer_callback then) const;
+  actors::sent_message to_entity(std::string id, uint32_t number,
+                                 std::shared_ptr<const google::protobuf::Message> body,
+                                 actors::answer_callback then) const;
   void ask_entity(actors::sent_message message);
   void take_answer(const answer& x);
   void chase();

@@ -82,7 +82,8 @@ bool is_for_nodes(std::string_view address) {
 }
 
 bool is_for_operators(std::string_view address) {
-  return address.starts_with("identity/") || address.starts_with("email-index/");
+  return address.starts_with("identity/") || address.starts_with("email-index/")
+         || address.starts_with("service-tokens/");
 }
 
 std::string entity_of(const nodes::StoreQuery& x) {

@@ -5,6 +5,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 #include "nodes/cluster/peers/program_view.hpp"
+#include "nodes/security/authentication.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -111,7 +112,14 @@ held_work program_rights::learn(const std::string& token, const Reply& reply, in
       want_answer(now_ms);
     return {};
   }
-  if (is_over && !token.empty()) {
+  if (is_over && nodes::is_service_token(token)) {
+    // It must not become anonymous, which can mean all rights. The token is checked again later, in
+    // case a wrong clock made it expire.
+    rights_ = {};
+    rights_.known = true;
+    rights_.learned_ms = now_ms;
+    rights_.rejection = refusal{UNAUTHENTICATED, reply.text()};
+  } else if (is_over && !token.empty()) {
     // What comes now is nobody's.
     shown_.clear_token();
     rights_ = {};
@@ -122,6 +130,7 @@ held_work program_rights::learn(const std::string& token, const Reply& reply, in
     rights_.known = true;
     rights_.all = authority.may_act() || authority.unguarded();
     rights_.look = rights_.all || authority.may_look();
+    rights_.rejection.reset();
     rights_.is_node = authority.is_node();
     rights_.grant.ParseFromString(authority.grant());
     rights_.learned_ms = now_ms;
@@ -141,6 +150,8 @@ std::optional<refusal> program_rights::check_message(const header& head, const m
                                                      const google::protobuf::Message& body) const {
   if (rights_.is_node)
     return std::nullopt;
+  if (rights_.rejection)
+    return rights_.rejection;
   if (info.is_sent_by("operations"))
     return refusal{UNSUPPORTED, "Clients cannot send this message."};
   // Rights are about what the body names: it goes there and nowhere else. A dead letter goes to
@@ -155,9 +166,13 @@ std::optional<refusal> program_rights::check_message(const header& head, const m
                    info.name + " with these fields cannot be sent to " + excerpt(head.to) + '.'};
   if (auto own = check_own_account(info, body))
     return own;
+  const bool is_from_service = is_service(rights_.grant.account());
+  if (is_from_service && !head.dead_letter.empty())
+    return beyond_service_token(rights_.grant.account(), "retrying a dead letter");
   // They come before a token, and bear their own proof.
-  if (rights_.all
-      || info.number == number_of<AccountChallenge> || info.number == number_of<AccountSetPassword>)
+  const bool needs_no_token
+    = info.number == number_of<AccountChallenge> || info.number == number_of<AccountSetPassword>;
+  if (rights_.all || (needs_no_token && !is_from_service))
     return std::nullopt;
   if (!rights_.grant.account().empty()) {
     auto wrong = check_permission(rights_.grant, info, body);
@@ -196,6 +211,8 @@ std::optional<refusal> program_rights::check_question(const Request& x) const {
       || (rights_.look && is_readable && !query.has_entities()
           && !is_for_operators(entity_of(query))))
     return std::nullopt;
+  if (is_service(rights_.grant.account()))
+    return beyond_service_token(rights_.grant.account(), "reading the store");
   if (rights_.grant.account().empty())
     return refusal{UNAUTHENTICATED, "This cluster requires authentication. To read its data, sign "
                                     "in or present a client certificate."};

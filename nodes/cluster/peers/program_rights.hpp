@@ -106,6 +106,8 @@ private:
     bool look = false;
     bool is_node = false;
     Grant grant;
+    /// Why its service token is not valid.
+    std::optional<refusal> rejection;
     /// When it was certain, and when it was asked for last.
     int64_t learned_ms = 0;
     int64_t asked_ms = 0;

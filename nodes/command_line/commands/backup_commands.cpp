@@ -413,7 +413,8 @@ void print_next_steps(const directory_request& where, const restored_league& res
                "cluster's backups.\n";
   if (has_new_key)
     std::cout << "The cluster has a new signing key. Users must sign in again, and invitations and "
-                 "signed links must be sent again.\n";
+                 "signed links must be sent again. Restored service tokens still work, even if they "
+                 "were revoked after the backup.\n";
 }
 
 /// Selects the entities of the tenant that the option names; empty without the option.

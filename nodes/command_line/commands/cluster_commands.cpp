@@ -2,13 +2,12 @@
 
 #include "nodes/command_line/application_commands.hpp"
 #include "nodes/command_line/commands.hpp"
+#include "nodes/command_line/serving/described_cluster.hpp"
 #include "nodes/command_line/serving/launcher.hpp"
 #include "nodes/command_line/serving/run_node.hpp"
 #include "nodes/command_line/serving/service_notice.hpp"
 #include "nodes/command_line/setup/config_check.hpp"
-#include "nodes/command_line/setup/file_check.hpp"
 #include "nodes/command_line/setup/installed_file.hpp"
-#include "nodes/front/front_role.hpp"
 #include "nodes/security/certificates.hpp"
 #include "text/program_name.hpp"
 
@@ -52,38 +51,6 @@ void add_accept_loss(CLI::App& command, const shared_arguments& args) {
   command.add_flag("--accept-loss", args->accept_loss, accept_loss_help);
 }
 
-/// What a file says about a cluster, its fronts and its backups.
-struct described_cluster {
-  configuration config;
-  /// Those that were asked for.
-  std::vector<uint32_t> nodes;
-  /// For the one node that was asked for.
-  std::optional<front::front_configuration> served;
-  std::optional<backup_configuration> backups;
-};
-
-/// The node that `touchline.node` names; 0 when the cluster has no such node.
-uint32_t own_node(const configuration& config) {
-  auto own = std::ranges::find(config.cluster->nodes, config.node, &node_configuration::name);
-  return own == config.cluster->nodes.end() ? 0 : own->id;
-}
-
-/// Puts the file's own node in the place of a 0, and refuses nodes that the cluster does not have.
-void find_nodes(settings_file& file, const configuration& config, std::vector<uint32_t>& nodes) {
-  for (auto& id : nodes) {
-    if (id == 0)
-      id = own_node(config);
-    if (id == 0)
-      file.refuse_sentence(
-        "touchline.node",
-        "touchline.node is " + config.node
-          + ", which is not in cluster.nodes. Use --id to choose the node to run.");
-    else if (!config.cluster->find(id))
-      file.refuse_sentence("cluster.nodes",
-                           "cluster.nodes has no node " + std::to_string(id) + '.');
-  }
-}
-
 /// The configuration of a cluster that has these nodes and can run them here; a sentence if not. A
 /// node 0 is the file's own.
 tl::expected<described_cluster, std::string> read_for(const cluster_arguments& args,
@@ -93,23 +60,7 @@ tl::expected<described_cluster, std::string> read_for(const cluster_arguments& a
     return tl::unexpected{problem_in(args.config_file, file.error())};
   auto config = read_configuration(*file, args.unsafe_plain_text);
   config.accept_loss = args.accept_loss;
-  if (!config.cluster)
-    file->refuse_sentence("", "The file has no cluster { ... } section. Add one with a name and a "
-                              "list of nodes, or run a single node with \""
-                                + program_name() + " front\".");
-  else
-    find_nodes(*file, config, nodes);
-  if (file->refused() == 0)
-    check_certificates(*file, *config.cluster, nodes);
-  if (file->refused() == 0)
-    check_front_certificates(*file, *config.cluster, nodes);
-  const auto one = nodes.size() == 1 ? nodes.front() : 1;
-  auto served = front::read_front(*file, one);
-  auto backups = read_backup(*file, one);
-  if (auto wrong = file->first_problem())
-    return tl::unexpected{*wrong};
-  return described_cluster{std::move(config), std::move(nodes), std::move(served),
-                           std::move(backups)};
+  return describe_cluster(*file, std::move(config), std::move(nodes));
 }
 
 void add_only(CLI::App& command, const shared_arguments& args, const char* description) {
@@ -122,18 +73,6 @@ void add_only(CLI::App& command, const shared_arguments& args, const char* descr
 
 // -- node -----------------------------------------------------------------------------------------
 
-/// A front opens its port only once its cluster answers, and the service may be reported as ready
-/// before that. So the port is tried first: a service must not look healthy without its page.
-std::optional<std::string> try_page_port(const front::server_options& options) {
-  auto server = front::http_server::start(
-    options, [](const front::http_request&, const front::reply_function& reply) {
-      front::http_response starting;
-      starting.status = 503;
-      reply(std::move(starting));
-    });
-  return server ? std::nullopt : std::optional{server.error().text};
-}
-
 int start_node(const cluster_arguments& args) {
   auto described = read_for(args, {args.id});
   if (!described) {
@@ -141,24 +80,16 @@ int start_node(const cluster_arguments& args) {
     return exit_refused;
   }
   const auto id = described->nodes.front();
-  if (runs_as_service() && described->served && described->config.cluster->find(id)->front)
-    if (auto wrong = try_page_port(described->served->server))
-      return fail("Cannot start the HTTP gateway. " + *wrong);
+  // A service must not look healthy without its page.
+  if (auto wrong = runs_as_service() ? try_gateway_port(*described) : std::nullopt)
+    return fail(*wrong);
   auto log = described->config.log;
   log.file = with_node_id(log.file.string(), id);
   if (auto wrong = use_log(log, node_name(id)); !wrong.empty()) {
     fail(wrong);
     return exit_refused;
   }
-  auto beside = front::front_beside_node(described->config, id, described->served);
-  cluster_node_options options{std::move(described->config), id, std::nullopt, std::move(beside)};
-  options.config_file = args.config_file;
-  options.backups = std::move(described->backups);
-  if (!args.join.empty())
-    options.join = args.join;
-  if (described->served && !described->served->server.certificate.empty())
-    options.certificates.push_back(described->served->server.certificate);
-  return run_node(options);
+  return run_node(options_for_node(std::move(*described), args.config_file, args.join));
 }
 
 /// HOST:PORT, as far as a look at the text can tell.

@@ -1,21 +1,10 @@
 #include "nodes/command_line/commands/front_command.hpp"
 
-#include "messages/runtime/revision.hpp"
-#include "nodes/access/embedded_access.hpp"
 #include "nodes/command_line/command_line.hpp"
-#include "nodes/command_line/serving/end_signals.hpp"
-#include "nodes/command_line/serving/key_wait.hpp"
-#include "nodes/command_line/serving/node_tasks.hpp"
-#include "nodes/configuration/log_settings.hpp"
-#include "nodes/front/front.hpp"
-#include "nodes/telemetry/log_exporter.hpp"
-#include "nodes/telemetry/span_exporter.hpp"
-#include "text/program_name.hpp"
+#include "nodes/command_line/serving/process_host.hpp"
+#include "nodes/command_line/serving/single_server.hpp"
+#include "nodes/configuration/effect_settings.hpp"
 
-#include <spdlog/spdlog.h>
-
-#include <csignal>
-#include <iostream>
 #include <memory>
 
 namespace touchline::front {
@@ -31,11 +20,7 @@ struct front_arguments {
   bool public_reads = false;
 };
 
-/// The sections of the configuration that only a server reads.
-struct single_server_settings {
-  front_configuration gateway;
-  std::optional<nodes::backup_configuration> backups;
-};
+using nodes::single_server_settings;
 
 /// What the file says, and over it what the command line says.
 tl::expected<single_server_settings, std::string> read_for(const front_arguments& args,
@@ -69,65 +54,15 @@ tl::expected<single_server_settings, std::string> read_for(const front_arguments
 }
 
 int serve(const nodes::common_options& options, const single_server_settings& settings) {
-  const auto& config = settings.gateway;
-  front* served = nullptr;
-  const nodes::end_signals signals{[&served] {
-    if (auto wrong = nodes::reopen_log(); !wrong.empty())
-      spdlog::error("{}", wrong);
-    if (served)
-      served->reload();
-    spdlog::info("reopened the log file and reloaded the certificate");
-  }};
-  // A client that has gone is no reason to end.
-  std::signal(SIGPIPE, SIG_IGN);
   if (options.connect)
     return nodes::fail("The front command cannot serve a cluster, because only the nodes have the "
                        "token signing key. Add a front section to the cluster's configuration and "
                        "give some nodes the front role.");
-  const nodes::log_exporter logs{options.config.tracing, options.config.node};
-  auto with_keys = options.config;
-  if (!nodes::wait_for_key_commands(with_keys.encryption, signals, nullptr))
-    return 0;
-  auto league = nodes::embedded_access::start(with_keys, true);
-  if (!league)
-    return nodes::fail(league.error().text);
-  auto key = (*league)->key();
-  if (!key)
-    return nodes::fail(key.error().text);
-  auto& node = (*league)->node().host();
-  auto running = front::start(**league, *key, config,
-                              {.traces = {node.spans(), options.config.tracing.ratio},
-                               .jobs = &node.jobs(),
-                               .time = &node.runtime().time()});
-  if (!running)
-    return nodes::fail(running.error().text);
-  std::optional<nodes::node_tasks> tasks{std::in_place, node, options.config, 0, settings.backups};
-  served = running->get();
-  spdlog::info("serving http{}://{}", config.server.certificate.empty() ? "" : "s",
-               to_string(config.server.listen));
-  if (!(*league)->routes().uses_archive())
-    spdlog::warn("this data directory keeps the previous store format, so records are not archived "
-                 "and nothing can be deleted; once you no longer need to roll back, run \"{} "
-                 "upgrade finish --data-dir {}\"",
-                 program_name(), options.config.data_directory.string());
-  else if (const auto revision = (*league)->routes().revision(); revision < current_revision())
-    spdlog::warn("the features of version {} are not enabled yet; once you no longer need to roll "
-                 "back, run \"{} upgrade finish --data-dir {}\"",
-                 version_of_revision(revision + 1), program_name(),
-                 options.config.data_directory.string());
-  if (auto first = (*running)->first_steps())
-    std::cerr << *first << std::endl;
-  constexpr int step_ms = 200;
-  while (!signals.wait(step_ms)) {
-    logs.show_metrics((*league)->system());
-    if (auto why = (*league)->failure())
-      return nodes::fail(why->text);
-  }
-  spdlog::info("shutting down after the requests in progress");
-  tasks.reset();
-  if (!(*running)->drain())
-    spdlog::warn("exiting before some clients have received their responses");
-  return 0;
+  if (const auto wrong = nodes::load_effect_settings(options.config).mistakes; !wrong.empty())
+    return nodes::fail(wrong.front().text);
+  nodes::process_host host;
+  nodes::serve_single(options.config, settings, host);
+  return host.outcome() == OK ? 0 : 1;
 }
 
 } // namespace

@@ -8,20 +8,17 @@
 
 namespace touchline::nodes {
 
-bool wait_for_key_commands(encryption_settings& settings, const end_signals& signals,
-                           service_notice* manager) {
+bool wait_for_key_commands(encryption_settings& settings, server_host& host) {
   constexpr int ms_per_second = 1'000;
-  const auto is_ending = [&signals] { return signals.wait(0); };
+  const auto is_ending = [&host] { return host.wait_for_stop(0); };
   for (auto delay_ms = ms_per_second;; delay_ms = std::min(2 * delay_ms, max_key_retry_ms)) {
     const auto fetched = run_key_commands(settings, is_ending);
     if (fetched || is_ending())
       return fetched.has_value();
     spdlog::error("waiting for the encryption key, and retrying in {} s: {}",
                   delay_ms / ms_per_second, fetched.error().text);
-    // Otherwise `systemctl start`, and with it a package upgrade, would wait as long.
-    if (manager)
-      manager->look(true, true);
-    if (signals.wait(delay_ms))
+    host.on_delay({UNAVAILABLE, fetched.error().text});
+    if (host.wait_for_stop(delay_ms))
       return false;
   }
 }

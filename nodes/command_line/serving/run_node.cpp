@@ -1,28 +1,21 @@
 #include "nodes/command_line/serving/run_node.hpp"
 
-#include "actors/runtime/time/clock.hpp"
 #include "nodes/access/beside_access.hpp"
 #include "nodes/cluster/cluster_node.hpp"
-#include "nodes/command_line/commands.hpp"
-#include "nodes/command_line/serving/end_signals.hpp"
 #include "nodes/command_line/serving/key_wait.hpp"
 #include "nodes/command_line/serving/node_tasks.hpp"
-#include "nodes/command_line/serving/service_notice.hpp"
+#include "nodes/command_line/serving/process_host.hpp"
 #include "nodes/configuration/host_port.hpp"
-#include "nodes/configuration/log_settings.hpp"
 #include "nodes/erasure/closed_directory.hpp"
 #include "nodes/erasure/stored_erasures.hpp"
-#include "nodes/security/certificate_check.hpp"
 #include "nodes/telemetry/log_exporter.hpp"
 #include "nodes/telemetry/process_limits.hpp"
 #include "storage/data_directory.hpp"
 
 #include <spdlog/spdlog.h>
 
-#include <csignal>
 #include <memory>
 #include <optional>
-#include <variant>
 
 namespace touchline::nodes {
 
@@ -36,20 +29,6 @@ std::string check_limits() {
   return refusal_of(limits);
 }
 
-/// After SIGHUP. Connections between nodes read their certificates whenever one is made.
-void read_anew(const cluster_configuration& cluster, uint32_t id,
-               const std::shared_ptr<companion>& beside) {
-  if (auto wrong = reopen_log(); !wrong.empty())
-    spdlog::error("{}", wrong);
-  if (const auto& tls = cluster.tls)
-    for (auto& found : check_certificate({tls->ca, tls->certificate_of(id), tls->key_of(id)},
-                                         node_name(id), cluster.name))
-      spdlog::warn("{}", found.text);
-  if (beside)
-    beside->reload();
-  spdlog::info("reopened the log file and reloaded the certificates");
-}
-
 /// What the whole cluster has stored, through a connection that lives as long as it is read.
 whole_store_opener::result_type connect_to_store(const cluster_node_options& options,
                                                  cluster_node& node, std::function<bool()> stop) {
@@ -60,14 +39,10 @@ whole_store_opener::result_type connect_to_store(const cluster_node_options& opt
   return std::shared_ptr<const storage::store>{access, &access->store()};
 }
 
-/// A service is ready when its front serves, or after this time: without a majority of its cluster
-/// a front never does, and the other nodes may be started only when this one is ready.
-constexpr int64_t front_patience_ms = 5'000;
-
 /// A node writes before it can start: what its journal holds, and that it has started. While the
-/// disk is full it tries again, until a signal comes; the result is null then.
+/// disk is full it tries again, until it is stopped; the result is null then.
 tl::expected<std::unique_ptr<cluster_node>, refusal> start_when_there_is_room(
-  const cluster_node_setup& setup, const end_signals& signals, service_notice& manager) {
+  const cluster_node_setup& setup, server_host& host) {
   constexpr int retry_ms = 1'000;
   for (auto is_first = true;; is_first = false) {
     auto node = cluster_node::start(setup);
@@ -75,71 +50,43 @@ tl::expected<std::unique_ptr<cluster_node>, refusal> start_when_there_is_room(
       return node;
     if (is_first)
       spdlog::error("waiting until the disk has free space: {}", node.error().text);
-    manager.look(true, true);
-    if (signals.wait(retry_ms))
+    host.on_delay(node.error());
+    if (host.wait_for_stop(retry_ms))
       return nullptr;
   }
 }
 
-enum class restart : uint8_t { with_same_data, with_empty_directory };
-
-/// Runs a node until a signal or a failure ends it, and returns the exit status, or how it is to be
-/// started again.
-std::variant<int, restart> run_once(const cluster_node_setup& setup,
-                                    const cluster_node_options& options, const end_signals& signals,
-                                    std::weak_ptr<companion>& served, service_notice& manager,
-                                    const log_exporter& logs) {
-  auto node = start_when_there_is_room(setup, signals, manager);
+/// Runs a node until it is stopped, fails or has to be started again.
+server_end run_once(const cluster_node_setup& setup, const cluster_node_options& options,
+                    server_host& host, const log_exporter& logs) {
+  auto node = start_when_there_is_room(setup, host);
   if (!node) {
-    fail(node.error().text);
-    return node.error().code == CONFLICT ? exit_refused : 1;
+    host.on_failure(node.error());
+    return server_end::failure;
   }
   if (!*node)
-    return 0;
-  std::shared_ptr<companion> beside = options.beside ? options.beside(**node) : nullptr;
-  served = beside;
+    return server_end::stop;
+  const auto beside = options.beside ? options.beside(**node) : nullptr;
   std::optional<node_tasks> tasks{std::in_place, **node, options.config, options.id,
                                   options.backups};
-  constexpr int step_ms = 200;
-  const auto patient_until_ms = actors::system_clock().steady_ms() + front_patience_ms;
-  while (!signals.wait(step_ms)) {
-    logs.show_metrics((*node)->system());
-    if (auto why = (*node)->failure()) {
-      fail(why->text);
-      return why->code == CONFLICT ? exit_refused : 1;
-    }
-    if ((*node)->wants_renewal())
-      return restart::with_empty_directory;
-    if ((*node)->wants_restart())
-      return restart::with_same_data;
-    manager.look(!beside || beside->serves()
-                   || actors::system_clock().steady_ms() > patient_until_ms,
-                 !(*node)->is_stalled());
-  }
-  manager.stopping();
+  const auto end = host.watch({**node, beside.get(), options.config, options.id}, logs);
+  if (end != server_end::stop)
+    return end;
   tasks.reset();
   if (beside)
     beside->drain();
   spdlog::info("transferring leadership and shutting down");
   if (!(*node)->drain(options.config.cluster->drain_timeout_ms / 2))
     spdlog::warn("shutting down although no other node took over some of its partitions");
-  return 0;
+  return end;
 }
 
 } // namespace
 
-int run_node(const cluster_node_options& options) {
-  service_notice manager;
-  std::weak_ptr<companion> served;
-  const end_signals signals{[&] { read_anew(*options.config.cluster, options.id, served.lock()); }};
-  // A peer that has gone is no reason to end, nor is a file that may not grow: writing fails.
-  std::signal(SIGPIPE, SIG_IGN);
-  std::signal(SIGXFSZ, SIG_IGN);
+void serve_node(const cluster_node_options& options, server_host& host) {
   const log_exporter logs{options.config.tracing, node_name(options.id)};
-  if (auto wrong = check_limits(); !wrong.empty()) {
-    fail(wrong);
-    return exit_refused;
-  }
+  if (auto wrong = check_limits(); !wrong.empty())
+    return host.on_failure({CONFLICT, wrong});
   cluster_node_setup setup{options.config, options.id, std::nullopt};
   setup.certificates = options.certificates;
   setup.config_file = options.config_file;
@@ -150,27 +97,31 @@ int run_node(const cluster_node_options& options) {
   };
   if (options.join) {
     auto seed = parse_host_port(*options.join);
-    if (!seed) {
-      fail(seed.error());
-      return exit_refused;
-    }
+    if (!seed)
+      return host.on_failure({CONFLICT, seed.error()});
     setup.join = cluster::node_address{0, seed->host, seed->port};
   }
-  if (!wait_for_key_commands(setup.config.encryption, signals, &manager))
-    return 0;
+  if (!wait_for_key_commands(setup.config.encryption, host))
+    return;
   for (;;) {
-    const auto end = run_once(setup, options, signals, served, manager, logs);
-    if (const auto* status = std::get_if<int>(&end))
-      return *status;
+    const auto end = run_once(setup, options, host, logs);
+    if (end == server_end::stop || end == server_end::failure)
+      return;
     setup.config.accept_loss = false;
-    if (std::get<restart>(end) == restart::with_same_data)
+    if (end == server_end::restart)
       continue;
     const auto& directory = options.config.cluster->find(options.id)->data_directory;
-    if (auto done = storage::set_aside(directory); !done) {
-      fail(done.error().text);
-      return 1;
-    }
+    if (auto done = storage::set_aside(directory); !done)
+      return host.on_failure({STORAGE_FAILED, done.error().text});
   }
+}
+
+int run_node(const cluster_node_options& options) {
+  process_host host;
+  serve_node(options, host);
+  if (host.outcome() == OK)
+    return 0;
+  return host.outcome() == CONFLICT ? exit_refused : 1;
 }
 
 } // namespace touchline::nodes

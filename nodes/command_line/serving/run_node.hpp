@@ -34,6 +34,11 @@ struct cluster_node_options {
   std::filesystem::path config_file = {};
 };
 
+class server_host;
+
+/// Runs the node until the host stops it or it fails.
+void serve_node(const cluster_node_options& options, server_host& host);
+
 /// Runs the node until SIGINT or SIGTERM. Returns its exit status: 0 after an orderly end, 1 after
 /// a failure, `exit_refused` when it cannot run as configured.
 int run_node(const cluster_node_options& options);

@@ -47,6 +47,16 @@ std::optional<std::string> gatekeeper::account_of(const std::string& token) {
   return shown ? std::optional{shown->account()} : std::nullopt;
 }
 
+std::optional<std::string> gatekeeper::caller_of(const std::string& token) {
+  if (!nodes::is_service_token(token)) {
+    const auto account = account_of(token);
+    return account ? std::optional{"account " + *account} : std::nullopt;
+  }
+  std::lock_guard guard{mutex_};
+  const auto* known = grants_.find(token);
+  return known ? std::optional{"service token " + known->grant.token()} : std::nullopt;
+}
+
 std::string gatekeeper::device_of(const std::string& token, const std::string& account) const {
   // As of long ago, before it expired.
   auto shown = nodes::read_token(key_, token, 0);
@@ -54,9 +64,9 @@ std::string gatekeeper::device_of(const std::string& token, const std::string& a
 }
 
 void gatekeeper::authenticate(const std::string& token, grant_callback done) {
-  auto shown = read(token);
-  if (!shown)
-    return done(tl::unexpected{problem_of(shown.error())});
+  if (!nodes::is_service_token(token))
+    if (const auto shown = read(token); !shown)
+      return done(tl::unexpected{problem_of(shown.error())});
   std::optional<Grant> known;
   {
     std::lock_guard guard{mutex_};
@@ -66,14 +76,14 @@ void gatekeeper::authenticate(const std::string& token, grant_callback done) {
   }
   if (known)
     return done(std::move(*known));
-  auto check = std::make_shared<TokenCheck>();
-  check->set_account(shown->account());
-  check->set_token(shown->token());
-  client_.ask("token-check", *catalogue_data::find(number_of<TokenCheck>), std::move(check),
+  const auto query = nodes::query_for_token(key_, token, time_.now_ms());
+  if (!query)
+    return done(tl::unexpected{problem_of(query.error())});
+  client_.ask("token-check", *catalogue_data::find(query->number), query->body,
               [this, token, done = std::move(done)](const answer& x, int64_t retry_after_ms) {
                 Grant grant;
                 if (x.ok() && grant.ParseFromString(x.body)) {
-                  if (remember_ms_ > 0) {
+                  if (remember_ms_ > 0 || nodes::is_service_token(token)) {
                     std::lock_guard guard{mutex_};
                     grants_.put(token, {grant, time_.steady_ms() + remember_ms_});
                   }

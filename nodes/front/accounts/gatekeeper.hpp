@@ -38,6 +38,10 @@ public:
   /// The account of a token whose signature is good, whether or not it was revoked; nothing else.
   std::optional<std::string> account_of(const std::string& token);
 
+  /// Whose rate limit a token uses: its account's, or its own for a service token that has been
+  /// accepted before. Nothing for any other token.
+  std::optional<std::string> caller_of(const std::string& token);
+
   /// The id of a token of an account that was signed here, whether or not it is over: whoever shows
   /// it knew the password once. Empty for any other.
   std::string device_of(const std::string& token, const std::string& account) const;

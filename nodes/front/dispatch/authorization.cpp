@@ -1,6 +1,7 @@
 #include "nodes/front/dispatch/authorization.hpp"
 
 #include "messages/runtime/catalogue_check.hpp"
+#include "messages/runtime/permissions.hpp"
 #include "nodes/cluster/admin/operator_gate.hpp"
 
 namespace touchline::front {
@@ -11,10 +12,15 @@ void check_token(gateway& services, gateway_hooks& hooks, const std::string& tok
                  grant_callback done) {
   services.tokens.authenticate(
     token, [&hooks, done = std::move(done)](tl::expected<Grant, problem> grant) mutable {
-      if (!grant)
+      if (!grant || is_service(grant->account()))
         return done(std::move(grant));
       hooks.complete_grant(std::move(*grant), std::move(done));
     });
+}
+
+/// A service token is valid only on the routes of its messages.
+problem service_on_custom_route(const Grant& who) {
+  return problem_of(beyond_service_token(who.account(), "this route"));
 }
 
 /// Calls `then` for an admitted visitor, and tells any other to sign in.
@@ -68,6 +74,8 @@ void authorize(gateway& services, gateway_hooks& hooks, const shared_exchange& x
   }
   x->is_reading = route.allowed == permission::reader;
   authenticate(services, hooks, x, [x, &route] {
+    if (is_service(x->holder->account()))
+      return x->refuse(service_on_custom_route(*x->holder));
     if (route.allowed == permission::operators)
       if (auto why
           = cluster::check_authority(cluster::authority_of(*x->holder), cluster::need::look))
@@ -79,7 +87,12 @@ void authorize(gateway& services, gateway_hooks& hooks, const shared_exchange& x
 grant_source grant_source_of(gateway& services, gateway_hooks& hooks, const exchange& x) {
   if (auto token = gatekeeper::token_of(x.request))
     return [&services, &hooks, token = std::move(*token)](grant_callback done) {
-      check_token(services, hooks, token, std::move(done));
+      check_token(services, hooks, token,
+                  [done = std::move(done)](tl::expected<Grant, problem> grant) {
+                    if (grant && is_service(grant->account()))
+                      return done(tl::unexpected{service_on_custom_route(*grant)});
+                    done(std::move(grant));
+                  });
     };
   return x.url_credential.empty() ? grant_source{}
                                   : hooks.accept_url_credential(x).value_or(grant_source{});

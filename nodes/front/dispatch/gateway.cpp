@@ -41,8 +41,8 @@ std::unique_ptr<actors::client> gateway::client_for(const origin& by) const {
 }
 
 std::string gateway::caller_of(const exchange& x, const std::optional<std::string>& token) {
-  auto account = token ? tokens.account_of(*token) : std::nullopt;
-  return account ? "account " + *account : "address " + x.request.peer;
+  auto caller = token ? tokens.caller_of(*token) : std::nullopt;
+  return caller ? std::move(*caller) : "address " + x.request.peer;
 }
 
 bool gateway::admit(exchange& x, const std::optional<std::string>& token) {

@@ -5,7 +5,8 @@
 #include "nodes/access/local_cluster.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/cluster/peers/program_view.hpp"
-#include "nodes/security/password.hpp"
+#include "nodes/command_line/embedding/blocked_signals.hpp"
+#include "nodes/command_line/embedding/client_core.hpp"
 #include "nodes/security/readable_file.hpp"
 
 namespace touchline {
@@ -61,18 +62,15 @@ tl::expected<std::unique_ptr<nodes::cluster_access>, refusal> connect_to_nodes(
 
 } // namespace
 
-struct client::implementation {
-  std::unique_ptr<nodes::league_session> session;
-};
-
 tl::expected<client, refusal> client::connect(const application& app,
                                               const client_options& options) {
-  if (options.timeout.count() <= 0 || options.timeout > std::chrono::hours{24})
-    return invalid_client_options("The client's timeout must be between 1 ms and 24 hours.");
+  if (auto wrong = detail::check_client_limits(options.timeout, options.max_in_flight))
+    return tl::unexpected{std::move(*wrong)};
   if (options.certificate.empty() != options.key.empty())
     return invalid_client_options("Set both the client's certificate and its key, or neither.");
   if (auto mistake = nodes::install(app))
     return invalid_client_options(std::move(*mistake));
+  const nodes::blocked_signals blocked;
   auto access = connect_to_nodes(options);
   if (!access)
     return tl::unexpected{access.error()};
@@ -81,39 +79,34 @@ tl::expected<client, refusal> client::connect(const application& app,
                                    {.deadline_ms = options.timeout.count()});
   if (!session)
     return tl::unexpected{session.error()};
-  return client{std::make_unique<implementation>(implementation{std::move(*session)})};
+  return client{std::make_shared<detail::client_core>(options.timeout, options.max_in_flight,
+                                                      std::move(*session))};
 }
 
-client::client(std::unique_ptr<implementation> connected) : implementation_{std::move(connected)} {}
+client::client(std::shared_ptr<detail::client_core> core) : core_{std::move(core)} {}
 
 client::client(client&&) noexcept = default;
-client& client::operator=(client&&) noexcept = default;
-client::~client() = default;
 
-tl::expected<void, refusal> client::exchange(uint32_t number,
-                                             const google::protobuf::Message& message,
-                                             std::string id, read_consistency level,
-                                             google::protobuf::Message& reply) {
-  const auto* info = catalogue_data::find(number);
-  if (!info || info->descriptor != message.GetDescriptor())
-    return tl::unexpected<refusal>{
-      {INVALID_ARGUMENT, message.GetTypeName()
-                           + " is not in the application's catalogue. Add its file to "
-                             "touchline_catalogue()."}};
-  constexpr size_t id_bytes = 16;
-  if (id.empty())
-    id = nodes::random_hex(id_bytes);
-  const std::shared_ptr<google::protobuf::Message> copy{message.New()};
-  copy->CopyFrom(message);
-  const auto answered
-    = implementation_->session->ask(id, copy, *info, level == read_consistency::linearizable);
-  if (!answered.ok())
-    return tl::unexpected<refusal>{{answered.code, answered.text}};
-  if (!reply.ParseFromString(answered.body))
-    return tl::unexpected<refusal>{
-      {DAMAGED, info->name + " was accepted, but its reply is not a valid " + reply.GetTypeName()
-                  + ". Check that the entity answers with the type in the message's `reply`."}};
-  return {};
+client& client::operator=(client&& other) noexcept {
+  if (core_ && this != &other)
+    core_->close();
+  core_ = std::move(other.core_);
+  return *this;
+}
+
+client::~client() {
+  // The last callbacks may still use this object.
+  if (core_)
+    core_->close();
+}
+
+size_t client::in_flight() const noexcept {
+  return core_->in_flight();
+}
+
+tl::expected<void, refusal> client::submit(const google::protobuf::Message& message,
+                                           detail::client_request request) {
+  return core_->submit(message, std::move(request));
 }
 
 } // namespace touchline
