@@ -116,6 +116,13 @@ groups:
         annotations:
           summary: "The background job {{ $labels.name }} keeps failing on {{ $labels.instance }}."
           description: "Its work is retried, but is not getting done. Run `touchline nodes` to see why. See docs/operator/monitoring.md#jobfailing"
+      - alert: EffectsPaused
+        expr: sum by (effect) (touchline_effects_paused) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Calls of {{ $labels.effect }} are waiting, because the effect is paused."
+          description: "Run `effects` in the shell, and `effects resume` when they may run. See docs/operator/monitoring.md#effectspaused"
       - alert: SlowHandler
         expr: touchline_troubles{trouble="slow-handler"} > 0
         for: 5m

@@ -6,6 +6,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/configuration/application_settings.hpp"
+#include "nodes/configuration/effect_settings.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 
 #include <caf/config_value.hpp>
@@ -90,6 +91,8 @@ void read_node(settings_file& file, configuration& out) {
 
 void refuse_other_sections(settings_file& file) {
   std::vector<std::string> listed{"touchline", "cluster", "front", "backup"};
+  if (!installed_application().settings.empty())
+    listed.emplace_back("effects");
   std::ranges::move(extension<application_settings>().sections(), std::back_inserter(listed));
   std::set<std::string> known{listed.begin(), listed.end()};
   known.insert("caf");
@@ -124,6 +127,7 @@ configuration read_configuration(settings_file& file, bool unsafe_plain_text) {
   result.data_directory = file.absolute(result.data_directory);
   refuse_other_sections(file);
   read_node(file, result);
+  read_effects_section(file, result);
   if (file.settings().contains("cluster"))
     result.cluster = read_cluster(file, result.data_directory, unsafe_plain_text);
   const auto& log = result.log.file;

@@ -15,6 +15,7 @@
 #include <any>
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -43,6 +44,10 @@ struct configuration {
   log_settings log;
   /// Where it sends its traces.
   trace_settings tracing;
+  /// The section `effects`, by setting: values, and files that hold values. Only a serving node
+  /// reads those files; see `load_effect_settings`.
+  std::map<std::string, std::string> effect_values;
+  std::map<std::string, std::filesystem::path> effect_files;
   /// The application's own settings; see `application_settings::read`.
   std::any application;
   /// What the file says to CAF itself.

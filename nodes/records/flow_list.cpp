@@ -6,6 +6,7 @@
 #include "storage/streams/survey_flows.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <set>
 #include <utility>
@@ -161,12 +162,13 @@ result<std::optional<flow_page>> list_from_index(const storage::store& from,
   const auto lists_completed = what.state == name_of(flow_state::completed);
   if (lists_completed && what.limit > max_indexed_flow_page)
     return std::nullopt;
-  auto steps = read_open_steps(from);
-  if (!steps)
-    return tl::unexpected{std::move(steps.error())};
   open_flows open;
-  for (auto& x : *steps)
-    open[x.correlation].push_back(std::move(x));
+  for (auto& steps : std::array{read_open_steps(from), read_pending_effects(from)}) {
+    if (!steps)
+      return tl::unexpected{std::move(steps.error())};
+    for (auto& x : *steps)
+      open[x.correlation].push_back(std::move(x));
+  }
   if (open.size() > max_indexed_open_flows)
     return std::nullopt;
   storage::flow_query query{.set_aside = max_indexed_open_flows};

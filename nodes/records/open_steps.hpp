@@ -31,6 +31,8 @@ struct open_step {
   std::string dead_letter;
   /// It is a command that was handled, and whose answer was deferred and has not come.
   bool is_unanswered = false;
+  /// It is a pending call of an effect. `to` is "effect", and `id` is as `effects` lists it.
+  bool is_effect = false;
 };
 
 /// The name of a message in the catalogue, or "message NUMBER".
@@ -49,6 +51,13 @@ storage::result<std::vector<open_step>> read_undelivered(const storage::store& f
 
 /// A deferred command as a step that waits for its answer.
 open_step unanswered_step(const std::string& address, const Record& record);
+
+/// The pending effects of all entities.
+storage::result<std::vector<open_step>> read_pending_effects(const storage::store& from);
+
+/// The pending effects of one entity.
+storage::result<std::vector<open_step>> read_pending_effects(const storage::store& from,
+                                                             const std::string& address);
 
 /// The dead letter with this id, if it still exists.
 storage::result<std::optional<open_step>> read_letter_step(const storage::store& from,

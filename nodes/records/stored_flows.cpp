@@ -1,6 +1,8 @@
 #include "nodes/records/stored_flows.hpp"
 
+#include "actors/runtime/calls/call_table.hpp"
 #include "actors/runtime/client.hpp"
+#include "messages/runtime/calls.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
@@ -9,6 +11,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 #include <set>
 
 namespace touchline::nodes {
@@ -235,6 +238,7 @@ public:
         return;
       summary_.add(address, x);
       steps_.push_back(loose_step_of(address, x));
+      note_effects(address, x);
     };
     if (!ranges)
       return visit_all(from_, id_, add);
@@ -253,7 +257,17 @@ public:
       if (!x.step.from.empty())
         handled.insert(x.step.id);
     }
-    return read_undelivered(from_, id_, entities, handled);
+    auto open = read_undelivered(from_, id_, entities, handled);
+    if (!open)
+      return open;
+    for (const auto& [caller, calls] : effect_calls_) {
+      auto pending = read_pending_effects(from_, caller);
+      if (!pending)
+        return pending;
+      std::ranges::copy_if(*pending, std::back_inserter(*open),
+                           [this](const open_step& x) { return x.correlation == id_; });
+    }
+    return open;
   }
 
   /// Adds the flow's dead letters to `open`, unless they are there already. To be called once.
@@ -279,8 +293,21 @@ public:
   std::vector<flow_step> take_steps() { return step_order{std::move(steps_)}.take(); }
 
 private:
+  /// An effect's result is recorded without a sender, so the last step gets one here.
+  void note_effects(const std::string& address, const Record& record) {
+    if (const auto own = effect_calls_.find(address);
+        own != effect_calls_.end() && own->second.contains(record.calls().ended().id())
+        && record.cause().message() == number_of<EntityReply>)
+      steps_.back().step.from = "effect";
+    for (const auto& call : record.calls().opened())
+      if (actors::is_effect(call))
+        effect_calls_[address].insert(call.id());
+  }
+
   const storage::store& from_;
   const std::string& id_;
+  /// The ids of the flow's calls of effects, by caller.
+  std::map<std::string, std::set<uint64_t>> effect_calls_;
   summaries summary_;
   std::vector<loose_step> steps_;
 };
@@ -334,6 +361,10 @@ result<std::map<std::string, flow_summary>> read_flows(const storage::store& fro
   auto open = read_open_steps(from);
   if (!open)
     return tl::unexpected{open.error()};
+  auto effects = read_pending_effects(from);
+  if (!effects)
+    return tl::unexpected{effects.error()};
+  std::ranges::move(*effects, std::back_inserter(*open));
   return all.end(from, std::move(*open)).map([&all] { return std::move(all.flows); });
 }
 

@@ -19,6 +19,9 @@ tl::expected<report, std::string> show_history(session& with, const invocation& 
 /// subscriptions.
 std::vector<command> subscription_family();
 
+/// effects, cancel.
+std::vector<command> effect_family();
+
 /// send.
 std::vector<command> action_family();
 
@@ -28,7 +31,8 @@ std::vector<command> actor_family();
 /// All commands: the families, the shell's own (help, login, whoami, exit), and the application's.
 const command_table& all_commands();
 
-/// A part of `actor_family`.
+/// Parts of `actor_family`.
 command rebuild_command();
+command schedules_command();
 
 } // namespace touchline::shell

@@ -131,6 +131,9 @@ private:
 };
 
 std::string waits_text(const open_step& step, int64_t now_ms) {
+  if (step.is_effect)
+    return "Waiting for the effect " + step.message + ", call " + step.id + ". Run `effects "
+           + step.message + "` to see why.\n";
   auto what = "Waiting for " + step.to + (step.is_unanswered ? " to answer " : " to handle ")
               + step.message;
   if (!step.dead_letter.empty())

@@ -33,6 +33,8 @@ std::vector<std::string> history_row(const json& x) {
       sent += (sent.empty() ? "" : ", ") + cell_text(message["message"]) + " to "
               + cell_text(message["to"]);
   auto from = cell_text(x["from"]);
+  if (from.empty() && x["message"] == "entity.reply")
+    from = "runtime";
   return {x["position"].dump(),
           nodes::time_text(x["handled_ms"].get<int64_t>()),
           cell_text(x["node"]),
@@ -54,13 +56,27 @@ std::string timers_text(const json& record) {
   return out;
 }
 
-/// Adds a column for timers if any of the records has changed one.
-void add_timer_column(const json& records, text_table& table) {
-  if (std::ranges::none_of(records, [](const json& x) { return x.contains("timers"); }))
+/// The call that a record ended, and those that it made.
+std::string calls_text(const json& record) {
+  std::string out;
+  if (const auto ended = record.find("ended_call"); ended != record.end())
+    out = '#' + cell_text(ended->at("call")) + " ended: " + cell_text(ended->at("result"));
+  for (const auto& x : record.value("calls", json::array()))
+    out.append(out.empty() ? "#" : ", #")
+      .append(cell_text(x["call"]))
+      .append(" ")
+      .append(cell_text(x["message"]));
+  return out;
+}
+
+/// Adds a column unless it would be empty.
+void add_history_column(const char* title, std::string (*text_of)(const json&), const json& records,
+                        text_table& table) {
+  if (std::ranges::all_of(records, [text_of](const json& x) { return text_of(x).empty(); }))
     return;
-  table.columns.push_back({"Timers (UTC)", false, 12});
+  table.columns.push_back({title, false, 12});
   for (size_t i = 0; i < records.size(); ++i)
-    table.rows[i].push_back(timers_text(records[i]));
+    table.rows[i].push_back(text_of(records[i]));
 }
 
 text_table history_table() {
@@ -314,7 +330,8 @@ result show_history(session& with, const invocation& how) {
       break;
     next = progress->next_position;
   }
-  add_timer_column(out.data, *out.table);
+  add_history_column("Timers (UTC)", timers_text, out.data, *out.table);
+  add_history_column("Calls", calls_text, out.data, *out.table);
   auto shown_to = from + out.data.size();
   if (from > first || shown_to <= *last)
     out.after = "Records " + std::to_string(from) + " to " + std::to_string(shown_to - 1) + " of "

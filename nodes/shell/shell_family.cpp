@@ -82,8 +82,8 @@ std::vector<command> shell_family() {
 
 command_table make_table() {
   std::vector<command> all;
-  for (auto family : {cluster_family, record_family, subscription_family, action_family,
-                      actor_family, shell_family}) {
+  for (auto family : {cluster_family, record_family, subscription_family, effect_family,
+                      action_family, actor_family, shell_family}) {
     auto some = family();
     std::ranges::move(some, std::back_inserter(all));
   }

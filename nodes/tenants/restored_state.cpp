@@ -1,8 +1,11 @@
 #include "nodes/tenants/restored_state.hpp"
 
+#include "actors/runtime/effects/effect_control.hpp"
+#include "actors/runtime/effects/effect_executor.hpp"
 #include "actors/runtime/subscriptions/feed.hpp"
 #include "actors/runtime/subscriptions/replacements.hpp"
 #include "actors/runtime/subscriptions/subscription_list.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/restore/entity_rebuild.hpp"
@@ -10,6 +13,9 @@
 #include "nodes/records/stored_state.hpp"
 #include "nodes/subscriptions/stored_feed.hpp"
 #include "nodes/tenants/tenant_writer.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>
@@ -76,6 +82,37 @@ amendment_list amendments_of_subscriptions(const storage::store& from) {
   return out;
 }
 
+/// Effects without pending calls are paused too, because a restored timer or message can make a
+/// call that the old cluster has already made.
+amendment_list amendments_of_effects(const storage::store& from) {
+  const std::string address{actors::effect_control_address};
+  const auto last = from.last_position(address);
+  if (!last)
+    return tl::unexpected{last.error().text + '.'};
+  auto pauses = *last == 0 ? PausedEffects{} : read_state_of<PausedEffects>(from, address);
+  if (!pauses)
+    return tl::unexpected{pauses.error()};
+  std::vector<std::string> names;
+  for (const auto& effect : actors::installed_effects()) {
+    if (effect.options.is_safe_to_repeat)
+      continue;
+    auto& all = *pauses->mutable_paused();
+    const auto known = std::find_if(
+      all.begin(), all.end(), [&effect](const auto& x) { return x.number() == effect.number; });
+    auto& entry = known == all.end() ? *all.Add() : *known;
+    entry.set_number(effect.number);
+    entry.set_by_restore(true);
+    names.push_back(catalogue_data::find(effect.number)->name);
+  }
+  if (names.empty())
+    return {};
+  auto note = fmt::format("These effects are paused, because the old cluster may already have run "
+                          "their calls: {}. Start the server, review the calls with `effects` in "
+                          "the shell, and then enter `effects resume`.",
+                          fmt::join(names, ", "));
+  return std::vector{restore_amendment{address, {pauses->SerializeAsString()}, std::move(note)}};
+}
+
 tl::expected<entity_rebuild, std::string> replay_restored(const storage::store& from,
                                                           const std::string& address) {
   auto entity = entity_rebuild::begin(address);
@@ -120,7 +157,7 @@ tl::expected<std::vector<std::string>, std::string> amend_restored_state(
   std::vector<std::string> notes;
   for (const auto& list :
        {amendments_of_feeds(restored, how), amendments_of_subscriptions(restored),
-        extension<tenant_rules>().amendments(restored, how)}) {
+        amendments_of_effects(restored), extension<tenant_rules>().amendments(restored, how)}) {
     if (!list)
       return tl::unexpected{list.error()};
     for (const auto& change : *list) {

@@ -10,8 +10,8 @@
 namespace touchline::nodes {
 
 /// Gives the feeds new positions (shown_positions.hpp), takes subscriptions back to their feeds'
-/// ends, and adds the application's amendments. Returns their notes. Nothing else may use the store
-/// meanwhile.
+/// ends, pauses the effects that are not safe to repeat, and adds the application's amendments.
+/// Returns their notes. Nothing else may use the store meanwhile.
 tl::expected<std::vector<std::string>, std::string> amend_restored_state(
   storage::store& restored, const restore_circumstances& how);
 

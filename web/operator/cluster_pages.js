@@ -7,6 +7,7 @@ import { NodesPage } from './nodes_page.js';
 import { ActorsPage } from './actors_page.js';
 import { RestartsPage } from './restarts_page.js';
 import { DeadLettersPage } from './dead_letters_page.js';
+import { EffectsPage } from './effects_page.js';
 
 /** @typedef {[string, string, any]} Tab Its name in the address, its label and its component. */
 
@@ -16,6 +17,7 @@ const standardTabs = [
   ['actors', 'Actors', ActorsPage],
   ['restarts', 'Restarts', RestartsPage],
   ['dead-letters', 'Dead letters', DeadLettersPage],
+  ['effects', 'Effects', EffectsPage],
   ['flows', 'Flows', FlowsPage]
 ];
 

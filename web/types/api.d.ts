@@ -372,6 +372,25 @@ declare namespace Api {
     type Crest = {
         image: string;
     };
+    type CronReport = {
+        awaits_upgrade: boolean;
+        schedules: CronReport_Entry[];
+    };
+    type CronReport_Entry = {
+        cron: string;
+        message: string;
+        skips_missed: boolean;
+        status: CronStatus;
+        time_zone: string;
+    };
+    type CronStatus = {
+        last_run_ms: string | number;
+        name: string;
+        next_run_ms: string | number;
+        pending: number;
+        problem: string;
+        runs: string | number;
+    };
     type Cup = {
         complete: boolean;
         format: CupFormat;
@@ -673,6 +692,34 @@ declare namespace Api {
     };
     type Edition = {
         edition: string;
+    };
+    type EffectsReport = {
+        calls: EffectsReport_Call[];
+        effects: EffectsReport_Summary[];
+        missing_partitions: number[];
+        next: string;
+        retried: number;
+    };
+    type EffectsReport_Call = {
+        attempts: number;
+        called_ms: string | number;
+        effect: string;
+        error: string;
+        flow: string;
+        id: string;
+        idempotency_key: string;
+        node: string;
+        retry_in_ms: string | number;
+        state: string;
+    };
+    type EffectsReport_Summary = {
+        effect: string;
+        failing: number;
+        held: number;
+        paused: boolean;
+        paused_by_restore: boolean;
+        pending: number;
+        running: number;
     };
     type EventPage = {
         complete: boolean;
@@ -1580,6 +1627,13 @@ declare namespace Api {
     };
     type PasswordReset = {
         user: string;
+    };
+    type PausedEffects = {
+        paused: PausedEffects_Entry[];
+    };
+    type PausedEffects_Entry = {
+        by_restore: boolean;
+        number: number;
     };
     type Payment = {
         minor_units: string | number;
@@ -2714,6 +2768,38 @@ declare namespace Api {
             request: Record<string, any>;
             reply: ClusterDeadLetters;
         };
+        "GET /v1/cluster/effects": {
+            request: Record<string, any>;
+            reply: EffectsReport;
+        };
+        "POST /v1/cluster/effects/fail": {
+            request: {
+                call: string | number;
+                key: string;
+                kind: string;
+                reason: string;
+            };
+            reply: Committed;
+        };
+        "POST /v1/cluster/effects/pause": {
+            request: {
+                effect: string;
+            };
+            reply: PausedEffects;
+        };
+        "POST /v1/cluster/effects/resume": {
+            request: {
+                effect: string;
+            };
+            reply: PausedEffects;
+        };
+        "POST /v1/cluster/effects/retry": {
+            request: {
+                effect: string;
+                id: string;
+            };
+            reply: EffectsReport;
+        };
         "GET /v1/cluster/flows": {
             request: Record<string, any>;
             reply: ClusterFlows;
@@ -2725,6 +2811,10 @@ declare namespace Api {
         "GET /v1/cluster/partitions": {
             request: Record<string, any>;
             reply: ClusterPartitions;
+        };
+        "GET /v1/cluster/schedules": {
+            request: Record<string, any>;
+            reply: CronReport;
         };
         "GET /v1/cluster/supervisors": {
             request: Record<string, any>;

@@ -199,6 +199,8 @@ void print_records(const reading_check& x) {
   for (const auto& problem : x.problems)
     std::cout << "  " << problem << '\n';
   print_unlisted(x.unreadable, x.problems.size());
+  if (x.workflows > 0)
+    std::cout << "Open workflows: " << x.workflows << " replayed.\n";
 }
 
 /// False if the program would misread the data.

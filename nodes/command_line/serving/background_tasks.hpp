@@ -10,6 +10,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string>
 
 namespace touchline::nodes {
 
@@ -26,14 +27,38 @@ struct task_host {
   cluster::job_board* jobs = nullptr;
 };
 
+/// What an application's effects use of their node. The node calls these functions one at a time,
+/// from an actor, so they must not block. Attempts use the object from their own threads meanwhile.
+class node_services {
+public:
+  virtual ~node_services() = default;
+
+  /// The job, such as "email", of an effect that uses these services; its delays are ignored. Asked
+  /// once for each effect. Only attempts of such effects get `effect_attempt::services`, which
+  /// points to this base class. A stopping node waits for them, so they must obey their stop token.
+  virtual std::optional<job_options> job_of(uint32_t /*number*/) const { return std::nullopt; }
+
+  /// WORK in the log's "WORK failed and will be retried", for an effect that has a job.
+  virtual std::string work_of(uint32_t /*number*/, const std::string& caller) const {
+    return "the work for " + caller;
+  }
+
+  /// Whether this node is set up for a standing effect. If not, it is never due.
+  virtual bool offers(uint32_t /*number*/) const { return true; }
+
+  /// An entity that this node leads asks for this standing effect, or with null for none.
+  virtual void note_standing(const std::string& /*caller*/,
+                             const google::protobuf::Message* /*body*/) {}
+};
+
 /// Pass a derived class to `application::extend<background_tasks>`. By default there are none.
 class background_tasks {
 public:
   virtual ~background_tasks() = default;
 
   /// Called by `node_tasks` once the node runs. The tasks run until the result is destroyed, which
-  /// happens before the node hands over its partitions.
-  virtual std::shared_ptr<void> start(const configuration&, const task_host&) const {
+  /// happens after the last attempt that uses it, and before the node hands over its partitions.
+  virtual std::shared_ptr<node_services> start(const configuration&, const task_host&) const {
     return nullptr;
   }
 };

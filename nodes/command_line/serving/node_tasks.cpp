@@ -5,6 +5,7 @@
 #include "nodes/backup/backup_schedule.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 #include "nodes/command_line/serving/background_tasks.hpp"
+#include "nodes/command_line/serving/effect_runner.hpp"
 #include "nodes/command_line/serving/erasure_worker.hpp"
 #include "nodes/command_line/serving/feed_worker.hpp"
 
@@ -14,13 +15,13 @@ namespace touchline::nodes {
 
 struct node_tasks::running {
   running(const configuration& config, const task_host& host)
-    : of_application{extension<background_tasks>().start(config, host)},
-      erasures{host},
-      feeds{host} {}
+    : erasures{host},
+      feeds{host},
+      effects{config, host, extension<background_tasks>().start(config, host)} {}
 
-  std::shared_ptr<void> of_application;
   erasure_worker erasures;
   feed_worker feeds;
+  effect_runner effects;
   std::optional<backup_schedule> backups;
 };
 

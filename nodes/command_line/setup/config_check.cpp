@@ -4,6 +4,7 @@
 #include "nodes/backup/backup_configuration.hpp"
 #include "nodes/command_line/commands/key_command.hpp"
 #include "nodes/command_line/setup/file_check.hpp"
+#include "nodes/configuration/effect_settings.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/security/certificate_check.hpp"
 
@@ -223,6 +224,8 @@ checked_configuration check_configuration(const std::filesystem::path& path,
     check_front_certificates(*file, *result.config->cluster, nodes);
   result.summaries = extension<application_settings>().check(*file, *result.config);
   if (auto summary = check_encryption(*file, *result.config))
+    result.summaries.push_back(std::move(*summary));
+  if (auto summary = check_effect_settings(*file, *result.config))
     result.summaries.push_back(std::move(*summary));
   result.mistakes = file->mistakes();
   return result;

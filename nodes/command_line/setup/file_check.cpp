@@ -43,6 +43,8 @@ named_files files_of_node(settings_file file, const configuration& config,
       out.emplace_back(source->origin, source->value);
   if (const auto backups = read_backup(file, node.id))
     out.emplace_back("backup.key", backups->key);
+  for (const auto& [name, path] : config.effect_files)
+    out.emplace_back("effects." + name + "-file", path);
   std::ranges::move(extension<application_settings>().files(config), std::back_inserter(out));
   return out;
 }

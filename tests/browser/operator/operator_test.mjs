@@ -76,13 +76,14 @@ test('events appear as they are committed', async () => {
   await inspect('events');
 });
 
-test('actors, restarts and dead letters are shown', async () => {
+test('actors, restarts, dead letters and effects are shown', async () => {
   await openTab('Actors', '.actors th:text-is("transfer/ann/rent")');
   await inspect('actors');
   await openTab('Restarts', '.tree');
   await inspect('restarts');
   await openTab('Dead letters', 'main :text("No dead letters")');
   await inspect('dead-letters');
+  await openTab('Effects', 'main :text("No effects")');
 });
 
 test('a transfer is drawn as a flow', async () => {

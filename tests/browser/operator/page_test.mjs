@@ -431,6 +431,7 @@ const everyPage = {
   cluster: at('cluster'),
   actors: at('cluster', 'actors'),
   restarts: at('cluster', 'restarts'),
+  effects: at('cluster', 'effects'),
   'dead-letters': at('cluster', 'dead-letters'),
   flows: at('cluster', 'flows'),
   flow: null

@@ -84,10 +84,22 @@ test('before the upgrade is finished, "New league" works and leaves other league
   assert.deepEqual(await teamsOf('valley-2.1'), ['Elm', 'Fir']);
 });
 
+test('before the upgrade is finished, effects cannot be managed, and the page says why', async () => {
+  for (const verb of ['pause', 'resume', 'retry'])
+    assert.equal((await request('POST', `/v1/cluster/effects/${verb}`, {})).status, 501, verb);
+  await assert.rejects(cluster.run('', 'shell', '-c', 'effects'), /upgrade finish/u);
+  await drafts[0].goto(cluster.base(1) + '/#/cluster/effects');
+  await drafts[0].waitForSelector('.notice:has-text("Effects cannot be listed yet"):has-text("upgrade")');
+});
+
 test('afterwards, the keys of leagues that were created without a reservation are taken', async () => {
   await eventually(() => cluster.run('', 'upgrade', 'finish').catch(() => ''), 'upgrade finish');
   await eventually(() => canReserve('late'), 'reservations');
   assert.equal(await canReserve('valley.1'), false);
   assert.equal(await acceptDraft(drafts[2]), 'valley-3.1');
   assert.deepEqual(await teamsOf('valley.1'), ['Ash', 'Bay']);
+});
+
+test("afterwards, the open page lists the league's effects", async () => {
+  await drafts[0].waitForSelector('.effects button:text("Pause effect")');
 });

@@ -159,6 +159,8 @@ test('every operation of the document was called, and did what it is for', () =>
   const good = new Set(answers.filter(x => x.response.ok).map(x => x.operation));
   // Nobody in a new league is due to be erased, so retention_page_test calls this with a stored league.
   good.add('POST /v1/pyramids/{pyramid}/retention/extensions');
+  // The league has no call that can be failed, so effects_page_test does that in another application.
+  good.add('POST /v1/cluster/effects/fail');
   const missing = operationsOf(document)
     .map(x => `${x.method} ${x.path}`)
     .filter(x => !good.has(x));

@@ -38,6 +38,12 @@ const rights = rowsOf(`
   club.list            all      all      all       all      all
   club.remove          pyramid  -        -         -        all
   club.update          pyramid  -        -         -        all
+  cluster.effects.fail   -      -        -         -        all
+  cluster.effects.list   -      -        -         -        all
+  cluster.effects.pause  -      -        -         -        all
+  cluster.effects.resume -      -        -         -        all
+  cluster.effects.retry  -      -        -         -        all
+  cluster.schedules.list -      -        -         -        all
   crest.get            all      all      all       all      all
   cup.canceldraw       pyramid  -        -         -        all
   cup.create           pyramid  -        -         -        all
@@ -375,6 +381,7 @@ function bodyOf(name, scope, n) {
       calendar: { start: '2022-08-06', end: '2023-05-28', days: [{ weekday: 6 }] }
     },
     'club.create': { club: `club-${n}`, name: `Club ${n}` },
+    'cluster.effects.fail': { kind: 'team', key: 'en/a1', call: 1 },
     'cup.create': { league_name: 'A Cup', teams: fixtureList(['c1', 'c2', 'c3', 'c4']).teams },
     'cup.draw': {},
     'cup.update': { format: { third_place: n % 2 === 0 } },
@@ -777,8 +784,8 @@ test('every role may do what is for it', async () => {
     assert.ok(![401, 403, 405, 429].includes(status) && status < 500, title);
     // What others were refused is done for whom it is for, unless there is nothing to read, no club
     // that is there twice, no season that is over, no request of another club, no match to referee, no
-    // crest, no file to load and nobody who is hidden.
-    const isNothing = /{person}|{(transfer|id|proposal|link)}$|\/(acceptance|consent|crest|extensions|league-data|match-reports|merges|splits|next|referee\/answer)$/.test(x.operation.path);
+    // crest, no pending call, no file to load and nobody who is hidden.
+    const isNothing = /{person}|{(transfer|id|proposal|link)}$|\/(acceptance|consent|crest|effects\/fail|extensions|league-data|match-reports|merges|splits|next|referee\/answer)$/.test(x.operation.path);
     if (x.caller.role === 'operator' && x.what === 'own' && !isNothing && !needsMore(x.operation))
       assert.ok(status < 300, title);
   }

@@ -248,6 +248,26 @@ tests:
               summary: "The background job retention keeps failing on one."
               description: "Its work is retried, but is not getting done. Run `touchline nodes` to see why. See docs/operator/monitoring.md#jobfailing"
 
+  - name: calls of a paused effect make one ticket, also across a failover
+    interval: 1m
+    input_series:
+      - series: 'touchline_effects_paused{instance="one", effect="card.charge"}'
+        values: 3x9 0x10
+      - series: 'touchline_effects_paused{instance="two", effect="card.charge"}'
+        values: 0x9 3x10
+      - series: 'touchline_effects_paused{instance="two", effect="card.refund"}'
+        values: 0x20
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: EffectsPaused
+      - eval_time: 16m
+        alertname: EffectsPaused
+        exp_alerts:
+          - exp_labels: {effect: card.charge, severity: ticket}
+            exp_annotations:
+              summary: "Calls of card.charge are waiting, because the effect is paused."
+              description: "Run `effects` in the shell, and `effects resume` when they may run. See docs/operator/monitoring.md#effectspaused"
+
   - name: a stuck handler makes a ticket, and one slow call does not
     interval: 15s
     input_series:

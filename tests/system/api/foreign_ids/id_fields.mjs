@@ -29,7 +29,7 @@ const numberIds = { match: ['number'], request: ['request'] };
 const otherTexts = words(`
   abandoned_on accept active add address after age_group attempt away_name barred before code colour
   column competition confirm contact corrections crest currency cut_off date date_of_birth dates end
-  ending_reason eventsource file filter fingerprint forget from headings home_name if import include
+  effect ending_reason eventsource file filter fingerprint forget from headings home_name if import include
   invitation keep key kick_offs kind kinds language league_name legal_notice letter listed locale
   mail mask meetings message minor_units name names new_password next_season parameter password
   pattern phrase pitch pitches plan points_halved points_per_game position posted_ms postponed_from

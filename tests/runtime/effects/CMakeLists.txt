@@ -1,0 +1,11 @@
+# Effects on real nodes, with the application in shop.cpp.
+touchline_catalogue(shop_messages shop.proto)
+add_executable(effects_shop shop.cpp)
+target_link_libraries(effects_shop PRIVATE shop_messages)
+foreach(target shop_messages effects_shop)
+  target_compile_options(${target} PRIVATE -O0)
+endforeach()
+
+touchline_node_test(effect_settings_test settings_test.mjs)
+touchline_node_test(running_effects_test running_test.mjs LABELS cluster)
+touchline_node_test(stored_effects_test stored_test.mjs LABELS cluster)
