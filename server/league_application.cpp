@@ -20,9 +20,11 @@
 #include "actors/league/team_manager/team.hpp"
 #include "actors/league/team_manager/team_manager.hpp"
 #include "actors/league/transfer_manager/transfer_manager.hpp"
+#include "actors/league/transfer_manager/transfer_workflow.hpp"
 #include "messages/league/league_messages.hpp"
 #include "messages/league/privacy/league_policy.hpp"
 #include "server/commands/league_commands.hpp"
+#include "server/effects/league_effects.hpp"
 #include "server/forecasts/league_forecasts.hpp"
 #include "server/history/league_move_rules.hpp"
 #include "server/history/league_record_rules.hpp"
@@ -47,6 +49,7 @@ application league_application() {
   app.entity<actors::stats_manager>();
   app.entity<actors::sponsor_manager>();
   app.entity<actors::transfer_manager>();
+  app.workflow<actors::run_transfer>("transfer");
   app.entity<actors::league_accounts>();
   app.entity<actors::match_desk>();
   app.entity<actors::line_ups>();
@@ -63,6 +66,7 @@ application league_application() {
 
   app.extend<access_policy>(std::make_shared<league_policy>());
   app.extend<nodes::answer_review>(std::make_shared<nodes::clash_review>());
+  add_effects(app);
   add_routes(app);
   add_commands(app);
   add_shell_commands(app);

@@ -25,14 +25,19 @@ std::string introduction() {
            "- S (synchronous): the reply is sent after the commit and contains the result.\n"
            "- A (asynchronous): the reply is sent after the commit and contains \"accepted\" and "
            "the command's ID.\n"
-           "- R (read): the message changes nothing.\n\n"
+           "- R (read): the message changes nothing.\n"
+           "- E (effect): a function that may do I/O handles the message, so it has no "
+           "receiver.\n\n"
            "A receiver is an address of the form `kind/key`, whose key is built from the message's "
            "fields.\n"
            "`{field:function}` stands for a value derived from a field, such as the tenant that it "
            "belongs to.\n";
 }
 
-std::string_view letter_of(message_mode mode) {
+std::string_view letter_of(const message_info& message) {
+  if (message.is_effect)
+    return "E";
+  const auto mode = message.mode;
   return mode == message_mode::synchronous ? "S" : mode == message_mode::asynchronous ? "A" : "R";
 }
 
@@ -81,7 +86,7 @@ std::string messages_section() {
     for (auto& alias : x.aliases)
       names += ", also " + code(alias);
     out += "| " + names + " | " + x.description + " | ";
-    out.append(letter_of(x.mode)).append(" | ");
+    out.append(letter_of(x)).append(" | ");
     out += joined(x.senders, ", ") + " | " + receivers_of(x) + " |\n";
   }
   return out;

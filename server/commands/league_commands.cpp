@@ -2,15 +2,11 @@
 
 #include "nodes/command_line/application_commands.hpp"
 #include "nodes/command_line/help_layout.hpp"
-#include "nodes/command_line/serving/background_tasks.hpp"
 #include "server/commands/demo_command.hpp"
 #include "server/commands/fixtures_command.hpp"
 #include "server/commands/forecast_command.hpp"
 #include "server/commands/league_command_line.hpp"
 #include "server/commands/person_commands.hpp"
-#include "server/deletion/league_deleter.hpp"
-#include "server/mail/mail_sender.hpp"
-#include "server/retention/retention_worker.hpp"
 #include "server/settings/league_settings.hpp"
 
 namespace touchline::nodes {
@@ -60,27 +56,6 @@ public:
   }
 };
 
-/// Deletes leagues after their grace period, erases people after their retention period, and sends
-/// the leagues' email if the configuration has a section `mail`.
-class league_tasks final : public background_tasks {
-public:
-  std::shared_ptr<void> start(const configuration& config, const task_host& host) const override {
-    struct running {
-      std::optional<league_deleter> deleter;
-      std::optional<retention_worker> retention;
-      std::optional<mail::mail_sender> sender;
-    };
-    auto tasks = std::make_shared<running>();
-    tasks->deleter.emplace(host);
-    tasks->retention.emplace(host);
-    if (const auto& settings = league_settings_of(config).mail)
-      tasks->sender.emplace(mail::sender_surroundings{host.system, host.runtime, host.key,
-                                                      &host.runtime.time(), host.jobs},
-                            *settings);
-    return tasks;
-  }
-};
-
 } // namespace
 
 } // namespace touchline::nodes
@@ -88,5 +63,4 @@ public:
 void touchline::add_commands(application& app) {
   nodes::add_settings(app);
   app.extend<nodes::application_commands>(std::make_shared<nodes::league_commands>());
-  app.extend<nodes::background_tasks>(std::make_shared<nodes::league_tasks>());
 }

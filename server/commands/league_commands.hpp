@@ -4,7 +4,7 @@
 
 namespace touchline {
 
-/// Adds to the league its subcommands, settings and email.
+/// Adds to the league its subcommands and settings.
 void add_commands(application& app);
 
 } // namespace touchline

@@ -1,5 +1,7 @@
 #include "actors/league/league_deletion/league_deletion.hpp"
 
+#include "messages/league/administration/league_effects.hpp"
+
 namespace touchline::actors {
 
 decided<LeagueDeletion> league_deletion::decide(const state& present,
@@ -40,8 +42,7 @@ decided<LeagueDeletion> league_deletion::decide(const state& present,
     restarted.set_due_ms(head.latest_ms() + deletion_grace_ms);
     return decision<event>{}.answer_with(restarted).record(restarted);
   }
-  if (present.stage() == NO_DELETION || message.completed() != present.stage()
-      || (present.stage() == GRACE_PERIOD && head.earliest_ms() < present.due_ms()))
+  if (message.completed() != present.stage() || !is_deletion_due(present, head.earliest_ms()))
     return refuse(CONFLICT, "The deletion of " + message.pyramid() + " has changed meanwhile.");
   auto next = present;
   if (present.stage() == GRACE_PERIOD) {
@@ -57,6 +58,19 @@ decided<LeagueDeletion> league_deletion::decide(const state& present,
 
 void league_deletion::apply(state& present, const event& next) {
   present = next;
+}
+
+std::optional<standing_effect> league_deletion::wanted_effect(const state& present,
+                                                              const std::string& pyramid) {
+  if (present.stage() == NO_DELETION)
+    return std::nullopt;
+  auto request = std::make_shared<DeletionRun>();
+  request->set_pyramid(pyramid);
+  auto is_due = [present](int64_t now_ms, const clock_doubt& doubt) {
+    return is_deletion_due(present, now_ms - doubt.ahead_ms)
+           || is_deletion_misdated(present, now_ms + doubt.behind_ms);
+  };
+  return standing_effect{number_of<DeletionRun>, std::move(request), std::move(is_due)};
 }
 
 } // namespace touchline::actors

@@ -18,6 +18,12 @@ inline bool is_deletion_misdated(const LeagueDeletion& request, int64_t latest_m
          && is_future_dated(request.due_ms() - deletion_grace_ms, latest_ms);
 }
 
+/// Whether a deletion has started or its grace period is certainly over.
+inline bool is_deletion_due(const LeagueDeletion& request, int64_t earliest_ms) {
+  return request.stage() == GRACE_PERIOD ? earliest_ms >= request.due_ms()
+                                         : request.stage() != NO_DELETION;
+}
+
 /// The context "league-deletion". server/deletion/ does the deleting.
 struct league_deletion {
   static constexpr std::string_view kind = "league-deletion";
@@ -38,6 +44,9 @@ struct league_deletion {
   static decided<event> decide(const state&, const DeletionAdvance&, const header&);
 
   static void apply(state&, const event&);
+
+  /// deletion.run, while the deletion is due or misdated.
+  static std::optional<standing_effect> wanted_effect(const state&, const std::string& pyramid);
 };
 
 } // namespace touchline::actors

@@ -2,9 +2,11 @@
 #include "actors/league/mail_manager/alerts.hpp"
 #include "actors/league/mail_manager/mail_manager.hpp"
 #include "actors/league/mail_manager/match_emails.hpp"
+#include "messages/league/administration/league_effects.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <string_view>
 #include <tuple>
@@ -48,25 +50,32 @@ int64_t unless_misdated(int64_t due_ms, int64_t time_ms, int64_t longest_delay_m
   return is_due_or_misdated(due_ms, time_ms, longest_delay_ms) ? std::min(due_ms, time_ms) : due_ms;
 }
 
+/// The longest time for which an email can have been told to wait.
+int64_t letter_delay_ms(const MailLetter& letter) {
+  return letter.reason().empty()
+           ? std::clamp<int64_t>(letter.due_ms() - letter.made_ms(), 0, gathering_ms)
+           : pause_after(letter.attempts());
+}
+
 /// When an email can be taken, as seen at `time_ms`.
 int64_t free_ms(const WaitingLetter& x, int64_t time_ms) {
-  const auto& letter = x.letter();
-  const auto delay_ms = letter.reason().empty()
-                          ? std::clamp<int64_t>(letter.due_ms() - letter.made_ms(), 0, gathering_ms)
-                          : pause_after(letter.attempts());
-  return std::max(unless_misdated(letter.due_ms(), time_ms, delay_ms),
+  return std::max(unless_misdated(x.letter().due_ms(), time_ms, letter_delay_ms(x.letter())),
                   unless_misdated(x.taken_until_ms(), time_ms, max_lease_ms));
 }
 
 // -- pauses (docs/adr/0056-pausing-the-mail-queue.md) ---------------------------------------------
 
-/// When a paused queue may try this email. The interval doubles while the pause lasts. An email
-/// that was never tried does not wait that long, because the server may object only to the others.
+/// The interval doubles while the pause lasts. An email that was never tried does not wait that
+/// long, because the server may object only to the others.
+int64_t probe_interval_ms(const MailPause& pause, const MailLetter& letter) {
+  return letter.reason().empty() ? first_mail_pause_ms
+                                 : std::clamp(pause.tried_ms() - pause.since_ms(),
+                                              first_mail_pause_ms, longest_probe_interval_ms);
+}
+
+/// When a paused queue may try this email.
 int64_t probe_ms(const MailPause& pause, const WaitingLetter& x, int64_t time_ms) {
-  const auto interval_ms = x.letter().reason().empty()
-                             ? first_mail_pause_ms
-                             : std::clamp(pause.tried_ms() - pause.since_ms(), first_mail_pause_ms,
-                                          longest_probe_interval_ms);
+  const auto interval_ms = probe_interval_ms(pause, x.letter());
   return std::max(free_ms(x, time_ms),
                   unless_misdated(pause.tried_ms() + interval_ms, time_ms, interval_ms));
 }
@@ -118,9 +127,63 @@ decision<event> put_off(const MailManagerState& now, const WaitingLetter& x,
   return std::move(result.record(std::move(outcome)));
 }
 
+/// Tells whether any email of a queue can be taken, without a copy of the queue.
+class mail_due_check {
+public:
+  explicit mail_due_check(const MailManagerState& state) : tried_ms_{state.pause().tried_ms()} {
+    std::set<std::string_view> accounts;
+    for (const auto& x : state.waiting()) {
+      const auto& letter = x.letter();
+      if (state.has_pause() && !accounts.insert(letter.account()).second)
+        continue;
+      const auto interval_ms = state.has_pause() ? probe_interval_ms(state.pause(), letter) : 0;
+      auto& times = groups_[{x.taken_until_ms(), interval_ms}];
+      times.first_due_ms = std::min(times.first_due_ms, letter.due_ms());
+      times.last_set_ms = std::max(times.last_set_ms, letter.due_ms() - letter_delay_ms(letter));
+    }
+  }
+
+  bool operator()(int64_t now_ms, const clock_doubt&) const {
+    return std::ranges::any_of(groups_, [this, now_ms](const auto& group) {
+      const auto [lease_ms, interval_ms] = group.first;
+      const auto& times = group.second;
+      return (times.first_due_ms <= now_ms || is_future_dated(times.last_set_ms, now_ms))
+             && is_due_or_misdated(lease_ms, now_ms, max_lease_ms)
+             && is_due_or_misdated(tried_ms_ + interval_ms, now_ms, interval_ms);
+    });
+  }
+
+private:
+  struct due_times {
+    int64_t first_due_ms = INT64_MAX;
+    /// When the latest delay began.
+    int64_t last_set_ms = 0;
+  };
+
+  int64_t tried_ms_;
+  /// By the end of the lease and the probe interval, which nearly all emails share.
+  std::map<std::pair<int64_t, int64_t>, due_times> groups_;
+};
+
 } // namespace
 
 // -- sending --------------------------------------------------------------------------------------
+
+std::optional<standing_effect> mail_manager::wanted_effect(const state& now,
+                                                           const std::string& pyramid) {
+  if (now.waiting().empty() && now.failed().empty())
+    return std::nullopt;
+  auto request = std::make_shared<MailSend>();
+  request->set_pyramid(pyramid);
+  request->set_waiting(static_cast<uint32_t>(now.waiting_size()));
+  request->set_failed(static_cast<uint32_t>(now.failed_size()));
+  // Failed emails need no work, but count in the metrics.
+  if (now.waiting().empty())
+    return standing_effect{number_of<MailSend>, std::move(request), nullptr};
+  if (now.has_pause())
+    request->set_pause_reason(now.pause().reason());
+  return standing_effect{number_of<MailSend>, std::move(request), mail_due_check{now}};
+}
 
 decided<event> mail_manager::decide(const state& now, const MailTake& message, const header& head) {
   decision<event> result;

@@ -1,7 +1,7 @@
 // The mail of a pyramid: who gets what, and the letters that wait until a mail server has taken
 // them. Address: mail-manager/PYRAMID, and mail-manager/_ for accounts of no pyramid. Nothing is
-// sent here: who sends takes one letter at a time and reports what became of it
-// (server/mail/mail_sender.hpp).
+// sent here: the effect mail.send takes one email at a time and reports the outcome
+// (server/mail/mail_effect.hpp).
 #pragma once
 
 #include "actors/league/mail_manager/mail_limits.hpp"
@@ -69,6 +69,9 @@ struct mail_manager {
 
   /// The next daily check or scheduled item. 0 if nobody gets email.
   static int64_t deadline_ms(const state&);
+
+  /// mail.send, which is due whenever mail.take would find an email.
+  static std::optional<standing_effect> wanted_effect(const state&, const std::string& pyramid);
 };
 
 } // namespace touchline::actors

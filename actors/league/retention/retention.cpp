@@ -1,6 +1,7 @@
 #include "actors/league/retention/retention.hpp"
 
 #include "actors/league/pyramid/league_task.hpp"
+#include "messages/league/administration/league_effects.hpp"
 #include "messages/league/administration/mail.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -277,6 +278,20 @@ void retention::apply(state& present, const event& change) {
     case event::EVENT_NOT_SET:
       return;
   }
+}
+
+std::optional<standing_effect> retention::wanted_effect(const state& present,
+                                                        const std::string& pyramid) {
+  const auto has_accounts = !present.deleted_accounts().empty();
+  if (present.months() == 0 && !has_accounts)
+    return std::nullopt;
+  auto request = std::make_shared<RetentionRun>();
+  request->set_pyramid(pyramid);
+  const auto check_ms = present.next_check_ms();
+  const auto is_due = [has_accounts, check_ms](int64_t now_ms, const clock_doubt& doubt) {
+    return has_accounts || is_retention_check_due(check_ms, now_ms, doubt);
+  };
+  return standing_effect{number_of<RetentionRun>, std::move(request), is_due};
 }
 
 } // namespace touchline::actors

@@ -32,6 +32,12 @@ inline constexpr int max_unreleased_accounts = 10'000;
 /// When the league is to be told about somebody who left at `left_ms`.
 int64_t retention_notice_ms(int64_t left_ms, uint32_t months);
 
+/// Whether a league's next check is due. A clock that is behind would withdraw the notices that
+/// have been given, so the check waits for it.
+inline bool is_retention_check_due(int64_t check_ms, int64_t now_ms, const clock_doubt& doubt) {
+  return doubt.behind_ms == 0 && is_due_or_misdated(check_ms, now_ms, retention_day_ms);
+}
+
 /// The context "retention". server/retention/ finds who has left, and erases them.
 struct retention {
   static constexpr std::string_view kind = "retention";
@@ -56,6 +62,9 @@ struct retention {
   static decided<event> decide(const state&, const RetentionRelease&, const header&);
 
   static void apply(state&, const event&);
+
+  /// retention.run, when the check is due or deleted accounts wait to be released.
+  static std::optional<standing_effect> wanted_effect(const state&, const std::string& pyramid);
 };
 
 } // namespace touchline::actors

@@ -178,6 +178,11 @@ std::vector<example> commands_before_deletion() {
 /// Subscriptions, deletion, erasure and loading.
 std::vector<example> runtime_commands() {
   return {
+    {"cluster.effects.pause", "effect: 'mail.send'"},
+    {"cluster.effects.resume", "effect: 'mail.send'"},
+    {"token.service.create", "service: 'scores' messages: 'result.create' hash: '" + proof + "'"},
+    {"token.service.create", "service: 'old' messages: 'team.get' hash: '" + other_proof + "'"},
+    {"token.service.revoke", "service: 'old'"},
     {"feed.subscribe", feed_text + "subscription { name: 'pull' owner: 'chief' }"},
     {"feed.extend", feed_text + "ends { address: 'team-manager/sun' position: 2 }"},
     {"feed.seek", feed_text + "name: 'pull' position: 1"},
@@ -439,6 +444,10 @@ std::vector<example> reads() {
           {"availability.list", "pyramid: 'sun'"},
           {"retention.get", "pyramid: 'sun'"},
           {"erasure.list", ""},
+          {"cluster.effects.list", ""},
+          {"cluster.schedules.list", ""},
+          {"token.service.list", ""},
+          {"token.service.check", "hash: '" + proof + "'"},
           {"tenant.locks", loader_text(loaded_entity)},
           {"feed.subscription", feed_text + "name: 'hook'"},
           {"feed.subscriptions", feed_text},
@@ -485,6 +494,11 @@ std::string id_of(const example& x, size_t place) {
   return "every/" + x.message + '/' + std::to_string(place);
 }
 
+/// These need a pending call, a workflow or a schedule, so the runtime's own tests cover them.
+const std::set<std::string> tested_elsewhere{"entity.reply",         "entity.cancel",
+                                             "entity.resume",        "cluster.effects.retry",
+                                             "cluster.effects.fail", "cluster.schedules.update"};
+
 /// A node that has taken all commands, with their first answers.
 struct played_node {
   test_node node;
@@ -525,7 +539,7 @@ struct played_node {
 } // namespace
 
 BOOST_AUTO_TEST_CASE(there_is_an_example_of_every_message_that_comes_from_outside) {
-  std::set<std::string> with_example;
+  auto with_example = tested_elsewhere;
   for (auto& x : commands())
     with_example.insert(x.message);
   for (auto& x : reads())
@@ -677,11 +691,12 @@ BOOST_AUTO_TEST_CASE(every_message_between_entities_is_handled_once_by_each_of_i
   for (auto& [what, count] : times)
     BOOST_TEST(count == 1, std::get<0>(what) << " handled a message of " << std::get<1>(what) << " "
                                              << count << " times");
-  // season.follow is sent only while an upgrade is unfinished; rollover_test covers it.
+  // season.follow and pyramid.report are sent during an upgrade; tests/league/seasons covers them.
   // A deletion leaves a tombstone instead of a record.
-  const std::set<std::string> without_record{"deadline.passed", "season.follow", "account.delete",
-                                             "entity.delete"};
+  const std::set<std::string> without_record{"deadline.passed", "season.follow", "pyramid.report",
+                                             "account.delete", "entity.delete"};
   for (auto& message : catalogue_data::messages())
-    if (message.mode != message_mode::read && !without_record.contains(message.name))
+    if (message.mode != message_mode::read && !message.is_effect
+        && !without_record.contains(message.name) && !tested_elsewhere.contains(message.name))
       BOOST_TEST(handled.contains(message.name), message.name << " was not handled");
 }

@@ -58,7 +58,25 @@ public:
       mail_manager::apply(state_, fact);
       events_.push_back(fact);
     }
+    // Filling the queue to its limit would take too long otherwise.
+    if (!decided->events.empty() && state_.waiting_size() < 10)
+      check_effect_is_due_with_the_queue();
     return decided->refused ? said(*decided->refused) : "ok";
+  }
+
+  /// Also at times that only a wrong clock shows.
+  void check_effect_is_due_with_the_queue() const {
+    const auto effect = mail_manager::wanted_effect(state_, pyramid_);
+    for (const int64_t offset :
+         {-day, -5 * minute, -minute, 0 * minute, minute / 12, minute, 5 * minute, day}) {
+      header head;
+      head.time_ms = now_ms + offset;
+      Mail queue;
+      queue.ParseFromString(mail_manager::decide(state_, MailGet{}, head)->reply);
+      const auto is_due = effect && effect->is_due && effect->is_due(head.time_ms, {});
+      if (is_due != (queue.waiting() > 0 && queue.next_ms() <= head.time_ms))
+        BOOST_ERROR("mail.send and mail.get disagree at " << head.time_ms << ": " << shown(state_));
+    }
   }
 
   void subscribe(const std::string& account, const std::vector<std::string>& teams,

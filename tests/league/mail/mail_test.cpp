@@ -3,10 +3,9 @@
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/security/certificates.hpp"
-#include "server/mail/mail_sender.hpp"
 #include "server/mail/subscription_key.hpp"
 #include "tests/support/front/served_node.hpp"
-#include "tests/support/mail/mail_server.hpp"
+#include "tests/support/mail/league_jobs.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -23,15 +22,10 @@ namespace {
 constexpr const char* front_address = "https://league.test";
 
 nodes::mail_settings settings_for(const mail_server& server) {
-  nodes::mail_settings out;
-  out.server = "127.0.0.1";
-  out.port = static_cast<uint16_t>(server.port());
-  out.encryption = nodes::mail_encryption::none;
-  out.from = "office@league.test";
+  auto out = mail_settings_for(server);
   out.name = "Sunday League";
   out.address = front_address;
   out.timeout_ms = 5'000;
-  out.letters_per_minute = 6'000;
   return out;
 }
 
@@ -47,11 +41,7 @@ struct office {
     : node{sends ? with_mail() : front::front_configuration{}},
       boss{node.make_account("en/boss", LEAGUE_ADMINISTRATOR)} {
     if (sends)
-      sender = std::make_unique<mail::mail_sender>(
-        mail::sender_surroundings{
-          node.league().system(), node.league().node().runtime(),
-          [key = node.league().key().value()] { return std::optional{key}; }},
-        std::move(settings));
+      jobs.emplace(node.league().node().host(), std::move(settings));
   }
 
   http_reply ask(const std::string& method, const std::string& target, const json& body = {}) {
@@ -79,7 +69,7 @@ struct office {
 
   served_node node;
   std::string boss;
-  std::unique_ptr<mail::mail_sender> sender;
+  std::optional<league_jobs> jobs;
 };
 
 /// What stands behind a mark in a letter, until the end of its line.

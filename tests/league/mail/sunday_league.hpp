@@ -5,9 +5,8 @@
 #include "actors/league/mail_manager/mail_manager.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/cluster/cluster_node.hpp"
-#include "server/mail/mail_sender.hpp"
 #include "tests/support/actors/test_node.hpp"
-#include "tests/support/mail/mail_server.hpp"
+#include "tests/support/mail/league_jobs.hpp"
 
 #include <google/protobuf/text_format.h>
 
@@ -108,17 +107,16 @@ public:
     nodes::cluster_node_setup setup;
     setup.config = configuration();
     setup.seams.time = &time;
+    setup.has_door = true;
     node_ = std::move(nodes::cluster_node::start(setup).value());
     client_ = std::make_unique<actors::client>(node_->system(), node_->runtime().routes(), time);
     open_season("sunday", "Premier Division");
     send("pyramid.update", "pyramid: 'sunday' settings { name: 'Millbrook League' "
                            "time_zone: 'Europe/Berlin' } "
                            "divisions { league: 'sunday' name: 'Premier Division' tier: 1 }");
-    const auto key = nodes::identity_key::open(configuration().data_directory).value();
-    sender_ = std::make_unique<mail::mail_sender>(
-      mail::sender_surroundings{node_->system(), node_->runtime(),
-                                [key] { return std::optional{key}; }, &time},
-      settings());
+    auto settings = mail_settings_for(server);
+    settings.sender_domains = {"sunday.test"};
+    jobs_.emplace(*node_, settings);
   }
 
   /// Creates the teams and the fixtures of a division that has no league around it.
@@ -212,7 +210,7 @@ public:
 
   /// Frees the data directory.
   void stop() {
-    sender_.reset();
+    jobs_.reset();
     client_.reset();
     node_.reset();
   }
@@ -256,22 +254,10 @@ private:
       all, [this](const auto& x) { return std::cmp_less_equal(x.deadline_ms, time.now_ms()); });
   }
 
-  nodes::mail_settings settings() const {
-    nodes::mail_settings out;
-    out.server = "127.0.0.1";
-    out.port = static_cast<uint16_t>(server.port());
-    out.encryption = nodes::mail_encryption::none;
-    out.from = "office@league.test";
-    out.sender_domains = {"sunday.test"};
-    out.address = "https://league.test";
-    out.letters_per_minute = 6'000;
-    return out;
-  }
-
   temporary_folder folder_;
   std::unique_ptr<nodes::cluster_node> node_;
   std::unique_ptr<actors::client> client_;
-  std::unique_ptr<mail::mail_sender> sender_;
+  std::optional<league_jobs> jobs_;
   int sent_ = 0;
   std::ptrdiff_t collected_ = 0;
 };

@@ -4,17 +4,17 @@
 
 #include "actors/league/mail_manager/mail_limits.hpp"
 #include "actors/league/retention/retention.hpp"
+#include "messages/league/administration/mail.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/access/beside_access.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"
 #include "nodes/erasure/stored_erasures.hpp"
 #include "nodes/records/whole_stream.hpp"
-#include "server/mail/mail_sender.hpp"
 #include "server/people/person_erasure.hpp"
 #include "server/retention/retention_check.hpp"
-#include "server/retention/retention_worker.hpp"
 #include "tests/support/actors/test_node.hpp"
-#include "tests/support/mail/mail_server.hpp"
+#include "tests/support/mail/league_jobs.hpp"
 
 #include <fmt/format.h>
 #include <google/protobuf/text_format.h>
@@ -54,41 +54,41 @@ struct small_league {
     release(2);
   }
 
-  void start() {
+  nodes::configuration configuration() const {
     nodes::configuration config;
     config.data_directory = folder.path() / "data";
     config.runtime = test_node::quick_options();
     // The clients' clock runs ahead of the node's.
     config.runtime.clock_trust_delay_ms = 0;
-    access = std::move(nodes::embedded_access::start(config).value());
+    return config;
   }
 
-  void restart() {
-    sender.reset();
-    worker.reset();
+  /// Without a connection, which would make each check slow.
+  void start() {
+    auto embedded = std::move(nodes::embedded_access::start(configuration()).value());
+    node = &embedded->node().host();
+    access = std::move(embedded);
+  }
+
+  /// Restarts the node after `downtime_ms` as a server, whose effects follow the test's clock.
+  void serve(int64_t downtime_ms, std::optional<nodes::mail_settings> mail = {}) {
+    jobs.reset();
     access.reset();
-    start();
-  }
-
-  void start_worker() {
-    const auto connect = [this](const std::function<bool()>&) {
-      return std::shared_ptr<nodes::league_access>{std::shared_ptr<void>{}, access.get()};
-    };
-    worker.emplace(nodes::task_host{access->system(), access->node().runtime(), {}, connect}, time);
+    served.reset();
+    time.ahead_ms += downtime_ms;
+    nodes::cluster_node_setup setup;
+    setup.config = configuration();
+    setup.seams.time = &time;
+    setup.has_door = true;
+    served = std::move(nodes::cluster_node::start(setup).value());
+    node = served.get();
+    access = std::move(
+      nodes::connect_beside(*node, setup.config, 0, "test", [] { return false; }).value());
+    jobs.emplace(*node, std::move(mail));
   }
 
   void start_sender(const mail_server& server) {
-    nodes::mail_settings settings;
-    settings.server = "127.0.0.1";
-    settings.port = static_cast<uint16_t>(server.port());
-    settings.encryption = nodes::mail_encryption::none;
-    settings.from = "office@league.test";
-    settings.address = "https://league.test";
-    settings.letters_per_minute = 6'000;
-    time.ahead_ms += actors::longest_gathering_ms;
-    const auto key = [key = access->key().value()] { return std::optional{key}; };
-    sender.emplace(
-      mail::sender_surroundings{access->system(), access->node().runtime(), key, &time}, settings);
+    serve(actors::longest_gathering_ms, mail_settings_for(server));
   }
 
   /// Takes the message in Protobuf's text format, and waits for all that follows from it.
@@ -97,12 +97,12 @@ struct small_league {
     const std::shared_ptr<google::protobuf::Message> body{
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(info.descriptor)->New()};
     BOOST_TEST_REQUIRE(google::protobuf::TextFormat::ParseFromString(text, body.get()), text);
-    actors::client client{access->system(), access->routes(), time};
+    actors::client client{node->system(), node->runtime().routes(), time};
     answer reply;
     client.post("command/" + std::to_string(++sent), info.number, body,
                 [&reply](const answer& x) { reply = x; });
     client.finish();
-    BOOST_TEST_REQUIRE(access->node().runtime().settle(60'000));
+    BOOST_TEST_REQUIRE(node->runtime().settle(60'000));
     return reply;
   }
 
@@ -173,9 +173,10 @@ struct small_league {
   const std::string season = "league: 'sunday' season: '2099-00' ";
   temporary_folder folder;
   advancing_clock time;
-  std::unique_ptr<nodes::embedded_access> access;
-  std::optional<nodes::retention_worker> worker;
-  std::optional<mail::mail_sender> sender;
+  std::unique_ptr<nodes::cluster_node> served;
+  nodes::cluster_node* node = nullptr;
+  std::unique_ptr<nodes::league_access> access;
+  std::optional<league_jobs> jobs;
   int sent = 0;
 };
 
@@ -255,16 +256,13 @@ BOOST_FIXTURE_TEST_CASE(nobody_is_erased_who_returns_or_has_something_outstandin
     BOOST_TEST(is_stored("identity/sunday/" + name, "Whistle"), name);
 }
 
-BOOST_FIXTURE_TEST_CASE(the_worker_continues_after_a_restart_and_waits_after_a_long_pause,
+BOOST_FIXTURE_TEST_CASE(the_effect_continues_after_a_restart_and_waits_after_a_long_pause,
                         small_league) {
-  time.ahead_ms += 800 * day_ms;
-  start_worker();
+  serve(800 * day_ms);
   set_months(12);
   BOOST_TEST_REQUIRE(eventually([this] { return due() == "ash.1 ash.2"; }));
-  restart();
-  time.ahead_ms += 40 * day_ms;
+  serve(40 * day_ms);
   const auto checks = [this] { return state().checked_ms() > time.now_ms() - day_ms; };
-  start_worker();
   BOOST_TEST_REQUIRE(eventually(checks));
   BOOST_TEST(state().people(0).erase_ms() > time.now_ms() + 6 * day_ms);
   for (const auto days : {4, 4}) {

@@ -78,11 +78,15 @@ BOOST_AUTO_TEST_CASE(every_command_has_its_flow_its_rights_and_its_route) {
     "tenant.load",       "erasure.order",        "erasure.advance",    "erasure.list",
     "entity.redact",     "feed.extend",          "feed.subscribe",     "feed.unsubscribe",
     "feed.seek",         "feed.subscription",    "feed.subscriptions", "webhook.change",
-    "webhook.claim",     "webhook.report",       "team.retire"};
+    "webhook.claim",     "webhook.report",       "team.retire",        "entity.cancel",
+    "entity.resume"};
   // Who knows the secret may do it, or has none any more.
   const std::set<std::string> for_all{
-    "account.activate", "account.challenge", "account.losepassword", "token.issue",
-    "token.check",      "emailindex.link",   "emailindex.complete",  "emailindex.get"};
+    "account.activate",    "account.challenge", "account.losepassword",
+    "token.issue",         "token.check",       "emailindex.link",
+    "emailindex.complete", "emailindex.get",    "token.service.check"};
+  // They end the flow of the command that they undo.
+  const std::set<std::string> undoing{"cluster.effects.resume", "token.service.revoke"};
   std::map<std::string, int> begun;
   for (auto& flow : catalogue_data::flows())
     ++begun[flow.steps.front()];
@@ -90,9 +94,12 @@ BOOST_AUTO_TEST_CASE(every_command_has_its_flow_its_rights_and_its_route) {
     const auto is_command = x.is_sent_by("outside");
     if (!is_command)
       continue;
-    BOOST_TEST(begun[x.name] == (x.mode == message_mode::read ? 0 : 1), x.name);
+    BOOST_TEST(begun[x.name] == (x.mode == message_mode::read || undoing.contains(x.name) ? 0 : 1),
+               x.name);
     BOOST_TEST(x.allowed.empty() == for_all.contains(x.name), x.name);
-    BOOST_TEST(x.http.empty() == without_route.contains(x.name), x.name);
+    BOOST_TEST(x.http.empty()
+                 == (without_route.contains(x.name) || x.name.starts_with("token.service.")),
+               x.name);
   }
 }
 
@@ -142,7 +149,7 @@ BOOST_AUTO_TEST_CASE(names_and_numbers_are_unique_and_a_message_is_found_by_both
 }
 
 BOOST_AUTO_TEST_CASE(every_step_of_a_flow_and_every_party_is_known) {
-  std::set<std::string> contexts{"outside"};
+  std::set<std::string> contexts{"outside", "entities"};
   for (auto& context : catalogue_data::contexts())
     contexts.insert(context.name);
   for (auto& flow : catalogue_data::flows())
@@ -150,7 +157,7 @@ BOOST_AUTO_TEST_CASE(every_step_of_a_flow_and_every_party_is_known) {
       BOOST_TEST(catalogue_data::find(step) != nullptr, step << " of " << flow.name);
   for (auto& message : catalogue_data::messages()) {
     BOOST_TEST(!message.senders.empty(), message.name);
-    BOOST_TEST(!message.receivers.empty(), message.name);
+    BOOST_TEST(message.receivers.empty() == message.is_effect, message.name);
     for (auto& sender : message.senders)
       BOOST_TEST(contexts.contains(sender), sender << " sends " << message.name);
     for (auto& receiver : message.receivers)

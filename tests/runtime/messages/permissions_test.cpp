@@ -44,12 +44,15 @@ const std::vector<std::string>& expected_row::of(size_t role) const {
   // Administrators use the route that checks their rights in both leagues.
   if (message == "pyramid.join" || message == "team.retire")
     return any;
-  if (message == "feed.demand" || message == "webhook.paused" || message == "tenant.replaced")
+  if (message == "feed.demand" || message == "webhook.paused" || message == "tenant.replaced"
+      || message == "entity.reply" || message == "cluster.effects.paused"
+      || message == "cluster.schedules.update" || message == "token.service.check")
     return nobody;
-  // The runtime's own messages for deleting, loading, erasing and feeds are for operators only.
+  // The runtime's own messages are for operators only.
   if (message.starts_with("entity.") || message.starts_with("tenant.")
       || message.starts_with("erasure.") || message.starts_with("feed.")
-      || message.starts_with("webhook."))
+      || message.starts_with("webhook.") || message.starts_with("cluster.")
+      || message.starts_with("token.service."))
     return any;
   const auto& administrator = by_role[0];
   return administrator.empty() || administrator == self ? administrator : any;
@@ -140,6 +143,24 @@ const std::vector<expected_row> table{
   {"import.list", {league, nobody, nobody, nobody}},
   {"interpretation.save", {league, nobody, nobody, nobody}},
   {"interpretation.get", {league, nobody, nobody, nobody}},
+  {"entity.reply", {}},
+  {"entity.cancel", {}},
+  {"entity.resume", {}},
+  {"mail.send", {}},
+  {"deletion.run", {}},
+  {"retention.run", {}},
+  {"cluster.effects.list", {}},
+  {"cluster.effects.pause", {}},
+  {"cluster.effects.resume", {}},
+  {"cluster.effects.retry", {}},
+  {"cluster.effects.fail", {}},
+  {"cluster.effects.paused", {}},
+  {"cluster.schedules.list", {}},
+  {"cluster.schedules.update", {}},
+  {"token.service.create", {}},
+  {"token.service.revoke", {}},
+  {"token.service.list", {}},
+  {"token.service.check", {}},
   {"entity.delete", {}},
   {"tenant.mark", {}},
   {"tenant.lock", {}},
@@ -198,6 +219,8 @@ const std::vector<expected_row> table{
   {"squad.update", {}},
   {"squad.remove", {}},
   {"squad.changed", {}},
+  {"transfer.start", {}},
+  {"transfer.abort", {}},
   {"transfer.reserve", {}},
   {"transfer.release", {}},
   {"transfer.sign", {}},

@@ -1,0 +1,120 @@
+#include "server/deletion/deletion_effect.hpp"
+
+#include "actors/league/league_deletion/league_deletion.hpp"
+#include "actors/league/pyramid/league_description.hpp"
+#include "messages/runtime/revision.hpp"
+#include "nodes/access/ask_entity.hpp"
+#include "nodes/access/tenant_deletion.hpp"
+#include "nodes/erasure/node_purge.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <utility>
+
+namespace touchline::nodes {
+
+namespace {
+
+constexpr int64_t deletion_command_timeout_ms = 5'000;
+
+tl::expected<League, refusal> league_described(actors::client& client, const std::string& pyramid) {
+  PyramidDescribe question;
+  question.set_pyramid(pyramid);
+  return ask_entity<League>(client, std::move(question));
+}
+
+/// The league's key, and those of the leagues that say they have joined it. None if it has joined
+/// another league itself, whose divisions would go with it.
+tl::expected<std::vector<std::string>, refusal> keys_to_delete(actors::client& client,
+                                                               const std::string& pyramid) {
+  const auto league = league_described(client, pyramid);
+  if (!league)
+    return tl::unexpected{league.error()};
+  if (!league->joined_to().empty())
+    return {};
+  std::vector<std::string> keys{pyramid};
+  for (auto& key : actors::member_pyramids(*league)) {
+    const auto member = league_described(client, key);
+    if (!member)
+      return tl::unexpected{member.error()};
+    if (member->joined_to() == pyramid && key != pyramid)
+      keys.push_back(std::move(key));
+  }
+  return keys;
+}
+
+tl::expected<LeagueDeletion, refusal> end_grace_period(actors::client& client,
+                                                       const std::string& pyramid) {
+  const auto keys = keys_to_delete(client, pyramid);
+  if (!keys)
+    return tl::unexpected{keys.error()};
+  if (keys->empty()) {
+    spdlog::warn("cancelling the deletion of {}, because it has joined another league", pyramid);
+    DeletionCancel cancel;
+    cancel.set_pyramid(pyramid);
+    return ask_entity<LeagueDeletion>(client, std::move(cancel));
+  }
+  DeletionAdvance advance;
+  advance.set_pyramid(pyramid);
+  advance.set_completed(GRACE_PERIOD);
+  advance.mutable_keys()->Add(keys->begin(), keys->end());
+  return ask_entity<LeagueDeletion>(client, std::move(advance));
+}
+
+tl::expected<void, refusal> do_stage(const LeagueDeletion& request, league_access& access,
+                                     const std::function<bool()>& stop) {
+  for (const auto& key : request.keys()) {
+    const auto done = request.stage() == CLOSING_KEYS
+                        ? close_tenant(access, key)
+                        : erase_closed_tenant(access, key, stop).map([](size_t) {});
+    if (!done)
+      return done;
+  }
+  // The nodes then remove the league from their logs and free pages too.
+  if (request.stage() == ERASING_DATA)
+    return order_purge(access).map([](uint64_t) {});
+  return {};
+}
+
+} // namespace
+
+tl::expected<bool, refusal> run_deletion(const task_host& host, const std::string& pyramid,
+                                         const std::function<bool()>& stop) {
+  actors::client client{host.system,
+                        host.runtime.routes(),
+                        host.runtime.time(),
+                        {.deadline_ms = deletion_command_timeout_ms}};
+  DeletionGet question;
+  question.set_pyramid(pyramid);
+  auto request = ask_entity<LeagueDeletion>(client, std::move(question));
+  if (!request)
+    return tl::unexpected{std::move(request.error())};
+  const auto now = host.runtime.time().read();
+  if (actors::is_deletion_misdated(*request, now.latest_ms())) {
+    spdlog::warn("a wrong clock dated the deletion of {}, so its grace period starts again",
+                 pyramid);
+    return end_grace_period(client, pyramid).map([](const auto&) { return false; });
+  }
+  if (!actors::is_deletion_due(*request, now.earliest_ms()))
+    return false;
+  // Checked first, so that the request can still be cancelled.
+  if (!host.runtime.routes().uses_archive())
+    return tl::unexpected{needs_finished_upgrade("deletion")};
+  const auto access = host.connect(stop);
+  if (!access)
+    return tl::unexpected{access.error()};
+  spdlog::info("deleting the league {}", pyramid);
+  if (request->stage() == GRACE_PERIOD)
+    request = end_grace_period(client, pyramid);
+  DeletionAdvance advance;
+  advance.set_pyramid(pyramid);
+  while (request && (request->stage() == CLOSING_KEYS || request->stage() == ERASING_DATA)) {
+    advance.set_completed(request->stage());
+    request = do_stage(*request, **access, stop).and_then([&] {
+      return ask_entity<LeagueDeletion>(client, advance);
+    });
+  }
+  return request.map([&advance](const auto&) { return advance.completed() == ERASING_DATA; });
+}
+
+} // namespace touchline::nodes

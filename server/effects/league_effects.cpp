@@ -1,0 +1,137 @@
+#include "server/effects/league_effects.hpp"
+
+#include "messages/league/administration/league_effects.hpp"
+#include "server/deletion/deletion_effect.hpp"
+#include "server/mail/mail_effect.hpp"
+#include "server/retention/retention_effect.hpp"
+#include "server/settings/league_settings.hpp"
+#include "touchline/effect.hpp"
+
+#include <caf/actor_system.hpp>
+#include <caf/telemetry/metric_registry.hpp>
+#include <spdlog/spdlog.h>
+
+namespace touchline::nodes {
+
+namespace {
+
+class league_effects final : public node_services {
+public:
+  league_effects(const configuration& config, task_host host)
+    : host_{std::move(host)},
+      mail_settings_{league_settings_of(config).mail},
+      deleted_{counter("leagues-deleted", "Leagues that were deleted after their grace period.")},
+      erased_{
+        counter("retention-erasures", "People who were erased after their retention period.")} {
+    if (mail_settings_)
+      mail_metrics_.emplace(host_.system.metrics());
+  }
+
+  tl::expected<void, refusal> run(const MailSend& request, const std::stop_token& stop) const {
+    if (!mail_settings_ || !mail_metrics_)
+      return try_again("This node has no mail server. Add a section mail to its configuration.");
+    return mail::send_due_emails(host_, *mail_settings_, *mail_metrics_, request.pyramid(), stop);
+  }
+
+  tl::expected<void, refusal> run(const DeletionRun& request, const std::stop_token& stop) const {
+    return run_deletion(host_, request.pyramid(), [stop] { return stop.stop_requested(); })
+      .map([&](bool is_deleted) {
+        if (!is_deleted)
+          return;
+        deleted_->inc();
+        spdlog::info("the deletion of the league {} is complete", request.pyramid());
+      });
+  }
+
+  tl::expected<void, refusal> run(const RetentionRun& request, const std::stop_token& stop) const {
+    return run_retention(host_, request.pyramid(), [stop] { return stop.stop_requested(); })
+      .map([&](size_t count) {
+        if (count == 0)
+          return;
+        erased_->inc(static_cast<int64_t>(count));
+        spdlog::info("erased {} people of {} after their retention period", count,
+                     request.pyramid());
+      });
+  }
+
+  std::optional<job_options> job_of(uint32_t number) const override {
+    if (number == number_of<MailSend>)
+      return job_options{.name = "email"};
+    if (number == number_of<DeletionRun>)
+      return job_options{.name = "deletion",
+                         .failures
+                         = counter("league-deletion-failures",
+                                   "Failed attempts to delete a league, which will be retried.")};
+    return job_options{
+      .name = "retention",
+      .failures = counter(
+        "retention-failures",
+        "Failed retention checks and releases of deleted accounts, which will be retried.")};
+  }
+
+  std::string work_of(uint32_t number, const std::string& caller) const override {
+    if (number == number_of<MailSend>)
+      return "sending email";
+    return (number == number_of<DeletionRun> ? "the deletion of " : "the retention check of ")
+           + caller.substr(caller.find('/') + 1);
+  }
+
+  bool offers(uint32_t number) const override {
+    return number != number_of<MailSend> || mail_settings_.has_value();
+  }
+
+  void note_standing(const std::string& caller, const google::protobuf::Message* body) override {
+    if (mail_metrics_)
+      mail_metrics_->note_queue(caller, dynamic_cast<const MailSend*>(body));
+  }
+
+private:
+  caf::telemetry::int_counter* counter(caf::string_view name, caf::string_view help) const {
+    return host_.system.metrics().counter_singleton("touchline", name, help, "1", true);
+  }
+
+  const task_host host_;
+  const std::optional<mail_settings> mail_settings_;
+  std::optional<mail::mail_metrics> mail_metrics_;
+  caf::telemetry::int_counter* const deleted_;
+  caf::telemetry::int_counter* const erased_;
+};
+
+class league_tasks final : public background_tasks {
+public:
+  std::shared_ptr<node_services> start(const configuration& config,
+                                       const task_host& host) const override {
+    return std::make_shared<league_effects>(config, host);
+  }
+};
+
+template <class Message>
+void add_league_effect(application& app, effect_options options) {
+  // Email has one rate limit per node, and the other two read a whole league.
+  options.concurrency = 1;
+  // A restore itself holds back emails and restarts grace periods.
+  options.is_safe_to_repeat = true;
+  const auto run
+    = [](const Message& request, const effect_attempt& attempt) -> result_of_call<Message> {
+    const auto* node
+      = dynamic_cast<league_effects*>(static_cast<node_services*>(attempt.services.get()));
+    if (!node)
+      return try_again("The league's effects run only on a server.");
+    return node->run(request, attempt.stop).map([] { return reply_of<Message>{}; });
+  };
+  app.effect<Message>(run, options);
+}
+
+} // namespace
+
+} // namespace touchline::nodes
+
+void touchline::add_effects(application& app) {
+  using namespace std::chrono_literals;
+  // Longer than a turn with the longest SMTP timeout and the lowest rate limit.
+  nodes::add_league_effect<MailSend>(app,
+                                     {.timeout = 10min, .first_delay = 2s, .longest_delay = 1min});
+  nodes::add_league_effect<DeletionRun>(app, {.timeout = 1h, .longest_delay = 5s});
+  nodes::add_league_effect<RetentionRun>(app, {.timeout = 1h, .longest_delay = 1h});
+  app.extend<nodes::background_tasks>(std::make_shared<nodes::league_tasks>());
+}

@@ -1,0 +1,181 @@
+#include "server/mail/mail_effect.hpp"
+
+#include "messages/runtime/text.hpp"
+#include "nodes/security/password.hpp"
+#include "server/mail/letter_writer.hpp"
+#include "server/mail/smtp_connection.hpp"
+#include "touchline/effect.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <chrono>
+#include <condition_variable>
+#include <mutex>
+#include <optional>
+#include <thread>
+#include <utility>
+
+namespace touchline::mail {
+
+namespace {
+
+/// A lease is this much longer than the mail server's timeout.
+constexpr int64_t lease_margin_ms = 10'000;
+constexpr int64_t mail_command_timeout_ms = 5'000;
+/// How long an attempt that is told to stop may spend on the email in progress.
+constexpr int64_t mail_stop_grace_ms = 5'000;
+constexpr std::chrono::milliseconds report_retry_delay{500};
+constexpr size_t id_bytes = 16;
+constexpr int64_t minute_ms = 60'000;
+
+class mail_turn {
+public:
+  mail_turn(const nodes::task_host& host, const nodes::mail_settings& settings,
+            const mail_metrics& metrics, const nodes::identity_key& key, const std::string& pyramid,
+            std::stop_token stop)
+    : pyramid_{pyramid},
+      routes_{host.runtime.routes()},
+      settings_{settings},
+      metrics_{metrics},
+      time_{host.runtime.time()},
+      stop_{std::move(stop)},
+      client_{host.system, routes_, time_, {.deadline_ms = mail_command_timeout_ms}},
+      news_{client_},
+      writer_{news_, key, settings},
+      server_{settings, [this] { return is_leader() && is_over(); }} {}
+
+  tl::expected<void, refusal> run() {
+    MailTake take;
+    take.set_pyramid(pyramid_);
+    take.set_lease_ms(settings_.timeout_ms + lease_margin_ms);
+    const auto end_ms = time_.steady_ms() + mail_turn_ms;
+    while (!stop_.stop_requested() && time_.steady_ms() < end_ms) {
+      const auto reply = client_.ask(nodes::random_hex(id_bytes), take);
+      // No email is due.
+      if (reply.code == NOT_FOUND)
+        break;
+      MailLetter email;
+      if (!reply.ok() || !email.ParseFromString(reply.body))
+        return try_again("The queue did not hand out an email: " + reply.text.text());
+      report(send_one(email));
+      if (server_problem_)
+        return try_again(*server_problem_);
+      keep_rate_limit();
+    }
+    return {};
+  }
+
+private:
+  /// A change of leader stops the attempt, but its lease still holds, so the email is completed.
+  bool is_leader() const {
+    return static_cast<bool>(routes_.here(routes_.index_of("mail-manager/" + pyramid_)));
+  }
+
+  /// An email that is abandoned may be sent twice, so a request to stop is obeyed after a delay.
+  bool is_over() {
+    if (!stop_.stop_requested())
+      return false;
+    give_up_ms_ = std::min(give_up_ms_, time_.steady_ms() + mail_stop_grace_ms);
+    return time_.steady_ms() >= give_up_ms_;
+  }
+
+  void keep_rate_limit() const {
+    const std::chrono::milliseconds interval{minute_ms / settings_.letters_per_minute};
+    std::mutex mutex;
+    std::unique_lock lock{mutex};
+    std::condition_variable_any{}.wait_for(lock, stop_, interval, [] { return false; });
+  }
+
+  MailReport send_one(const MailLetter& email) {
+    MailReport out;
+    out.set_pyramid(pyramid_);
+    out.set_letter(email.letter());
+    out.set_attempts(email.attempts());
+    out.set_outcome(NOT_NEEDED);
+    if (email.account().empty()) {
+      if (const auto missing = writer_.missing_results(pyramid_, email)) {
+        out.mutable_missing()->Add(missing->begin(), missing->end());
+      } else {
+        out.set_outcome(PUT_OFF);
+        out.set_reason(missing.error());
+      }
+      return out;
+    }
+    const auto text = writer_.write(pyramid_, email, time_.now_ms());
+    if (text && !*text)
+      return out;
+    const auto outcome = text ? server_.send(**text) : handover{PUT_OFF, text.error()};
+    note(email, outcome);
+    out.set_outcome(outcome.outcome);
+    out.set_reason(outcome.reason);
+    out.set_server_fault(outcome.fault == smtp_fault::server);
+    out.set_unclear_rejection(outcome.fault == smtp_fault::unclear);
+    return out;
+  }
+
+  void note(const MailLetter& email, const handover& outcome) {
+    if (outcome.outcome == DELIVERED) {
+      metrics_.delivered->inc();
+      return;
+    }
+    if (outcome.outcome == BOUNCED) {
+      metrics_.refused->inc();
+      spdlog::warn("email {} to account {} was rejected: {}", email.letter(),
+                   excerpt(email.account()), outcome.reason);
+      return;
+    }
+    metrics_.put_off->inc();
+    if (outcome.fault == smtp_fault::email || outcome.fault == smtp_fault::unclear)
+      spdlog::log(outcome.fault == smtp_fault::unclear ? spdlog::level::warn : spdlog::level::info,
+                  "email {} to account {} will be retried: {}", email.letter(),
+                  excerpt(email.account()), outcome.reason);
+    else
+      server_problem_ = outcome.reason;
+  }
+
+  /// Repeats the report itself, because another attempt would send the email again.
+  void report(MailReport outcome) {
+    const auto id = "mail/" + std::to_string(outcome.letter()) + '/' + nodes::random_hex(id_bytes);
+    for (auto reply = client_.ask(id, outcome); !reply.ok(); reply = client_.ask(id, outcome)) {
+      // Until an upgrade is finished the queue cannot be paused, and the email is simply retried.
+      if (reply.code == UNSUPPORTED) {
+        outcome.clear_server_fault();
+        outcome.clear_unclear_rejection();
+      }
+      if (is_over()) {
+        spdlog::warn("could not record the outcome of email {} of {}, so it may be sent twice: {}",
+                     outcome.letter(), outcome.pyramid(), reply.text);
+        return;
+      }
+      std::this_thread::sleep_for(report_retry_delay);
+    }
+  }
+
+  const std::string& pyramid_;
+  const actors::router& routes_;
+  const nodes::mail_settings& settings_;
+  const mail_metrics& metrics_;
+  const actors::clock& time_;
+  const std::stop_token stop_;
+  int64_t give_up_ms_ = INT64_MAX;
+  std::optional<std::string> server_problem_;
+  actors::client client_;
+  league_news news_;
+  letter_writer writer_;
+  smtp_connection server_;
+};
+
+} // namespace
+
+tl::expected<void, refusal> send_due_emails(const nodes::task_host& host,
+                                            const nodes::mail_settings& settings,
+                                            const mail_metrics& metrics, const std::string& pyramid,
+                                            const std::stop_token& stop) {
+  const auto key = host.key();
+  if (!key)
+    return try_again("This node has not received the cluster's signing key yet.");
+  return mail_turn{host, settings, metrics, *key, pyramid, stop}.run();
+}
+
+} // namespace touchline::mail

@@ -1,0 +1,17 @@
+// The effect retention.run. It records all progress in the league's `retention` entity, so another
+// node can take over at any point.
+#pragma once
+
+#include "nodes/command_line/serving/background_tasks.hpp"
+
+#include <functional>
+#include <string>
+
+namespace touchline::nodes {
+
+/// Releases a league's deleted referees, and checks its people if that is due. Returns the number
+/// of people erased.
+tl::expected<size_t, refusal> run_retention(const task_host& host, const std::string& pyramid,
+                                            const std::function<bool()>& stop);
+
+} // namespace touchline::nodes
