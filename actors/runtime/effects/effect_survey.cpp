@@ -4,6 +4,7 @@
 #include "actors/runtime/effects/effect_dispatcher.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -86,6 +87,9 @@ void effect_dispatcher::take_question(const effects_question& question,
                                       caf::response_promise promise) {
   const auto job = std::make_shared<survey>(
     survey{question.content, std::move(promise), page_of(question.content)});
+  // Leaders that run the previous release could not read the question.
+  if (!has_runtime_0_4(around_.node->routes->revision()))
+    return job->reply(needs_finished_upgrade("the list of effects"));
   const auto effects = effects_named(job->page.effect());
   if (!effects)
     return job->reply(effects.error());
