@@ -110,7 +110,7 @@ struct loaded_catalogue {
     if (passed.receivers.empty())
       passed.senders.clear();
     // The sender "operations" would let the message in from outside.
-    if (receiver.context != "operations")
+    if (receiver.context != "operations" && !passed.is_sent_by(receiver.context))
       passed.senders.push_back(receiver.context);
     else if (passed.senders.empty())
       passed.senders.push_back(kind);

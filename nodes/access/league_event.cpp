@@ -1,7 +1,9 @@
 #include "nodes/access/league_event.hpp"
 
+#include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/entities/tenant_loader.hpp"
 #include "actors/runtime/subscriptions/replacements.hpp"
+#include "messages/runtime/calls.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/record.pb.h"
 
@@ -40,6 +42,23 @@ void add_keys(std::string_view address, std::set<std::string, std::less<>>& out)
   }
 }
 
+/// The message that an entity handles and that is also the reply to all its calls, if any. Replies
+/// are reported under its name, so that filters still match after calls have replaced the message.
+const message_info* message_replaced_by_replies(std::string_view address) {
+  const auto* kind = actors::installed_kinds().find(kind_of(address));
+  if (!kind || kind->calls.empty())
+    return nullptr;
+  for (const auto number : kind->handles) {
+    const auto* handled = catalogue_data::find(number);
+    const auto is_reply_to = [handled](uint32_t call) {
+      return catalogue_data::find(call)->reply_descriptor == handled->descriptor;
+    };
+    if (std::ranges::all_of(kind->calls, is_reply_to))
+      return handled;
+  }
+  return nullptr;
+}
+
 } // namespace
 
 std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_facts,
@@ -60,6 +79,9 @@ std::optional<league_event> event_of(const cluster::TailRecord& x, size_t max_fa
     return std::nullopt;
   league_event out;
   out.message = all["message"].get<std::string>();
+  if (record.cause().message() == number_of<EntityReply>)
+    if (const auto* replaced = message_replaced_by_replies(x.address()))
+      out.message = replaced->name;
   out.address = x.address();
   out.handled_ms = record.handled_ms();
   add_keys(x.address(), out.named);

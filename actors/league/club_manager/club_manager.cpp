@@ -1,5 +1,6 @@
 #include "actors/league/club_manager/club_manager.hpp"
 
+#include "actors/league/task_replies.hpp"
 #include "actors/league/team_groups.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
@@ -181,13 +182,12 @@ void club_manager::apply(state& present, const event& change) {
 }
 
 decided<event> club_manager::decide(const state& present, const ClubSurvey& message,
-                                    const header&) {
+                                    const header& head) {
   if (message.has_facts())
     return decision<event>{}.send(with_clubs(present, message.facts()));
   PyramidReport report;
-  report.set_pyramid(message.pyramid());
   *report.mutable_clubs()->mutable_clubs() = present.clubs();
-  return decision<event>{}.send(std::move(report));
+  return answer_task<event>({}, head, message.pyramid(), std::move(report));
 }
 
 } // namespace touchline::actors

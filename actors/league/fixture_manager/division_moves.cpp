@@ -8,6 +8,7 @@
 #include "actors/league/fixture_manager/season_end.hpp"
 #include "actors/league/fixture_manager/vacant_dates.hpp"
 #include "actors/league/season_rules.hpp"
+#include "actors/league/task_replies.hpp"
 #include "league/rules/fixture_list.hpp"
 #include "messages/league/matches/match_rules.hpp"
 
@@ -393,7 +394,6 @@ decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
                                                      const SeasonMoveTeam& message,
                                                      const header& head) {
   PyramidReport report;
-  report.set_pyramid(message.pyramid());
   auto& outcome = *report.mutable_moved();
   outcome.set_league(message.league());
   decided<event> made{decision<event>{}};
@@ -406,6 +406,8 @@ decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
     made = tl::unexpected{changes.error()};
   else if (!made->events.empty())
     made = go_on(now, std::move(*made));
+  if (!made && head.call != 0)
+    return made;
   if (made) {
     *outcome.mutable_changes() = std::move(*changes);
   } else {
@@ -414,8 +416,7 @@ decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
   }
   if (!made || message.preview())
     made = decision<event>{};
-  made->send(std::move(report));
-  return made;
+  return answer_task(std::move(*made), head, message.pyramid(), std::move(report));
 }
 
 } // namespace touchline::actors

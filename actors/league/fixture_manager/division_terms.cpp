@@ -5,6 +5,7 @@
 #include "actors/league/fixture_manager/promotion_places.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/fixture_manager/season_end.hpp"
+#include "actors/league/task_replies.hpp"
 #include "messages/league/matches/match_rules.hpp"
 
 #include <algorithm>
@@ -88,18 +89,41 @@ decided<FixtureManagerEvent> fixture_manager::decide(const state& now,
   if (const auto& zone = message.terms().time_zone();
       head.allows(4) && now.rules().cup() && !zone.empty() && zone != now.division().time_zone())
     result.events.emplace_back().mutable_division()->set_time_zone(zone);
-  if (!message.pyramid().empty())
-    result.send(table_check_for(message));
-  return result;
+  if (message.pyramid().empty())
+    return result;
+  return forward_request(std::move(result), head, table_check_for(message));
 }
 
 decided<FixtureManagerEvent> fixture_manager::decide(const state&, const SeasonCheck& message,
-                                                     const header&) {
+                                                     const header& head) {
   TeamSurvey teams;
   teams.set_league(message.league());
   teams.set_pyramid(message.pyramid());
   teams.set_only_confirm(true);
-  return decision<event>{}.send(std::move(teams)).send(table_check_for(message));
+  auto made = forward_request<event>({}, head, std::move(teams));
+  // Without a call, the league counts two reports.
+  if (head.call == 0)
+    made.send(table_check_for(message));
+  return made;
+}
+
+decided<FixtureManagerEvent> fixture_manager::decide(const state&, const replied<TeamSurvey>& reply,
+                                                     const header& head) {
+  if (!reply.result)
+    return relay_reply<event>(reply);
+  // The state of a removed season has no keys.
+  const auto key = head.key();
+  const auto slash = key.find('/');
+  LeagueTableCheck check;
+  check.set_league(key.substr(0, slash));
+  check.set_season(key.substr(slash + 1));
+  return decision<event>{}.call(std::move(check), task_call(reply.tag));
+}
+
+decided<FixtureManagerEvent> fixture_manager::decide(const state&,
+                                                     const replied<LeagueTableCheck>& reply,
+                                                     const header&) {
+  return relay_reply<event>(reply);
 }
 
 } // namespace touchline::actors

@@ -35,6 +35,7 @@ struct fixture_manager {
     ScorersSettle, FairPlayUpdate, SeasonSurvey, SeasonPlaces, SeasonConfigure, SeasonHold,
     SeasonRelease, SeasonUndoStep, SeasonCheck, SeasonMoveTeam, CupCreate, CupGet, CupUpdate,
     CupRoundUpdate, CupDraw, CupCancelDraw>;
+  using calls = message_list<SponsorSettle, DeskUndoStep, TeamSurvey, LeagueTableCheck>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
   /// info.fixturelistgenerated for each team. For a season that exists it moves the matches that
@@ -182,16 +183,20 @@ struct fixture_manager {
 
   /// Reports its outcome to the league. A complete season then cannot change until it is released.
   static decided<event> decide(const state&, const SeasonHold&, const header&);
+  static decided<event> decide(const state&, const replied<SponsorSettle>&, const header&);
   static decided<event> decide(const state&, const SeasonRelease&, const header&);
 
   /// Carries out one step of rollover.undo, and passes it on to the match desk.
   static decided<event> decide(const state&, const SeasonUndoStep&, const header&);
+  static decided<event> decide(const state&, const replied<DeskUndoStep>&, const header&);
 
   /// Has the team manager and the table confirm that they know its latest changes.
   static decided<event> decide(const state&, const SeasonCheck&, const header&);
+  static decided<event> decide(const state&, const replied<TeamSurvey>&, const header&);
+  static decided<event> decide(const state&, const replied<LeagueTableCheck>&, const header&);
 
   /// Takes a team out of the list, or gives it matches: without dates, or on those of a team that
-  /// has left. A refusal is reported.
+  /// has left.
   static decided<event> decide(const state&, const SeasonMoveTeam&, const header&);
 
   /// Creates a cup with all of its rounds. If the first needs no draw, it also gets its matches.

@@ -2,6 +2,7 @@
 #include "actors/league/fixture_manager/division.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/season_course.hpp"
+#include "actors/league/task_replies.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -50,12 +51,10 @@ SeasonContents contents_of_season(const state& now, const SeasonUndoStep& messag
   return contents;
 }
 
-/// The desk replies to the league.
 DeskUndoStep step_for_desk(const state& now, const SeasonUndoStep& message) {
   DeskUndoStep step;
   step.set_league(message.league());
   step.set_season(message.season());
-  step.set_pyramid(message.pyramid());
   step.set_step(message.step());
   if (message.step() == UNDO_INSPECT || message.step() == UNDO_HOLD)
     *step.mutable_contents() = contents_of_season(now, message);
@@ -115,9 +114,14 @@ decided<event> fixture_manager::decide(const state& now, const SeasonUndoStep& m
     result = remove_undone_season(now, message, head);
   else if (message.step() != UNDO_INSPECT && season_exists(now))
     result->events.emplace_back().mutable_division()->set_undoing(message.step() == UNDO_HOLD);
-  if (result)
-    result->send(step_for_desk(now, message));
-  return result;
+  if (!result)
+    return result;
+  return forward_request(std::move(*result), head, step_for_desk(now, message));
+}
+
+decided<event> fixture_manager::decide(const state&, const replied<DeskUndoStep>& reply,
+                                       const header&) {
+  return relay_reply<event>(reply);
 }
 
 } // namespace touchline::actors

@@ -21,6 +21,7 @@ struct stored_fixture_manager {
   using state = fixture_manager::state;
   using event = fixture_manager::event;
   using messages = fixture_manager::messages;
+  using calls = fixture_manager::calls;
 
   template <class Message>
     requires(!std::same_as<Message, timer_fired>)

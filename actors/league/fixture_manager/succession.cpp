@@ -10,6 +10,7 @@
 #include "actors/league/pyramid/rollover_messages.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
+#include "actors/league/task_replies.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
@@ -274,7 +275,8 @@ DivisionOutcome division_outcome(const state& now, const std::string& league,
   return outcome;
 }
 
-decided<event> fixture_manager::decide(const state& now, const SeasonHold& message, const header&) {
+decided<event> fixture_manager::decide(const state& now, const SeasonHold& message,
+                                       const header& head) {
   SponsorSettle settle;
   settle.set_league(message.league());
   settle.mutable_report()->set_pyramid(message.pyramid());
@@ -283,11 +285,16 @@ decided<event> fixture_manager::decide(const state& now, const SeasonHold& messa
   decision<event> result;
   if (now.completed() && now.next_season().empty() && !now.rules().cup())
     result.record(hold_changed(true));
-  return std::move(result.send(std::move(settle)));
+  return forward_request(std::move(result), head, std::move(settle));
+}
+
+decided<event> fixture_manager::decide(const state&, const replied<SponsorSettle>& reply,
+                                       const header&) {
+  return relay_reply<event>(reply);
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonRelease& message,
-                                       const header&) {
+                                       const header& head) {
   decision<event> result;
   if (now.division().held())
     result.record(hold_changed(false));
@@ -299,9 +306,7 @@ decided<event> fixture_manager::decide(const state& now, const SeasonRelease& me
     result.record(std::move(fact));
     record_next_season(now, message.next_season(), result);
   }
-  PyramidReport done;
-  done.set_pyramid(message.pyramid());
-  return std::move(result.send(std::move(done)));
+  return answer_task(std::move(result), head, message.pyramid());
 }
 
 decided<event> fixture_manager::decide(const state& now, const SeasonNext& message,

@@ -35,10 +35,9 @@ decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskUndoStep&
                                            const header&) {
   decision<event> result;
   PyramidReport report;
-  report.set_pyramid(message.pyramid());
   if (message.step() == UNDO_REMOVE) {
     result.events.emplace_back().set_cleared(true);
-    return std::move(result.send(std::move(report)));
+    return std::move(result.answer_with(report));
   }
   if (message.step() != UNDO_INSPECT)
     result.events.emplace_back().set_undoing(message.step() == UNDO_HOLD);
@@ -46,7 +45,7 @@ decided<MatchDeskEvent> match_desk::decide(const state& now, const DeskUndoStep&
     return result;
   *report.mutable_contents() = message.contents();
   count_desk_contents(now, *report.mutable_contents()->mutable_counts());
-  return std::move(result.send(std::move(report)));
+  return std::move(result.answer_with(report));
 }
 
 } // namespace touchline::actors

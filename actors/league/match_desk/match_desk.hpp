@@ -117,7 +117,7 @@ struct match_desk {
   /// Stores the league's merges and transfers.
   static decided<event> decide(const state&, const DeskPeople&, const header&);
 
-  /// Carries out one step of rollover.undo, and replies to the league.
+  /// Carries out one step of rollover.undo.
   static decided<event> decide(const state&, const DeskUndoStep&, const header&);
 
   /// One report has become enough, or a command has waited too long for the divisions' settings.

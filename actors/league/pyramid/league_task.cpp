@@ -26,16 +26,39 @@ decision<PyramidEvent> run_ready_stages(league_task& work) {
   return work.take_decision();
 }
 
-decided<PyramidEvent> take_report(const PyramidState& state, const PyramidReport& report,
+/// False if the stage that asked has given up waiting.
+bool is_for_present_stage(const PyramidState& state, const header& head) {
+  return state.has_task() && state.task().step().flow() == head.correlation;
+}
+
+bool has_changed_nothing(const PyramidTask& task) {
+  const auto stage = task.step().stage();
+  return stage == PyramidTask::GATHERING || stage == PyramidTask::INSPECTING
+         || stage == PyramidTask::CHECKING;
+}
+
+decision<PyramidEvent> refuse_task(const PyramidState& state, const refusal& why,
+                                   const header& head) {
+  league_task work{state, head.key(), head};
+  if (state.task().has_undo())
+    refuse_undo(work, why);
+  else if (state.task().has_rollover() || state.task().has_next())
+    refuse_rollover(work, why);
+  else
+    work.fail(why);
+  return work.take_decision();
+}
+
+decided<PyramidEvent> take_report(const PyramidState& state, PyramidReport report,
                                   const header& head) {
-  // The task that asked may have given up waiting.
-  if (!state.has_task() || state.task().step().flow() != head.correlation)
+  if (!is_for_present_stage(state, head))
     return decision<PyramidEvent>{};
+  report.set_pyramid(head.key());
   PyramidEvent event;
-  *event.mutable_task_reported() = report;
+  *event.mutable_task_reported() = std::move(report);
   if (state.task().step().awaited() > 1)
     return decision<PyramidEvent>{}.record(std::move(event));
-  league_task work{state, report.pyramid(), head};
+  league_task work{state, head.key(), head};
   work.record(std::move(event));
   return run_ready_stages(work);
 }
@@ -101,7 +124,10 @@ void league_task::await_season(const std::string& division, const std::string& s
   check.set_league(division);
   check.set_season(season);
   check.set_pyramid(league_.pyramid());
-  ask(std::move(check), 2);
+  // Without a call, the team manager and the table each send a report.
+  if (!can_call())
+    await_notification();
+  ask(std::move(check));
 }
 
 void league_task::enter(PyramidTask::Stage stage) {
@@ -164,34 +190,68 @@ decision<PyramidEvent> start_task(const PyramidState& state, const std::string& 
   return made;
 }
 
+decided<PyramidEvent> pyramid::take_reply(const state& now,
+                                          const tl::expected<PyramidReport, refusal>& result,
+                                          const header& head) {
+  if (result)
+    return take_report(now, *result, head);
+  // Timeouts are left to the stage's timer, which also covers notifications.
+  if (!is_for_present_stage(now, head) || result.error().code == DEADLINE_EXCEEDED)
+    return decision<event>{};
+  if (has_changed_nothing(now.task()))
+    return refuse_task(now, result.error(), head);
+  if (result.error().code == NOT_FOUND)
+    return take_report(now, {}, head);
+  return tl::unexpected{result.error()};
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const replied<TeamSurvey>& reply,
+                                      const header& head) {
+  if (!reply.tag.empty())
+    return relay_reply<event>(reply);
+  return take_reply(now, reply.result, head);
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const replied<PyramidSurvey>& reply,
+                                      const header& head) {
+  if (!reply.result && reply.result.error().code == NOT_FOUND)
+    return take_report(now, {}, head);
+  return take_reply(now, reply.result, head);
+}
+
+decided<PyramidEvent> pyramid::decide(const state& now, const replied<SeasonMoveTeam>& reply,
+                                      const header& head) {
+  if (reply.result || reply.result.error().code == DEADLINE_EXCEEDED)
+    return take_reply(now, reply.result, head);
+  const auto& why = reply.result.error();
+  PyramidReport report;
+  auto& moved = *report.mutable_moved();
+  moved.set_league(reply.tag);
+  moved.set_code(static_cast<uint32_t>(why.code));
+  moved.mutable_changes()->set_text(why.text);
+  moved.mutable_changes()->set_phrase(why.text.json());
+  return take_report(now, std::move(report), head);
+}
+
 decided<PyramidEvent> pyramid::decide(const state& now, const PyramidReport& message,
                                       const header& head) {
   return take_report(now, message, head);
 }
 
-decided<PyramidEvent> pyramid::decide(const state& now, const InfoTeamCarried& message,
+decided<PyramidEvent> pyramid::decide(const state& now, const InfoTeamCarried&,
                                       const header& head) {
-  PyramidReport report;
-  report.set_pyramid(message.pyramid());
-  return take_report(now, report, head);
+  return take_report(now, {}, head);
 }
 
 decided<PyramidEvent> pyramid::decide(const state& now, const timer_fired&, const header& head) {
   if (!now.has_task())
     return decision<event>{};
-  league_task work{now, head.key(), head};
-  const auto stage = now.task().step().stage();
   const refusal why{UNAVAILABLE, phrase("league.timed-out",
                                         "The change timed out, and nothing was saved. Try again.")};
-  if (stage != PyramidTask::GATHERING && stage != PyramidTask::INSPECTING
-      && stage != PyramidTask::CHECKING)
-    work.enter(stage);
-  else if (now.task().has_undo())
-    refuse_undo(work, why);
-  else if (now.task().has_rollover() || now.task().has_next())
-    refuse_rollover(work, why);
-  else
-    work.fail(why);
+  if (has_changed_nothing(now.task()))
+    return refuse_task(now, why, head);
+  league_task work{now, head.key(), head};
+  work.enter(now.task().step().stage());
   return run_ready_stages(work);
 }
 

@@ -1,8 +1,9 @@
-// A command that a league carries out with other entities, stage by stage. Each stage sends
-// requests and counts their answers; the last answer starts the next stage.
+// A command that a league carries out with other entities, stage by stage. Each stage makes calls,
+// and the last reply starts the next stage.
 #pragma once
 
 #include "actors/league/pyramid/pyramid.pb.h"
+#include "actors/league/task_replies.hpp"
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/competitions/divisions.hpp"
 #include "touchline/entity.hpp"
@@ -13,10 +14,6 @@
 #include <utility>
 
 namespace touchline::actors {
-
-/// How long a stage waits for its answers, in milliseconds. They are missing only when a message
-/// has become a dead letter, or a partition has no leader.
-inline constexpr int64_t max_task_wait_ms = 600'000;
 
 /// One decision about a league's task. Its state follows the events that it records.
 class league_task {
@@ -45,12 +42,26 @@ public:
     made_.send(std::move(message));
   }
 
-  /// Sends a request that is answered so many times.
+  /// Makes a call that the stage waits for.
   template <class Message>
-  void ask(Message message, uint32_t answers = 1) {
-    made_.send(std::move(message));
-    awaited_ += answers;
+  void call(Message message, std::string tag = {}) {
+    made_.call(std::move(message), task_call(std::move(tag)));
+    ++calls_;
+    ++awaited_;
   }
+
+  /// The same for a request that version 0.3 knows. If no call can be made, it waits for a
+  /// pyramid.report instead.
+  template <class Message>
+  void ask(Message message, std::string tag = {}) {
+    if (can_call())
+      return call(std::move(message), std::move(tag));
+    send(std::move(message));
+    await_notification();
+  }
+
+  /// Waits for one more info.teamcarried or pyramid.report.
+  void await_notification() { ++awaited_; }
 
   /// Waits until the team manager of a league or division has handled this league's earlier
   /// messages.
@@ -80,11 +91,15 @@ public:
   decision<PyramidEvent> take_decision() { return std::move(made_); }
 
 private:
+  /// Only divisions that a league does not list can take a stage beyond `max_open_calls`.
+  bool can_call() const { return allows(4) && calls_ < max_open_calls; }
+
   PyramidState state_;
   League league_;
   header head_;
   decision<PyramidEvent> made_;
   uint32_t awaited_ = 0;
+  size_t calls_ = 0;
 };
 
 /// Refuses an invalid key, and that of a division.

@@ -301,16 +301,13 @@ decided<PyramidEvent> pyramid::decide(const state& now, const PyramidJoin& messa
 }
 
 decided<PyramidEvent> pyramid::decide(const state& now, const PyramidSurvey& message,
-                                      const header&) {
-  if (now.league().joined_to() != message.pyramid()) {
-    PyramidReport nothing;
-    nothing.set_pyramid(message.pyramid());
-    return decision<event>{}.send(std::move(nothing));
-  }
+                                      const header& head) {
+  if (now.league().joined_to() != message.pyramid())
+    return answer_task<event>({}, head, message.pyramid());
   TeamSurvey survey;
   survey.set_league(message.league());
   survey.set_pyramid(message.pyramid());
-  return decision<event>{}.send(std::move(survey));
+  return forward_request<event>({}, head, std::move(survey));
 }
 
 decided<PyramidEvent> pyramid::decide(const state& now, const ScheduleDivisions& message,

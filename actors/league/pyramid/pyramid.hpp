@@ -35,6 +35,9 @@ struct pyramid {
                    ScheduleDivisions, RolloverConfirm, RolloverStart, RolloverUndo, TeamMove,
                    PyramidReport, InfoTeamCarried, PyramidCreate, PyramidGet, SponsorDistribute,
                    SeasonSettled, InfoTeamRelegated, InfoTeamPromoted, PyramidDelete>;
+  using calls
+    = message_list<TeamSurvey, PyramidSurvey, ClubSurvey, DivisionConfigure, SeasonHold,
+                   SeasonRelease, SeasonCheck, SeasonMoveTeam, SeasonUndoStep, DeskUndoStep>;
 
   /// Changes settings and divisions, and passes names, time zone and promotion paths on to the
   /// seasons. Refuses what `check_league` does, an outdated revision, and dropping a division that
@@ -74,7 +77,24 @@ struct pyramid {
   /// Moves a team to another division, or gives a registered team matches in its own.
   static decided<event> decide(const state&, const TeamMove&, const header&);
 
-  /// An answer that the present task waits for. Any other changes nothing.
+  /// A reply to the present task. A refusal ends a task that has changed nothing yet. Later, a
+  /// deleted receiver is skipped, and any other refusal becomes a dead letter.
+  template <class Message>
+  static decided<event> decide(const state& now, const replied<Message>& reply,
+                               const header& head) {
+    return take_reply(now, reply.result, head);
+  }
+
+  /// A joined league relays the reply to the league that asked.
+  static decided<event> decide(const state&, const replied<TeamSurvey>&, const header&);
+
+  /// A deleted league counts as one that has not joined.
+  static decided<event> decide(const state&, const replied<PyramidSurvey>&, const header&);
+
+  /// A refusal is left to the move, which may have to return the team to its old division.
+  static decided<event> decide(const state&, const replied<SeasonMoveTeam>&, const header&);
+
+  /// A notification that the present task waits for. Any other changes nothing.
   static decided<event> decide(const state&, const PyramidReport&, const header&);
   static decided<event> decide(const state&, const InfoTeamCarried&, const header&);
 
@@ -105,6 +125,10 @@ struct pyramid {
   static decided<event> decide(const state&, const InfoTeamPromoted&, const header&);
 
   static void apply(state&, const event&);
+
+private:
+  static decided<event> take_reply(const state&, const tl::expected<PyramidReport, refusal>&,
+                                   const header&);
 };
 
 } // namespace touchline::actors

@@ -128,7 +128,8 @@ void carry_joined_teams(const rollover_input& input, const RolloverPlan& plan, l
           input.divisions[static_cast<size_t>(old - entries.begin())].outcome.season());
         carry.set_successor(old->league());
       }
-      work.ask(std::move(carry));
+      work.send(std::move(carry));
+      work.await_notification();
     }
 }
 
@@ -258,7 +259,7 @@ void continue_rollover(league_task& work) {
 
 void refuse_rollover(league_task& work, const refusal& why) {
   const auto& task = work.task();
-  // After a timeout, seasons that have not answered may be held too.
+  // After a timeout or a refusal, seasons that have not answered may be held too.
   auto held = seasons_to_hold(work);
   for (const auto& x : task.facts().outcomes())
     if (x.complete())

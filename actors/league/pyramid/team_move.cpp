@@ -155,7 +155,7 @@ private:
       message.set_replaces(request_.replaces());
     message.set_reason(request_.reason());
     message.set_preview(preview);
-    work_.ask(std::move(message));
+    work_.ask(std::move(message), division);
   }
 
   /// A season's newest answer; an empty one if it was not asked.

@@ -18,18 +18,17 @@ undo_plan plan_of_undo(const league_task& work) {
 
 /// `Message` is SeasonUndoStep or DeskUndoStep.
 template <class Message = SeasonUndoStep>
-Message undo_step(const league_task& work, const season_address& to, UndoStep step) {
+Message undo_step(const season_address& to, UndoStep step) {
   Message message;
   message.set_league(to.league);
   message.set_season(to.season);
-  message.set_pyramid(work.league().pyramid());
   message.set_step(step);
   return message;
 }
 
 void inspect_previous_seasons(league_task& work) {
   for (const auto& x : plan_of_undo(work).seasons_to_inspect())
-    work.ask(undo_step(work, x, UNDO_INSPECT));
+    work.call(undo_step(x, UNDO_INSPECT));
   work.enter(PyramidTask::INSPECTING);
 }
 
@@ -38,7 +37,7 @@ void hold_next_seasons(league_task& work) {
   if (const auto wrong = plan.check_previous())
     return work.fail(*wrong);
   for (const auto& x : plan.seasons_to_remove())
-    work.ask(undo_step(work, x, work.task().undo().preview() ? UNDO_INSPECT : UNDO_HOLD));
+    work.call(undo_step(x, work.task().undo().preview() ? UNDO_INSPECT : UNDO_HOLD));
   work.enter(PyramidTask::CHECKING);
 }
 
@@ -64,20 +63,26 @@ void move_teams_back(league_task& work) {
 void remove_next_seasons(league_task& work) {
   const auto plan = plan_of_undo(work);
   for (const auto& x : plan.seasons_to_remove()) {
-    auto removal = undo_step(work, x, UNDO_REMOVE);
+    auto removal = undo_step(x, UNDO_REMOVE);
     removal.set_reason(work.task().undo().reason());
-    work.ask(std::move(removal));
-    work.await_season(x.league, x.season);
+    work.call(std::move(removal));
   }
   for (const auto& x : plan.abandoned_desks())
-    work.ask(undo_step<DeskUndoStep>(work, x, UNDO_REMOVE));
+    work.call(undo_step<DeskUndoStep>(x, UNDO_REMOVE));
   work.enter(PyramidTask::REMOVING);
+}
+
+/// A stage of its own, because two calls for each competition could exceed `max_open_calls`.
+void confirm_removals(league_task& work) {
+  for (const auto& x : plan_of_undo(work).seasons_to_remove())
+    work.await_season(x.league, x.season);
+  work.enter(PyramidTask::CONFIRMING);
 }
 
 void resume_previous_seasons(league_task& work) {
   const auto plan = plan_of_undo(work);
   for (const auto* x : plan.previous()) {
-    work.send(undo_step(work, {x->league(), x->season()}, UNDO_RESUME));
+    work.send(undo_step({x->league(), x->season()}, UNDO_RESUME));
     work.await_season(x->league(), x->season());
   }
   work.enter(PyramidTask::STARTING);
@@ -125,6 +130,8 @@ void continue_undo(league_task& work) {
     case PyramidTask::MOVING:
       return remove_next_seasons(work);
     case PyramidTask::REMOVING:
+      return confirm_removals(work);
+    case PyramidTask::CONFIRMING:
       return resume_previous_seasons(work);
     case PyramidTask::STARTING:
       return update_resumed_seasons(work);
@@ -136,7 +143,7 @@ void continue_undo(league_task& work) {
 void refuse_undo(league_task& work, const refusal& why) {
   if (work.task().step().stage() == PyramidTask::CHECKING && !work.task().undo().preview())
     for (const auto& x : plan_of_undo(work).seasons_to_remove())
-      work.send(undo_step(work, x, UNDO_RELEASE));
+      work.send(undo_step(x, UNDO_RELEASE));
   work.fail(why);
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/league/calendar.hpp"
 #include "actors/league/revisions.hpp"
+#include "actors/league/task_replies.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
@@ -709,13 +710,19 @@ decided<event> sponsor_manager::decide(const state& now, const SponsorList& mess
   return decision<event>{}.answer_with(reply);
 }
 
-decided<event> sponsor_manager::decide(const state&, const SponsorSettle& message, const header&) {
+decided<event> sponsor_manager::decide(const state&, const SponsorSettle& message,
+                                       const header& head) {
   if (message.queued())
-    return decision<event>{}.send(message.report());
+    return answer_task<event>({}, head, message.report().pyramid(), message.report());
   // The season's info.seasoncompleted came before, but its sponsor.distribute may still be waiting.
   auto again = message;
   again.set_queued(true);
-  return decision<event>{}.send(std::move(again));
+  return forward_request<event>({}, head, std::move(again));
+}
+
+decided<event> sponsor_manager::decide(const state&, const replied<SponsorSettle>& reply,
+                                       const header&) {
+  return relay_reply<event>(reply);
 }
 
 void sponsor_manager::apply(state& now, const event& fact) {

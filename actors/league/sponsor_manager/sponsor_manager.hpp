@@ -45,6 +45,7 @@ struct sponsor_manager {
     = message_list<SponsorCreate, SponsorUpdate, SponsorRemove, SponsorPropose, SponsorAccept,
                    SponsorDistribute, InfoSeasonCompleted, InfoSeasonChanged, SponsorList,
                    InfoTeamCarried, SponsorAdopt, SponsorSettle>;
+  using calls = message_list<SponsorSettle>;
 
   /// Adds a deal with a league or a team. Refuses bad names and amounts, bonuses whose positions
   /// overlap or are not 1 to 64, a start after the end, keys that are taken in the pyramid, and a
@@ -90,8 +91,9 @@ struct sponsor_manager {
   /// Adds such a deal, unless it has arrived before. Refuses a 201st sponsor.
   static decided<event> decide(const state&, const SponsorAdopt&, const header&);
 
-  /// Passes a season's outcome on to its league, after the season's payments have been sent.
+  /// Replies with a season's outcome, after the season's payments have been sent.
   static decided<event> decide(const state&, const SponsorSettle&, const header&);
+  static decided<event> decide(const state&, const replied<SponsorSettle>&, const header&);
 
   static void apply(state&, const event&);
 };

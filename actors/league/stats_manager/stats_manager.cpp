@@ -4,6 +4,7 @@
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
 #include "actors/league/season_standings.hpp"
+#include "actors/league/task_replies.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/league/values.hpp"
 
@@ -493,10 +494,9 @@ decided<event> stats_manager::decide(const state& now, const GoalList& message, 
   return decision<event>{}.answer_with(reply);
 }
 
-decided<event> stats_manager::decide(const state&, const LeagueTableCheck& message, const header&) {
-  PyramidReport done;
-  done.set_pyramid(message.pyramid());
-  return decision<event>{}.send(std::move(done));
+decided<event> stats_manager::decide(const state&, const LeagueTableCheck& message,
+                                     const header& head) {
+  return answer_task<event>({}, head, message.pyramid());
 }
 
 void stats_manager::apply(state& now, const event& fact) {

@@ -1,7 +1,9 @@
 #include "actors/league/team_manager/divisions.hpp"
 
+#include "actors/league/task_replies.hpp"
 #include "actors/league/team_manager/entered_cups.hpp"
 #include "actors/league/team_manager/team_index.hpp"
+#include "actors/league/team_manager/team_manager.hpp"
 #include "messages/league/pyramid.hpp"
 
 #include <algorithm>
@@ -106,30 +108,33 @@ void store_division(const DivisionConfigure& configured, TeamManagerState& state
     *all.Add() = std::move(stored);
 }
 
-decided<TeamManagerEvent> survey_teams(const TeamManagerState& state, const TeamSurvey& message) {
+decided<TeamManagerEvent> team_manager::decide(const state& now, const TeamSurvey& message,
+                                               const header& head) {
   PyramidReport report;
-  report.set_pyramid(message.pyramid());
   if (!message.only_confirm())
-    *report.mutable_directory() = team_directory(state, std::string{pyramid_of(message.league())});
+    *report.mutable_directory() = team_directory(now, std::string{pyramid_of(message.league())});
   if (message.brief())
     shorten_directory(message, *report.mutable_directory());
-  return decision<TeamManagerEvent>{}.send(std::move(report));
+  return answer_task<event>({}, head, message.pyramid(), std::move(report));
 }
 
-decided<TeamManagerEvent> configure_division(const TeamManagerState& state,
-                                             const DivisionConfigure& message) {
+decided<TeamManagerEvent> team_manager::decide(const state& now, const DivisionConfigure& message,
+                                               const header& head) {
   decision<TeamManagerEvent> result;
   TeamManagerEvent stored;
   *stored.mutable_division_configured() = message;
   stored.mutable_division_configured()->clear_pyramid();
   result.record(std::move(stored));
-  if (const auto season = newest_season(state, message.league()); !season.empty())
-    return std::move(result.send(terms_for_season(message, season)));
+  if (const auto season = newest_season(now, message.league()); !season.empty())
+    return forward_request(std::move(result), head, terms_for_season(message, season));
   if (message.pyramid().empty())
     return result;
-  PyramidReport done;
-  done.set_pyramid(message.pyramid());
-  return std::move(result.send(std::move(done)));
+  return answer_task(std::move(result), head, message.pyramid());
+}
+
+decided<TeamManagerEvent> team_manager::decide(const state&, const replied<SeasonConfigure>& reply,
+                                               const header&) {
+  return relay_reply<event>(reply);
 }
 
 decided<TeamManagerEvent> recheck_divisions(const TeamManagerState& now,

@@ -13,11 +13,6 @@ namespace touchline::actors {
 /// The teams and divisions of the league `pyramid`.
 TeamDirectory team_directory(const TeamManagerState& state, const std::string& pyramid);
 
-/// Handle team.survey and division.configure.
-decided<TeamManagerEvent> survey_teams(const TeamManagerState& state, const TeamSurvey& message);
-decided<TeamManagerEvent> configure_division(const TeamManagerState& state,
-                                             const DivisionConfigure& message);
-
 /// Gives a new season its division's terms, if it has any.
 void configure_new_season(const TeamManagerState& state, const std::string& division,
                           const std::string& season, decision<TeamManagerEvent>& result);

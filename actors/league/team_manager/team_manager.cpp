@@ -733,15 +733,6 @@ decided<event> team_manager::decide(const state& now, const SquadChanged& messag
   return result;
 }
 
-decided<event> team_manager::decide(const state& now, const TeamSurvey& message, const header&) {
-  return survey_teams(now, message);
-}
-
-decided<event> team_manager::decide(const state& now, const DivisionConfigure& message,
-                                    const header&) {
-  return configure_division(now, message);
-}
-
 decided<event> team_manager::decide(const state& now, const LeagueReserve& message,
                                     const header& head) {
   return reserve_league(now, message, head);

@@ -31,6 +31,7 @@ struct team_manager {
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
                    TeamRetire, CarriedTeamList, TeamSurvey, DivisionConfigure, DivisionRecheck,
                    EnteredCupList, LeagueSizeGet, NeighbourList, YouthMark, YouthGet, TeamMoveLink>;
+  using calls = message_list<SeasonConfigure>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
   /// squads, names and keys that are taken in the pyramid, and a 65th team of a league.
@@ -115,6 +116,7 @@ struct team_manager {
 
   /// Keeps a division's terms, and passes them on to its present season and to each later one.
   static decided<event> decide(const state&, const DivisionConfigure&, const header&);
+  static decided<event> decide(const state&, const replied<SeasonConfigure>&, const header&);
 
   /// Sends the terms of the teams' divisions again, upon which their seasons ask for a review.
   static decided<event> decide(const state&, const DivisionRecheck&, const header&);

@@ -17,6 +17,7 @@
 #include "nodes/records/stored_flows.hpp"
 #include "server/history/audit.hpp"
 #include "server/seasons/rollover_preview.hpp"
+#include "tests/support/actors/routed_calls.hpp"
 
 #include <google/protobuf/text_format.h>
 
@@ -114,7 +115,10 @@ public:
     settle();
   }
 
-  bool has_timers() const { return !timers_.empty(); }
+  /// Each open call has a timer, too.
+  bool has_timers() const { return !timers_.empty() || !calls_.empty(); }
+
+  size_t most_open_calls() const { return calls_.most_open(); }
 
   tl::expected<RolloverPlan, refusal> preview(const RolloverRequest& request) {
     return nodes::plan_from_states([this](const std::string& x) { return entity_at(x).save(); },
@@ -212,6 +216,11 @@ public:
   uint32_t revision = UINT32_MAX;
   /// Messages to receivers for which this is true stay in their queues.
   std::function<bool(const std::string& to)> is_unreachable = [](const auto&) { return false; };
+  /// Runs before each delivery. If it returns a refusal, the receiver does not see the message, and
+  /// a call gets that refusal.
+  std::function<std::optional<refusal>(const header&, uint32_t number)> intercept;
+  /// If it is set, it collects the errors of dead letters, which otherwise fail the test.
+  std::optional<std::string> dead_letters;
 
 private:
   struct waiting {
@@ -239,21 +248,26 @@ private:
     at->second.pop_front();
     if (at->second.empty())
       queues_.erase(at);
-    handle(next.head, next.message.number, *next.message.body);
+    if (const auto why = intercept ? intercept(next.head, next.message.number) : std::nullopt)
+      post_replies(next.head, tl::unexpected{*why});
+    else
+      handle(next.head, next.message.number, *next.message.body);
     return true;
   }
 
   void handle(header head, uint32_t number, const google::protobuf::Message& body) {
     head.revision = revision;
-    take(head, entity_at(head.to).decide(head, number, body));
+    take(head, routed_calls::decide(entity_at(head.to), head, number, body));
   }
 
-  template <class Decided>
-  void take(const header& head, const Decided& made) {
+  void take(const header& head, const routed_calls::outcome& made) {
     if (!made) {
-      BOOST_TEST(!head.id.empty(), "dead letter at " << head.to << ": " << made.error().text);
+      if (head.id.empty() && dead_letters)
+        dead_letters->append(made.error().text.text());
+      else
+        BOOST_TEST(!head.id.empty(), "dead letter at " << head.to << ": " << made.error().text);
       answers_[head.id] = {made.error(), {}};
-      return;
+      return post_replies(head, made);
     }
     auto& receiver = entity_at(head.to);
     for (const auto& x : made->events)
@@ -271,6 +285,12 @@ private:
         timers_[head.to] = x.name;
     for (const auto& x : made->messages)
       post(head, x);
+    post_replies(head, made);
+  }
+
+  void post_replies(const header& head, const routed_calls::outcome& made) {
+    for (const auto& x : calls_.replies(head, made))
+      post(head, x);
   }
 
   void post(const header& cause, const outgoing_message& message) {
@@ -282,7 +302,9 @@ private:
       head.to = to;
       head.from = cause.to;
       head.correlation = cause.correlation;
-      queues_[{cause.to, to}].push_back({head, message});
+      queues_[{cause.to, to}].push_back({calls_.open(head, message), message});
+      if (message.call)
+        break;
     }
   }
 
@@ -290,6 +312,7 @@ private:
   std::map<std::pair<std::string, std::string>, std::deque<waiting>> queues_;
   std::map<std::string, answered> answers_;
   std::map<std::string, std::string> timers_;
+  routed_calls calls_;
   std::string last_command_;
   league::counter_draw draws_;
   uint64_t delivered_ = 0;

@@ -155,3 +155,28 @@ test('an undo survives the death of the node, and a repeated command does not un
   assert.ok(await undo());
   assert.equal(await league.registered(), 'ash bay cove ivybridge | dale kingsley lyme moor');
 });
+
+test('a deleted entity ends a task that has changed nothing, and is skipped afterwards', async () => {
+  const league = await new FinishedLeague(api, 'holt').create();
+  const remove = address => cluster.run('', 'shell', '--yes', '-c', `delete ${address}`);
+  await api('POST', league.rollover, {});
+  await remove(`stats-manager/holt.1/${next}`);
+  await api('POST', `${league.rollover}/undo`, {});
+  assert.equal(await league.registered(), atTheEnd);
+
+  await remove('sponsor-manager/holt');
+  const { status, text } = await server.ask('op', 'POST', league.rollover, {});
+  assert.deepEqual([status, JSON.parse(text).phrase.code], [404, 'runtime.entity-deleted']);
+  await becomes(async () => (await server.ask('op', ...correction(league))).status < 300, true);
+});
+
+test('subscribers get a rollover as pyramid.report, as they did from 0.3', async () => {
+  const league = await new FinishedLeague(api, 'isle').create();
+  const filter = { message: 'pyramid.report', entity: 'pyramid/isle' };
+  await api('POST', '/v1/subscriptions', { name: 'rollovers', filter });
+  await api('POST', league.rollover, {});
+  await eventually(async () => {
+    const { events } = await api('GET', '/v1/subscriptions/rollovers/events');
+    return events.some(x => x.data.facts.some(fact => fact.rolled_over));
+  }, 'the event of the rollover');
+});

@@ -3,6 +3,7 @@
 #include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/text.hpp"
+#include "tests/support/actors/routed_calls.hpp"
 #include "tests/system/fuzz/fuzz_target.hpp"
 
 #include <google/protobuf/text_format.h>
@@ -78,6 +79,7 @@ void small_league::run(states& all, const message_info& info, const Message& bod
       waiting.push_back({std::move(addressed), number, what});
     }
   };
+  testing::routed_calls calls;
   header first;
   first.id = first.correlation = "fuzz";
   first.time_ms = now_ms;
@@ -91,10 +93,14 @@ void small_league::run(states& all, const message_info& info, const Message& bod
     auto before = all.find(head.to) == all.end() ? std::string{} : all.find(head.to)->second;
     auto entity = kind->create();
     must(entity->load(before), "a state can be read back");
-    auto decided = entity->decide(head, number, *what);
+    auto decided = testing::routed_calls::decide(*entity, head, number, *what);
     must(entity->save() == before, "deciding changes nothing");
-    if (!decided)
+    const auto replies = calls.replies(head, decided);
+    if (!decided && replies.empty())
       continue;
+    if (!decided)
+      decided.emplace();
+    decided->messages.insert(decided->messages.end(), replies.begin(), replies.end());
     auto again = kind->create();
     must(again->load(before), "a state can be read back");
     for (auto& event : decided->events)
@@ -115,7 +121,7 @@ void small_league::run(states& all, const message_info& info, const Message& bod
       auto bytes = stable_bytes(*x.body);
       std::shared_ptr<const Message> arrived = parse_message(x.number, bytes);
       must(arrived != nullptr, "a message that is sent on can be read");
-      send(next, x.number, std::move(arrived));
+      send(calls.open(next, x), x.number, std::move(arrived));
     }
   }
 }
