@@ -7,6 +7,7 @@
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/deletion.hpp"
 #include "messages/runtime/operations.hpp"
+#include "messages/runtime/payload.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/restore/entity_rebuild.hpp"
@@ -26,6 +27,9 @@ constexpr int max_record_messages = 65'535;
 
 /// The size of a state is measured after this many bytes of records.
 constexpr size_t state_check_bytes = size_t{1} << 20;
+
+/// How deeply messages may be stored inside each other's payloads.
+constexpr int max_payload_depth = 4;
 
 using message_marks = std::map<std::string, uint64_t>;
 
@@ -211,13 +215,46 @@ private:
   }
 
   tenant_outcome check_references(const std::string& address,
-                                  const google::protobuf::Message& content) const {
+                                  const google::protobuf::Message& content, int depth = 0) const {
     if (source_ == file_source::own_backup)
       return {};
     if (const auto other = extension<tenant_rules>().foreign_tenant(content, file_.tenants()))
       return invalid_tenant_file(address + " refers to \"" + excerpt(*other)
                                  + "\", which is not part of the file.");
-    return {};
+    return check_payloads(address, content, depth);
+  }
+
+  /// Replies and workflows' journals hold messages as bytes.
+  tenant_outcome check_payloads(const std::string& address,
+                                const google::protobuf::Message& content, int depth) const {
+    const auto& reflection = *content.GetReflection();
+    std::vector<const google::protobuf::FieldDescriptor*> fields;
+    reflection.ListFields(content, &fields);
+    std::erase_if(fields, [](const auto* field) { return !field->message_type(); });
+    tenant_outcome done;
+    for (const auto* field : fields) {
+      const auto is_list = field->is_repeated();
+      const auto count = is_list ? reflection.FieldSize(content, field) : 1;
+      for (int i = 0; done && i < count; ++i) {
+        const auto& part = is_list ? reflection.GetRepeatedMessage(content, field, i)
+                                   : reflection.GetMessage(content, field);
+        const auto* payload = dynamic_cast<const Payload*>(&part);
+        done = payload ? check_payload(address, *payload, field->name(), depth)
+                       : check_payloads(address, part, depth);
+      }
+    }
+    return done;
+  }
+
+  /// The runtime takes a payload as a request or a reply according to its field, not its flag.
+  tenant_outcome check_payload(const std::string& address, const Payload& payload,
+                               const std::string& field, int depth) const {
+    if (payload.body().empty())
+      return {};
+    const auto body = depth < max_payload_depth ? parse_payload(payload) : nullptr;
+    if (!body || payload.is_reply() != (field == "reply" || field == "status"))
+      return invalid_tenant_file("A message stored by " + address + " is not valid.");
+    return check_references(address, *body, depth + 1);
   }
 
   const tenant_file& file_;

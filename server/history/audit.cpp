@@ -246,11 +246,18 @@ bool is_open(const stored_pyramid& x, const std::string& transfer) {
   });
 }
 
+/// Whether a team may have taken a step after its cancellation, which has still to be undone.
+bool is_step_being_reported(const stored_pyramid& x) {
+  const auto workflows = "transfer/" + x.key + '/';
+  return waits_for<TransferConfirm>(x, "transfer-manager/" + x.key)
+         || std::ranges::any_of(*x.open,
+                                [&](auto& step) { return step.to.starts_with(workflows); });
+}
+
 /// A team keeps nothing for a transfer that is over, unless one of the two has still to hear of it.
 void audit_kept(const stored_pyramid& x, const std::string& key, const TeamTransfer& kept,
                 pyramid_audit& out) {
-  auto manager = "transfer-manager/" + x.key;
-  if (is_open(x, kept.transfer()) || waits_for<TransferConfirm>(x, manager)
+  if (is_open(x, kept.transfer()) || is_step_being_reported(x)
       || waits_for<TransferCancel, TransferPay>(x, x.team_address(key)))
     return;
   auto what = kept.step() == RELEASE ? "player " + kept.player().player() : "a squad place";
@@ -264,7 +271,7 @@ void audit_count(const stored_pyramid& x, const TeamEntry& entry, pyramid_audit&
   auto moves = std::ranges::any_of(x.transfers.open(), [&](const OpenTransfer& open) {
     return open.details().from_team() == entry.team() || open.details().to_team() == entry.team();
   });
-  if (at == x.teams.end() || moves
+  if (at == x.teams.end() || moves || (!at->second.transfers().empty() && is_step_being_reported(x))
       || waits_for<SquadChanged, InfoPlayerTransferredIn, InfoPlayerTransferredOut>(
         x, "team-manager/" + x.key)
       || waits_for<InfoTeamCreated, SquadAdd, SquadRemove, TransferCancel>(

@@ -10,6 +10,7 @@
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/pyramid.hpp"
+#include "messages/runtime/calls.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/records/stream_folds.hpp"
@@ -44,14 +45,22 @@ void add_to_career(const Player& player, const std::string& team, player_careers
 }
 
 /// A transfer counts once the seller has released the player, because a request can name anybody.
-/// The buyer counts from the record that asks it to sign, which is committed before it shows them.
+/// The buyer counts from the record that lets it sign, which is committed before it shows them.
 void add_transfers(const Record& record, player_careers& out) {
   for (const auto& event : events_in<actors::TransferManagerEvent>(record))
     add_to_career(event.confirmed().player(), event.confirmed().team(), out);
-  for (const auto& sent : record.outgoing())
+  for (const auto& sent : record.outgoing()) {
+    EntityReply reply;
+    if (TransferStart next;
+        sent.message() == number_of<EntityReply> && reply.ParseFromString(sent.body())
+        && next.ParseFromString(reply.outcome().reply().body())
+        && next.details().state() == SIGNING)
+      add_to_career(next.details().player(), next.details().to_team(), out);
+    // Before revision 4, the transfer manager asked the buyer itself.
     if (TransferSign sign;
         sent.message() == number_of<TransferSign> && sign.ParseFromString(sent.body()))
       add_to_career(sign.player(), sign.team(), out);
+  }
 }
 
 void add_squad_changes(const Record& record, const std::string& team, player_careers& out) {

@@ -45,7 +45,7 @@ inline constexpr auto record_topics = std::to_array<export_label>({
 inline constexpr auto action_areas = std::to_array<export_label>({
   {"calendar fixture-manager ground-manager line-ups match-desk referee-manager stats-manager",
    field_name{"person.area-matches", "Matches and results"}},
-  {"club-manager people sponsor-manager team team-manager transfer-manager",
+  {"club-manager people sponsor-manager team team-manager transfer transfer-manager",
    field_name{"person.area-teams", "Teams, players and money"}},
   {"audit email-index identity mail-manager",
    field_name{"person.area-accounts", "Accounts and emails"}},

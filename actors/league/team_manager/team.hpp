@@ -21,8 +21,8 @@ inline constexpr int max_age_watches = 16;
 
 /// The entity "team" of the context "team-manager".
 ///
-/// A team never refuses what another entity asks of it, as long as the message is one that makes
-/// sense: it answers, squad.changed or transfer.confirm, and the answer says why not.
+/// A team refuses a call that it cannot carry out. Other requests of entities get a message that
+/// says why not, such as squad.changed, because a refusal would make them dead letters.
 ///
 /// For a transfer it takes steps: RESERVE keeps the fee and a place, SIGN takes the player in, and
 /// PAY books the fee, for the buyer; RELEASE lets the player go, and PAY books the fee, for the

@@ -3,6 +3,7 @@
 #include "actors/league/team_manager/squad.hpp"
 #include "actors/league/team_manager/team.hpp"
 #include "actors/league/team_manager/team_phrases.hpp"
+#include "actors/league/transfer_manager/transfer_steps.hpp"
 #include "messages/league/amount_text.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
@@ -30,15 +31,19 @@ TransferConfirm confirmation(const TeamDetails& details, const Message& message,
   return result;
 }
 
+// These two send transfer.confirm only for a transfer without a workflow; see legacy_transfers.hpp.
+
+decision<event> confirm_step(const header& head, TransferConfirm reply) {
+  decision<event> result;
+  return std::move(head.call != 0 ? result.answer_with(reply) : result.send(std::move(reply)));
+}
+
 template <class Message>
-decision<event> refuse_step(const TeamDetails& details, const Message& message, TransferStep step,
-                            const refusal& why) {
-  auto no = confirmation(details, message, step);
-  no.set_team(message.team());
-  no.set_code(static_cast<uint32_t>(why.code));
-  no.set_text(why.text);
-  no.set_phrase(why.text.json());
-  return std::move(decision<event>{}.send(std::move(no)));
+decided<event> refuse_step(const header& head, const Message& message, TransferStep step,
+                           const refusal& why) {
+  if (head.call != 0)
+    return tl::unexpected{why};
+  return confirm_step(head, refused_step(message, step, why));
 }
 
 /// A step that is done.
@@ -128,40 +133,39 @@ tl::expected<const Player*, refusal> check_seller(const TeamDetails& details,
 
 } // namespace
 
-decided<event> team::decide(const state& now, const TransferReserve& message, const header&) {
+decided<event> team::decide(const state& now, const TransferReserve& message, const header& head) {
   const auto& details = now.details();
   if (auto wrong = check_buyer(details, message))
-    return refuse_step(details, message, RESERVE, *wrong);
+    return refuse_step(head, message, RESERVE, *wrong);
   auto fact = done(RESERVE, message.transfer());
   *fact.mutable_transferred()->mutable_fee() = message.fee();
-  decision<event> result;
-  return std::move(result.send(confirmation(details, message, RESERVE)).record(std::move(fact)));
+  return std::move(
+    confirm_step(head, confirmation(details, message, RESERVE)).record(std::move(fact)));
 }
 
-decided<event> team::decide(const state& now, const TransferRelease& message, const header&) {
+decided<event> team::decide(const state& now, const TransferRelease& message, const header& head) {
   const auto& details = now.details();
   auto player = check_seller(details, message);
   if (!player)
-    return refuse_step(details, message, RELEASE, player.error());
+    return refuse_step(head, message, RELEASE, player.error());
   auto fact = done(RELEASE, message.transfer());
   *fact.mutable_transferred()->mutable_player() = **player;
   auto yes = confirmation(details, message, RELEASE);
   *yes.mutable_player() = **player;
-  decision<event> result;
-  return std::move(result.send(std::move(yes)).record(std::move(fact)));
+  return std::move(confirm_step(head, std::move(yes)).record(std::move(fact)));
 }
 
-decided<event> team::decide(const state& now, const TransferSign& message, const header&) {
+decided<event> team::decide(const state& now, const TransferSign& message, const header& head) {
   const auto& details = now.details();
   const auto* kept = find_transfer(details, message.transfer());
   if (!kept || kept->step() != RESERVE)
-    return refuse_step(details, message, SIGN,
+    return refuse_step(head, message, SIGN,
                        {NOT_FOUND, "The team \"" + message.team()
                                      + "\" has no reservation for transfer " + message.transfer()
                                      + '.'});
   if (!message.player().player().empty() && has_player(details, message.player().player()))
     return refuse_step(
-      details, message, SIGN,
+      head, message, SIGN,
       {ALREADY_EXISTS,
        phrase("squad.already-has-player", "{team} already have a player with the key \"{key}\".",
               {{"team", details.name()}, {"key", message.player().player()}})});
@@ -171,14 +175,12 @@ decided<event> team::decide(const state& now, const TransferSign& message, const
   player.set_transfer(message.transfer());
   auto yes = confirmation(details, message, SIGN);
   *yes.mutable_player() = player;
-  decision<event> result;
-  return std::move(result.send(std::move(yes)).record(std::move(fact)));
+  return std::move(confirm_step(head, std::move(yes)).record(std::move(fact)));
 }
 
 decided<event> team::decide(const state& now, const TransferPay& message, const header& head) {
   const auto& details = now.details();
-  decision<event> result;
-  result.send(confirmation(details, message, PAY));
+  auto result = confirm_step(head, confirmation(details, message, PAY));
   const auto* kept = find_transfer(details, message.transfer());
   if (!kept)
     return result;
@@ -196,13 +198,12 @@ decided<event> team::decide(const state& now, const TransferPay& message, const 
   return forward_balance(now, std::move(result.record(std::move(fact))));
 }
 
-decided<event> team::decide(const state& now, const TransferCancel& message, const header&) {
+decided<event> team::decide(const state& now, const TransferCancel& message, const header& head) {
   const auto& details = now.details();
-  decision<event> result;
   auto yes = confirmation(details, message, CANCEL);
   // A team that was never created does not know its own key.
   yes.set_team(message.team());
-  result.send(std::move(yes));
+  auto result = confirm_step(head, std::move(yes));
   const auto* kept = find_transfer(details, message.transfer());
   if (!kept)
     return result;

@@ -4,6 +4,7 @@
 #include "actors/league/local_date.hpp"
 #include "actors/league/mail_alerts.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
+#include "actors/league/transfer_manager/legacy_transfers.hpp"
 #include "actors/league/transfer_manager/transfer_saga.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/values.hpp"
@@ -194,7 +195,12 @@ decided<event> begun(const state& now, OpenTransfer x, const header& head) {
     return tl::unexpected{*wrong};
   begin(x);
   decision<event> result;
-  send_steps({}, x, now.rules(), result);
+  if (head.allows(4)) {
+    x.set_workflow(transfers_revision(now) + 1);
+    result.send(start_of(x, now.rules()));
+  } else {
+    legacy_transfers::send_steps({}, x, now.rules(), result);
+  }
   if (head.from_outside())
     result.defer();
   event fact;
@@ -270,7 +276,14 @@ void add_advance(const state& now, const OpenTransfer& x, const TransferConfirm&
                  decision<event>& out) {
   auto after = x;
   advance(after, message);
-  send_steps(x, after, now.rules(), out);
+  if (x.workflow() != 0)
+    out.answer_with(start_of(after, now.rules()));
+  else
+    legacy_transfers::send_steps(x, after, now.rules(), out);
+  if (after.details().state() == COMPLETED) {
+    publish(after, out);
+    out.answer_later(message.transfer(), after.details());
+  }
   if (now.followed())
     report_moves(message.league(), std::array{&after.details()}, out);
   event fact;
@@ -288,7 +301,10 @@ void add_calling_off(const state& now, const OpenTransfer& x, const refusal& why
   called_off.set_refused(refused);
   auto after = x;
   call_off(after, called_off);
-  send_steps(x, after, now.rules(), out);
+  if (x.workflow() != 0)
+    out.send(abort_of(after));
+  else
+    legacy_transfers::send_steps(x, after, now.rules(), out);
   out.refuse_later(x.details().transfer(), why.code, why.text);
   out.record(std::move(fact));
 }
@@ -303,20 +319,6 @@ refusal refusal_in(const TransferConfirm& message) {
                   "player} PAY {settle the fee} other {register the player}}.",
                   {{"team", message.team()}, {"step", TransferStep_Name(message.step())}});
   return {known ? static_cast<ErrorCode>(message.code()) : CONFLICT, text};
-}
-
-/// Something was done for a transfer that is over, and not completed.
-bool is_leftover(const state& now, const TransferConfirm& message) {
-  const auto* closed = find_closed(now, message.transfer());
-  auto done = message.step() == RESERVE || message.step() == RELEASE || message.step() == SIGN;
-  return done && message.code() == OK && (!closed || closed->state() != COMPLETED);
-}
-
-TransferCancel cancel_again(const TransferConfirm& message) {
-  TransferDetails details;
-  details.set_league(message.league());
-  details.set_transfer(message.transfer());
-  return cancel_of(details, message.team());
 }
 
 // -- bookkeeping ----------------------------------------------------------------------------------
@@ -487,12 +489,19 @@ decided<event> transfer_manager::decide(const state& now, const TransferDecline&
 }
 
 decided<event> transfer_manager::decide(const state& now, const TransferConfirm& message,
-                                        const header&) {
+                                        const header& head) {
   decision<event> result;
   const auto* x = find_open(now, message.transfer());
+  // A workflow waits after each step, so only a cancellation can have overtaken its report.
+  if (head.call != 0 && (!x || meaning_of(*x, message) != confirmation::expected)) {
+    TransferStart overtaken;
+    overtaken.mutable_details()->set_state(CANCELLING);
+    return std::move(result.answer_with(overtaken));
+  }
   if (!x) {
-    if (is_leftover(now, message))
-      result.send(cancel_again(message));
+    const auto* closed = find_closed(now, message.transfer());
+    if (!closed || closed->state() != COMPLETED)
+      legacy_transfers::undo_late_step(message, result);
     return result;
   }
   switch (meaning_of(*x, message)) {
@@ -503,7 +512,7 @@ decided<event> transfer_manager::decide(const state& now, const TransferConfirm&
       add_calling_off(now, *x, refusal_in(message), true, result);
       break;
     case confirmation::leftover:
-      result.send(cancel_again(message));
+      legacy_transfers::undo_late_step(message, result);
       break;
     case confirmation::forbidden:
       return refuse(CONFLICT,

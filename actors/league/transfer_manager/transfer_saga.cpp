@@ -117,55 +117,6 @@ confirmation meaning_of_cancelled(const TransferSide& who, const TransferConfirm
 
 // -- messages -------------------------------------------------------------------------------------
 
-TransferReserve reserve_of(const TransferDetails& details, const LeagueRules& rules) {
-  TransferReserve result;
-  result.set_league(details.league());
-  result.set_team(details.to_team());
-  result.set_transfer(details.transfer());
-  if (details.has_fee())
-    *result.mutable_fee() = details.fee();
-  result.set_squad_max(squad_limit(rules));
-  return result;
-}
-
-TransferRelease release_of(const TransferDetails& details, const LeagueRules& rules) {
-  TransferRelease result;
-  result.set_league(details.league());
-  result.set_team(details.from_team());
-  result.set_transfer(details.transfer());
-  result.set_player(details.player().player());
-  result.set_name(details.player().name());
-  result.set_shirt_number(details.player().shirt_number());
-  result.set_squad_min(rules.squad_min());
-  return result;
-}
-
-/// A player for whom no number is wanted keeps his own, if it is free.
-TransferSign sign_of(const OpenTransfer& x) {
-  TransferSign result;
-  result.set_league(x.details().league());
-  result.set_team(x.details().to_team());
-  result.set_transfer(x.details().transfer());
-  auto& player = *result.mutable_player();
-  player = x.details().player();
-  if (x.wanted_shirt_number() != 0)
-    player.set_shirt_number(x.wanted_shirt_number());
-  return result;
-}
-
-TransferPay pay_of(const OpenTransfer& x) {
-  const auto& details = x.details();
-  TransferPay result;
-  result.set_time_zone(x.time_zone());
-  result.set_league(details.league());
-  result.set_from_team(details.from_team());
-  result.set_to_team(details.to_team());
-  result.set_transfer(details.transfer());
-  if (details.has_fee())
-    *result.mutable_fee() = details.fee();
-  return result;
-}
-
 /// `Info` is InfoPlayerTransferredIn, of the buyer, or InfoPlayerTransferredOut, of the seller.
 template <class Info>
 Info info_of(const OpenTransfer& x, side who, const Player& player) {
@@ -181,20 +132,6 @@ Info info_of(const OpenTransfer& x, side who, const Player& player) {
     *result.mutable_fee() = details.fee();
   result.set_transfer(details.transfer());
   return result;
-}
-
-void publish(const OpenTransfer& x, decision<event>& out) {
-  if (takes_part(x, side::seller))
-    out.send(info_of<InfoPlayerTransferredOut>(x, side::seller, x.released()));
-  if (takes_part(x, side::buyer))
-    out.send(info_of<InfoPlayerTransferredIn>(x, side::buyer, x.details().player()));
-}
-
-void send_cancels(const OpenTransfer& before, const OpenTransfer& after, decision<event>& out) {
-  for (auto who : {side::seller, side::buyer})
-    if (at(after, who).undo() == TransferSide::ASKED
-        && at(before, who).undo() != TransferSide::ASKED)
-      out.send(cancel_of(after.details(), team_of(after.details(), who)));
 }
 
 } // namespace
@@ -270,40 +207,34 @@ void call_off(OpenTransfer& x, const event::CalledOff& why) {
   close_when_undone(x);
 }
 
-TransferCancel cancel_of(const TransferDetails& details, const std::string& team) {
-  TransferCancel result;
-  result.set_league(details.league());
-  result.set_team(team);
-  result.set_transfer(details.transfer());
+void publish(const OpenTransfer& x, decision<event>& out) {
+  if (takes_part(x, side::seller))
+    out.send(info_of<InfoPlayerTransferredOut>(x, side::seller, x.released()));
+  if (takes_part(x, side::buyer))
+    out.send(info_of<InfoPlayerTransferredIn>(x, side::buyer, x.details().player()));
+}
+
+TransferStart start_of(const OpenTransfer& x, const LeagueRules& rules) {
+  TransferStart result;
+  result.set_league(x.details().league());
+  result.set_workflow(std::to_string(x.workflow()));
+  *result.mutable_details() = x.details();
+  result.set_wanted_shirt_number(x.wanted_shirt_number());
+  result.set_squad_min(rules.squad_min());
+  result.set_squad_max(squad_limit(rules));
+  result.set_time_zone(x.time_zone());
   return result;
 }
 
-void send_steps(const OpenTransfer& before, const OpenTransfer& after, const LeagueRules& rules,
-                decision<event>& out) {
-  send_cancels(before, after, out);
-  if (before.details().state() == after.details().state())
-    return;
-  const auto& details = after.details();
-  switch (details.state()) {
-    case RESERVING:
-      out.send(reserve_of(details, rules));
-      break;
-    case RELEASING:
-      out.send(release_of(details, rules));
-      break;
-    case SIGNING:
-      out.send(sign_of(after));
-      break;
-    case PAYING:
-      out.send(pay_of(after));
-      break;
-    case COMPLETED:
-      publish(after, out);
-      out.answer_later(details.transfer(), details);
-      break;
-    default:
-      break;
-  }
+TransferAbort abort_of(const OpenTransfer& x) {
+  TransferAbort result;
+  result.set_league(x.details().league());
+  result.set_workflow(std::to_string(x.workflow()));
+  for (auto who : {side::buyer, side::seller})
+    if (at(x, who).undo() != TransferSide::NOTHING)
+      result.add_teams(team_of(x.details(), who));
+  result.set_in_order(x.seller().undo() == TransferSide::DUE);
+  return result;
 }
 
 } // namespace touchline::actors

@@ -1,5 +1,5 @@
-// One transfer as a saga: the order of its steps, what a team's confirmation means to it, and the
-// way back. Pure; docs/adr/0019-transfers-as-sagas.md tells why it is as it is.
+// The state of one transfer, as the transfer manager records it. transfer_workflow.cpp takes the
+// steps; see docs/adr/0019-transfers-as-sagas.md.
 #pragma once
 
 #include "actors/league/transfer_manager/transfer_manager.pb.h"
@@ -46,12 +46,13 @@ void advance(OpenTransfer& x, const TransferConfirm& message);
 /// Turns round: CANCELLING, or CANCELLED when no side has done anything.
 void call_off(OpenTransfer& x, const TransferManagerEvent::CalledOff& why);
 
-/// Asks a team to undo what it did.
-TransferCancel cancel_of(const TransferDetails& details, const std::string& team);
+/// Announces a completed transfer.
+void publish(const OpenTransfer& x, decision<TransferManagerEvent>& out);
 
-/// Sends what follows when a transfer has become `after`; `before` is empty for a new one. The
-/// rules say how large squads may be.
-void send_steps(const OpenTransfer& before, const OpenTransfer& after, const LeagueRules& rules,
-                decision<TransferManagerEvent>& out);
+/// Everything that the steps of a transfer need.
+TransferStart start_of(const OpenTransfer& x, const LeagueRules& rules);
+
+/// Who must undo a transfer that has just been cancelled.
+TransferAbort abort_of(const OpenTransfer& x);
 
 } // namespace touchline::actors

@@ -525,7 +525,8 @@ void entity_actor::record(const header& head, uint32_t number,
   add_replies(decided, x);
   entity_outcome outcome;
   outcome.reply = {{}, OK, {}, std::move(decided.reply), position_ + 1, false};
-  if (decided.refused)
+  // A call's refusal goes to its caller. For an operator who retries it, it has been handled.
+  if (decided.refused && !caller_)
     outcome.reply = refused(*decided.refused, position_ + 1);
   x.set_ends_entity(decided.ends_entity);
   // A deleted entity cannot answer later.

@@ -132,6 +132,8 @@ std::set<std::string, std::less<>> open_kinds() {
     for (auto& receiver : info.receivers)
       if (contexts.contains(receiver.context))
         out.insert(receiver.kind);
+  // A workflow's journal is internal. The transfer manager has the events of transfers.
+  out.erase("transfer");
   return out;
 }
 

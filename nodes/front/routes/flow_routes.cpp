@@ -1,6 +1,7 @@
 // The route that tells what followed from a command.
 #include "nodes/front/routes/built_in_routes.hpp"
 
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/api/json_schema.hpp"
@@ -47,8 +48,10 @@ bool shows_steps(gateway_hooks& hooks, const Grant& who, const std::string& addr
     auto account = address.substr(address.find('/') + 1);
     return account == who.account() || policy().sees_all(who, tenant_of_account(account));
   }
-  return policy().has_live_events(kind) ? hooks.may_follow(who, address)
-                                        : policy().sees_all(who, {});
+  // Without its workflow's steps, a flow would seem to have ended while it waits for one.
+  const auto* type = actors::installed_kinds().find(kind);
+  return policy().has_live_events(kind) || (type && type->workflow) ? hooks.may_follow(who, address)
+                                                                    : policy().sees_all(who, {});
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 // The transfer manager, decision by decision. Its transfers as a whole are in
-// transfer_saga_test.cpp.
+// transfer_saga_test.cpp. Most cases use revision 3, where the manager sends the steps itself;
+// transfers_test.cpp checks that a workflow has the same effects.
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
@@ -27,6 +28,7 @@ using decision = decision<actors::TransferManagerEvent>;
 header command_head(const std::string& id) {
   header head;
   head.id = id;
+  head.revision = 3;
   head.time_ms = start_ms;
   head.deadline_ms = start_ms + 5'000;
   return head;
@@ -726,6 +728,22 @@ BOOST_AUTO_TEST_CASE(new_rules_count_for_the_steps_that_follow) {
 }
 
 // They were in a dead letter that somebody retried late.
+BOOST_AUTO_TEST_CASE(a_workflow_gets_the_current_rules_for_its_next_step) {
+  auto league = open_league();
+  auto head = command_head("t1");
+  head.revision = 4;
+  BOOST_TEST(names_of(league.take(move(), head)) == names{"transfer.start"}, per_element());
+  auto rules = summer_and_winter();
+  rules.set_squad_min(3);
+  league.take(configured(rules));
+  head.call = 2;
+  const auto recorded = league.take(confirm("elm", RESERVE), head);
+  TransferStart next;
+  BOOST_TEST(next.ParseFromString(recorded.reply));
+  BOOST_TEST(next.squad_min() == 3u);
+  BOOST_TEST(recorded.messages.empty());
+}
+
 BOOST_AUTO_TEST_CASE(rules_that_come_after_newer_ones_change_nothing) {
   transfers_context league;
   auto newer = summer_and_winter();
@@ -901,7 +919,7 @@ BOOST_AUTO_TEST_CASE(a_transfer_that_another_entity_asks_for_has_the_id_of_its_m
   head.time_ms = start_ms;
   auto decision = league.take(move(), head);
   BOOST_TEST(!decision.deferred);
-  BOOST_TEST(sent<TransferReserve>(decision).front().transfer() == "team-manager/en#65536");
+  BOOST_TEST(sent<TransferStart>(decision).at(0).details().transfer() == "team-manager/en#65536");
 }
 
 BOOST_AUTO_TEST_CASE(an_unknown_transfer_cannot_be_read) {

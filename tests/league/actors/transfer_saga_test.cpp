@@ -1,17 +1,22 @@
 // Transfers, exhaustively: a transfer manager and its teams exchange their messages in every order
 // that delivery in order for each pair allows, with refusals, silence, dead letters and their
-// retries at every step, and every state on the way is looked at.
+// retries at every step, and every state on the way is looked at. That is done both with the
+// real workflow, which is replayed for every message, and as in revision 3, without one.
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
 #include "actors/league/team_manager/team.hpp"
 #include "actors/league/transfer_manager/transfer_manager.hpp"
+#include "actors/runtime/entities/entity.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/values.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/codec.hpp"
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/operations.hpp"
+#include "messages/runtime/payload.hpp"
+#include "messages/runtime/workflows.hpp"
 #include "tests/support/actors/lone_context.hpp"
 
 #include <boost/mpl/list.hpp>
@@ -227,6 +232,11 @@ private:
   actors::TeamState state_;
 };
 
+/// The same team, asked by workflows.
+struct called_team : real_team {
+  using real_team::real_team;
+};
+
 // -- the world ------------------------------------------------------------------------------------
 
 /// What a team does the first time that it is asked for a step: afterwards it does what it is
@@ -238,7 +248,14 @@ using manners = std::map<std::pair<std::string, TransferStep>, manner>;
 struct parcel {
   uint32_t number = 0;
   std::string body;
+  /// The workflow that has sent it, and its tag for a call.
+  std::string workflow = {};
+  std::string tag = {};
+
+  std::string key() const { return std::to_string(number) + workflow + '#' + tag + ':' + body; }
 };
+
+const std::string manager_address = "transfer-manager/en";
 
 /// transfer.in or transfer.out, whose id is the transfer's.
 struct command {
@@ -316,6 +333,9 @@ public:
       for (size_t j = 0; j < neighbours_[i].dead_letters.size(); ++j)
         branch(result, "retry " + name, [i, j](world& x) { x.retry(i, j); });
     }
+    for (const auto& link : links_)
+      branch(result, link.first.first + " to " + link.first.second,
+             [&link](world& x) { x.deliver(link.first.first, link.first.second); });
     return result;
   }
 
@@ -329,16 +349,21 @@ public:
       add(id + '=' + outcome);
     for (auto& x : published_)
       add(x);
+    for (auto& [address, state] : workflows_)
+      add(state);
+    for (auto& [ends, queue] : links_)
+      for (auto& x : queue)
+        add(ends.first + ends.second + x.key());
     for (auto& x : neighbours_) {
       add(x.team.bytes());
       for (auto& y : x.to)
-        add(std::to_string(y.number) + y.body);
+        add(y.key());
       result += '|';
       for (auto& y : x.from)
         add(y.SerializeAsString());
       result += '|';
       for (auto& y : x.dead_letters)
-        add(std::to_string(y.number) + y.body);
+        add(y.key());
       for (auto& y : x.asked)
         result += std::to_string(y) + ',';
     }
@@ -363,6 +388,11 @@ public:
   std::string wrong_at_end() const {
     if (manager_.open_size() > 0)
       return "a transfer is stuck";
+    if (workflows_.size() != (has_workflows ? begun_ : 0))
+      return "the number of workflows is wrong";
+    for (auto& [address, state] : workflows_)
+      if (parsed<WorkflowState>(state).stage() != WorkflowTurn::COMPLETED)
+        return address + " has not ended";
     for (auto& x : neighbours_) {
       if (x.team.details().transfers_size() > 0)
         return "a team still keeps something for a transfer";
@@ -389,6 +419,8 @@ public:
   const std::string& trace() const noexcept { return trace_; }
 
 private:
+  static constexpr bool has_workflows = std::is_same_v<Team, called_team>;
+
   template <class Change>
   void branch(std::vector<world>& out, const std::string& name, const Change& how) const {
     out.push_back(*this);
@@ -409,6 +441,7 @@ private:
   static header head_of(const std::string& id) {
     header head;
     head.id = id;
+    head.revision = has_workflows ? 4 : 3;
     head.time_ms = start_ms + id.back();
     return head;
   }
@@ -441,6 +474,10 @@ private:
     auto& x = neighbours_[i];
     auto message = x.to.front();
     x.to.pop_front();
+    ask_team(x, message);
+  }
+
+  void ask_team(neighbour<Team>& x, const parcel& message) {
     auto step = step_of(message.number);
     auto how = manner::does;
     if (x.asked.insert(step).second)
@@ -449,16 +486,81 @@ private:
     if (how == manner::sets_aside)
       x.dead_letters.push_back(message);
     else if (how == manner::refuses)
-      x.from.push_back(refusal_of(message, x.team.name()));
+      reply(x, message, refusal_of(message, x.team.name()));
     else
-      x.from.push_back(x.team.take(message.number, message.body));
+      reply(x, message, x.team.take(message.number, message.body));
   }
 
   void retry(size_t i, size_t j) {
     auto& x = neighbours_[i];
     auto message = x.dead_letters[j];
     x.dead_letters.erase(x.dead_letters.begin() + static_cast<std::ptrdiff_t>(j));
-    x.from.push_back(x.team.take(message.number, message.body));
+    reply(x, message, x.team.take(message.number, message.body));
+  }
+
+  void reply(neighbour<Team>& x, const parcel& request, const TransferConfirm& result) {
+    if (has_workflows)
+      end_call("team/en/" + x.team.name(), request, {stored_code(result.code()), result.text()},
+               result.SerializeAsString());
+    else
+      x.from.push_back(result);
+  }
+
+  void end_call(const std::string& by, const parcel& call, const refusal& outcome,
+                const std::string& body) {
+    links_[{by, call.workflow}].push_back(
+      {number_of<EntityReply>,
+       to_outcome({call.number, {}, outcome, body}).SerializeAsString(),
+       {},
+       call.tag});
+  }
+
+  void deliver(const std::string& from, const std::string& to) {
+    const auto link = links_.find({from, to});
+    const auto message = link->second.front();
+    link->second.erase(link->second.begin());
+    if (link->second.empty())
+      links_.erase(link);
+    header head;
+    head.from = from;
+    head.to = to;
+    if (to.starts_with("transfer/"))
+      return wake_workflow(head, message);
+    for (auto& x : neighbours_)
+      if (to == "team/en/" + x.team.name())
+        return ask_team(x, message);
+    head.call = message.tag.empty() ? 0 : 1;
+    const auto decided
+      = transfer_manager::decide(manager_, parsed<TransferConfirm>(message.body), head);
+    take(decided);
+    if (decided && head.call != 0)
+      end_call(to, message, {OK, {}}, decided->reply);
+  }
+
+  void wake_workflow(const header& head, const parcel& message) {
+    const auto entity = actors::installed_kinds().find("transfer")->create();
+    entity->load(workflows_[head.to]);
+    const auto decided = [&] {
+      if (message.number != number_of<EntityReply>)
+        return entity->decide(head, message.number, *parse_message(message.number, message.body));
+      auto result = to_result(parsed<CallOutcome>(message.body));
+      result.tag = message.tag;
+      return entity->take_reply(head, result);
+    }();
+    if (!decided) {
+      wrong_ = "a workflow refuses: " + decided.error().text;
+      return;
+    }
+    entity->apply_decided();
+    workflows_[head.to] = entity->save();
+    for (const auto& x : decided->messages)
+      enqueue(head.to, x);
+  }
+
+  void enqueue(const std::string& from, const outgoing_message& x) {
+    const auto to = catalogue_data::first_address_of(*catalogue_data::find(x.number), *x.body);
+    links_[{from, to.value()}].push_back(
+      {x.number, x.body->SerializeAsString(), from, x.call ? x.call->tag : ""});
   }
 
   static TransferConfirm refusal_of(const parcel& x, const std::string& by) {
@@ -494,6 +596,8 @@ private:
       published_.insert(info.name + ' ' + x.body->ShortDebugString());
       return;
     }
+    if (has_workflows)
+      return enqueue(manager_address, x);
     for (auto& address : catalogue_data::addresses_of(info, *x.body)) {
       auto at = std::ranges::find_if(
         neighbours_, [&address](auto& y) { return address == "team/en/" + y.team.name(); });
@@ -627,6 +731,9 @@ private:
   const scenario<Team>* scenario_;
   actors::TransferManagerState manager_;
   std::vector<neighbour<Team>> neighbours_;
+  /// The stored state of each workflow, and the messages to and from them by sender and receiver.
+  std::map<std::string, std::string> workflows_;
+  std::map<std::pair<std::string, std::string>, std::vector<parcel>> links_;
   size_t begun_ = 0;
   std::map<std::string, std::string> answers_;
   std::multiset<std::string> published_;
@@ -772,9 +879,12 @@ using outcomes = std::set<std::string>;
 
 /// Explores one transfer with every combination of manners of the sides that take part in it.
 template <class Team>
-void explore_all(const command& x, const std::vector<question>& steps) {
+void explore_all(const command& x, const std::vector<question>& steps,
+                 size_t max_failures = questions.size()) {
   size_t states = 0;
   for (auto& how : all_manners(steps)) {
+    if (how.size() > max_failures)
+      continue;
     scenario<Team> one{x.id + text_of(how), two_teams<Team>(), {x}, how};
     auto expected = refuses(how) ? outcomes{"CANCELLED"} : outcomes{"CANCELLED", "COMPLETED"};
     BOOST_TEST(explore(one, &states) == expected, one.name);
@@ -812,6 +922,12 @@ BOOST_AUTO_TEST_CASE_TEMPLATE(a_player_from_outside_comes_in_every_order_and_wit
 BOOST_AUTO_TEST_CASE_TEMPLATE(a_player_leaves_the_league_in_every_order_and_with_every_failure,
                               Team, all_teams) {
   explore_all<Team>(move_out("out", "ash", ""), questions_of("ash"));
+}
+
+BOOST_AUTO_TEST_CASE(a_workflow_holds_in_every_order_and_with_a_failure_at_every_step) {
+  explore_all<called_team>(move("between", "ash", "elm", "ann"), questions, 1);
+  explore_all<called_team>(move_in("in", "elm"), questions_of("elm"));
+  explore_all<called_team>(move_out("out", "ash", ""), questions_of("ash"));
 }
 
 BOOST_AUTO_TEST_CASE_TEMPLATE(of_two_teams_that_want_one_player_one_gets_him_at_most, Team,

@@ -3,8 +3,12 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "actors/league/transfer_manager/transfer_manager.pb.h"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
+#include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/payload.hpp"
+#include "messages/runtime/workflows.hpp"
 #include "tests/support/actors/transfer_league.hpp"
 
 #include <set>
@@ -246,18 +250,27 @@ BOOST_AUTO_TEST_CASE(the_same_command_while_the_transfer_is_open_waits_for_the_s
 
 // -- restarts -------------------------------------------------------------------------------------
 
-BOOST_AUTO_TEST_CASE(a_node_that_stops_before_any_step_completes_the_move_when_it_is_back) {
-  const std::vector<std::pair<uint32_t, size_t>> places{
+namespace {
+
+/// The node begins the transfer at `revision`, and has the current one after its restart.
+void stop_before_each_step(uint32_t revision) {
+  std::vector<std::pair<uint32_t, size_t>> places{
     {number_of<TransferReserve>, 1}, {number_of<TransferConfirm>, 1},
     {number_of<TransferRelease>, 1}, {number_of<TransferConfirm>, 2},
     {number_of<TransferSign>, 1},    {number_of<TransferConfirm>, 3},
     {number_of<TransferPay>, 1},     {number_of<TransferPay>, 2},
     {number_of<TransferConfirm>, 4}, {number_of<TransferConfirm>, 5}};
+  if (revision > 3) {
+    places.emplace_back(number_of<TransferStart>, 1);
+    for (size_t nth = 1; nth <= 8; ++nth)
+      places.emplace_back(number_of<EntityReply>, nth);
+  }
   for (auto& [number, nth] : places) {
     BOOST_TEST_CONTEXT(catalogue_data::find(number)->name << ' ' << nth) {
       stumbling_block block;
       test_node node{patient_options(), block.seam()};
       found(node);
+      node.runtime().routes().set_revision(revision);
       block.put(number, nth);
       send_until_stumbling(node, "t1", buy("elm", "ash", "ann"), block);
       node.stop();
@@ -269,8 +282,19 @@ BOOST_AUTO_TEST_CASE(a_node_that_stops_before_any_step_completes_the_move_when_i
       BOOST_TEST(squads_of(node) == moved);
       BOOST_TEST(money_of(node) == "1700 | 300");
       BOOST_TEST(transfers_of(node).completed() == 1u);
+      BOOST_TEST(node.records("transfer/en/1").empty() == (revision == 3));
     }
   }
+}
+
+} // namespace
+
+BOOST_AUTO_TEST_CASE(a_node_that_stops_before_any_step_completes_the_move_when_it_is_back) {
+  stop_before_each_step(4);
+}
+
+BOOST_AUTO_TEST_CASE(a_move_that_revision_3_left_at_any_step_is_completed_after_the_upgrade) {
+  stop_before_each_step(3);
 }
 
 BOOST_AUTO_TEST_CASE(a_deadline_that_passes_while_the_node_is_down_is_kept) {
@@ -376,4 +400,78 @@ BOOST_AUTO_TEST_CASE(a_transfer_stays_open_until_the_dead_letters_of_its_last_st
   retry_dead_letter(node);
   BOOST_TEST(transfers_of(node).completed() == 1u);
   BOOST_TEST(money_of(node) == "1700 | 300");
+}
+
+// -- the workflow ---------------------------------------------------------------------------------
+
+BOOST_AUTO_TEST_CASE(a_workflow_causes_the_same_answers_and_events_as_revision_3) {
+  const auto trade = [](uint32_t revision) {
+    test_node node;
+    found(node);
+    node.runtime().routes().set_revision(revision);
+    // The two teams pay in either order.
+    std::multiset<std::string> seen;
+    const auto ask = [&](const std::string& id, auto message) {
+      message.set_date("2022-08-08");
+      *message.mutable_fee() = pounds(100);
+      const auto reply = node.ask(id, message);
+      seen.insert(id + reply.text
+                  + (reply.ok() ? details_in(reply).player().DebugString() : reply.body));
+      BOOST_TEST(node.settle());
+    };
+    auto renumbered = buy("elm", "ash", "abe");
+    renumbered.mutable_player()->set_shirt_number(77);
+    ask("no player", buy("elm", "ash", "nobody"));
+    ask("no team", buy("oak", "ash", "ann"));
+    ask("between", renumbered);
+    ask("too few", sell(""));
+    ask("in", buy_from_outside());
+    ask("back", buy("ash", "elm", "eve"));
+    ask("out", sell(""));
+    BOOST_TEST(transfers_of(node).completed() == 4u);
+    for (const auto& record : node.records("transfer-manager/en"))
+      for (const auto& bytes : record.event())
+        if (actors::TransferManagerEvent x; x.ParseFromString(bytes) && !x.has_begun())
+          seen.insert(std::to_string(record.cause().message()) + x.ShortDebugString());
+    for (const auto* team : {"ash", "elm"})
+      seen.insert(node.read<TeamDetails>(team_get(team)).ShortDebugString());
+    return seen;
+  };
+  BOOST_TEST(trade(4) == trade(3), boost::test_tools::per_element());
+}
+
+BOOST_AUTO_TEST_CASE(the_deadline_is_kept_while_the_workflow_itself_is_held_up) {
+  for (auto number : {number_of<TransferStart>, number_of<EntityReply>}) {
+    stumbling_block block;
+    leaping_clock time;
+    test_node node{patient_options(), block.seam(), time};
+    found(node);
+    block.put(number);
+    const auto reply = ask_past_the_deadline(node, buy("elm", "ash", "ann"), block, time);
+    BOOST_TEST(reply.code == DEADLINE_EXCEEDED);
+    block.remove();
+    BOOST_TEST(node.settle());
+    BOOST_TEST(squads_of(node) == before);
+    BOOST_TEST(money_of(node) == "1000 | 1000");
+    BOOST_TEST(transfers_of(node).cancelled() == 1u);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(an_operator_cannot_stop_the_workflow_halfway) {
+  stumbling_block block;
+  test_node node{patient_options(), block.seam()};
+  found(node);
+  block.put(number_of<TransferSign>);
+  send_until_stumbling(node, "t1", buy("elm", "ash", "ann"), block);
+  const auto cancel = addressed_to<WorkflowCancel>("transfer/en/1");
+  BOOST_TEST(node.another_client()->ask("cancel", cancel).code == CONFLICT);
+  block.remove();
+  node.client().finish();
+  BOOST_TEST(squads_of(node) == moved);
+}
+
+BOOST_AUTO_TEST_CASE(a_workflow_belongs_to_its_league_and_its_journal_is_not_published) {
+  BOOST_TEST(policy().tenant_of("transfer/en/1") == "en");
+  BOOST_TEST(!policy().has_live_events("transfer"));
+  BOOST_TEST(policy().has_live_events("transfer-manager"));
 }

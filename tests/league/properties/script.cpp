@@ -45,14 +45,15 @@ std::vector<std::string> messages_of(verb what) {
       return {"player.delete", "squad.remove", "squad.changed"};
     case verb::buy_from_outside:
     case verb::buy:
-      return {"transfer.in",      "transfer.reserve", "transfer.release",
-              "transfer.sign",    "transfer.pay",     "info.playertransferredin",
-              "transfer.confirm", "deadline.passed",  "transfer.cancel"};
+      return {"transfer.in",     "transfer.reserve",         "transfer.release", "transfer.sign",
+              "transfer.pay",    "info.playertransferredin", "transfer.confirm", "deadline.passed",
+              "transfer.cancel", "transfer.start",           "transfer.abort",   "entity.reply"};
     case verb::sell:
     case verb::sell_to_outside:
       return {"transfer.out",     "transfer.reserve", "transfer.release",
               "transfer.sign",    "transfer.pay",     "info.playertransferredout",
-              "transfer.confirm", "deadline.passed",  "transfer.cancel"};
+              "transfer.confirm", "deadline.passed",  "transfer.cancel",
+              "transfer.start",   "transfer.abort",   "entity.reply"};
     case verb::create_sponsor:
       return {"sponsor.create"};
     case verb::update_sponsor:

@@ -13,6 +13,7 @@
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/values.hpp"
+#include "messages/runtime/calls.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/history/audit.hpp"
 #include "tests/support/actors/played_pyramid.hpp"
@@ -257,6 +258,10 @@ BOOST_AUTO_TEST_CASE(a_move_between_two_teams_adds_up_wherever_the_node_is_stopp
             {number_of<TransferPay>, 2},
             {number_of<TransferConfirm>, 4},
             {number_of<TransferConfirm>, 5},
+            {number_of<TransferStart>, 1},
+            {number_of<EntityReply>, 3},
+            {number_of<EntityReply>, 6},
+            {number_of<EntityReply>, 8},
             {number_of<InfoPlayerTransferredIn>, 1},
             {number_of<InfoPlayerTransferredOut>, 1}},
            buy("elm", "ash", "ann"), 3, 3);

@@ -356,8 +356,8 @@ BOOST_AUTO_TEST_CASE(what_follows_from_a_deadline_belongs_to_the_flow_whose_dead
   auto all = all_handled(node);
   check_headers(all);
   auto flow = of_flow(all, "move");
-  // Both sides undo what they did, and say so.
-  BOOST_TEST(count(flow, "transfer.cancel") == 2u);
+  // Both sides undo what they did, and say so. The buyer's late step gets another cancellation.
+  BOOST_TEST(count(flow, "transfer.cancel") == 3u);
   BOOST_TEST(count(flow, "transfer.confirm") == 5u);
   BOOST_TEST(count(all, "deadline.passed") == 1u);
   BOOST_TEST(count(of_flow(all, std::ranges::find(all, "deadline.passed", &handled_message::name)

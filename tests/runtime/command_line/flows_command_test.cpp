@@ -155,7 +155,7 @@ BOOST_AUTO_TEST_CASE(flows_lists_what_is_not_completed_with_the_step_that_it_wai
   BOOST_TEST(hanging["deadline_ms"].get<int64_t>() > hanging["began_ms"].get<int64_t>());
   BOOST_TEST_REQUIRE(hanging["waits_for"].size() == 1u);
   BOOST_TEST(hanging["waits_for"][0]["message"] == "transfer.release");
-  BOOST_TEST(hanging["waits_for"][0]["from"] == "transfer-manager/en");
+  BOOST_TEST(hanging["waits_for"][0]["from"] == "transfer/en/4");
   BOOST_TEST(hanging["waits_for"][0]["to"] == "team/en/elm");
 }
 
@@ -211,14 +211,18 @@ BOOST_AUTO_TEST_CASE(flow_prints_a_sequence_with_causes_times_nodes_messages_and
                 "step  from  time          node    message                    handled by\n"
                 "            DATE\n"
                 "   1        TIME  node-1  transfer.out               transfer-manager/en\n"
-                "   2     1  TIME  node-1  transfer.release           team/en/elm\n"
-                "   3     2  TIME  node-1  transfer.confirm           transfer-manager/en\n"
-                "   4     3  TIME  node-1  transfer.pay               team/en/elm\n"
+                "   2     1  TIME  node-1  transfer.start             transfer/en/3\n"
+                "   3     2  TIME  node-1  transfer.release           team/en/elm\n"
+                "   4     3  TIME  node-1  entity.reply               transfer/en/3\n"
                 "   5     4  TIME  node-1  transfer.confirm           transfer-manager/en\n"
-                "   6     5  TIME  node-1  info.playertransferredout  team-manager/en\n"
-                "   7     5  TIME  node-1  info.playertransferredout  identity/en/elm\n"
+                "   6     5  TIME  node-1  entity.reply               transfer/en/3\n"
+                "   7     6  TIME  node-1  transfer.pay               team/en/elm\n"
+                "   8     7  TIME  node-1  entity.reply               transfer/en/3\n"
+                "   9     8  TIME  node-1  transfer.confirm           transfer-manager/en\n"
+                "  10     9  TIME  node-1  info.playertransferredout  team-manager/en\n"
+                "  11     9  TIME  node-1  info.playertransferredout  identity/en/elm\n"
                 "\n"
-                "7 messages handled\n");
+                "11 messages handled\n");
 }
 
 BOOST_AUTO_TEST_CASE(flow_is_the_same_in_json_with_steps_that_name_their_causes) {
@@ -228,12 +232,12 @@ BOOST_AUTO_TEST_CASE(flow_is_the_same_in_json_with_steps_that_name_their_causes)
   BOOST_TEST(x["id"] == "hanging");
   BOOST_TEST(x["flow"] == "Player transferred in");
   BOOST_TEST(x["state"] == "running");
-  BOOST_TEST(x["handled"] == 3);
+  BOOST_TEST(x["handled"] == 6);
   BOOST_TEST(x["lost"].empty());
-  BOOST_TEST_REQUIRE(x["steps"].size() == 3u);
+  BOOST_TEST_REQUIRE(x["steps"].size() == 6u);
   BOOST_TEST(!x["steps"][0].contains("caused_by"));
   BOOST_TEST(x["steps"][0]["from"] == "");
-  for (size_t i = 1; i < 3; ++i) {
+  for (size_t i = 1; i < 6; ++i) {
     auto& step = x["steps"][i];
     auto& cause = x["steps"][step["caused_by"].get<size_t>() - 1];
     BOOST_TEST(step["step"] == i + 1);
@@ -243,9 +247,9 @@ BOOST_AUTO_TEST_CASE(flow_is_the_same_in_json_with_steps_that_name_their_causes)
     BOOST_TEST(step["node"] == "node-1");
   }
   BOOST_TEST(x["waits_for"][0]["message"] == "transfer.release");
-  BOOST_TEST(x["waits_for"][0]["causation"] == x["steps"][2]["id"]);
+  BOOST_TEST(x["waits_for"][0]["causation"] == x["steps"][5]["id"]);
   auto text = on(data, {"flow", "hanging"}).out;
-  BOOST_TEST(text.ends_with("\n3 messages handled\nwaiting for transfer.release to team/en/elm\n"),
+  BOOST_TEST(text.ends_with("\n6 messages handled\nwaiting for transfer.release to team/en/elm\n"),
              text);
 }
 

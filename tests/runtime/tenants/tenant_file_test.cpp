@@ -6,7 +6,10 @@
 #include "actors/league/mail_manager/mail_manager.pb.h"
 #include "actors/league/pyramid/pyramid.pb.h"
 #include "actors/runtime/identity/identity.pb.h"
+#include "messages/runtime/deletion.hpp"
 #include "messages/runtime/operations.hpp"
+#include "messages/runtime/payload.hpp"
+#include "messages/runtime/workflows.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/backup/restore/entity_rebuild.hpp"
 #include "nodes/tenants/tenant_download.hpp"
@@ -14,6 +17,7 @@
 #include "nodes/tenants/tenant_locks.hpp"
 #include "storage/little_endian.hpp"
 #include "tests/support/actors/test_node.hpp"
+#include "tests/support/actors/transfer_league.hpp"
 #include "tests/support/eventually.hpp"
 
 #include <atomic>
@@ -34,11 +38,13 @@ class server {
 public:
   server() { restart(); }
 
-  void restart() {
+  void restart(const std::string& blocked = {}) {
     access_.reset();
     configuration config;
     config.data_directory = folder_.path() / "data";
     config.runtime = test_node::quick_options();
+    if (!blocked.empty())
+      config.runtime.blocked_entities = {blocked};
     access_ = embedded_access::start(config).value();
   }
 
@@ -98,6 +104,7 @@ private:
 struct editable_file {
   std::map<std::string, std::vector<Record>> streams;
   std::vector<DeadLetter> letters;
+  std::vector<std::string> deleted;
 
   explicit editable_file(const std::string& bytes) {
     const auto file = tenant_file::open(bytes).value();
@@ -126,6 +133,7 @@ struct editable_file {
   std::string bytes() const {
     TenantFileHead head;
     head.add_tenant("en");
+    head.mutable_deleted()->Add(deleted.begin(), deleted.end());
     std::vector<std::string> frames;
     for (const auto& [address, records] : streams) {
       auto& entity = *head.add_entity();
@@ -349,4 +357,84 @@ BOOST_FIXTURE_TEST_CASE(a_league_in_use_gives_consistent_files, two_servers) {
     const auto checked = check_tenant_file(tenant_file::open(bytes).value(), file_source::anybody);
     BOOST_TEST_REQUIRE(checked.has_value(), (checked ? "" : checked.error().text.text()));
   }
+}
+
+namespace {
+
+/// A file with a deleted workflow, a finished one, and one that waits for the seller.
+struct trading_servers : two_servers {
+  trading_servers() {
+    old.ask(rules_of(1));
+    old.ask(team_with_players("oak", {"ann", "abe"}));
+    old.ask(team_with_players("yew", {"eve"}));
+    BOOST_TEST_REQUIRE(old.access().settle(30'000));
+    BOOST_TEST_REQUIRE(old.ask(buy("yew", "oak", "ann")).text == "");
+    BOOST_TEST_REQUIRE(old.ask(buy("oak", "yew", "eve")).text == "");
+    BOOST_TEST_REQUIRE(old.ask(addressed_to<EntityDelete>("transfer/en/1")).text == "");
+    BOOST_TEST_REQUIRE(eventually(
+      [this] { return old.access().store().read_tombstone("transfer/en/1").value().has_value(); }));
+    old.restart("team/en/oak");
+    auto client = old.client();
+    client.post("open", buy("yew", "oak", "abe"), [](const answer&) {});
+    BOOST_TEST_REQUIRE(eventually([&] {
+      client.wait();
+      return old.last("transfer/en/3") == 3;
+    }));
+    client.abandon();
+    file = old.download();
+  }
+
+  /// The file with a change to the input in a record of the open workflow.
+  std::string with_input(size_t record, const std::function<void(WorkflowInput&)>& edit) const {
+    editable_file changed{file};
+    changed.deleted = {"transfer/en/1"};
+    auto& bytes = *changed.streams.at("transfer/en/3").at(record).mutable_event(0);
+    WorkflowEvent event;
+    event.ParseFromString(bytes);
+    edit(*event.mutable_turn()->mutable_input());
+    bytes = event.SerializeAsString();
+    return changed.bytes();
+  }
+};
+
+} // namespace
+
+BOOST_FIXTURE_TEST_CASE(a_loaded_workflow_continues_and_ended_ones_do_not_run_again,
+                        trading_servers) {
+  BOOST_TEST_REQUIRE(fresh.load(file) == "");
+  BOOST_TEST(fresh.access().settle(30'000));
+  TeamDetails buyer;
+  buyer.ParseFromString(fresh.ask(team_get("yew")).body);
+  BOOST_TEST(buyer.squad_size() == 2);
+  BOOST_TEST(buyer.balances(0).minor_units() == 300);
+  BOOST_TEST(buyer.transfers().empty());
+  BOOST_TEST(fresh.last("transfer/en/1") == 0U);
+  BOOST_TEST(fresh.ask(buy("oak", "yew", "ann")).text == "");
+  BOOST_TEST(fresh.access().store().dead_letters("", 1).value().empty());
+}
+
+BOOST_FIXTURE_TEST_CASE(a_journal_cannot_refer_to_another_league, trading_servers) {
+  TransferStart start;
+  start.set_league("fr.1");
+  TransferConfirm confirm;
+  confirm.set_team_league("fr.1");
+  const auto with_start = [&](const Payload& x) {
+    return with_input(0, [&](auto& input) { *input.mutable_message() = x; });
+  };
+  const auto with_reply = [&](uint32_t number) {
+    return with_input(1, [&](auto& input) {
+      *input.mutable_outcome()->mutable_reply()
+        = reply_payload(number, confirm.SerializeAsString());
+    });
+  };
+  expect_refusal(with_start(message_payload(number_of<TransferStart>, start)), "refers to \"fr\"");
+  expect_refusal(with_start(reply_payload(number_of<TransferReserve>, start.SerializeAsString())),
+                 "is not valid");
+  expect_refusal(with_reply(number_of<TransferReserve>), "refers to \"fr\"");
+
+  // As another message's reply, the field is unknown. The workflow must not read it.
+  BOOST_TEST_REQUIRE(fresh.load(with_reply(number_of<TransferConfirm>)) == "");
+  BOOST_TEST(fresh.access().settle(30'000));
+  const auto letters = fresh.access().store().dead_letters("", 2).value();
+  BOOST_TEST(letters.at(0).bytes.find("reply to another type of message") != std::string::npos);
 }
