@@ -775,10 +775,11 @@ async function seeCluster(client: League) {
   const supervisors = await done(client.GET('/v1/cluster/supervisors'));
   const letters = await done(client.GET('/v1/cluster/dead-letters'));
   const { effects } = await done(client.GET('/v1/cluster/effects'));
-  const body = { effect: effects[0].effect };
+  const body = { effect: effects?.[0].effect };
   await done(client.POST('/v1/cluster/effects/pause', { body }));
   await done(client.POST('/v1/cluster/effects/retry', { body }));
   await done(client.POST('/v1/cluster/effects/resume', { body }));
+  await done(client.GET('/v1/cluster/schedules'));
   const flows = await done(
     client.GET('/v1/cluster/flows', { params: { query: { state: 'completed', limit: 3 } } })
   );
