@@ -172,11 +172,11 @@ test('a deleted entity ends a task that has changed nothing, and is skipped afte
 
 test('subscribers get a rollover as pyramid.report, as they did from 0.3', async () => {
   const league = await new FinishedLeague(api, 'isle').create();
-  const filter = { message: 'pyramid.report', entity: 'pyramid/isle' };
+  const filter = { message: 'pyramid.report' };
   await api('POST', '/v1/subscriptions', { name: 'rollovers', filter });
   await api('POST', league.rollover, {});
   await eventually(async () => {
     const { events } = await api('GET', '/v1/subscriptions/rollovers/events');
-    return events.some(x => x.data.facts.some(fact => fact.rolled_over));
+    return events.some(x => x.subject === 'pyramid/isle' && x.data.facts.some(fact => fact.rolled_over));
   }, 'the event of the rollover');
 });
