@@ -94,6 +94,7 @@ private:
       latencies_.push_back(seconds_since(at) * 1'000);
       start_next();
     };
+    // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
     if (const auto sent = cluster_.ask_then(start, take); !sent) {
       error_ = sent.error().text.text();
       ended_.count_down();

@@ -24,7 +24,9 @@ using task_value = std::conditional_t<std::is_void_v<T>, std::monostate, T>;
 template <class T>
 struct task_state final : actors::pollable {
   bool poll() override {
-    if (source && (value = source()))
+    if (source)
+      value = source();
+    if (value)
       source = nullptr;
     return value.has_value();
   }

@@ -123,7 +123,7 @@ public:
 
   /// The results of all tasks, as a tuple.
   template <class... T>
-  auto all(task<T>... tasks) {
+  auto all(const task<T>&... tasks) {
     using values = std::tuple<detail::task_value<T>...>;
     return detail::polled_task<values>([tasks...]() -> std::optional<values> {
       size_t ended = 0;
@@ -151,8 +151,8 @@ public:
   /// The result of the first task that ends, as a variant with that task's index. If several have
   /// already ended, the leftmost wins. The others go on, but a losing `signal` takes nothing.
   template <class... T>
-  auto any(task<T>... tasks) {
-    return first_of(std::index_sequence_for<T...>{}, std::move(tasks)...);
+  auto any(const task<T>&... tasks) {
+    return first_of(std::index_sequence_for<T...>{}, tasks...);
   }
 
   /// The same as a pair of index and result. Throws if there are no tasks.
@@ -227,7 +227,7 @@ private:
   }
 
   template <size_t... Index, class... T>
-  static auto first_of(std::index_sequence<Index...>, task<T>... tasks) {
+  static auto first_of(std::index_sequence<Index...>, const task<T>&... tasks) {
     using winner = std::variant<detail::task_value<T>...>;
     return detail::polled_task<winner>([tasks...] {
       std::optional<winner> first;

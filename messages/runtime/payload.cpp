@@ -49,7 +49,7 @@ ErrorCode stored_code(uint32_t code) {
 CallOutcome to_outcome(const actors::call_result& result) {
   CallOutcome out;
   out.set_code(static_cast<uint32_t>(result.outcome.code));
-  out.set_text(storable_text(result.outcome.text));
+  out.set_text(storable_text(result.outcome.text.text()));
   if (out.text() == result.outcome.text.text())
     out.set_phrase(result.outcome.text.json());
   *out.mutable_reply() = reply_payload(result.number, result.reply);

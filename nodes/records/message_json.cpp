@@ -26,6 +26,9 @@ void expand_payloads(const google::protobuf::Message& message, json& shown) {
              {"body", inner ? to_json(*inner) : json::object()}};
     return;
   }
+  if (const auto* step = dynamic_cast<const WorkflowStep*>(&message))
+    if (const auto* info = catalogue_data::find(step->message()))
+      shown["message"] = info->name;
   const auto& values = *message.GetReflection();
   std::vector<const google::protobuf::FieldDescriptor*> fields;
   values.ListFields(message, &fields);

@@ -205,7 +205,9 @@ effects_outcome cancel_workflow(session& with, const invocation& how) {
   return send_audited(with, "cancel", how, addressed_to<WorkflowCancel>(address))
     .map([&address](const std::string&) {
       return sentence(
-        fmt::format("Asked {0} to cancel. `inspect {0}` shows its progress.", address));
+        fmt::format("Asked {0} to cancel. Its open calls finish first: `effects` lists those that "
+                    "are retried, and `inspect {0}` shows its progress.",
+                    address));
     });
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "messages/league/administration/league_deletion.hpp"
+#include "touchline/detail/entity_adapter.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {

@@ -11,6 +11,7 @@
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/runtime/operations.hpp"
+#include "touchline/detail/entity_adapter.hpp"
 #include "touchline/entity.hpp"
 
 #include <cstdint>

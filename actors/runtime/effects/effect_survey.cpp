@@ -23,7 +23,7 @@ EffectsList page_of(const caf::message& question) {
   EffectsList page;
   if (const auto* retry = dynamic_cast<const EffectsRetry*>(body))
     page.set_effect(retry->effect());
-  else
+  else if (body)
     page.CopyFrom(*body);
   page.set_limit(page.limit() == 0 ? default_listed_calls
                                    : std::min(page.limit(), max_listed_calls));

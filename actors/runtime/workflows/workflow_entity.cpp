@@ -229,7 +229,8 @@ private:
     if (!is_cancellation)
       input.mutable_message()->set_body(stable_bytes(body));
     input.set_account(head.by.account);
-    const auto waits = has_caller && info.mode == message_mode::synchronous;
+    // An operator's cancellation is answered once it is stored, because open calls can take days.
+    const auto waits = has_caller && !is_operators && info.mode == message_mode::synchronous;
     if (waits)
       input.set_command(head.id);
     auto out = advance(head, std::move(input));

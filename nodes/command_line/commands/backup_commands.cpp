@@ -412,9 +412,10 @@ void print_next_steps(const directory_request& where, const restored_league& res
             << ". Other nodes must join with empty data directories. Use a new folder for this "
                "cluster's backups.\n";
   if (has_new_key)
-    std::cout << "The cluster has a new signing key. Users must sign in again, and invitations and "
-                 "signed links must be sent again. Restored service tokens still work, even if they "
-                 "were revoked after the backup.\n";
+    std::cout
+      << "The cluster has a new signing key. Users must sign in again, and invitations and "
+         "signed links must be sent again. Restored service tokens still work, even if they "
+         "were revoked after the backup.\n";
 }
 
 /// Selects the entities of the tenant that the option names; empty without the option.

@@ -59,7 +59,7 @@ void request_table::take_answer(test_request& x, const answer& given) {
   const auto is_read = catalogue_data::find(x.message.number)->mode == message_mode::read;
   if ((is_retryable(given.code) || given.code == STORAGE_FAILED) && !given.repeated
       && !x.refusals.contains({given.code, given.text})) {
-    x.last_failure = given.text;
+    x.last_failure = given.text.text();
   } else if (!given.ok() && !is_read && !x.withdrawn) {
     // Another copy may have succeeded meanwhile. Once none can any more, the answer is certain.
     x.withdrawn = refusal{given.code, given.text};

@@ -4,6 +4,8 @@
 #include "steps_messages.hpp"
 #include "touchline/testing.hpp"
 
+#include <fmt/format.h>
+
 #include <string>
 
 namespace steps {

@@ -134,6 +134,16 @@ BOOST_AUTO_TEST_CASE(a_failure_in_one_branch_refunds_the_payment_of_another) {
   BOOST_TEST(x.problems() == "");
 }
 
+BOOST_AUTO_TEST_CASE(an_operators_cancellation_is_answered_while_a_call_is_open) {
+  world x;
+  slow_payments(x, 1h);
+  start(x, "saga");
+  BOOST_TEST(x.cancel("job/j").has_value());
+  BOOST_TEST(is_at(x, stage::running));
+  x.run_for(2h);
+  BOOST_TEST(x.log("a") == "reserve;refund;release;");
+}
+
 BOOST_AUTO_TEST_CASE(no_signal_is_taken_after_the_deadline) {
   world x;
   slow_payments(x, 50h);

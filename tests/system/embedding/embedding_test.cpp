@@ -135,6 +135,7 @@ BOOST_FIXTURE_TEST_CASE(a_slow_callback_fills_the_client_but_not_the_node, singl
       throw std::runtime_error{"a mistake in a callback"};
   };
   const auto count = [&](const client_result<TeamList>& list) { called += list->teams_size(); };
+  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
   BOOST_TEST(outcome_of(own.ask_then(team_in("en.1"), slow)) == OK);
   BOOST_TEST_REQUIRE(eventually([&] { return called == 1; }));
   BOOST_TEST(outcome_of(own.ask_then(teams_in("en.1"), count)) == OK);
