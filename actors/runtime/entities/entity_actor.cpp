@@ -406,10 +406,14 @@ bool entity_actor::is_known(const header& head, uint32_t number,
     return is_known_command(head, number, body) || is_gone(head, number);
   if (is_gone(head, number))
     return true;
+  // The sender knows that the upgrade is finished. Its message comes again when this node does too.
+  const auto is_early
+    = (head.call != 0 || kind_.workflow
+       || number == number_of<EntityReply>)&&!has_runtime_0_4(environment_->routes->revision());
   const auto is_duplicate = has_handled(head.from, head.sequence);
   if (is_duplicate.value_or(false))
     respond(outcome_kind::duplicate, {{}, OK, {}, {}, position_, true});
-  else if (!is_duplicate || !has_handled(head.from, head.previous).value_or(false))
+  else if (is_early || !is_duplicate || !has_handled(head.from, head.previous).value_or(false))
     respond(outcome_kind::out_of_order, {{}, OK, {}, {}, position_, false});
   else
     return false;

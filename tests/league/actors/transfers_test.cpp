@@ -404,6 +404,29 @@ BOOST_AUTO_TEST_CASE(a_transfer_stays_open_until_the_dead_letters_of_its_last_st
 
 // -- the workflow ---------------------------------------------------------------------------------
 
+BOOST_AUTO_TEST_CASE(a_workflow_waits_for_a_node_that_has_not_heard_that_the_upgrade_is_finished) {
+  std::atomic<actors::router*> lagging = nullptr;
+  test_node node{patient_options(), [&lagging](const header&, uint32_t number) {
+                   if (auto* routes
+                       = number == number_of<TransferStart> ? lagging.exchange(nullptr) : nullptr) {
+                     routes->set_revision(3);
+                     throw std::runtime_error{"handle the start again"};
+                   }
+                 }};
+  found(node);
+  auto& runtime = node.runtime();
+  lagging = &runtime.routes();
+  const std::jthread gossip{
+    [&runtime, before = runtime.metrics().redeliveries->value()](const std::stop_token& stop) {
+      for (; !stop.stop_requested(); std::this_thread::sleep_for(std::chrono::milliseconds{5}))
+        if (runtime.metrics().redeliveries->value() > before + 1)
+          runtime.routes().set_revision(4);
+    }};
+  BOOST_TEST(TransferState_Name(details_in(node.ask("t1", buy("elm", "ash", "ann"))).state())
+             == "COMPLETED");
+  BOOST_TEST(runtime.metrics().dead_letters->value() == 0);
+}
+
 BOOST_AUTO_TEST_CASE(a_workflow_causes_the_same_answers_and_events_as_revision_3) {
   const auto trade = [](uint32_t revision) {
     test_node node;

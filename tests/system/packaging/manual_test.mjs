@@ -152,6 +152,7 @@ step('the shell, and accounts', () => {
   const input = `${password}\n`;
   type('accounts', 'Create an operator', /activate/, { fill: { CODE: code }, input });
   assert.ok(type('accounts', 'Recover an account', /^sudo/, { fill: { NAME: 'ada' } }).trim());
+  assert.match(type('accounts', 'Service tokens'), /scoreboard/);
 });
 
 step('Prometheus gets a token', async () => {
