@@ -417,9 +417,9 @@ BOOST_AUTO_TEST_CASE(a_workflow_waits_for_a_node_that_has_not_heard_that_the_upg
   auto& runtime = node.runtime();
   lagging = &runtime.routes();
   const std::jthread gossip{
-    [&runtime, before = runtime.metrics().redeliveries->value()](const std::stop_token& stop) {
+    [&runtime, so_far = runtime.metrics().redeliveries->value()](const std::stop_token& stop) {
       for (; !stop.stop_requested(); std::this_thread::sleep_for(std::chrono::milliseconds{5}))
-        if (runtime.metrics().redeliveries->value() > before + 1)
+        if (runtime.metrics().redeliveries->value() > so_far + 1)
           runtime.routes().set_revision(4);
     }};
   BOOST_TEST(TransferState_Name(details_in(node.ask("t1", buy("elm", "ash", "ann"))).state())

@@ -2,6 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "messages/league/clubs/transfers.hpp"
 #include "tests/league/mail/sunday_league.hpp"
 
 using namespace touchline;
