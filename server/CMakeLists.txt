@@ -1,7 +1,6 @@
 # server/: the league's program. league_application.cpp assembles it from the contexts and these folders. Each folder may include only
 # those before it here.
-set(layers settings history forecasts seasons imports simulation mail deletion exports pages people retention effects routes demo shell
-  commands)
+set(layers settings history forecasts seasons imports simulation mail deletion exports pages people retention effects routes demo shell commands)
 
 # The league's part of web/. nodes/front embeds the rest.
 file(GLOB_RECURSE page_files RELATIVE ${PROJECT_SOURCE_DIR}/web CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)

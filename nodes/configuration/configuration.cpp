@@ -6,7 +6,6 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/configuration/application_settings.hpp"
-#include "nodes/configuration/effect_settings.hpp"
 #include "nodes/configuration/nearest_name.hpp"
 
 #include <caf/config_value.hpp>
@@ -86,6 +85,28 @@ void read_node(settings_file& file, configuration& out) {
   read_log(from.optional_section("log"), out.log);
   read_tracing(from.optional_section("tracing"), out.tracing);
   out.application = extension<application_settings>().read(file, from);
+  from.refuse_others();
+}
+
+/// Reads the section `effects`, but not the files that it names: a client needs no credentials.
+void read_effects_section(settings_file& file, configuration& out) {
+  const auto& declared = installed_application().settings;
+  if (declared.empty())
+    return;
+  auto from = settings_section::of_file(file, "effects");
+  for (const auto& setting : declared) {
+    const auto& name = setting.name;
+    const auto file_key = name + "-file";
+    if (auto value = from.text_or(name, ""); !value.empty())
+      out.effect_values[name] = std::move(value);
+    std::filesystem::path path;
+    from.optional_path(file_key, path);
+    if (!path.empty())
+      out.effect_files[name] = std::move(path);
+    if (from.has(name) && from.has(file_key))
+      from.refuse(file_key,
+                  "cannot be used together with " + from.path_of(name) + "; remove one of them");
+  }
   from.refuse_others();
 }
 

@@ -111,27 +111,6 @@ phrase effect_settings::without_secrets(const phrase& text) const {
   return clean == text.text() && !is_in_parameters ? text : phrase{std::move(clean)};
 }
 
-void read_effects_section(settings_file& file, configuration& out) {
-  const auto& declared = installed_application().settings;
-  if (declared.empty())
-    return;
-  auto from = settings_section::of_file(file, "effects");
-  for (const auto& setting : declared) {
-    const auto& name = setting.name;
-    const auto file_key = name + "-file";
-    if (auto value = from.text_or(name, ""); !value.empty())
-      out.effect_values[name] = std::move(value);
-    std::filesystem::path path;
-    from.optional_path(file_key, path);
-    if (!path.empty())
-      out.effect_files[name] = std::move(path);
-    if (from.has(name) && from.has(file_key))
-      from.refuse(file_key, fmt::format("cannot be used together with {}; remove one of them",
-                                        from.path_of(name)));
-  }
-  from.refuse_others();
-}
-
 effect_settings load_effect_settings(const configuration& config) {
   effect_settings out;
   for (const auto& setting : installed_application().settings) {

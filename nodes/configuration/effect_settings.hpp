@@ -28,9 +28,6 @@ struct effect_settings {
   phrase without_secrets(const phrase& text) const;
 };
 
-/// Reads the section `effects`, but not the files that it names: a client needs no credentials.
-void read_effects_section(settings_file& file, configuration& out);
-
 /// Takes each declared setting from the environment, or else the configuration, or its default.
 effect_settings load_effect_settings(const configuration& config);
 

@@ -3,7 +3,6 @@
 #include "actors/league/task_replies.hpp"
 #include "actors/league/team_manager/entered_cups.hpp"
 #include "actors/league/team_manager/team_index.hpp"
-#include "actors/league/team_manager/team_manager.hpp"
 #include "messages/league/pyramid.hpp"
 
 #include <algorithm>
@@ -108,18 +107,18 @@ void store_division(const DivisionConfigure& configured, TeamManagerState& state
     *all.Add() = std::move(stored);
 }
 
-decided<TeamManagerEvent> team_manager::decide(const state& now, const TeamSurvey& message,
-                                               const header& head) {
+decided<TeamManagerEvent> survey_teams(const TeamManagerState& now, const TeamSurvey& message,
+                                       const header& head) {
   PyramidReport report;
   if (!message.only_confirm())
     *report.mutable_directory() = team_directory(now, std::string{pyramid_of(message.league())});
   if (message.brief())
     shorten_directory(message, *report.mutable_directory());
-  return answer_task<event>({}, head, message.pyramid(), std::move(report));
+  return answer_task<TeamManagerEvent>({}, head, message.pyramid(), std::move(report));
 }
 
-decided<TeamManagerEvent> team_manager::decide(const state& now, const DivisionConfigure& message,
-                                               const header& head) {
+decided<TeamManagerEvent> configure_division(const TeamManagerState& now,
+                                             const DivisionConfigure& message, const header& head) {
   decision<TeamManagerEvent> result;
   TeamManagerEvent stored;
   *stored.mutable_division_configured() = message;
@@ -130,11 +129,6 @@ decided<TeamManagerEvent> team_manager::decide(const state& now, const DivisionC
   if (message.pyramid().empty())
     return result;
   return answer_task(std::move(result), head, message.pyramid());
-}
-
-decided<TeamManagerEvent> team_manager::decide(const state&, const replied<SeasonConfigure>& reply,
-                                               const header&) {
-  return relay_reply<event>(reply);
 }
 
 decided<TeamManagerEvent> recheck_divisions(const TeamManagerState& now,

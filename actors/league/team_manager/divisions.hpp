@@ -13,6 +13,12 @@ namespace touchline::actors {
 /// The teams and divisions of the league `pyramid`.
 TeamDirectory team_directory(const TeamManagerState& state, const std::string& pyramid);
 
+/// Handle team.survey and division.configure.
+decided<TeamManagerEvent> survey_teams(const TeamManagerState& now, const TeamSurvey& message,
+                                       const header& head);
+decided<TeamManagerEvent> configure_division(const TeamManagerState& now,
+                                             const DivisionConfigure& message, const header& head);
+
 /// Gives a new season its division's terms, if it has any.
 void configure_new_season(const TeamManagerState& state, const std::string& division,
                           const std::string& season, decision<TeamManagerEvent>& result);

@@ -1,6 +1,7 @@
 #include "actors/league/team_manager/team_manager.hpp"
 
 #include "actors/league/revisions.hpp"
+#include "actors/league/task_replies.hpp"
 #include "actors/league/team_manager/divisions.hpp"
 #include "actors/league/team_manager/entered_cups.hpp"
 #include "actors/league/team_manager/league_reservations.hpp"
@@ -855,6 +856,21 @@ void team_manager::apply(state& now, const event& fact) {
 decided<TeamManagerEvent> team_manager::decide(const state& now, const DivisionRecheck& message,
                                                const header&) {
   return recheck_divisions(now, message);
+}
+
+decided<TeamManagerEvent> team_manager::decide(const state& now, const TeamSurvey& message,
+                                               const header& head) {
+  return survey_teams(now, message, head);
+}
+
+decided<TeamManagerEvent> team_manager::decide(const state& now, const DivisionConfigure& message,
+                                               const header& head) {
+  return configure_division(now, message, head);
+}
+
+decided<TeamManagerEvent> team_manager::decide(const state&, const replied<SeasonConfigure>& reply,
+                                               const header&) {
+  return relay_reply<event>(reply);
 }
 
 void team_manager::add_consequences(const state& before, const header& head,

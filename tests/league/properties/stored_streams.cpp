@@ -9,7 +9,6 @@
 
 #include <google/protobuf/message.h>
 
-#include <cctype>
 #include <map>
 #include <memory>
 #include <set>
@@ -85,18 +84,8 @@ void check_commands(const std::string& address, const std::vector<Record>& recor
 
 /// The state of an entity as text: its bytes have their maps in any order.
 std::string state_text(const std::string& address, const std::string& bytes) {
-  std::string name = "touchline.actors.";
-  bool capital = true;
-  for (auto c : kind_of(address)) {
-    if (c != '-')
-      name += capital ? static_cast<char>(std::toupper(c)) : c;
-    capital = c == '-';
-  }
-  const auto* type
-    = google::protobuf::DescriptorPool::generated_pool()->FindMessageTypeByName(name + "State");
-  std::unique_ptr<google::protobuf::Message> state{
-    google::protobuf::MessageFactory::generated_factory()->GetPrototype(type)->New()};
-  return state->ParseFromString(bytes) ? state->ShortDebugString() : "unreadable";
+  const auto entity = actors::installed_kinds().find(kind_of(address))->create();
+  return entity->load(bytes) ? entity->state_message().ShortDebugString() : "unreadable";
 }
 
 /// The state that all events make, one after the other, without any snapshot.
@@ -130,7 +119,13 @@ void check_receivers(const std::string& address, const Record& record, complaint
   const auto& kinds = actors::installed_kinds();
   std::map<std::pair<uint32_t, std::string>, std::multiset<std::string>> receivers;
   for (auto& x : record.outgoing())
-    receivers[{x.message(), x.body()}].insert(x.to());
+    if (x.call() == 0)
+      receivers[{x.message(), x.body()}].insert(x.to());
+    else if (catalogue_data::first_address_of(*catalogue_data::find(x.message()),
+                                              *parse_message(x.message(), x.body()))
+               .value_or("")
+             != x.to())
+      out.push_back(name_of(address, record) + " calls another than the first receiver.");
   for (auto& [message, to] : receivers) {
     const auto& info = *catalogue_data::find(message.first);
     auto body = parse_message(message.first, message.second);

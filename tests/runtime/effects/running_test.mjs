@@ -76,7 +76,7 @@ async function failsAndCancels(shop) {
     ['effects shop.pya', /Choose from: shop.pay, shop.notify/],
     ['effects pause shop.pya', /There is no effect/],
     ['effects retry order/a#1', /is not waiting/],
-    ['effects fail order/a#1', /no pending effect/],
+    ['effects fail order/a#1', /no pending call/],
     ['effects fail order/a#0', /cannot be failed/],
     ['effects fail order#1', /ADDRESS#NUMBER/],
     ['cancel identity/olga', /not the address of a workflow/],

@@ -124,6 +124,8 @@ BOOST_FIXTURE_TEST_CASE(a_workflow_can_be_cancelled_during_a_slow_effect, office
   BOOST_TEST(is_at(workflow_stage::running));
   BOOST_TEST(!is_answered(payment));
   BOOST_TEST(cancel("booking/b").has_value());
+  BOOST_TEST(is_at(workflow_stage::running));
+  run_for(1min);
   BOOST_TEST(is_at(workflow_stage::cancelled));
   BOOST_TEST(is_answered(payment));
   check_has(progress("booking/b").failure, "was cancelled");
