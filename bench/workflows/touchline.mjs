@@ -5,9 +5,11 @@ import { longTokenMs } from '../../tests/support/cluster/real_cluster.mjs';
 import { RestartableCluster } from '../../tests/support/cluster/restartable_cluster.mjs';
 import { closedLoop, post } from './load.mjs';
 
+const noRateLimit = 'limits {\n requests-per-second = 1000000\n burst = 1000000\n}';
+
 export class Touchline extends RestartableCluster {
   description =
-    'Touchline: three nodes, six partitions, default settings. Each step is synced to disk on two of three replicas. Effects run in the nodes.';
+    'Touchline: three nodes, six partitions, no HTTP rate limit, otherwise default settings. Each step is synced to disk on two of three replicas. Effects run in the nodes.';
 
   loads = {
     'Touchline, HTTP': closedLoop(
@@ -17,7 +19,7 @@ export class Touchline extends RestartableCluster {
   };
 
   constructor() {
-    super({ name: 'steps', program: 'bench_workflows', front: '' });
+    super({ name: 'steps', program: 'bench_workflows', front: noRateLimit });
   }
 
   async open() {
