@@ -39,7 +39,7 @@ const otherTexts = words(`
 
 /** A shirt number counts within the team that the request names. */
 const otherNumbers = words(`
-  away from home minute new_shirt_number position revision shirt_number shootout_away shootout_home to`);
+  call away from home minute new_shirt_number position revision shirt_number shootout_away shootout_home to`);
 
 /** Fields whose names mislead, as "operation field". Null for one that holds no ID. */
 const renamed = {
