@@ -27,7 +27,7 @@ const textIds = {
 const numberIds = { match: ['number'], request: ['request'] };
 
 const otherTexts = words(`
-  abandoned_on accept active add address after age_group attempt away_name barred before code colour
+  abandoned_on accept active add address after age_group attempt away_name barred before call code colour
   column competition confirm contact corrections crest currency cut_off date date_of_birth dates end
   effect ending_reason eventsource file filter fingerprint forget from headings home_name if import include
   invitation keep key kick_offs kind kinds language league_name legal_notice letter listed locale
@@ -39,7 +39,7 @@ const otherTexts = words(`
 
 /** A shirt number counts within the team that the request names. */
 const otherNumbers = words(`
-  call away from home minute new_shirt_number position revision shirt_number shootout_away shootout_home to`);
+  away from home minute new_shirt_number position revision shirt_number shootout_away shootout_home to`);
 
 /** Fields whose names mislead, as "operation field". Null for one that holds no ID. */
 const renamed = {
