@@ -302,8 +302,11 @@ checked put_at(Message& root, const message_info& info, const std::string& path,
 }
 
 checked check_receiver(const message_info& info, const Message& message) {
-  if (catalogue_data::first_address_of(info, message))
+  const auto address = catalogue_data::first_address_of(info, message);
+  if (address)
     return {};
+  if (info.receivers.empty())
+    return tl::unexpected{address.error().text.text()};
   std::string all;
   for (auto& name : receiver_fields(info))
     all += (all.empty() ? "" : " ") + name + "=…";
