@@ -56,7 +56,7 @@ public:
   /// refuses with UNAVAILABLE while the node is not running.
   touchline::client& client() noexcept;
 
-  /// Why the node has stopped by itself, if it has.
+  /// The error that stopped the node, if any.
   std::optional<refusal> failure() const;
 
   /// Makes the node reopen its log file and reload its certificates, as SIGHUP does for a server.

@@ -33,7 +33,7 @@ ServiceTokenCreate token_request(const std::string& token, int64_t lifetime_ms =
   return x;
 }
 
-/// Uses a connection without the public client, which refuses some of this by itself.
+/// Bypasses the public client, which refuses some of these requests before sending them.
 void check_that_the_node_refuses_the_rest(const real_cluster& servers, const std::string& token) {
   const auto access = value_of(nodes::connect_access(servers.connection(), {}));
   value_of(access->use_token(token));
