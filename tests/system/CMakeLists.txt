@@ -1,4 +1,5 @@
 # The product as a whole: real clusters, packages, documents and scripts.
+add_subdirectory(analysis)
 add_subdirectory(api)
 add_subdirectory(bench)
 add_subdirectory(cluster)
