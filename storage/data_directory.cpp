@@ -135,6 +135,8 @@ tl::expected<void, storage_error> set_aside(const fs::path& path) {
   std::error_code error;
   fs::remove_all(to, error);
   if (!error)
+    fs::remove_all(path / views_folder, error);
+  if (!error)
     error = create_private_directory(to);
   for (const auto& file : {directory->data_file(), directory->journal_file()})
     if (!error && fs::exists(file))
@@ -166,8 +168,8 @@ result<void> move_back_from_aside(const fs::path& path) {
 result<void> remove_working_copies(const fs::path& directory) {
   constexpr std::string_view checked = ".upgrade-check";
   const auto with_slash = directory / "";
-  for (const auto& copy :
-       {with_slash.parent_path().concat(checked), with_slash / checked, with_slash / "restoring"}) {
+  for (const auto& copy : {with_slash.parent_path().concat(checked), with_slash / checked,
+                           with_slash / "restoring", with_slash / views_folder}) {
     std::error_code failed;
     if (std::error_code hidden; fs::exists(copy, hidden))
       fs::remove_all(copy, failed);

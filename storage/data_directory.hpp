@@ -62,7 +62,11 @@ tl::expected<void, storage_error> set_aside(const std::filesystem::path& path);
 /// The data file is replaced last, so an interrupted call can be repeated.
 result<void> move_back_from_aside(const std::filesystem::path& path);
 
-/// Removes the working copies that a killed `upgrade check` or restore has left behind.
+/// The folder of a data directory in which the gateway stores its views. It can be removed at any
+/// time, because a running gateway keeps its file open and writes a new one.
+inline constexpr const char* views_folder = "touchline-views";
+
+/// Removes the views, and the working copies that a killed `upgrade check` or restore has left.
 result<void> remove_working_copies(const std::filesystem::path& directory);
 
 /// The `storage_error` for the failed system call that left `error_number`: `disk_full`,

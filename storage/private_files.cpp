@@ -27,10 +27,10 @@ std::error_code last_system_error() {
 
 /// Whether Touchline puts an entry of this name into data directories or backup folders.
 bool is_touchline_entry(const fs::path& entry) {
-  static constexpr std::array<std::string_view, 14> names{
-    "aside",        "crashes",      "data.mdb",         "compacting",     "door",
-    "door.new",     "identity.key", "identity.key.new", "journal",        "lock.mdb",
-    "lock.mdb.new", "restoring",    "touchline.lock",   "touchline.probe"};
+  static constexpr std::array<std::string_view, 15> names{
+    "aside",        "crashes",      "data.mdb",         "compacting",      "door",
+    "door.new",     "identity.key", "identity.key.new", "journal",         "lock.mdb",
+    "lock.mdb.new", "restoring",    "touchline.lock",   "touchline.probe", "touchline-views"};
   const auto name = entry.filename().string();
   return std::ranges::find(names, name) != names.end() || name.ends_with(".backup")
          || name.find(".backup.part-") != std::string::npos;

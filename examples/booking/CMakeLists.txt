@@ -9,7 +9,7 @@ find_package(CURL REQUIRED)
 
 touchline_catalogue(booking_messages booking.proto)
 
-add_library(booking_application STATIC application.cpp payments.cpp show.cpp workflow.cpp)
+add_library(booking_application STATIC application.cpp lists.cpp payments.cpp show.cpp workflow.cpp)
 target_link_libraries(booking_application PUBLIC booking_messages PRIVATE CURL::libcurl)
 
 add_executable(booking main.cpp)

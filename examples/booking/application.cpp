@@ -4,10 +4,12 @@ namespace booking {
 
 touchline::application booking_application() {
   using namespace std::chrono_literals;
-  return touchline::application{"booking", booking_messages()}
-    .entity<show>()
+  touchline::application app{"booking", booking_messages()};
+  add_lists(app);
+  return app.entity<show>()
     .workflow<book>("booking",
                     {.expire_after = 30 * 24h, .cancelled_by = touchline::number_of<Cancel>})
+    .query<GetSpending>(add_up_spending)
     .effect<Charge>(charge_card, {.concurrency = 16, .timeout = 10s})
     .effect<Refund>(refund_payment, {.timeout = 10s})
     .setting("payments-url")

@@ -4,6 +4,7 @@
 #include "booking_messages.hpp"
 
 #include <touchline/effect.hpp>
+#include <touchline/query.hpp>
 #include <touchline/workflow.hpp>
 
 namespace booking {
@@ -36,6 +37,11 @@ task<> book(workflow<Booking>& w, Hold hold);
 /// The effects, which call the payment service.
 result_of_call<Charge> charge_card(const Charge& charge, const effect_attempt& attempt);
 result_of_call<Refund> refund_payment(const Refund& refund, const effect_attempt& attempt);
+
+/// The shows with free seats, and each customer's bookings.
+void add_lists(touchline::application& app);
+touchline::query_result<GetSpending> add_up_spending(const GetSpending& get,
+                                                     touchline::query_context& query);
 
 touchline::application booking_application();
 

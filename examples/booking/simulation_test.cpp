@@ -36,7 +36,7 @@ public:
   }
 
   sent<Hold> hold(const std::string& name) {
-    return cluster.send<Hold>("show: 'hamlet' seats: 2 booking: '" + name + "'");
+    return cluster.send<Hold>("show: 'hamlet' seats: 2 customer: 'ann' booking: '" + name + "'");
   }
 
   sent<Pay> pay(const std::string& name) {
@@ -77,6 +77,7 @@ void run_bookings(box_office& office) {
     office.expect(cluster.wait(hold).has_value(), "A hold was refused.");
   office.expect(!cluster.wait(office.hold("too-late")), "The show was overbooked.");
   office.expect(cluster.state<show>("hamlet").holds_size() == 5, "A hold was lost.");
+  office.expect(cluster.ask<ListShows>("").value().total() == 0, "A full show is on offer.");
 
   const auto paid = office.pay("paid");
   const auto first_click = office.pay("impatient");
@@ -104,10 +105,20 @@ void run_bookings(box_office& office) {
   office.expect(seats.holds().empty(), "A hold was never released.");
   office.expect(seats.sold() == (is_cancelled ? 4 : 6) && seats.available() + seats.sold() == 10,
                 "The seats do not add up.");
+  const auto offers = cluster.ask<ListShows>("").value();
+  office.expect(offers.total() == 1 && offers.shows(0).available() == seats.available(),
+                "The free seats are not on offer.");
+  office.expect(cluster.ask<ListBookings>("customer: 'ann'").value().bookings_size() == 6,
+                "A booking is not listed.");
+  office.expect(cluster.ask<GetSpending>("customer: 'ann'").value().cents()
+                  == seats.sold() * 2'500L,
+                "The spending does not add up.");
 
   cluster.run_for(30 * 24h);
   office.expect(cluster.progress("booking/paid").stage == workflow_stage::expired,
                 "A finished booking did not expire.");
+  office.expect(cluster.ask<ListBookings>("customer: 'ann'").value().bookings().empty(),
+                "An expired booking is still listed.");
   for (const auto& problem : cluster.finish())
     office.problems.push_back(problem);
 }

@@ -9,6 +9,7 @@ using touchline::no_timeout;
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a coroutine outlives its caller's arguments
 task<> book(workflow<Booking>& w, Hold hold) {
+  *w.status().mutable_hold() = hold;
   w.on_failure([](Booking& status, const touchline::refusal& why) {
     status.set_stage(Booking::RELEASED);
     status.set_reason(why.text);

@@ -6,6 +6,8 @@
 #include "actors/runtime/partitions/placement.hpp"
 #include "actors/runtime/time/deadline_table.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/queries.hpp"
+#include "nodes/simulation/kit/kit_views.hpp"
 #include "nodes/simulation/simulation_run.hpp"
 
 #include <fmt/format.h>
@@ -97,6 +99,12 @@ void test_cluster::submitting(uint32_t node, const storage::write_batch& batch,
 uint64_t test_cluster::add_request(const message_info& info,
                                    const google::protobuf::Message& body) {
   const auto to = catalogue_data::first_address_of(info, body);
+  std::optional<answer> outcome;
+  if (is_query(info))
+    outcome = answer_kit_query(
+      info, body, {settled_store(), now_ms(), std::bind_front(&test_cluster::ask, this)});
+  else if (!to)
+    outcome = {{}, to.error().code, to.error().text, {}};
   header head;
   head.to = to.value_or("no receiver");
   head.time_ms = now_ms();
@@ -104,8 +112,8 @@ uint64_t test_cluster::add_request(const message_info& info,
   const std::shared_ptr<google::protobuf::Message> copy{body.New()};
   copy->CopyFrom(body);
   const auto number = requests_.add(std::move(head), {info.number, copy});
-  if (!to)
-    requests_.end(requests_.at(number), {{}, to.error().code, to.error().text, {}});
+  if (outcome)
+    requests_.end(requests_.at(number), std::move(*outcome));
   return number;
 }
 
@@ -362,6 +370,8 @@ std::vector<std::string> test_cluster::finish() {
   if (!is_restless_)
     check_cluster(cluster_, requests_.acknowledged());
   auto problems = watchers_.determinism.finish();
+  if (!is_restless_)
+    add_view_problems(cluster_.node(1).disk(), problems);
   for (const auto& problem : cluster_.problems())
     if (std::ranges::find(problems, problem) == problems.end())
       problems.push_back(problem);

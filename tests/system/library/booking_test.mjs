@@ -81,7 +81,7 @@ describe('the booking example', { skip }, () => {
   const open = async (show, more = {}) =>
     assert.ok((await ask('PUT', `shows/${show}`, { seats: 100, cents: 2500, ...more })).status < 300);
   const hold = async (name, show) =>
-    assert.equal((await ask('PUT', `bookings/${name}`, { show, seats: 2 })).stage, 'HELD');
+    assert.equal((await ask('PUT', `bookings/${name}`, { show, seats: 2, customer: 'ann' })).stage, 'HELD');
   const pay = name => ask('POST', `bookings/${name}/payment`, { card: name, customer: 'ann' });
   const untilReleased = show =>
     eventually(async () => (await ask('GET', `shows/${show}`)).available === 100, 'the seats are released');
@@ -124,6 +124,26 @@ describe('the booking example', { skip }, () => {
 
   test('passes its simulation test', () => {
     succeed(path.join(project.build, 'booking_simulation_test'), ['2', '4']);
+  });
+
+  test('lists on each node what was just written through another', async () => {
+    const shows = async query => (await ask('GET', `shows?starts_with=henry${query}`)).shows.map(x => x.show);
+    for (const name of ['henry-5', 'henry-4', 'henry-6']) {
+      await open(name, { seats: 2 });
+      assert.ok((await shows('')).includes(name));
+    }
+    const first = await ask('GET', 'shows?starts_with=henry&limit=2');
+    assert.equal(Number(first.total), 3);
+    assert.deepEqual(await shows(`&after=${first.next}`), ['henry-6']);
+    await hold('last-seats', 'henry-5');
+    assert.deepEqual(await shows(''), ['henry-4', 'henry-6']);
+    assert.ok((await ask('GET', 'customers/ann/bookings')).bookings.some(x => x.hold.booking === 'last-seats'));
+    assert.deepEqual((await ask('GET', 'customers/an/bookings')).bookings, []);
+    assert.equal((await ask('GET', 'shows?after=nonsense')).status, 422);
+    const base = `http://127.0.0.1:${httpPorts[0]}`;
+    assert.equal((await fetch(`${base}/v1/shows`)).status, 401);
+    const { paths } = await (await fetch(`${base}/openapi.json`)).json();
+    assert.ok(paths['/v1/shows'].get.parameters.some(x => x.name === 'after'));
   });
 
   test('releases the seats of a declined card', async () => {
@@ -175,6 +195,7 @@ describe('the booking example', { skip }, () => {
     );
     const { available, sold, holds } = await ask('GET', 'shows/hamlet');
     assert.deepEqual({ available, sold, holds }, { available: 18, sold: 80, holds: { unpaid: 2 } });
+    for (const id of ids) assert.equal(Number((await ask('GET', 'customers/ann/spending')).cents), 200_000, `${id}`);
     await untilReleased('macbeth');
     assert.equal((await ask('GET', 'bookings/expiring-40')).reason, 'The hold has expired.');
   });

@@ -1,0 +1,414 @@
+#include "nodes/front/views/view_keeper.hpp"
+
+#include "actors/runtime/time/clock.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/record.pb.h"
+#include "nodes/cluster/reads/log_follower.hpp"
+#include "nodes/front/client/written_records.hpp"
+#include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/views/view_place.hpp"
+#include "nodes/telemetry/shown_metrics.hpp"
+#include "nodes/views/index_reader.hpp"
+#include "storage/streams/memory_store.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <thread>
+
+namespace touchline::front {
+
+namespace {
+
+/// The least time between two saves. A crash loses only work, which the next start repeats.
+constexpr int64_t view_save_ms = 5'000;
+constexpr std::chrono::milliseconds view_retry_pause{20};
+constexpr std::chrono::milliseconds view_poll_pause{view_poll_ms};
+
+int64_t view_keeper_ms() {
+  return actors::system_clock().steady_ms();
+}
+
+} // namespace
+
+class view_keeper::implementation {
+public:
+  class fresh_reader;
+
+  implementation(nodes::league_access& access, std::shared_ptr<const nodes::view_place> place)
+    : access_{access},
+      place_{std::move(place)},
+      confirmed_(access.routes().partitions()),
+      index_{{access.store(), std::bind_front(&implementation::wait_for_record, this),
+              std::bind_front(&implementation::notify, this)},
+             open_store()} {}
+
+private:
+  friend class view_keeper;
+
+  /// The last round of reading the logs that reached the end of a partition's, and when it began.
+  struct confirmation {
+    uint64_t round = 0;
+    std::atomic<int64_t> began_ms = 0;
+  };
+
+  /// What a reader waits for: a round after the given one, or one that began after the given time.
+  struct demand {
+    uint64_t round = 0;
+    int64_t since_ms = nodes::no_view_deadline;
+    std::vector<std::string> addresses = {};
+  };
+
+  std::unique_ptr<storage::store> open_store() const;
+  bool wait_for_record(const std::string& address, uint64_t position) const;
+  void notify(std::string_view name, std::string_view group) const;
+
+  void tell_watchers(const std::string& address, const Record* record) const;
+
+  bool is_met(const demand& wanted) const;
+  bool wait_for_logs(const demand& wanted, std::string_view lazy_view, int64_t deadline_ms);
+  void follow();
+  std::set<uint32_t> read_logs();
+  void start_following(cluster::log_cursors from);
+  void rebuild(std::string_view reason);
+
+  void maintain();
+  nodes::view_index::done replace_file();
+
+  nodes::league_access& access_;
+  const std::shared_ptr<const nodes::view_place> place_;
+  std::vector<observer> observers_;
+  std::vector<std::pair<std::vector<std::string>, watcher>> watchers_;
+  std::atomic<bool> is_closed_ = false;
+  std::atomic<uint64_t> round_ = 0;
+  std::atomic<uint64_t> waiting_ = 0;
+  std::atomic<uint64_t> refused_ = 0;
+  std::atomic<uint64_t> failed_saves_ = 0;
+
+  std::mutex mutex_;
+  std::condition_variable demanded_;
+  std::condition_variable answered_;
+  std::condition_variable closed_;
+  bool has_demand_ = false;
+  /// The last round that missed a partition.
+  uint64_t failed_round_ = 0;
+  std::vector<confirmation> confirmed_;
+  /// The lazy views that have been read, and whether they are active yet.
+  std::map<std::string_view, bool> lazy_views_;
+  /// For the metrics, which must not wait for the index.
+  std::vector<nodes::view_status> last_status_;
+
+  nodes::view_index index_;
+  /// Used by `following_` only.
+  std::optional<cluster::log_follower> follower_;
+  bool has_checked_history_ = false;
+  std::thread following_;
+  std::thread maintaining_;
+};
+
+class view_keeper::implementation::fresh_reader final : public nodes::index_reader {
+public:
+  fresh_reader(implementation& keeper, view_freshness wanted)
+    : index_reader{keeper.index_, wanted.timeout_ms},
+      keeper_{keeper},
+      wanted_{keeper.round_, view_keeper_ms() - wanted.max_age_ms, std::move(wanted.addresses)} {}
+
+private:
+  nodes::view_index::done prepare(const view<void>& of, int64_t deadline_ms) override {
+    ++keeper_.waiting_;
+    const bool is_ready = keeper_.wait_for_logs(wanted_, of.is_lazy ? of.name : "", deadline_ms);
+    --keeper_.waiting_;
+    if (is_ready)
+      return {};
+    ++keeper_.refused_;
+    return refuse(UNAVAILABLE, records_unavailable());
+  }
+
+  implementation& keeper_;
+  const demand wanted_;
+};
+
+std::unique_ptr<storage::store> view_keeper::implementation::open_store() const {
+  if (place_) {
+    auto opened = place_->open();
+    if (opened)
+      return std::move(*opened);
+    spdlog::warn("holding the views in memory for now: {}", opened.error().text);
+  }
+  return std::make_unique<storage::memory_store>();
+}
+
+/// An erased account loses even its tombstone, so its position may never be seen.
+bool view_keeper::implementation::wait_for_record(const std::string& address,
+                                                  uint64_t position) const {
+  return wait_for_position(access_, address, position)
+         || (access_.wait_until_readable(max_wait_for_records_ms)
+             && access_.store().last_position(address).value_or(1) == 0);
+}
+
+void view_keeper::implementation::notify(std::string_view name, std::string_view group) const {
+  for (const auto& tell : observers_)
+    tell(name, group);
+}
+
+void view_keeper::implementation::tell_watchers(const std::string& address,
+                                                const Record* record) const {
+  for (const auto& [kinds, tell] : watchers_)
+    if (address.empty() || std::ranges::count(kinds, kind_of(address)) > 0)
+      tell(address, record);
+}
+
+// -- the logs -------------------------------------------------------------------------------------
+
+bool view_keeper::implementation::is_met(const demand& wanted) const {
+  const auto is_recent = [&wanted](const confirmation& x) {
+    return x.round > wanted.round || (x.round > 0 && x.began_ms > wanted.since_ms);
+  };
+  if (wanted.addresses.empty())
+    return std::ranges::all_of(confirmed_, is_recent);
+  return std::ranges::all_of(wanted.addresses, [&](const std::string& address) {
+    return is_recent(confirmed_[access_.routes().index_of(address)]);
+  });
+}
+
+/// Readers that wait together share one round.
+bool view_keeper::implementation::wait_for_logs(const demand& wanted, std::string_view lazy_view,
+                                                int64_t deadline_ms) {
+  std::unique_lock guard{mutex_};
+  while (!is_closed_) {
+    if ((lazy_view.empty() || lazy_views_[lazy_view]) && is_met(wanted))
+      return true;
+    const bool has_failed = failed_round_ > wanted.round;
+    if (view_keeper_ms() > deadline_ms)
+      return false;
+    if ((wanted.addresses.empty() || has_failed) && access_.partition_without_leader())
+      return false;
+    // A round that began after the reader was created needs no successor unless it fails.
+    if (round_ == wanted.round || has_failed || !lazy_view.empty()) {
+      has_demand_ = true;
+      demanded_.notify_one();
+    }
+    answered_.wait_for(guard, view_retry_pause);
+  }
+  return false;
+}
+
+void view_keeper::implementation::follow() {
+  start_following(index_.noted_cursors());
+  std::unique_lock guard{mutex_};
+  while (!is_closed_) {
+    has_demand_ = false;
+    for (auto& [name, is_active] : lazy_views_) {
+      if (is_active)
+        continue;
+      guard.unlock();
+      wait_for_all_records(access_);
+      index_.activate(name);
+      start_following(follower_->cursors());
+      guard.lock();
+      is_active = true;
+    }
+    const auto round = ++round_;
+    const auto began_ms = view_keeper_ms();
+    guard.unlock();
+    const auto reached = read_logs();
+    guard.lock();
+    for (const auto partition : reached) {
+      confirmed_.at(partition).round = round;
+      confirmed_.at(partition).began_ms = began_ms;
+    }
+    answered_.notify_all();
+    if (reached.size() < confirmed_.size()) {
+      failed_round_ = round;
+      closed_.wait_for(guard, view_retry_pause);
+    }
+    demanded_.wait_for(guard, view_poll_pause, [this] { return is_closed_ || has_demand_; });
+  }
+}
+
+void view_keeper::implementation::start_following(cluster::log_cursors from) {
+  auto kinds = index_.kinds();
+  for (const auto& x : watchers_)
+    kinds.insert(x.first.begin(), x.first.end());
+  follower_.emplace([this](const cluster::TailQuery& query) { return access_.tail(query); },
+                    cluster::log_filter{.kinds = {kinds.begin(), kinds.end()}}, std::move(from));
+}
+
+/// Returns the partitions whose records have all been noted.
+std::set<uint32_t> view_keeper::implementation::read_logs() {
+  if (const auto failure = index_.failure())
+    rebuild(failure->text);
+  if (!has_checked_history_) {
+    wait_for_all_records(access_);
+    const auto is_same = index_.has_same_history();
+    if (!is_same)
+      return {};
+    has_checked_history_ = true;
+    tell_watchers({}, nullptr);
+    if (!*is_same) {
+      rebuild("they were made from other data");
+      follower_->seek({});
+    }
+  }
+  auto has_gap = follower_->cursors().empty();
+  Record record;
+  const auto note = [&](const cluster::TailRecord& x) {
+    const bool is_valid = record.ParseFromString(x.record());
+    // The scan that follows a gap finds the later changes too.
+    has_gap
+      = has_gap || !index_.note_record(x.address(), x.position(), is_valid ? &record : nullptr);
+    tell_watchers(x.address(), is_valid ? &record : nullptr);
+  };
+  auto progress = follower_->catch_up({note, [&has_gap] { has_gap = true; },
+                                       [this] { rebuild("a partition's log has been replaced"); },
+                                       [this] { return is_closed_.load(); }});
+  if (has_gap && !follower_->cursors().empty()) {
+    wait_for_all_records(access_);
+    index_.note_gap();
+    tell_watchers({}, nullptr);
+  }
+  index_.note_cursors(follower_->cursors());
+  return progress ? std::move(progress->caught_up) : std::set<uint32_t>{};
+}
+
+void view_keeper::implementation::rebuild(std::string_view reason) {
+  spdlog::warn("rebuilding the views: {}", reason);
+  wait_for_all_records(access_);
+  index_.reset([this] {
+    if (place_)
+      place_->remove();
+    return open_store();
+  });
+  tell_watchers({}, nullptr);
+}
+
+// -- the background -------------------------------------------------------------------------------
+
+void view_keeper::implementation::maintain() {
+  auto save_ms = view_keeper_ms() + view_save_ms;
+  for (auto is_failing = false; !is_closed_;) {
+    const bool has_begun
+      = std::ranges::any_of(confirmed_, [](const confirmation& x) { return x.began_ms > 0; });
+    const bool is_busy = has_begun && index_.work(view_keeper_ms() + view_poll_ms);
+    if (const auto began_ms = view_keeper_ms(); began_ms >= save_ms) {
+      const auto saved = index_.save().and_then([this] { return replace_file(); });
+      failed_saves_ += saved ? 0 : 1;
+      if (!std::exchange(is_failing, !saved) && !saved && !is_closed_)
+        spdlog::warn("saving the views will be retried: {}", saved.error().text.text());
+      // Saving takes at most a tenth of the time.
+      save_ms = view_keeper_ms()
+                + std::clamp(9 * (view_keeper_ms() - began_ms), view_save_ms, 12 * view_save_ms);
+    }
+    std::unique_lock guard{mutex_};
+    if (!is_busy)
+      closed_.wait_for(guard, view_poll_pause, [this] { return is_closed_.load(); });
+  }
+}
+
+/// The new file is created before the logs are read. An earlier purge's erasures are therefore
+/// applied before any row is copied, and a later purge removes the new file too.
+nodes::view_index::done view_keeper::implementation::replace_file() {
+  if (!place_ || place_->has_file() || !place_->may_keep() || access_.partition_without_leader())
+    return {};
+  auto empty = place_->open();
+  if (!empty)
+    return refuse(UNAVAILABLE, empty.error().text);
+  auto moved = wait_for_logs({round_}, {}, view_keeper_ms() + view_timeout_ms)
+                 ? index_.move_to(std::move(*empty))
+                 : tl::unexpected{nodes::views_unavailable()};
+  if (!moved)
+    place_->remove();
+  return moved;
+}
+
+// -- the interface --------------------------------------------------------------------------------
+
+view_keeper::view_keeper(nodes::league_access& access,
+                         std::shared_ptr<const nodes::view_place> place)
+  : implementation_{std::make_unique<implementation>(access, std::move(place))} {}
+
+view_keeper::~view_keeper() {
+  close();
+}
+
+void view_keeper::observe(observer added) {
+  implementation_->observers_.push_back(std::move(added));
+}
+
+void view_keeper::watch(std::vector<std::string> kinds, watcher added) {
+  implementation_->watchers_.emplace_back(std::move(kinds), std::move(added));
+}
+
+void view_keeper::start() {
+  auto& x = *implementation_;
+  x.following_ = std::thread{&implementation::follow, &x};
+  x.maintaining_ = std::thread{&implementation::maintain, &x};
+}
+
+void view_keeper::close() {
+  auto& x = *implementation_;
+  {
+    const std::lock_guard guard{x.mutex_};
+    x.is_closed_ = true;
+  }
+  x.index_.close();
+  for (auto* waiting : {&x.demanded_, &x.answered_, &x.closed_})
+    waiting->notify_all();
+  if (!x.following_.joinable())
+    return;
+  x.following_.join();
+  x.maintaining_.join();
+  if (x.place_ && x.place_->has_file())
+    if (const auto saved = x.index_.save(); !saved)
+      spdlog::warn("{}", saved.error().text.text());
+}
+
+std::unique_ptr<view_reader> view_keeper::reader(view_freshness wanted) {
+  return std::make_unique<implementation::fresh_reader>(*implementation_, std::move(wanted));
+}
+
+int64_t view_keeper::confirmed_ms(const std::string& address) const {
+  return implementation_->confirmed_[implementation_->access_.routes().index_of(address)].began_ms;
+}
+
+std::vector<nodes::view_status> view_keeper::status() const {
+  return implementation_->index_.status();
+}
+
+void view_keeper::show_metrics(caf::actor_system& system) const {
+  auto& x = *implementation_;
+  // The metrics are collected on the HTTP thread, which must not wait for a save.
+  auto current = x.index_.status_if_idle();
+  const std::lock_guard guard{x.mutex_};
+  if (current)
+    x.last_status_ = std::move(*current);
+  const auto sum = [&x](const auto& part) {
+    uint64_t out = 0;
+    for (const auto& each : x.last_status_)
+      out += std::invoke(part, each);
+    return out;
+  };
+  nodes::show_gauge(system, "front-model-entries", "Rows in the gateway's views.",
+                    sum(&nodes::view_status::rows));
+  nodes::show_gauge(system, "front-model-stale-keys", "Entities that the views have yet to read.",
+                    sum(&nodes::view_status::pending));
+  nodes::show_gauge(system, "front-model-queries-waiting",
+                    "Readers of views that wait for the logs to be read.", x.waiting_);
+  nodes::show_total(system, "front-model-queries-refused",
+                    "Readers of views that were refused because the logs could not be read.",
+                    x.refused_);
+  nodes::show_total(system, "front-model-builds",
+                    "Times that the views were built, or checked after a gap in a log.",
+                    x.index_.scans_begun());
+  nodes::show_total(system, "front-model-updates", "Entities that the views have read.",
+                    x.index_.entities_read());
+  nodes::show_gauge(system, "front-views-building", "Views that are being built or checked.",
+                    sum([](auto& y) { return y.stage == "building" || y.stage == "checking"; }));
+  nodes::show_gauge(system, "front-view-unreadable-entities",
+                    "Entities whose rows are missing from a view.",
+                    sum(&nodes::view_status::unreadable));
+  nodes::show_total(system, "front-view-saves-failed", "Attempts to save the views that failed.",
+                    x.failed_saves_);
+}
+
+} // namespace touchline::front
