@@ -1,10 +1,5 @@
 #include "server/commands/event_export.hpp"
 
-#include "actors/league/pyramid/parallel_divisions.hpp"
-#include "actors/league/pyramid/pyramid.pb.h"
-#include "actors/league/site/site.pb.h"
-#include "actors/league/team_manager/team_manager.pb.h"
-#include "actors/league/team_manager/youth_teams.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/privacy/publication.hpp"
 #include "messages/league/privacy/shown_people.hpp"
@@ -23,8 +18,10 @@
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/records/whole_stream.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
+#include "nodes/views/stored_views.hpp"
 #include "server/history/privacy_facts.hpp"
 #include "server/seasons/table_format.hpp"
+#include "server/views/rules_view.hpp"
 #include "storage/private_files.hpp"
 #include "text/counted.hpp"
 
@@ -241,35 +238,16 @@ public:
   }
 
 private:
-  /// The default for an entity without records.
-  template <class State>
-  std::optional<State> state_at(const std::string& address) const {
-    if (const auto last = from_.last_position(address); last && *last == 0)
-      return State{};
-    auto state = read_state_of<State>(from_, address);
-    return state ? std::optional{std::move(*state)} : std::nullopt;
-  }
-
   publication* rules_of(const std::string& pyramid) {
     if (auto at = pyramids_.find(pyramid); at != pyramids_.end())
       return &at->second;
-    const auto manager = state_at<actors::TeamManagerState>("team-manager/" + pyramid);
-    const auto described = state_at<actors::PyramidState>("pyramid/" + pyramid);
-    const auto site = state_at<actors::SiteState>("site/" + pyramid);
-    const auto careers = facts_->careers_of(pyramid);
-    const auto has_chosen = facts_->chose_names_earlier(pyramid);
-    if (!manager || !described || !site || !careers || !has_chosen)
+    const auto all = read_league_rules(*views_, pyramid);
+    const auto careers = facts_.careers_of("people/" + pyramid);
+    const auto has_chosen = facts_.chose_names_earlier("site/" + pyramid);
+    if (!all || all->incomplete() || !careers || !has_chosen)
       return nullptr;
-    auto& rules = pyramids_[pyramid];
-    rules.disclosure
-      = actors::with_shared_play_offs(manager->rules().disclosure(), described->league());
-    rules.people.set_shown(site->look().people());
-    *rules.people.mutable_hidden() = site->hidden();
-    *rules.people.mutable_struck() = site->struck();
+    auto& rules = pyramids_[pyramid] = publication_of(*all, *has_chosen);
     follow_transfers(rules.people, careers->get());
-    if (auto youth = actors::youth_competitions(*manager);
-        !youth.competitions().empty() && !site->look().youth_names() && !*has_chosen)
-      rules.youth.league = std::make_shared<const YouthCompetitions>(std::move(youth));
     return &rules;
   }
 
@@ -277,20 +255,19 @@ private:
   const publication* rules_at(const std::string& address) {
     auto [at, is_new] = entities_.try_emplace(address);
     if (is_new)
-      at->second = facts_->standing_of(address);
+      at->second = facts_.standing_of(address);
     auto* rules = rules_of(pyramid_of_address(address));
     if (!rules || !at->second)
       return nullptr;
-    rules->is_removed = at->second->is_removed;
-    rules->copied = at->second->copied;
-    rules->youth.narrow_to(address);
-    rules->locate(address, at->second->division);
+    at->second->apply_to(*rules, address);
     *rules = for_events(std::move(*rules), address);
     return rules;
   }
 
   const storage::store& from_;
-  std::unique_ptr<privacy_facts> facts_ = std::make_unique<privacy_facts>(from_);
+  std::unique_ptr<view_reader> views_ = read_views_from(from_);
+  std::unique_ptr<stream_summaries> summaries_ = std::make_unique<stream_summaries>();
+  privacy_facts facts_{from_, *summaries_};
   std::map<std::string, publication> pyramids_;
   std::map<std::string, std::optional<entity_standing>> entities_;
 };

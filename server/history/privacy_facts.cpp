@@ -99,37 +99,29 @@ std::string team_list_address(const std::string& division) {
   return "team-list/" + division;
 }
 
-/// Null when the stream cannot be read.
-template <class Value, class Add>
-std::shared_ptr<const Value> privacy_facts::summarise(summaries<Value>& cache,
-                                                      const std::string& address, Add add) {
-  if (before_reading_)
-    before_reading_(address);
-  const auto last = from_.last_position(address);
-  if (!last)
-    return nullptr;
-  const auto* cached = cache.find(address);
-  auto known = cached ? *cached : summary<Value>{};
-  if (known.place.position == *last)
-    return known.value;
-  auto value = std::make_shared<Value>(*known.value);
-  bool is_readable = true;
-  const auto done = follow_stream(
-    from_, address, known.place, *last, [&value] { *value = {}; },
-    [&](const Record* record) {
-      if (record)
-        add(*record, *value);
-      else
-        is_readable = false;
+bool may_change_privacy(std::string_view kind, const Record& record) {
+  if (kind == "fixture-manager")
+    return std::ranges::any_of(events_in<actors::FixtureManagerEvent>(record), [](const auto& x) {
+      return x.has_generated() || x.removed() || x.has_requested() || !x.changed().joined().empty();
     });
-  if (!done || !is_readable)
-    return nullptr;
-  return cache.put(address, {known.place, std::move(value)}).value;
+  if (kind == "team")
+    return std::ranges::any_of(events_in<actors::TeamEvent>(record), [](const auto& x) {
+      return x.has_created() || x.has_season_opened() || x.has_moved();
+    });
+  return kind == "people" ? record.cause().message() == number_of<PersonMerge>
+                          : !record.event().empty();
+}
+
+void entity_standing::apply_to(publication& rules, const std::string& address) const {
+  rules.is_removed = is_removed;
+  rules.copied = copied;
+  rules.youth.narrow_to(address);
+  rules.locate(address, division);
 }
 
 std::shared_ptr<const privacy_facts::season_facts> privacy_facts::season_at(
   const std::string& address) {
-  return summarise(seasons_, address, [](const Record& record, season_facts& out) {
+  return summarise<season_facts>(address, [](const Record& record, season_facts& out) {
     const auto events = events_in<actors::FixtureManagerEvent>(record);
     add_copies(events, out.copied);
     for (const auto& event : events) {
@@ -147,9 +139,10 @@ std::shared_ptr<const privacy_facts::season_facts> privacy_facts::season_at(
 /// Live if any season of the league or pyramid is live, else removed if any was removed.
 std::optional<privacy_facts::season_status> privacy_facts::status_of(const std::string& key,
                                                                      bool is_pyramid) {
-  const auto scope = is_pyramid ? key : key + '/';
-  if (const auto* address = live_seasons_.find(scope)) {
-    const auto season = season_at(*address);
+  // The season that last showed it to be live saves listing them all.
+  const auto scope = (is_pyramid ? "live pyramid " : "live league ") + key;
+  if (const auto address = summaries_.recall<std::string>(scope); !address.empty()) {
+    const auto season = season_at(address);
     if (!season)
       return std::nullopt;
     if (season->status == season_status::live)
@@ -167,7 +160,7 @@ std::optional<privacy_facts::season_status> privacy_facts::status_of(const std::
       if (!season)
         return std::nullopt;
       if (season->status == season_status::live) {
-        live_seasons_.put(scope, *at);
+        summaries_.remember(scope, *at);
         return season_status::live;
       }
       if (season->status == season_status::removed)
@@ -194,8 +187,8 @@ std::optional<entity_standing> privacy_facts::standing_of_season(const std::stri
 }
 
 std::optional<entity_standing> privacy_facts::standing_of_team(const std::string& address) {
-  if (before_reading_)
-    before_reading_(address);
+  if (!prepare_(address))
+    return std::nullopt;
   const auto last = from_.last_position(address);
   if (!last)
     return std::nullopt;
@@ -259,9 +252,10 @@ std::shared_ptr<const player_careers> privacy_facts::with_merges(const std::stri
       const auto is_issued = [&team](const auto& key) { return actors::is_own_key(team, key); };
       if (!path.teams.contains(team) && std::ranges::none_of(path.ids, is_issued))
         continue;
-      const auto squad = summarise(squads_, address, [&team](const Record& x, player_careers& out) {
-        add_squad_changes(x, team, out);
-      });
+      const auto squad
+        = summarise<player_careers>(address, [&team](const Record& x, player_careers& out) {
+            add_squad_changes(x, team, out);
+          });
       if (!squad)
         return nullptr;
       for (const auto& key : path.ids)
@@ -274,9 +268,10 @@ std::shared_ptr<const player_careers> privacy_facts::with_merges(const std::stri
 }
 
 std::optional<std::shared_ptr<const player_careers>> privacy_facts::careers_of(
-  const std::string& pyramid) {
-  auto careers = summarise(careers_, "transfer-manager/" + pyramid, add_transfers);
-  const auto people = summarise(people_, "people/" + pyramid, add_merges);
+  const std::string& address) {
+  const auto pyramid = pyramid_of_address(address);
+  auto careers = summarise<player_careers>("transfer-manager/" + pyramid, add_transfers);
+  const auto people = summarise<actors::PeopleState>("people/" + pyramid, add_merges);
   if (!careers || !people)
     return std::nullopt;
   if (careers->size() > max_careers)
@@ -284,38 +279,37 @@ std::optional<std::shared_ptr<const player_careers>> privacy_facts::careers_of(
   if (!careers || people->links().people().empty())
     return careers;
   const auto manager = "team-manager/" + pyramid;
-  if (before_reading_)
-    before_reading_(manager);
+  if (!prepare_(manager))
+    return std::nullopt;
   const auto position = from_.last_position(manager);
   if (!position)
     return std::nullopt;
-  if (const auto* known = merged_careers_.find(pyramid);
-      known && known->people == people && known->transfers == careers
-      && known->team_manager_position == *position)
-    return known->all;
+  if (const auto known = summaries_.recall<merged_careers>("careers " + pyramid);
+      known.people == people && known.transfers == careers
+      && known.team_manager_position == *position)
+    return known.all;
   auto all = with_merges(pyramid, *people, *careers);
   if (!all)
     return std::nullopt;
-  return merged_careers_.put(pyramid, {people, careers, *position, std::move(all)}).all;
+  summaries_.remember("careers " + pyramid, merged_careers{people, careers, *position, all});
+  return all;
 }
 
-std::optional<bool> privacy_facts::chose_names_earlier(const std::string& pyramid) {
-  const auto has_chosen
-    = summarise(earlier_choices_, "site/" + pyramid, [](const Record& record, bool& out) {
-        for (const auto& event : events_in<actors::SiteEvent>(record))
-          if (const auto& x = event.changed(); x.has_people() || x.has_youth_names())
-            out = !x.has_youth_names() && x.people() != NO_NAMES;
-      });
+std::optional<bool> privacy_facts::chose_names_earlier(const std::string& address) {
+  const auto has_chosen = summarise<bool>(address, [](const Record& record, bool& out) {
+    for (const auto& event : events_in<actors::SiteEvent>(record))
+      if (const auto& x = event.changed(); x.has_people() || x.has_youth_names())
+        out = !x.has_youth_names() && x.people() != NO_NAMES;
+  });
   return has_chosen ? std::optional{*has_chosen} : std::nullopt;
 }
 
-std::optional<int64_t> privacy_facts::invited_ms(const std::string& account) {
-  const auto time
-    = summarise(invitations_, "identity/" + account, [](const Record& record, int64_t& out) {
-        for (const auto& event : events_in<actors::IdentityEvent>(record))
-          if (event.has_created() || event.has_invited())
-            out = record.cause().time_ms();
-      });
+std::optional<int64_t> privacy_facts::invited_ms(const std::string& address) {
+  const auto time = summarise<int64_t>(address, [](const Record& record, int64_t& out) {
+    for (const auto& event : events_in<actors::IdentityEvent>(record))
+      if (event.has_created() || event.has_invited())
+        out = record.cause().time_ms();
+  });
   return time ? std::optional{*time} : std::nullopt;
 }
 

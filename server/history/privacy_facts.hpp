@@ -3,12 +3,8 @@
 #pragma once
 
 #include "actors/league/people/people.pb.h"
-#include "actors/runtime/recent_table.hpp"
-#include "messages/league/privacy/shown_people.hpp"
-#include "messages/league/privacy/visibility.hpp"
-#include "messages/runtime/record.pb.h"
-#include "nodes/records/stream_follower.hpp"
-#include "storage/store.hpp"
+#include "messages/league/privacy/publication.hpp"
+#include "nodes/records/stream_summaries.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -20,14 +16,14 @@
 
 namespace touchline::nodes {
 
-/// Streams of each kind whose summary is cached. The least recently used one is read again.
-inline constexpr std::size_t max_summarised_streams = 4'096;
-
 /// Transferred players of one pyramid. With more, hidden names are hidden at every club.
 inline constexpr std::size_t max_careers = 65'536;
 
 /// Adds the club's reason that a record of a fixture manager copied into a match, if it did.
 void add_copied_reasons(const Record& record, copied_reasons& out);
+
+/// False for the everyday records of seasons, teams and people, which change no publication rule.
+bool may_change_privacy(std::string_view kind, const Record& record);
 
 /// What the records say about publishing an entity.
 struct entity_standing {
@@ -39,6 +35,9 @@ struct entity_standing {
   std::shared_ptr<const copied_reasons> copied = {};
   /// The division of a team or of a list of teams. Empty for other entities.
   std::string division = {};
+
+  /// Narrows a league's rules to the entity.
+  void apply_to(publication& rules, const std::string& address) const;
 };
 
 /// Stands for a whole league in `privacy_facts::standing_of`.
@@ -47,40 +46,34 @@ std::string league_address(const std::string& league);
 /// Stands for the teams of one division.
 std::string team_list_address(const std::string& division);
 
-/// Reads each stream once, and after that only its new records. All functions return nothing when
-/// the store cannot be read. Not thread safe.
+/// All functions return nothing when the store cannot be read.
 class privacy_facts {
 public:
-  /// `before_reading` is called with the address of each stream before it is read.
-  explicit privacy_facts(const storage::store& from,
-                         std::function<void(const std::string&)> before_reading = {})
+  /// Is called with the address of each stream before it is read. False makes the read fail.
+  using stream_check = std::function<bool(const std::string&)>;
+
+  privacy_facts(
+    const storage::store& from, stream_summaries& summaries,
+    stream_check prepare = [](const std::string&) { return true; })
     : from_{from},
-      before_reading_{std::move(before_reading)} {}
+      summaries_{summaries},
+      prepare_{std::move(prepare)} {}
 
   std::optional<entity_standing> standing_of(const std::string& address);
 
-  /// Of the players who have been transferred or merged. Null when there are more than
+  /// Of the transferred or merged players in an entity's league. Null when there are more than
   /// `max_careers`.
-  std::optional<std::shared_ptr<const player_careers>> careers_of(const std::string& pyramid);
+  std::optional<std::shared_ptr<const player_careers>> careers_of(const std::string& address);
 
-  /// Whether the league's last choice of how to show names was made in a release that had no
+  /// Whether a site's last choice of how to show names was made in a release that had no
   /// separate setting for youth competitions, and shows them. Such a choice covers all
   /// competitions.
-  std::optional<bool> chose_names_earlier(const std::string& pyramid);
+  std::optional<bool> chose_names_earlier(const std::string& address);
 
   /// When an account was created or last invited, in milliseconds since 1970.
-  std::optional<int64_t> invited_ms(const std::string& account);
+  std::optional<int64_t> invited_ms(const std::string& address);
 
 private:
-  template <class Value>
-  struct summary {
-    stream_place place = {};
-    std::shared_ptr<const Value> value = std::make_shared<const Value>();
-  };
-
-  template <class Value>
-  using summaries = actors::recent_table<summary<Value>>;
-
   enum class season_status { never_made, live, removed };
 
   struct season_facts {
@@ -101,8 +94,9 @@ private:
                                                     const actors::PeopleState& people,
                                                     player_careers careers);
   template <class Value, class Add>
-  std::shared_ptr<const Value> summarise(summaries<Value>& cache, const std::string& address,
-                                         Add add);
+  std::shared_ptr<const Value> summarise(const std::string& address, Add add) {
+    return prepare_(address) ? summaries_.read<Value>(from_, address, add) : nullptr;
+  }
   std::shared_ptr<const season_facts> season_at(const std::string& address);
   std::optional<entity_standing> standing_of_season(const std::string& key);
   std::optional<entity_standing> standing_of_team(const std::string& address);
@@ -110,16 +104,8 @@ private:
   std::optional<season_status> status_of(const std::string& key, bool is_pyramid);
 
   const storage::store& from_;
-  std::function<void(const std::string&)> before_reading_;
-  summaries<season_facts> seasons_{max_summarised_streams};
-  summaries<player_careers> careers_{max_summarised_streams};
-  summaries<int64_t> invitations_{max_summarised_streams};
-  summaries<bool> earlier_choices_{max_summarised_streams};
-  summaries<actors::PeopleState> people_{max_summarised_streams};
-  summaries<player_careers> squads_{max_summarised_streams};
-  actors::recent_table<merged_careers> merged_careers_{max_summarised_streams};
-  /// For a league or pyramid, the season that last showed it to be live. Saves listing them all.
-  actors::recent_table<std::string> live_seasons_{max_summarised_streams};
+  stream_summaries& summaries_;
+  stream_check prepare_;
 };
 
 } // namespace touchline::nodes

@@ -74,8 +74,7 @@ http_response league_load_response(league_services& services, bool replace, cons
     return response_of(problem_of(loaded.error()));
   spdlog::info("account {} loaded the league {}", x.holder->account(), file->tenants().front());
   for (const auto& key : file->tenants())
-    services.forget_rules(key);
-  services.joined.forget();
+    services.rules.forget(key);
   return json_response({{"pyramid", file->tenants().front()},
                         {"keys", file->tenants()},
                         {"entities", file->entities().size()},
@@ -147,7 +146,7 @@ void refuse_reads_during_load(route_list& routes, league_services& services) {
     if (!parameter || route.method != "GET")
       continue;
     route.handle = [&services, parameter, handle = route.handle](const shared_exchange& x) {
-      services.sources_for(*x).shown.ask(
+      services.sources_for(*x).published.find_league(
         std::string{pyramid_of(x->path.field(parameter))},
         [x, handle](const tl::expected<publication, problem>& shown) {
           if (!shown && shown.error().code == CONFLICT)

@@ -5,12 +5,14 @@
 #include "messages/league/administration/joining.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/site/site.hpp"
+#include "messages/runtime/queries.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/exports/accept_header.hpp"
 #include "server/exports/renderings.hpp"
 #include "server/routes/access/link_keys.hpp"
+#include "server/routes/league_query.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/optional_reads.hpp"
@@ -81,7 +83,7 @@ std::optional<refusal> forward_hide(league_services& services, const exchange& x
     const auto reply = services.base.client_for(x.sender())->ask(nodes::random_hex(id_bytes), copy);
     if (!reply.ok())
       return refusal{reply.code, reply.text};
-    services.note_command(*x.where.found->info, copy);
+    services.rules.forget(copy.league());
   }
   return std::nullopt;
 }
@@ -97,32 +99,23 @@ problem hidden_in_part(const refusal& why) {
 } // namespace
 
 void league_hooks::add_routes(route_list& routes, message_handler& messages) {
-  add_season_routes(routes, services_);
+  add_league_list_route(routes, services_);
   add_home_routes(routes, services_);
-  add_edition_route(routes, services_);
-  add_rollover_routes(routes, services_);
   add_join_routes(routes, services_);
-  add_schedule_routes(routes, services_);
-  add_history_routes(routes, services_);
-  add_league_season_routes(routes, services_);
   add_export_routes(routes, services_, messages);
   add_import_routes(routes, services_);
   add_league_data_routes(routes, services_);
   add_league_account_routes(routes, services_);
   add_team_link_routes(routes, services_);
-  add_account_match_routes(routes, services_);
   add_person_routes(routes, services_);
-  add_duplicate_routes(routes, services_);
   if (services_.base.config.sends_mail)
     add_mail_routes(routes, services_.base);
   add_manifest_route(routes, services_);
   add_league_page_routes(routes, services_);
-  add_crawler_routes(routes, services_);
   refuse_reads_during_load(routes, services_);
   for (auto& x : routes.all)
     if (x.allowed == permission::reader && x.description)
-      x.description->parameters.push_back(
-        {"key", "query", "The key of a read-only link, as an alternative to a token"});
+      x.description->parameters.push_back({"key", "query", link_key_description});
 }
 
 bool league_hooks::serve_unknown_path(const shared_exchange& x) {
@@ -137,11 +130,22 @@ bool league_hooks::serve_unknown_path(const shared_exchange& x) {
 }
 
 void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bool)> done) {
-  services_.open_to_all.admit(*x, services_.sources_for(*x), std::move(done));
+  const auto from = services_.sources_for(*x);
+  for (const auto& [name, value] : x->where.found ? x->where.fields : x->path.fields)
+    if ((name == "league" || name == "pyramid") && !check_key(name, value))
+      return from.published.find_league(std::string{pyramid_of(value)}, [done](const auto& shown) {
+        done(shown && shown->disclosure.audience() == EVERYBODY);
+      });
+  // These are filtered league by league, so they are open while any league is public.
+  if (x->operation != "league.list" && x->operation != "league.search"
+      && x->operation != "events.follow")
+    return done(false);
+  auto query = x->request.query;
+  services_.directory.find_public_league(from.level, take_parameter(query, "pyramid"), done);
 }
 
 void league_hooks::complete_grant(Grant stored, grant_callback done) {
-  services_.joined.extend(std::move(stored), std::move(done));
+  extend_grant(services_.rules, std::move(stored), std::move(done));
 }
 
 std::string league_hooks::take_url_credential(http_request& request) const {
@@ -190,6 +194,8 @@ std::optional<problem> league_hooks::check_command(const exchange& x) const {
 
 void league_hooks::when_readable(const shared_exchange& x, std::function<void()> then) {
   const auto& info = *x->where.found->info;
+  if (is_query(info))
+    return admit_query(services_, x, then);
   // Accounts have their own rules.
   if (is_for_built_in(info))
     return then();
@@ -197,10 +203,7 @@ void league_hooks::when_readable(const shared_exchange& x, std::function<void()>
 }
 
 void league_hooks::note_command(const exchange& x) {
-  const auto& info = *x.where.found->info;
-  services_.note_command(info, *x.message);
-  if (info.receivers.front().kind == "pyramid")
-    services_.joined.forget();
+  forget_changed_rules(services_.rules, *x.where.found->info, *x.message);
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
@@ -246,17 +249,17 @@ void league_hooks::complete_answer(const shared_exchange& x, const answer& reply
         }
         conceal_answer(x, seen, then);
       });
-  if (!nodes::clash_review::applies_to(info))
+  if (!nodes::may_book_matches(info.number))
     return conceal_answer(x, reply, std::move(then));
   const auto review = [this, x, &info, reviewed = reply, then]() mutable {
-    nodes::clash_review{}.review(services_.base.access, info, *x->message, reviewed.body);
+    nodes::add_clash_warnings(services_.base.access, info, *x->message, reviewed.body);
     conceal_answer(x, reviewed, std::move(then));
   };
   if (services_.league_reader.post(review))
     return;
   // The command has taken effect, so it is answered even when the check has to be skipped.
   auto unchecked = reply;
-  nodes::clash_review::skip(info, unchecked.body);
+  nodes::skip_clash_warnings(info, unchecked.body);
   conceal_answer(x, unchecked, std::move(then));
 }
 
@@ -300,33 +303,36 @@ void league_hooks::find_named_tenants(const Grant& who, tenant_set tenants,
                                       std::function<void(tenant_set)> done) {
   if (is_insider(who, {}))
     return done(std::move(tenants));
-  services_.base.models.ask(
-    [&index = services_.index, rights = league_rights{who, services_.base.config.public_reads},
-     tenants = std::move(tenants), done] {
-      tenant_set named;
-      for (const auto& key : tenants) {
-        if (!index.refresh(key))
-          return false;
-        // A deleted league has lost its rules, and may have been private.
-        if (index.contains(key) && rights.may_read(key, index.audience_of(key)))
-          named.insert(key);
-      }
-      done(std::move(named));
-      return true;
-    },
-    [done](const problem&) { done({}); });
+  services_.base.queries.post(
+    query_pool{}.name, [this, who, tenants, done](const auto& refused) mutable {
+      if (refused)
+        return done({});
+      directory_reader leagues{services_.directory, consistency::leader, who};
+      std::erase_if(tenants, [&leagues](const std::string& key) { return !leagues.find(key); });
+      done(std::move(tenants));
+    });
+}
+
+void league_hooks::each_worker(const worker_visitor& visit) const {
+  visit("homes", services_.homes.queue());
+  visit("replica-homes", services_.homes_by_replicas.queue());
+  visit("imports", services_.importer);
+  visit("league-moves", services_.mover);
+  visit("league-reads", services_.league_reader);
+  visit("pages", services_.page_writer);
 }
 
 void league_hooks::show_metrics(caf::actor_system& system) const {
-  nodes::show_total(system, "front-store-lookups-failed",
-                    "Privacy lookups in the store that failed or were not queued.",
-                    services_.published.failed_lookups());
+  services_.rules.show_metrics(system);
   nodes::show_total(system, "front-pages-without-content",
                     "Pages that were sent without their content, which the browser then reads.",
                     services_.pages_without_content);
   nodes::show_total(system, "front-people-reads-refused",
                     "Requests about people that were refused because too many were waiting.",
-                    services_.people_reader.refused());
+                    services_.base.queries.worker_of(people_pool.name).refused());
+  nodes::show_total(system, "front-people-cache-misses",
+                    "Requests about people whose league's directory was not in memory.",
+                    services_.people.misses());
   services_.histories.show_metrics(system);
 }
 
@@ -335,13 +341,9 @@ void league_hooks::close() {
   services_.mover.close();
   services_.page_writer.close();
   services_.league_reader.close();
-  services_.people_reader.close();
-  services_.account_match_reader.close();
-  services_.histories.close();
-  if (services_.from_replicas)
-    services_.from_replicas->close();
+  services_.homes_by_replicas.close();
   services_.homes.close();
-  services_.published.close();
+  services_.rules.close();
   lease_waiter_.close();
 }
 

@@ -28,8 +28,11 @@ public:
   entity_view view_of(const std::string& address) override;
   void find_named_tenants(const Grant& who, tenant_set tenants,
                           std::function<void(tenant_set)> done) override;
+  void each_worker(const worker_visitor& visit) const override;
   void show_metrics(caf::actor_system& system) const override;
   void close() override;
+
+  league_services& services() noexcept { return services_; }
 
 private:
   void complete_answer(const shared_exchange& x, const answer& reply,

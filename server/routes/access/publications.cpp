@@ -1,5 +1,6 @@
 #include "server/routes/access/publications.hpp"
 
+#include "actors/league/pyramid/parallel_divisions.hpp"
 #include "messages/league/administration/imports.hpp"
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/clubs/teams.hpp"
@@ -8,8 +9,10 @@
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
-#include "nodes/front/client/written_records.hpp"
+#include "messages/league/privacy/query_subject.hpp"
+#include "messages/runtime/queries.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "server/views/rules_view.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -20,18 +23,108 @@
 
 namespace touchline::front {
 
-using standing = std::optional<nodes::entity_standing>;
-
 namespace {
 
-bool may_change_youth(const message_info& info) {
-  return info.receivers.front().kind == "pyramid"
-         || info.number == number_of<DeskUpdate> || info.number == number_of<TeamCreate>;
+/// Stale rules also cover what was recorded this much later, because partitions do not lose their
+/// leaders at the same moment.
+constexpr int64_t stale_rules_margin_ms = 2'000;
+
+/// Hides people's names and free text, as when the rules about them are unknown.
+publication without_people(publication rules) {
+  rules.people.Clear();
+  rules.people.set_shown(NO_NAMES);
+  rules.knows_struck = false;
+  rules.is_assumed = true;
+  return rules;
+}
+
+publication strictest_rules() {
+  auto out = without_people({});
+  out.disclosure.set_audience(OWN_ACCOUNTS);
+  out.knows_choices = false;
+  return out;
+}
+
+/// A lookup of what the function `Read` of `privacy_facts` says about an address.
+template <class Value, auto Read>
+tl::expected<Value, problem> read_fact(lookup_source& from, const std::string& address) {
+  nodes::privacy_facts facts{from.store(), from.summaries(),
+                             std::bind_front(&lookup_source::prepare_stream, &from)};
+  if (auto found = std::invoke(Read, facts, address))
+    return std::move(*found);
+  return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+}
+
+constexpr lookup<nodes::entity_standing> standing_lookup{
+  "standing", read_fact<nodes::entity_standing, &nodes::privacy_facts::standing_of>,
+  lookup_reuse::also_on_failure};
+constexpr lookup<bool> earlier_choice_lookup{
+  "earlier-choice", read_fact<bool, &nodes::privacy_facts::chose_names_earlier>};
+constexpr lookup<int64_t> invitation_lookup{
+  "invitation", read_fact<int64_t, &nodes::privacy_facts::invited_ms>, lookup_reuse::never};
+/// Never reused: a hidden player must not show at the new club even for a moment.
+constexpr lookup<std::shared_ptr<const player_careers>> careers_lookup{
+  "careers", read_fact<std::shared_ptr<const player_careers>, &nodes::privacy_facts::careers_of>,
+  lookup_reuse::never};
+
+/// Adds the rules of the view to the audience. Without them, tables are shown, but people are not.
+publication complete_rules(lookup_source& from, const std::string& pyramid,
+                           const LeagueRules& known) {
+  std::vector addresses{"site/" + pyramid, "team-manager/" + pyramid};
+  if (actors::withholds_results(known.disclosure()))
+    addresses.push_back("pyramid/" + pyramid);
+  auto all = from.read_views(addresses,
+                             [&](view_reader& x) { return nodes::read_league_rules(x, pyramid); });
+  const auto has_chosen = all && !all->youth().competitions().empty()
+                            ? earlier_choice_lookup.read(from, addresses.front())
+                            : false;
+  if (!all || all->incomplete() || !has_chosen || from.is_stale()) {
+    from.mark_provisional();
+    return without_people({known.disclosure(), {}});
+  }
+  // A load may have begun to delete the league since its audience was read.
+  *all->mutable_rules() = known;
+  return nodes::publication_of(*all, *has_chosen);
+}
+
+/// The team manager is asked for the audience, because unlike a view it refuses during a load, and
+/// a replica of it answers without a leader.
+publications::result read_publication(lookup_source& from, const std::string& address) {
+  LeagueGet question;
+  question.set_league(pyramid_of_address(address));
+  const auto found = from.ask(question);
+  const auto& x = found.reply;
+  // Nothing is stored under an invalid key. The entity's own refusal says what is wrong with it.
+  if (x.code == INVALID_ARGUMENT) {
+    from.mark_provisional();
+    return publication{};
+  }
+  LeagueRules rules;
+  if (!x.ok() || !rules.ParseFromString(x.body)) {
+    auto why = problem_of({x.ok() ? DAMAGED : x.code,
+                           x.ok() ? "The server could not decode the league's rules." : x.text});
+    why.retry_after_ms = found.retry_after_ms;
+    return tl::unexpected{std::move(why)};
+  }
+  if (found.stale_ms == 0)
+    return complete_rules(from, question.league(), rules);
+  auto last = without_people({rules.disclosure(), {}});
+  last.covers_until_ms = from.now_ms() - found.stale_ms + stale_rules_margin_ms;
+  return last;
+}
+
+constexpr lookup<publication> league_lookup{"league", read_publication};
+
+void add_careers(publication& rules, const decltype(careers_lookup)::result& all) {
+  rules.is_assumed = rules.is_assumed || !all;
+  follow_transfers(rules.people, all ? (*all)->get() : nullptr);
 }
 
 } // namespace
 
 std::string published_address(const message_info& info, const google::protobuf::Message& body) {
+  if (is_query(info))
+    return query_address(info, body);
   const auto addresses = catalogue_data::addresses_of(info, body);
   if (addresses.empty())
     return {};
@@ -45,10 +138,6 @@ std::string published_address(const message_info& info, const google::protobuf::
   return lists_teams ? nodes::team_list_address(key) : nodes::league_address(key);
 }
 
-bool sets_audience(const message_info& info) {
-  return info.number == number_of<LeagueUpdate> || info.number == number_of<LeagueConfigure>;
-}
-
 bool may_hide(const message_info& info, const google::protobuf::Message& body) {
   if (info.number == number_of<LeagueUpdate>)
     return static_cast<const LeagueUpdate&>(body).has_disclosure();
@@ -58,141 +147,126 @@ bool may_hide(const message_info& info, const google::protobuf::Message& body) {
   return std::ranges::count(hiding, info.number) > 0;
 }
 
-publications::publications(nodes::league_access& league, shown_leagues& shown,
-                           const actors::clock& time, const replica_client* replicas)
-  : shown_{shown},
-    replicas_{replicas},
-    facts_{league.store(),
-           [&league](const std::string& address) { wait_for_records(league, address); }},
-    standings_{thread_, time, shown_memory_ms,
-               [this](const std::string& address) { return facts_.standing_of(address); }},
-    careers_{thread_, time, 0,
-             [this](const std::string& pyramid) { return facts_.careers_of(pyramid); }},
-    invitations_{thread_, time, 0,
-                 [this](const std::string& account) { return facts_.invited_ms(account); }},
-    // A value is used for twice this time, which must not exceed the lease.
-    earlier_choices_{thread_, time, rules_lease_ms / 2, [this](const std::string& pyramid) {
-                       return facts_.chose_names_earlier(pyramid);
-                     }} {}
-
-void publications::find_access(
-  const std::string& address, std::function<void(const tl::expected<publication, problem>&)> done) {
-  shown_.ask(pyramid_of_address(address), [this, address, done = std::move(done)](
-                                            const tl::expected<publication, problem>& shown) {
-    if (!shown)
-      return done(shown);
-    standings_.ask(address, [this, address, rules = *shown, done](const standing& found) mutable {
-      if (!found)
-        return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
-      rules.is_removed = found->is_removed;
-      rules.locate(address, found->division);
-      done(without_stale_parts(std::move(rules)));
-    });
-  });
+lookup_options rule_cache_options() {
+  return {rules_lease_ms,
+          {"erasures", "fixture-manager", "people", "pyramid", "site", "team", "team-manager"},
+          nodes::may_change_privacy};
 }
 
-void publications::find_filter(const std::string& address, const google::protobuf::Descriptor& type,
-                               std::function<void(const publication&)> done) {
-  const auto pyramid = pyramid_of_address(address);
-  auto finish = [this, done = std::move(done)](const publication& rules) {
-    replicas_ ? done(without_stale_parts(rules)) : done(rules);
-  };
-  auto with_people = [this, address, names_people = may_name_people(type),
-                      finish = std::move(finish)](publication rules) {
-    if (names_people)
-      return add_people(address, std::move(rules), finish);
-    finish(rules);
-  };
-  shown_.ask(pyramid, [this, address, has_matches = may_hold_matches(type),
-                       with_people](const tl::expected<publication, problem>& shown) {
-    auto rules = shown.value_or(shown_to_own());
-    rules.locate(address);
-    if (!has_matches)
-      return with_people(std::move(rules));
-    standings_.ask(address, [rules, with_people](const standing& found) mutable {
-      if (found)
-        rules.copied = found->copied;
-      with_people(std::move(rules));
-    });
-  });
+void forget_changed_rules(lookup_cache& cache, const message_info& info,
+                          const google::protobuf::Message& body) {
+  constexpr std::array others{number_of<LeagueUpdate>,        number_of<LeagueConfigure>,
+                              number_of<DeskUpdate>,          number_of<TeamCreate>,
+                              number_of<SeasonRemove>,        number_of<SeasonNext>,
+                              number_of<FixtureListGenerate>, number_of<CupCreate>};
+  const auto& kind = info.receivers.front().kind;
+  // A rollover also changes the leagues that have joined.
+  if (info.number == number_of<RolloverConfirm> || info.number == number_of<RolloverUndo>)
+    cache.forget();
+  else if (kind == "site" || kind == "pyramid" || std::ranges::count(others, info.number) > 0)
+    cache.forget(subject_of(info, body).pyramid);
 }
 
 publication publications::without_stale_parts(publication rules) const {
   if (replicas_
       && replicas_->staleness_since(std::chrono::steady_clock::now() - rules_lifetime) > 0)
-    withhold_people(rules);
+    return without_people(std::move(rules));
   return rules;
 }
 
-void publications::find_earlier_choice(const std::string& pyramid, std::function<void(bool)> done) {
-  earlier_choices_.ask(pyramid, [done = std::move(done)](const std::optional<bool>& has_chosen) {
-    done(has_chosen.value_or(false));
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
+void publications::find_league(const std::string& pyramid, std::function<void(result)> done) const {
+  cache_.find(league_lookup, "site/" + pyramid, level_,
+              [done = std::move(done)](const auto& found) {
+                done(found.map([](const auto& rules) { return *rules; }));
+              });
+}
+
+publication publications::wait_for_league(const std::string& pyramid) const {
+  if (pyramid.empty())
+    return {};
+  const auto found = cache_.wait_for(league_lookup, "site/" + pyramid, level_, rules_timeout_ms);
+  return found ? **found : strictest_rules();
+}
+
+void publications::find_access(const std::string& address,
+                               std::function<void(const result&)> done) const {
+  find_league(pyramid_of_address(address), [this, address, done = std::move(done)](result league) {
+    if (!league)
+      return done(league);
+    auto add_standing
+      = [this, address, rules = std::move(*league), done](const auto& found) mutable {
+          if (!found)
+            return done(tl::unexpected{found.error()});
+          rules.is_removed = (*found)->is_removed;
+          rules.locate(address, (*found)->division);
+          done(without_stale_parts(std::move(rules)));
+        };
+    cache_.find(standing_lookup, address, level_, std::move(add_standing));
   });
 }
 
-void publications::add_people(const std::string& address, publication rules,
-                              std::function<void(const publication&)> done) {
+publications::result publications::wait_for_access(const std::string& address) const {
+  const auto told = std::make_shared<std::promise<result>>();
+  auto found = told->get_future();
+  find_access(address, [told](const result& x) { told->set_value(x); });
+  return found.get();
+}
+
+void publications::find_filter(const std::string& address, const google::protobuf::Descriptor& type,
+                               std::function<void(const publication&)> done) const {
   const auto pyramid = pyramid_of_address(address);
-  if (!rules.youth.league)
-    return add_careers(pyramid, std::move(rules), std::move(done));
-  find_earlier_choice(pyramid, [this, address, pyramid, rules = std::move(rules),
-                                done = std::move(done)](bool has_chosen) mutable {
-    if (has_chosen)
-      rules.youth = {};
+  auto finish = [this, pyramid, &type, done = std::move(done)](publication rules) {
+    if (rules.people.hidden().empty() || !may_name_people(type))
+      return done(without_stale_parts(std::move(rules)));
+    cache_.find(careers_lookup, "people/" + pyramid, level_,
+                [this, rules = std::move(rules), done](const auto& all) mutable {
+                  add_careers(rules, all);
+                  done(without_stale_parts(std::move(rules)));
+                });
+  };
+  find_league(pyramid, [this, address, &type, finish = std::move(finish)](result league) {
+    auto rules = league ? std::move(*league) : strictest_rules();
+    rules.locate(address);
     rules.youth.narrow_to(address);
-    add_careers(pyramid, std::move(rules), done);
+    if (!may_hold_matches(type))
+      return finish(std::move(rules));
+    cache_.find(standing_lookup, address, level_,
+                [rules = std::move(rules), finish](const auto& found) mutable {
+                  rules.copied = found ? (*found)->copied : nullptr;
+                  finish(std::move(rules));
+                });
   });
 }
 
-void publications::add_careers(const std::string& pyramid, publication rules,
-                               std::function<void(const publication&)> done) {
-  if (rules.people.hidden().empty())
-    return done(rules);
-  careers_.ask(pyramid, [rules = std::move(rules), done = std::move(done)](
-                          const std::optional<std::shared_ptr<const player_careers>>& all) mutable {
-    rules.is_assumed = rules.is_assumed || !all;
-    follow_transfers(rules.people, all ? all->get() : nullptr);
-    done(rules);
-  });
-}
-
-publication publications::wait_for(const std::string& address) {
+publication publications::wait_for(const std::string& address) const {
   const auto pyramid = pyramid_of_address(address);
-  auto result = std::make_shared<std::promise<publication>>();
-  auto found_rules = result->get_future();
-  standings_.ask(
-    address, [this, address, result, rules = shown_.known(pyramid)](const standing& found) mutable {
-      rules.is_removed = !found || found->is_removed;
-      rules.is_assumed = rules.is_assumed || !found;
-      rules.locate(address, found ? found->division : std::string{});
-      if (found)
-        rules.copied = found->copied;
-      add_people(address, std::move(rules),
-                 [result](const publication& all) { result->set_value(all); });
-    });
-  return found_rules.get();
+  auto rules = wait_for_league(pyramid);
+  const auto found = cache_.wait_for(standing_lookup, address, level_);
+  const auto standing = found ? **found : nodes::entity_standing{.is_removed = true};
+  standing.apply_to(rules, address);
+  rules.is_assumed = rules.is_assumed || !found;
+  if (!rules.people.hidden().empty())
+    add_careers(rules, cache_.wait_for(careers_lookup, "people/" + pyramid, level_));
+  return without_stale_parts(std::move(rules));
+}
+
+void publications::find_earlier_choice(const std::string& pyramid,
+                                       std::function<void(bool)> done) const {
+  cache_.find(
+    earlier_choice_lookup, "site/" + pyramid, level_,
+    [done = std::move(done)](const auto& has_chosen) { done(has_chosen && **has_chosen); });
 }
 
 void publications::find_handed_on(const std::string& account, const std::string& link,
-                                  std::function<void(std::optional<bool>)> done) {
-  invitations_.ask(account, [this, link, done = std::move(done)](std::optional<int64_t> invited) {
-    invitations_.ask(link, [invited, done](std::optional<int64_t> made) {
-      done(invited && made ? std::optional{*invited > *made} : std::nullopt);
+                                  std::function<void(std::optional<bool>)> done) const {
+  auto compare = [this, link, done = std::move(done)](const auto& invited) {
+    cache_.find(invitation_lookup, "identity/" + link, level_, [invited, done](const auto& made) {
+      done(invited && made ? std::optional{**invited > **made} : std::nullopt);
     });
-  });
+  };
+  cache_.find(invitation_lookup, "identity/" + account, level_, std::move(compare));
 }
-
-void publications::note_command(const message_info& info, const google::protobuf::Message& body) {
-  if (info.number == number_of<SiteUpdate>)
-    earlier_choices_.forget([](bool has_chosen) { return has_chosen; });
-  if (info.number == number_of<SeasonRemove> || info.number == number_of<RolloverUndo>)
-    standings_.forget([](const nodes::entity_standing&) { return true; });
-  else if (
-    info.number
-      == number_of<FixtureListGenerate> || info.number == number_of<CupCreate> || info.number == number_of<RolloverConfirm> || info.number == number_of<SeasonNext>)
-    standings_.forget([](const nodes::entity_standing& x) { return x.is_removed; });
-  if (info.receivers.front().context == "site" || sets_audience(info) || may_change_youth(info))
-    shown_.forget(subject_of(info, body).pyramid);
-}
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 } // namespace touchline::front

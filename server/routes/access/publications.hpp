@@ -1,88 +1,82 @@
-// Finds out what a league publishes about an entity: its settings from the actors, and the rest
-// from the stored records.
+// Finds out what a league publishes about an entity: its rules from the view `league-rules`, and
+// the rest from the stored records. See docs/adr/0104-publication-rules.md.
 #pragma once
 
 #include "messages/league/privacy/publication.hpp"
-#include "nodes/access/league_access.hpp"
+#include "messages/league/privacy/rules_lease.hpp"
+#include "nodes/front/views/lookup_cache.hpp"
 #include "server/history/privacy_facts.hpp"
-#include "server/routes/access/shown_leagues.hpp"
-#include "server/routes/access/store_lookup.hpp"
 
 #include <chrono>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <string>
 
 namespace touchline::front {
 
+/// How long `publications::wait_for_league` waits, in milliseconds.
+inline constexpr int64_t rules_timeout_ms = 2'000;
+
+/// For this long after a replica's stale answer, anything that visitors read may rest on it.
+inline constexpr std::chrono::milliseconds rules_lifetime{4'000};
+
 /// The address that decides whether the answer to a message is published.
 std::string published_address(const message_info& info, const google::protobuf::Message& body);
-
-/// Whether a command can change who may read a league.
-bool sets_audience(const message_info& info);
 
 /// Whether a command can hide something that was public.
 bool may_hide(const message_info& info, const google::protobuf::Message& body);
 
-/// The longest that anything read for a league's rules is cached.
-inline constexpr std::chrono::milliseconds rules_lifetime{2 * shown_memory_ms};
+/// The records that invalidate cached rules.
+lookup_options rule_cache_options();
 
-/// Thread safe. Callbacks are called at once or later, on any thread.
+/// Applies a command that succeeded at this gateway before its record has been read from the log.
+void forget_changed_rules(lookup_cache& cache, const message_info& info,
+                          const google::protobuf::Message& body);
+
+/// Thread safe. The `find` functions call back at once or later, on any thread. The `wait`
+/// functions block, so they are not for actors or callbacks.
 class publications {
 public:
-  /// The arguments must outlive it. If `league` and `shown` read from `replicas`, people are
-  /// withheld while any of the rules may be stale.
-  publications(nodes::league_access& league, shown_leagues& shown, const actors::clock& time,
-               const replica_client* replicas = nullptr);
-  publications(const publications&) = delete;
-  publications& operator=(const publications&) = delete;
-  ~publications() { close(); }
+  using result = tl::expected<publication, problem>;
 
-  /// Finishes the lookups that wait. Later ones fail at once.
-  void close() { thread_.jobs.close(); }
+  /// The arguments must outlive it. With `replicas`, the rules can be stale (see
+  /// `publication::covers_until_ms`), and people are then withheld.
+  explicit publications(lookup_cache& cache, const replica_client* replicas = nullptr)
+    : cache_{cache},
+      replicas_{replicas},
+      level_{replicas ? consistency::replica : consistency::leader} {}
+
+  /// The rules of a league as a whole, or why they are unknown: CONFLICT while it is being loaded.
+  void find_league(const std::string& pyramid, std::function<void(result)> done) const;
+
+  /// The same, or the strictest rules if they cannot be read in time.
+  publication wait_for_league(const std::string& pyramid) const;
 
   /// The rules that decide who may read about an entity, or why they are unknown.
-  void find_access(const std::string& address,
-                   std::function<void(const tl::expected<publication, problem>&)> done);
+  void find_access(const std::string& address, std::function<void(const result&)> done) const;
+  result wait_for_access(const std::string& address) const;
 
   /// The rules that filter a message of this type about an entity. Whatever cannot be found out is
   /// assumed to be private.
   void find_filter(const std::string& address, const google::protobuf::Descriptor& type,
-                   std::function<void(const publication&)> done);
+                   std::function<void(const publication&)> done) const;
 
-  /// Both of them, for any message about an entity. Blocks: not for actors or callbacks.
-  publication wait_for(const std::string& address);
+  /// The rules for access and for filtering, for any message about an entity.
+  publication wait_for(const std::string& address) const;
 
   /// Whether `account` was invited again after `link` was made. Nothing when the store fails.
   void find_handed_on(const std::string& account, const std::string& link,
-                      std::function<void(std::optional<bool>)> done);
+                      std::function<void(std::optional<bool>)> done) const;
 
   /// See privacy_facts::chose_names_earlier. False when the store fails.
-  void find_earlier_choice(const std::string& pyramid, std::function<void(bool)> done);
-
-  /// Applies a command that succeeded at this front at once, and not only when the caches expire.
-  void note_command(const message_info& info, const google::protobuf::Message& body);
-
-  uint64_t failed_lookups() const { return thread_.failures; }
+  void find_earlier_choice(const std::string& pyramid, std::function<void(bool)> done) const;
 
 private:
   publication without_stale_parts(publication rules) const;
-  void add_people(const std::string& address, publication rules,
-                  std::function<void(const publication&)> done);
-  void add_careers(const std::string& pyramid, publication rules,
-                   std::function<void(const publication&)> done);
 
-  shown_leagues& shown_;
+  lookup_cache& cache_;
   const replica_client* replicas_;
-  /// Used on `thread_` only.
-  nodes::privacy_facts facts_;
-  lookup_thread thread_;
-  store_lookup<nodes::entity_standing> standings_;
-  /// Not cached: a hidden player must not show at the new club even for a moment.
-  store_lookup<std::shared_ptr<const player_careers>> careers_;
-  store_lookup<int64_t> invitations_;
-  store_lookup<bool> earlier_choices_;
+  const consistency level_;
 };
 
 } // namespace touchline::front

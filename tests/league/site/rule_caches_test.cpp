@@ -1,151 +1,199 @@
-// The caches between a hidden name and a public answer, with reads that the test finishes itself.
+// The cache between a hidden name and a public answer, on a real node. Commands bypass the gateway,
+// so only the logs tell the cache about them.
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
-#include "messages/league/clubs/teams.hpp"
-#include "server/routes/access/shown_leagues.hpp"
-#include "server/routes/access/store_lookup.hpp"
+#include "nodes/access/embedded_access.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
+#include "server/routes/access/publications.hpp"
+#include "server/views/rules_view.hpp"
+#include "tests/support/temporary_folder.hpp"
 
 #include <atomic>
-#include <deque>
 #include <future>
-#include <optional>
+#include <thread>
 #include <utility>
 
 using namespace touchline;
 
 namespace {
 
-class stepped_clock final : public actors::clock {
-public:
-  int64_t now_ms() const override { return ms; }
-  int64_t steady_ms() const override { return ms; }
+constexpr auto leader = front::consistency::leader;
 
-  std::atomic<int64_t> ms = 1'000'000;
+/// Steers `count_hidden`.
+struct lookup_control {
+  std::atomic<int> reads = 0;
+  std::atomic<bool> is_failing = false;
+  /// Runs once, when a lookup has read the names but has not returned.
+  std::function<void()> meanwhile;
 };
 
-/// A league whose answers are decided when they are asked for, and arrive when the test says so.
-struct slow_league {
-  slow_league() { people.set_youth_names(true); }
+lookup_control& control() {
+  static lookup_control out;
+  return out;
+}
 
-  void hide() { people.add_hidden()->set_name("Una Quill"); }
+tl::expected<int, front::problem> count_hidden(front::lookup_source& from,
+                                               const std::string& address) {
+  ++control().reads;
+  const auto rules
+    = from.read_views({address}, [](view_reader& x) { return nodes::read_league_rules(x, "en"); });
+  if (const auto step = std::exchange(control().meanwhile, {}))
+    step();
+  if (!rules || control().is_failing)
+    return tl::unexpected{front::wrong(UNAVAILABLE, "The lookup failed.")};
+  return rules->people().hidden_size();
+}
 
-  void read(const message_info& info, front::read_client::callback done) {
-    ++reads;
-    front::read_result result;
-    if (info.number == number_of<PeopleRulesGet>)
-      result.reply.body = people.SerializeAsString();
-    if (is_failing)
-      result.reply.code = UNAVAILABLE;
-    if (is_prompt)
-      return done(result);
-    under_way.emplace_back([result, done = std::move(done)] { done(result); });
+constexpr front::lookup<int> hidden{"hidden", count_hidden};
+
+std::unique_ptr<nodes::embedded_access> start_node(const std::filesystem::path& folder) {
+  nodes::configuration config;
+  config.data_directory = folder / "data";
+  config.runtime.partitions = 2;
+  return nodes::embedded_access::start(config).value();
+}
+
+void let_lease_end() {
+  std::this_thread::sleep_for(std::chrono::milliseconds{rules_lease_ms + 1});
+}
+
+struct cached_league {
+  cached_league() {
+    control().is_failing = false;
+    runtime.views.start();
+    catch_up();
+  }
+  cached_league(const cached_league&) = delete;
+  cached_league& operator=(const cached_league&) = delete;
+
+  ~cached_league() {
+    runtime.views.close();
+    cache.close();
+    runtime.close();
   }
 
-  void deliver_one() {
-    const auto next = std::move(under_way.front());
-    under_way.pop_front();
-    next();
+  void catch_up() {
+    BOOST_TEST(nodes::read_league_rules(*runtime.views.reader(), "en").has_value());
   }
 
-  void deliver_all() {
-    while (!under_way.empty())
-      deliver_one();
+  bool hide(const std::string& league = "en") const {
+    PersonHide message;
+    message.set_league(league);
+    message.set_name("Una Quill");
+    return runtime.client_for({})->ask("hide", message).ok();
   }
 
-  /// Leaves a read under way that has seen the hidden names as they are now.
-  void begin_read() {
-    shown.ask("en", [](const auto&) {});
-    deliver_one();
+  /// The hidden names that a new caller learns of; -1 if the lookup fails.
+  int hidden_now(const front::lookup<int>& what = hidden) {
+    const auto found = cache.wait_for(what, "site/en", leader);
+    return found ? **found : -1;
   }
 
-  /// The hidden names that a new caller learns of; nothing if the read fails.
-  std::optional<int> hidden_now() {
-    std::optional<int> count;
-    shown.ask("en", [&count](const auto& rules) {
-      if (rules)
-        count = rules->people.hidden_size();
-    });
-    deliver_all();
-    return count;
+  /// Whether the value is used beyond its lease. A busy machine can need several attempts.
+  bool outlasts_lease() {
+    for (int attempt = 0; attempt < 60; ++attempt) {
+      hidden_now();
+      const int before = control().reads;
+      BOOST_TEST(hide("other" + std::to_string(attempt)));
+      let_lease_end();
+      catch_up();
+      if (hidden_now() == 0 && control().reads == before)
+        return true;
+    }
+    return false;
   }
 
-  PeopleRules people;
-  int reads = 0;
-  bool is_prompt = false;
-  bool is_failing = false;
-  std::deque<std::function<void()>> under_way;
-  stepped_clock time;
-  front::shown_leagues shown{
-    [this](const message_info& info, const front::read_client::shared_message&,
-           front::read_client::callback done) { read(info, std::move(done)); },
-    time};
+  testing::temporary_folder folder;
+  std::unique_ptr<nodes::embedded_access> node = start_node(folder.path());
+  front::gateway runtime{*node, node->key().value(), {}, {}};
+  front::lookup_cache cache{runtime, front::rule_cache_options()};
 };
 
 } // namespace
 
-BOOST_FIXTURE_TEST_CASE(a_read_under_way_does_not_bring_forgotten_rules_back, slow_league) {
-  begin_read();
-  hide();
-  shown.forget("en");
-  deliver_all();
-  BOOST_TEST((hidden_now() == 1));
+BOOST_FIXTURE_TEST_CASE(rules_are_cached_until_their_own_league_changes, cached_league) {
+  BOOST_TEST_REQUIRE(outlasts_lease());
+  BOOST_TEST(hide());
+  catch_up();
+  BOOST_TEST(hidden_now() == 1);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_new_caller_does_not_share_a_forgotten_read, slow_league) {
-  begin_read();
-  hide();
-  shown.forget("en");
-  BOOST_TEST((hidden_now() == 1));
-  BOOST_TEST((hidden_now() == 1));
+BOOST_FIXTURE_TEST_CASE(rules_that_the_logs_do_not_confirm_end_with_their_lease, cached_league) {
+  BOOST_TEST_REQUIRE(outlasts_lease());
+  runtime.views.close();
+  BOOST_TEST(hide());
+  let_lease_end();
+  BOOST_TEST(hidden_now() == 1);
 }
 
-BOOST_FIXTURE_TEST_CASE(the_lease_counts_from_the_start_of_a_read, slow_league) {
-  begin_read();
-  hide();
-  time.ms += rules_lease_ms - 1;
-  deliver_all();
-  ++time.ms;
-  BOOST_TEST((hidden_now() == 1));
+BOOST_FIXTURE_TEST_CASE(a_read_under_way_does_not_bring_forgotten_rules_back, cached_league) {
+  runtime.views.close();
+  control().meanwhile = [this] {
+    hide();
+    cache.forget("en");
+  };
+  BOOST_TEST(hidden_now() == 0);
+  BOOST_TEST(hidden_now() == 1);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_blocking_caller_gets_no_rules_beyond_their_lease, slow_league) {
-  is_prompt = true;
-  BOOST_TEST(shown.known("en").people.hidden_size() == 0);
-  hide();
-  time.ms += rules_lease_ms;
-  BOOST_TEST(shown.known("en").people.hidden_size() == 1);
+BOOST_FIXTURE_TEST_CASE(new_callers_share_a_read_but_not_a_forgotten_one, cached_league) {
+  runtime.views.close();
+  const auto told = std::make_shared<std::array<std::promise<int>, 3>>();
+  control().reads = 0;
+  control().meanwhile = [this, told] {
+    hide();
+    cache.forget("en");
+    for (size_t i = 0; i < told->size(); ++i)
+      cache.find(hidden, "site/en", leader,
+                 [told, i](const auto& x) { told->at(i).set_value(x ? **x : -1); });
+  };
+  BOOST_TEST(hidden_now() == 0);
+  for (auto& caller : *told)
+    BOOST_TEST(caller.get_future().get() == 1);
+  BOOST_TEST(control().reads == 2);
 }
 
-BOOST_FIXTURE_TEST_CASE(callers_share_one_read_within_the_lease, slow_league) {
-  begin_read();
-  BOOST_TEST((hidden_now() == 0));
-  time.ms += rules_lease_ms - 1;
-  BOOST_TEST((hidden_now() == 0));
-  BOOST_TEST(reads == 2);
+BOOST_FIXTURE_TEST_CASE(the_lease_counts_from_the_start_of_a_read, cached_league) {
+  runtime.views.close();
+  control().meanwhile = [this] {
+    hide();
+    let_lease_end();
+  };
+  BOOST_TEST(hidden_now() == 0);
+  BOOST_TEST(hidden_now() == 1);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_failure_is_not_cached, slow_league) {
-  is_failing = true;
-  BOOST_TEST(!hidden_now().has_value());
-  is_failing = false;
-  BOOST_TEST((hidden_now() == 0));
+BOOST_FIXTURE_TEST_CASE(a_blocking_caller_gets_no_rules_beyond_their_lease, cached_league) {
+  const front::publications published{cache};
+  BOOST_TEST(published.wait_for_access("site/en").value().people.hidden_size() == 0);
+  BOOST_TEST(hide());
+  let_lease_end();
+  BOOST_TEST(published.wait_for_access("site/en").value().people.hidden_size() == 1);
 }
 
-BOOST_AUTO_TEST_CASE(a_store_lookup_does_not_cache_a_read_that_was_forgotten_meanwhile) {
-  const stepped_clock time;
-  front::lookup_thread thread;
-  int stored = 1;
-  std::optional<front::store_lookup<int>> lookup;
-  lookup.emplace(thread, time, front::shown_memory_ms, [&](const std::string&) {
-    const auto seen = std::exchange(stored, 2);
-    lookup->forget([](int) { return true; });
-    return seen;
-  });
-  for (const auto expected : {1, 2}) {
-    const auto told = std::make_shared<std::promise<int>>();
-    lookup->ask("en", [told](const std::optional<int>& x) { told->set_value(x.value_or(0)); });
-    BOOST_TEST(told->get_future().get() == expected);
-  }
-  thread.jobs.close();
+BOOST_FIXTURE_TEST_CASE(a_failure_is_not_cached, cached_league) {
+  control().is_failing = true;
+  BOOST_TEST(hidden_now() == -1);
+  control().is_failing = false;
+  BOOST_TEST(hidden_now() == 0);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_failure_never_brings_a_changed_value_back, cached_league) {
+  const front::lookup<int> lenient{"lenient", count_hidden, front::lookup_reuse::also_on_failure};
+  BOOST_TEST(hidden_now(lenient) == 0);
+  control().is_failing = true;
+  BOOST_TEST(hide());
+  catch_up();
+  BOOST_TEST(hidden_now(lenient) == -1);
+}
+
+BOOST_FIXTURE_TEST_CASE(unknown_rules_withhold_everything, cached_league) {
+  const front::publications published{cache};
+  cache.close();
+  BOOST_TEST(!published.wait_for_access("site/en").has_value());
+  const auto rules = published.wait_for("site/en");
+  BOOST_TEST(rules.is_assumed);
+  BOOST_TEST(rules.people.shown() == NO_NAMES);
+  BOOST_TEST(!may_read_entity({}, "en", rules, true));
 }

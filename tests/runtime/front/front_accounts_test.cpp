@@ -4,8 +4,8 @@
 #include <boost/test/unit_test.hpp>
 
 #include "actors/runtime/identity/identity.hpp"
+#include "messages/league/privacy/rules_lease.hpp"
 #include "messages/runtime/record.pb.h"
-#include "server/routes/access/shown_leagues.hpp"
 #include "tests/support/front/served_node.hpp"
 
 #include <algorithm>
@@ -162,7 +162,7 @@ BOOST_AUTO_TEST_CASE(the_first_visitor_after_a_pause_does_not_see_what_became_pr
   all.ask("en/boss", "PATCH", "/v1/leagues/en.1/rules",
           R"({"disclosure": {"audience": "OWN_ACCOUNTS"}})");
   // Asking would end the pause.
-  std::this_thread::sleep_for(std::chrono::milliseconds{2 * front::shown_memory_ms + 100});
+  std::this_thread::sleep_for(std::chrono::milliseconds{2 * rules_lease_ms + 100});
   BOOST_TEST(!has(all.ask("", "GET", "/v1/leagues").body, "en.1"));
 }
 

@@ -25,6 +25,18 @@ async function setColour(key, colour) {
   assert.ok(reply.ok, await reply.text());
 }
 
+/** The rules of a league whose own partitions have leaders are read, and follow a change. */
+async function checkUnaffectedLeague(isLed) {
+  const key = keys.find(x => [`team-manager/${x}`, `site/${x}`, `fixture-manager/${x}/2026`].every(isLed));
+  const status = async () => (await cluster.get(1, `/v1/leagues/${key}/seasons/2026/fixtures`, {})).status;
+  assert.equal(await status(), 404);
+  const reply = await cluster.send(1, 'PATCH', `/v1/leagues/${key}/rules`, {
+    disclosure: { audience: 'OWN_ACCOUNTS' }
+  });
+  assert.ok(reply.ok, await reply.text());
+  assert.equal(await status(), 401);
+}
+
 before(async () => {
   await cluster.start(4);
   await cluster.signIn();
@@ -61,4 +73,5 @@ test('stale rules do not cover what was recorded after them', async () => {
   assert.equal((await cluster.get(1, site(key))).status, 503);
   const signedIn = await cluster.get(1, site(key), { ...replica, Authorization: `Bearer ${cluster.token}` });
   assert.match(signedIn.text, /#222222/u);
+  await checkUnaffectedLeague(address => !stops(pair, address));
 });

@@ -1,0 +1,59 @@
+#include "nodes/front/views/lookup_source.hpp"
+
+#include "messages/runtime/access_policy.hpp"
+#include "nodes/front/client/written_records.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
+#include "nodes/front/http/common_phrases.hpp"
+#include "nodes/views/stored_views.hpp"
+
+namespace touchline::front {
+
+bool lookup_source::depend_on(const std::string& address) {
+  const auto partition = runtime_.access.routes().index_of(address);
+  inputs_.tenants.insert(policy().tenant_of(address));
+  inputs_.addresses.try_emplace(partition, address);
+  // The keeper has not begun to follow this log, and may begin after the next change.
+  if (runtime_.views.confirmed_ms(address) == 0)
+    mark_provisional();
+  return !runtime_.replicas || !runtime_.replicas->is_lost(partition);
+}
+
+read_result lookup_source::ask_entity(uint32_t number, read_client::shared_message read) {
+  const auto& info = *catalogue_data::find(number);
+  if (const auto address = catalogue_data::first_address_of(info, *read))
+    depend_on(*address);
+  return runtime_.reader.wait_for(info, std::move(read), level_);
+}
+
+bool lookup_source::prepare_stream(const std::string& address) {
+  if (!depend_on(address))
+    return level_ == consistency::replica;
+  wait_for_records(runtime_.access, address);
+  return true;
+}
+
+int64_t lookup_source::now_ms() const {
+  return runtime_.time.now_ms();
+}
+
+bool lookup_source::is_stale() const {
+  return level_ == consistency::replica && runtime_.replicas->staleness_since(inputs_.began) > 0;
+}
+
+std::unique_ptr<view_reader> lookup_source::followed_views(
+  const std::vector<std::string>& addresses) {
+  for (const auto& address : addresses)
+    if (!depend_on(address))
+      return nullptr;
+  return runtime_.views.reader({.addresses = addresses, .timeout_ms = lookup_view_timeout_ms});
+}
+
+tl::expected<std::unique_ptr<view_reader>, refusal> lookup_source::stored_views(
+  const std::vector<std::string>& addresses) {
+  for (const auto& address : addresses)
+    if (!prepare_stream(address))
+      return refuse(UNAVAILABLE, records_unavailable());
+  return nodes::read_views_from(from_, {addresses.begin(), addresses.end()});
+}
+
+} // namespace touchline::front
