@@ -25,14 +25,15 @@
 #include "messages/league/privacy/league_policy.hpp"
 #include "server/commands/league_commands.hpp"
 #include "server/effects/league_effects.hpp"
-#include "server/forecasts/league_forecasts.hpp"
+#include "server/forecasts/forecast_desk.hpp"
+#include "server/history/league_message_rules.hpp"
 #include "server/history/league_move_rules.hpp"
-#include "server/history/league_record_rules.hpp"
-#include "server/league_page.hpp"
+#include "server/people/duplicates.hpp"
 #include "server/routes/league_routes.hpp"
-#include "server/seasons/clash_warnings.hpp"
 #include "server/shell/league_shell.hpp"
-#include "server/simulation/league_simulation.hpp"
+#include "server/views/league_view.hpp"
+#include "server/views/people_view.hpp"
+#include "server/views/rules_view.hpp"
 
 namespace touchline {
 
@@ -65,16 +66,17 @@ application league_application() {
   app.entity<actors::retention>();
 
   app.extend<access_policy>(std::make_shared<league_policy>());
-  app.extend<nodes::answer_review>(std::make_shared<nodes::clash_review>());
-  add_effects(app);
+  app.extend<nodes::message_rules>(std::make_shared<nodes::league_message_rules>());
+  app.extend<nodes::side_read_factory>(std::make_shared<nodes::forecast_factory>());
+  nodes::add_league_view(app);
+  nodes::add_rules_view(app);
+  people::add_players_view(app);
+  nodes::add_people_view(app);
+  nodes::add_effects(app);
   add_routes(app);
   add_commands(app);
   add_shell_commands(app);
-  add_record_rules(app);
   add_move_rules(app);
-  add_forecasts(app);
-  add_simulation(app);
-  add_page(app);
   return app;
 }
 

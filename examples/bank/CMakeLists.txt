@@ -8,7 +8,7 @@ endif()
 
 touchline_catalogue(bank_messages bank.proto)
 
-add_library(bank_entities STATIC account.cpp transfer.cpp)
+add_library(bank_entities STATIC account.cpp application.cpp transfer.cpp)
 target_link_libraries(bank_entities PUBLIC bank_messages)
 
 add_executable(bank main.cpp)

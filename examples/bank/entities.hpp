@@ -44,8 +44,7 @@ struct transfer {
   static void apply(state&, const event&);
 };
 
-inline touchline::application bank_application() {
-  return touchline::application{"bank", bank_messages()}.entity<account>().entity<transfer>();
-}
+/// Those entities, with a view, two routes and a schedule.
+touchline::application bank_application();
 
 } // namespace bank

@@ -44,6 +44,16 @@ std::vector<std::string> run_transfers(uint64_t seed) {
   return problems;
 }
 
+/// Whether the schedule pays the branch's rent within a month.
+bool pays_rent() {
+  touchline::testing::simulation cluster{bank_application(), 1};
+  cluster.ask<Open>("account: 'branch'").value();
+  cluster.ask<Open>("account: 'landlord'").value();
+  cluster.ask<Deposit>("account: 'branch' cents: 250000").value();
+  cluster.run_for(std::chrono::days{32});
+  return cluster.finish().empty() && cluster.state<account>("landlord").cents() == 250'000;
+}
+
 } // namespace
 
 // NOLINTNEXTLINE(bugprone-exception-escape): an exception fails the test
@@ -58,5 +68,9 @@ int main() {
       std::cerr << "seed " << seed << ": " << problem << '\n';
       status = 1;
     }
+  if (!pays_rent()) {
+    std::cerr << "The rent was not paid.\n";
+    status = 1;
+  }
   return status;
 }

@@ -54,7 +54,43 @@ struct workflow_options {
   uint32_t cancelled_by = 0;
 };
 
+/// Threads with a queue, on each gateway. Give slow queries a pool of their own, so that they do
+/// not delay the others.
+struct query_pool {
+  std::string_view name = "default";
+  /// Queries that run at the same time: 1 to 256. Threads are started when they are needed.
+  uint32_t threads = 8;
+  /// While so many wait, another one is refused with OVERLOADED.
+  uint32_t max_waiting = 4'096;
+};
+
+/// Defined in touchline/view.hpp.
+template <class Row>
+struct view;
+template <class Row>
+struct source_options;
+
+/// Defined in touchline/query.hpp and touchline/route.hpp.
+class query_context;
+struct route_options;
+struct route_request;
+struct route_response;
+
+/// Answers a request. It may block, and is called on several threads at once.
+using route_function
+  = std::function<tl::expected<route_response, refusal>(const route_request&, query_context&)>;
+
 namespace detail {
+
+struct route_definition;
+struct view_source;
+template <class Row>
+struct view_adapter;
+
+/// Defined in touchline/query.hpp.
+struct query_definition;
+template <class Message>
+struct query_adapter;
 
 /// An effect, with its reply as bytes.
 struct effect_definition {
@@ -117,6 +153,9 @@ struct application_parts {
   std::vector<effect_definition> effects = {};
   std::vector<setting_definition> settings = {};
   std::vector<schedule_definition> schedules = {};
+  std::vector<std::shared_ptr<const view_source>> views = {};
+  std::vector<std::shared_ptr<const query_definition>> queries = {};
+  std::vector<std::shared_ptr<const route_definition>> routes = {};
 };
 
 } // namespace detail
@@ -158,6 +197,42 @@ public:
     return *this;
   }
 
+  /// Fills a view from the entities or workflows of a kind, with a pure function of the form
+  /// `rows<Row>(const std::string& key, const State&)`; see touchline/view.hpp. A view can have
+  /// several kinds.
+  template <class Row, class Function>
+  application& view(const touchline::view<Row>& of, std::string kind, Function function,
+                    const source_options<Row>& options = {}) {
+    parts_.views.push_back(
+      detail::view_adapter<Row>::source(of, std::move(kind), std::move(function), options));
+    return *this;
+  }
+
+  /// Like `extend`, this form is not kept compatible between releases.
+  application& view(std::shared_ptr<const detail::view_source> source) {
+    parts_.views.push_back(std::move(source));
+    return *this;
+  }
+
+  /// Adds the function for a READ whose receiver is { context: "front" }; see touchline/query.hpp.
+  template <class Message, class Function>
+  application& query(Function function, const query_pool& pool = {}) {
+    parts_.queries.push_back(detail::query_adapter<Message>::query(std::move(function), pool));
+    return *this;
+  }
+
+  /// Answers such a read from a view, without a function. The message's fields select the rows; see
+  /// docs/developer/views.md.
+  template <class Message, class Row>
+  application& list(const touchline::view<Row>& of, const query_pool& pool = {}) {
+    parts_.queries.push_back(detail::query_adapter<Message>::list(of.name, pool));
+    return *this;
+  }
+
+  /// Adds an HTTP route for a file, a stream or HTML, such as "GET /v1/shops/{shop}/orders.csv";
+  /// see touchline/route.hpp. The method is GET, which answers HEAD too, or POST.
+  application& route(std::string_view http, route_function function, const route_options& options);
+
   /// Declares a setting or credential for `effect_attempt::setting`. Its value is never stored.
   application& setting(std::string name, setting_options options = {}) {
     parts_.settings.push_back({std::move(name), std::move(options)});
@@ -197,7 +272,7 @@ public:
     return *this;
   }
 
-  /// Adds hand-written routes, commands, settings or access rules. The extension types are declared
+  /// Adds commands, configuration sections or access rules. The extension types are declared
   /// in Touchline's source tree, and are not kept compatible between releases.
   template <class Extension>
   application& extend(std::shared_ptr<const Extension> extension) {

@@ -7,8 +7,12 @@
 #include "actors/runtime/workflows/workflow_entity.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue_check.hpp"
+#include "messages/runtime/queries.hpp"
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/application/installed_queries.hpp"
+#include "nodes/application/installed_views.hpp"
+#include "nodes/application/route_check.hpp"
 
 #include <fmt/format.h>
 
@@ -85,7 +89,7 @@ mistake check_since(const Descriptor& type) {
 }
 
 mistake check_receiver(const message_info& info, const message_receiver& receiver) {
-  if (info.goes_to_any_kind())
+  if (info.goes_to_any_kind() || is_query(info))
     return std::nullopt;
   const auto* kind = actors::installed_kinds().find(receiver.kind);
   if (!kind)
@@ -209,6 +213,13 @@ std::optional<std::string> check_application(const detail::application_parts& ap
       return wrong;
   for (const auto& kind : actors::installed_kinds().all())
     if (auto wrong = check_kind(kind))
+      return wrong;
+  if (auto wrong = check_views())
+    return wrong;
+  if (auto wrong = check_queries(app))
+    return wrong;
+  for (const auto& route : app.routes)
+    if (auto wrong = check_route(*route))
       return wrong;
   return actors::check_schedules(app.schedules);
 }

@@ -1,6 +1,5 @@
 // The program of every application: reads the command line and runs what it says.
 #include "nodes/application/installed_application.hpp"
-#include "nodes/command_line/application_commands.hpp"
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/commands/backup_commands.hpp"
 #include "nodes/command_line/commands/cluster_commands.hpp"
@@ -8,12 +7,12 @@
 #include "nodes/command_line/commands/erasure_commands.hpp"
 #include "nodes/command_line/commands/front_command.hpp"
 #include "nodes/command_line/commands/key_command.hpp"
-#include "nodes/command_line/commands/simulation_command.hpp"
 #include "nodes/command_line/commands/tenant_commands.hpp"
 #include "nodes/command_line/commands/token_commands.hpp"
 #include "nodes/command_line/commands/upgrade_command.hpp"
 #include "nodes/command_line/help_layout.hpp"
 #include "nodes/command_line/setup/setup_command.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "nodes/telemetry/program_version.hpp"
 
 #include <spdlog/sinks/stdout_color_sinks.h>
@@ -47,7 +46,7 @@ std::string general_notes() {
 }
 
 int run_program(int argc, char** argv) {
-  const auto& own = extension<application_commands>();
+  const auto& own = extension<program_extension>();
   spdlog::set_default_logger(spdlog::stderr_color_mt(program_name()));
   CLI::App app{own.details().description, program_name()};
   use_help_layout(app);
@@ -55,10 +54,8 @@ int run_program(int argc, char** argv) {
   app.require_subcommand(1);
   arguments args;
   chosen_command chosen;
-  const auto own_arguments = own.add(app, chosen);
+  const auto own_arguments = own.add_commands(app, chosen);
   // A command joins the group that `app` has when the command is added.
-  app.group(help_groups::try_it);
-  simulated::add_simulate_cluster(app, chosen);
   app.group(help_groups::server);
   add_setup_command(app, chosen);
   front::add_front_command(app, args, chosen);
@@ -77,7 +74,7 @@ int run_program(int argc, char** argv) {
   add_erasure_commands(app, args, chosen);
   add_upgrade_command(app, args, chosen);
   app.footer(general_notes());
-  own.adapt(app, args);
+  own.adapt_commands(app, args);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& wrong) {
@@ -90,10 +87,6 @@ int run_program(int argc, char** argv) {
 }
 
 } // namespace
-
-program_details this_program() {
-  return extension<application_commands>().details();
-}
 
 } // namespace touchline::nodes
 

@@ -2,9 +2,9 @@
 
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/host_port.hpp"
 #include "nodes/configuration/nearest_name.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "nodes/configuration/zone_settings.hpp"
 #include "text/counted.hpp"
 #include "text/program_name.hpp"
@@ -285,7 +285,7 @@ std::string with_node_id(std::string pattern, uint32_t node) {
 }
 
 std::string data_role() {
-  return extension<application_settings>().data_role();
+  return extension<program_extension>().data_role();
 }
 
 std::string node_name(uint32_t id) {

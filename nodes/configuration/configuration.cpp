@@ -5,8 +5,8 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/nearest_name.hpp"
+#include "nodes/configuration/program_extension.hpp"
 
 #include <caf/config_value.hpp>
 #include <fmt/format.h>
@@ -84,7 +84,7 @@ void read_node(settings_file& file, configuration& out) {
   read_supervision(from.optional_section("supervision"), runtime);
   read_log(from.optional_section("log"), out.log);
   read_tracing(from.optional_section("tracing"), out.tracing);
-  out.application = extension<application_settings>().read(file, from);
+  out.application = extension<program_extension>().read_settings(file, from);
   from.refuse_others();
 }
 
@@ -114,7 +114,7 @@ void refuse_other_sections(settings_file& file) {
   std::vector<std::string> listed{"touchline", "cluster", "front", "backup"};
   if (!installed_application().settings.empty())
     listed.emplace_back("effects");
-  std::ranges::move(extension<application_settings>().sections(), std::back_inserter(listed));
+  std::ranges::move(extension<program_extension>().sections(), std::back_inserter(listed));
   std::set<std::string> known{listed.begin(), listed.end()};
   known.insert("caf");
   for (auto& [name, value] : file.settings()) {

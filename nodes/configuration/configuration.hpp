@@ -48,7 +48,7 @@ struct configuration {
   /// reads those files; see `load_effect_settings`.
   std::map<std::string, std::string> effect_values;
   std::map<std::string, std::filesystem::path> effect_files;
-  /// The application's own settings; see `application_settings::read`.
+  /// The application's own settings; see `program_extension::read_settings`.
   std::any application;
   /// What the file says to CAF itself.
   caf::settings caf;

@@ -1,8 +1,8 @@
 // The settings and credentials that an application declares for its effects.
 #pragma once
 
-#include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/configuration.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "touchline/phrase.hpp"
 
 #include <map>

@@ -2,8 +2,8 @@
 
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/nearest_name.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "text/counted.hpp"
 
 #include <algorithm>
@@ -27,7 +27,7 @@ void check_leader_zone(settings_section& from, const std::string& zone, const zo
       names.insert(name);
   const auto nearest = nearest_name(zone, names);
   const auto text = "is \"" + zone + "\", but this file has no node with the role \""
-                    + extension<application_settings>().data_role() + "\" in that zone; "
+                    + extension<program_extension>().data_role() + "\" in that zone; "
                     + (nearest ? "the closest match is \"" + *nearest + '"'
                                : "set a node's zone to it, or remove leader-zone");
   if (may_be_partial)

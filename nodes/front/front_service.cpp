@@ -3,6 +3,7 @@
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/api/openapi.hpp"
+#include "nodes/front/queries/application_routes.hpp"
 #include "nodes/front/routes/built_in_routes.hpp"
 
 namespace touchline::front {
@@ -43,8 +44,9 @@ front_service::front_service(nodes::league_access& league, const nodes::identity
     .is_rate_limited
     = false;
   hooks_->add_routes(routes_, messages_);
+  route_clash_ = add_application_routes(routes_, services_, *hooks_);
   openapi_.emplace(openapi_document(services_.routes, routes_, version).dump(), "application/json");
-  services_.models.start();
+  services_.views.start();
 }
 
 /// Only the token's signature can be checked without waiting. The route checks the rest.
@@ -60,8 +62,10 @@ size_t front_service::upload_limit(const http_request& head) {
 }
 
 front_service::~front_service() {
-  // Its queries use the routes' services, and can open event streams.
-  services_.models.close();
+  actor_.stop();
+  services_.views.close();
+  // Their jobs can open event streams.
+  services_.queries.close();
   // These wait for answers about rights, so they end before the clients do.
   events_.reset();
   subscriptions_.close();

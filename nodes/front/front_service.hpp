@@ -5,6 +5,7 @@
 #include "nodes/front/dispatch/dispatcher.hpp"
 #include "nodes/front/events/event_hub.hpp"
 #include "nodes/front/http/packed_text.hpp"
+#include "nodes/front/operations/gateway_actor.hpp"
 #include "nodes/front/subscriptions/subscription_routes.hpp"
 #include "nodes/front/webhooks/webhook_routes.hpp"
 
@@ -29,6 +30,7 @@ public:
   ~front_service();
 
   void handle(http_request request, reply_function reply) {
+    actor_.note_request();
     dispatcher_.handle(std::move(request), std::move(reply));
   }
 
@@ -40,11 +42,14 @@ public:
 
   /// Why the application's routes cannot be served, if so.
   std::optional<std::string> check_routes() const {
-    return routes_.find_conflict(services_.routes);
+    return route_clash_ ? route_clash_ : routes_.find_conflict(services_.routes);
   }
 
   /// Where the connections are counted, for the metrics.
   void watch(std::function<server_statistics()> server) { services_.server = std::move(server); }
+
+  /// Makes the gateway reachable through its node. Call `watch` first.
+  void start_actor(std::string url) { actor_.start(std::move(url)); }
 
   /// From now on /readyz says that a load balancer must look elsewhere; requests are answered as
   /// before.
@@ -64,11 +69,13 @@ private:
   first_account first_;
   std::unique_ptr<event_hub> events_;
   route_list routes_;
+  std::optional<std::string> route_clash_;
   subscription_routes subscriptions_{routes_, services_, *hooks_};
   webhook_sender webhook_sender_{services_, *hooks_};
   webhook_routes webhooks_{routes_, services_, webhook_sender_};
   std::optional<packed_text> openapi_;
   dispatcher dispatcher_;
+  gateway_actor actor_{services_, *hooks_, *events_};
 };
 
 } // namespace touchline::front

@@ -1,8 +1,10 @@
 #include "nodes/front/page_files.hpp"
 
 #include "nodes/application/installed_application.hpp"
+#include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/http/entity_tag.hpp"
 #include "nodes/front/http/packed_text.hpp"
+#include "touchline/route.hpp"
 
 #include <algorithm>
 #include <array>
@@ -49,7 +51,20 @@ void add_page_headers(http_response& out) {
 } // namespace
 
 std::span<const page_file> page_files() {
-  return nodes::extension<application_page>().files();
+  static const auto all = [] {
+    const auto own = installed_gateway_extension().page();
+    std::vector<page_file> files{own.begin(), own.end()};
+    for (const auto& file : operator_page_files())
+      if (std::ranges::find(own, file.path, &page_file::path) == own.end())
+        files.push_back(file);
+    return files;
+  }();
+  return all;
+}
+
+std::string page_home() {
+  const auto is_home = [](const auto& x) { return x->method == "GET" && x->path == "/"; };
+  return std::ranges::any_of(nodes::installed_application().routes, is_home) ? "/operator" : "/";
 }
 
 const page_file* find_page_file(std::string_view path) {

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/records/message_rules.hpp"
 #include "storage/streams/record_facts.hpp"
 #include "storage/streams/survey_flows.hpp"
 
@@ -74,7 +75,7 @@ flow_counts count_surveyed(const storage::record_counts& records, const flows_by
       counts[flow_name(name_of_message(x.message))].by_state[completed_index] += count;
     if (x.is_set_aside)
       continue;
-    if (const auto part = extension<flow_parts>().begun_by(x.message, x.is_from_entity))
+    if (const auto part = extension<message_rules>().flow_begun_by(x.message, x.is_from_entity))
       counts[*part].by_state[completed_index] += count;
   }
   for (const auto& [id, x] : unfinished) {

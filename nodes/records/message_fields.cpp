@@ -2,6 +2,7 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/codec.hpp"
+#include "messages/runtime/queries.hpp"
 #include "messages/runtime/redact.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
@@ -303,7 +304,7 @@ checked put_at(Message& root, const message_info& info, const std::string& path,
 
 checked check_receiver(const message_info& info, const Message& message) {
   const auto address = catalogue_data::first_address_of(info, message);
-  if (address)
+  if (address || is_query(info))
     return {};
   if (info.receivers.empty())
     return tl::unexpected{address.error().text.text()};
@@ -460,7 +461,7 @@ tl::expected<std::unique_ptr<Message>, std::string> make_message(
   mask_written_fields(said, *message);
   if (auto missing = find_missing(said, *info.descriptor, warnings))
     return tl::unexpected{missing->text};
-  if (auto wrong = extension<input_rules>().check(*message))
+  if (auto wrong = extension<message_rules>().check(*message))
     return tl::unexpected{wrong->text};
   if (auto known = check_receiver(info, *message); !known)
     return tl::unexpected{known.error()};

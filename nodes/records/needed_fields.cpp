@@ -22,7 +22,7 @@ using google::protobuf::FieldDescriptor;
 using nlohmann::json;
 
 const required_fields* rule_for(const Descriptor& type) {
-  const auto all = extension<input_rules>().required();
+  const auto all = extension<message_rules>().required();
   const auto at = std::ranges::find(all, type.full_name(), &required_fields::type);
   return at == all.end() ? nullptr : &*at;
 }
@@ -133,13 +133,13 @@ std::span<const std::string_view> needed_fields(const Descriptor& type) {
 
 bool may_need_fields(const Descriptor& type) {
   std::set<const Descriptor*> seen;
-  return extension<input_rules>().mask_of(type) || has_needed(type, seen);
+  return extension<message_rules>().mask_of(type) || has_needed(type, seen);
 }
 
 void mask_written_fields(const json& said, google::protobuf::Message& message) {
   const auto& type = *message.GetDescriptor();
   const auto& access = *message.GetReflection();
-  const auto* mask = extension<input_rules>().mask_of(type);
+  const auto* mask = extension<message_rules>().mask_of(type);
   if (!mask || access.FieldSize(message, mask) > 0)
     return;
   for (int i = 0; i < type.field_count(); ++i) {

@@ -2,7 +2,7 @@
 // one of them would have said something that he never meant; only what he wrote shows it.
 #pragma once
 
-#include "nodes/records/input_rules.hpp"
+#include "nodes/records/message_rules.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -36,8 +36,8 @@ std::optional<field_mistake> find_missing(const nlohmann::json& said,
                                           const google::protobuf::Descriptor& type,
                                           std::vector<std::string>* warnings = nullptr);
 
-/// Fills the mask of a message (input_rules::mask_of) with the written fields of its parts, unless
-/// the mask was written too.
+/// Fills the mask of a message (message_rules::mask_of) with the written fields of its parts,
+/// unless the mask was written too.
 void mask_written_fields(const nlohmann::json& said, google::protobuf::Message& message);
 
 /// What was typed as FIELD=VALUE, with points between the parts of a field, as JSON.

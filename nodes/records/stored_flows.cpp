@@ -7,6 +7,7 @@
 #include "messages/runtime/header.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/records/message_rules.hpp"
 #include "nodes/records/whole_stream.hpp"
 
 #include <algorithm>
@@ -91,7 +92,7 @@ public:
       return;
     }
     ++summary.handled;
-    if (auto part = parts_.begun_by(cause.message(), !cause.from().empty()))
+    if (auto part = rules_.flow_begun_by(cause.message(), !cause.from().empty()))
       summary.parts.push_back(std::move(*part));
     if (cause.from().empty())
       if (auto letter = actors::letter_of_retry(address, cause.id()))
@@ -134,7 +135,7 @@ private:
 
   /// By address and id: the position of the command, and its step.
   std::map<std::pair<std::string, std::string>, std::pair<uint64_t, open_step>> deferred_;
-  const flow_parts& parts_ = extension<flow_parts>();
+  const message_rules& rules_ = extension<message_rules>();
   /// By id of the dead letter: the flow and the step.
   std::map<std::string, std::pair<std::string, lost_step>> set_aside_;
   /// Dead letters that are there still, or were handled.
@@ -324,14 +325,6 @@ result<flow_story> read_story(const storage::store& from, const std::string& id,
 }
 
 } // namespace
-
-std::optional<std::string> flow_parts::begun_by(uint32_t message, bool is_from_entity) const {
-  if (!is_from_entity)
-    return std::nullopt;
-  const auto first_step = name_of_message(message);
-  auto name = flow_name(first_step);
-  return name == first_step ? std::nullopt : std::optional{std::move(name)};
-}
 
 std::string_view name_of(flow_state state) {
   switch (state) {

@@ -41,23 +41,13 @@ struct flow_summary {
   int64_t deadline_ms = 0;
   /// Messages that were handled; those that were set aside are not.
   uint64_t handled = 0;
-  /// Flows of the catalogue that are a part of it, by name; see flow_parts.
+  /// Flows of the catalogue that are a part of it, by name; see message_rules.
   std::vector<std::string> parts;
   std::vector<open_step> open;
   /// A flow that lost a step does not wait for it any more.
   std::vector<lost_step> lost;
 
   flow_state state_at(int64_t now_ms) const;
-};
-
-/// An extension: finds the flows of the catalogue that run inside another flow.
-class flow_parts {
-public:
-  virtual ~flow_parts() = default;
-
-  /// The name of the flow that a handled message begins inside its own flow. By default, an entity
-  /// begins one by sending its first step.
-  virtual std::optional<std::string> begun_by(uint32_t message, bool is_from_entity) const;
 };
 
 /// A message that was handled, or set aside.

@@ -1,6 +1,8 @@
 // What an application adds to the admin shell: commands, help and completion.
 #pragma once
 
+#include "messages/runtime/catalogue.hpp"
+#include "nodes/access/league_access.hpp"
 #include "nodes/shell/command.hpp"
 
 #include <string>
@@ -38,6 +40,12 @@ public:
 
   /// An example of what follows `send MESSAGE`; empty for none.
   virtual std::string_view message_example(std::string_view /*message*/) const { return {}; }
+
+  /// May change `reply`, the Protobuf bytes of a successful answer to `send`, also on the command
+  /// line. May block.
+  virtual void review_answer(nodes::league_access&, const message_info&,
+                             const google::protobuf::Message& /*sent*/,
+                             std::string& /*reply*/) const {}
 
   /// The kind of name that completes the values of the fields with this name.
   virtual word_kind kind_of_field(std::string_view /*name*/) const { return word_kind::text; }

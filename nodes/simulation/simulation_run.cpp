@@ -1,6 +1,5 @@
 #include "nodes/simulation/simulation_run.hpp"
 
-#include "nodes/application/installed_application.hpp"
 #include "nodes/simulation/cluster_checks.hpp"
 #include "nodes/simulation/image_rollback.hpp"
 #include "nodes/simulation/misfortune.hpp"
@@ -33,15 +32,13 @@ bool comes_to_rest(simulated_cluster& cluster) {
 }
 
 /// The trial has a cluster of its own, in which command ids expire.
-void try_clocks(cluster_options options, run_outcome& outcome) {
+void try_clocks(const scenario& tested, cluster_options options, run_outcome& outcome) {
   constexpr int64_t day_ms = int64_t{24} * 60 * 60'000;
   options.doubts_clocks = true;
   options.archive_from_us = 0;
   options.runtime.archive.keep_ids_ms = day_ms;
   simulated_cluster cluster{options};
-  const auto& application = nodes::extension<workload_extension>();
-  try_wrong_clocks(cluster, application.create(cluster)->independent_command("clock"),
-                   application.clocks);
+  try_wrong_clocks(cluster, tested.create(cluster)->independent_command("clock"), tested.clocks);
   outcome.problems = cluster.problems();
   outcome.trace ^= cluster.seen().value();
 }
@@ -103,11 +100,12 @@ void mend_and_check(simulated_cluster& cluster, workload& played) {
   played.check();
 }
 
-run_outcome run_seed(uint64_t seed, uint32_t nodes, bool compares_histories) {
+run_outcome run_seed(const scenario& tested, uint64_t seed, uint32_t nodes,
+                     bool compares_histories) {
   auto options = drawn_options(seed, nodes);
   options.compares_histories = compares_histories;
   simulated_cluster cluster{options};
-  const auto played = nodes::extension<workload_extension>().create(cluster);
+  const auto played = tested.create(cluster);
   misfortune hits{cluster};
   hits.begin();
   played->begin();
@@ -123,7 +121,7 @@ run_outcome run_seed(uint64_t seed, uint32_t nodes, bool compares_histories) {
                       hits.losses(),
                       had_conflict};
   if (outcome.problems.empty())
-    try_clocks(options, outcome);
+    try_clocks(tested, options, outcome);
   return outcome;
 }
 

@@ -32,8 +32,9 @@ struct run_outcome {
 cluster_options drawn_options(uint64_t seed, uint32_t nodes);
 
 /// Plays the seed on 3 or 5 nodes, and then brings a node back from an image (image_rollback.hpp).
-/// The application must have a workload_extension. `compares_histories`: see cluster_options.
-run_outcome run_seed(uint64_t seed, uint32_t nodes, bool compares_histories = true);
+/// `compares_histories`: see cluster_options.
+run_outcome run_seed(const scenario& tested, uint64_t seed, uint32_t nodes,
+                     bool compares_histories = true);
 
 /// Mends everything, waits until the workload is done and nothing is under way, and checks
 /// all that must hold. Problems go to the cluster.

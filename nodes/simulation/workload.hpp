@@ -43,11 +43,10 @@ public:
   virtual outgoing_message independent_command(const std::string& name) const = 0;
 };
 
-/// The extension that gives an application the command `simulate-cluster`.
-struct workload_extension {
+/// What `simulate-cluster` runs with each seed.
+struct scenario {
   /// The command's line in the help.
   std::string description;
-  /// Empty if the application has no workload.
   std::function<std::unique_ptr<workload>(simulated_cluster&)> create;
   /// What the application checks while the clocks are wrong.
   clock_promises clocks = {};

@@ -2,7 +2,7 @@
 // on after them.
 #pragma once
 
-#include "nodes/tenants/tenant_rules.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 
 #include <string>
 #include <vector>

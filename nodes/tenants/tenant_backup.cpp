@@ -2,10 +2,10 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/records/temporary_folder.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/tenants/tenant_download.hpp"
-#include "nodes/tenants/tenant_rules.hpp"
 #include "text/program_name.hpp"
 
 #include <algorithm>

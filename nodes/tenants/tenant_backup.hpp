@@ -19,8 +19,8 @@ struct backed_up_tenant {
 };
 
 /// Rebuilds the tenant and those that are joined with it, as of `what.until_ms`, in a temporary
-/// folder. The file is made even if the store_check finds problems. It lacks the entities of the
-/// erasures in `applied`.
+/// folder. The file is made even if `tenant_rules::problems` finds problems. It lacks the entities
+/// of the erasures in `applied`.
 tl::expected<backed_up_tenant, std::string> read_backed_up_tenant(const records_opener& open,
                                                                   rebuild_request what,
                                                                   const std::string& tenant,

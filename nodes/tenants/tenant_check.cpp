@@ -11,7 +11,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/restore/entity_rebuild.hpp"
-#include "nodes/tenants/tenant_rules.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "storage/limits.hpp"
 
 #include <algorithm>

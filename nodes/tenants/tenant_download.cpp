@@ -5,10 +5,10 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/restore/entity_rebuild.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/tenants/file_revision.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
-#include "nodes/tenants/tenant_rules.hpp"
 
 #include <algorithm>
 #include <chrono>

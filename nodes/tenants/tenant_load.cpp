@@ -7,10 +7,10 @@
 #include "messages/runtime/pseudonym.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/tenants/erased_tenant_file.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
-#include "nodes/tenants/tenant_rules.hpp"
 #include "nodes/tenants/tenant_writer.hpp"
 
 #include <algorithm>

@@ -1,19 +1,22 @@
 #include "server/commands/league_commands.hpp"
 
-#include "nodes/command_line/application_commands.hpp"
+#include "nodes/command_line/commands/simulation_command.hpp"
 #include "nodes/command_line/help_layout.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "server/commands/demo_command.hpp"
 #include "server/commands/fixtures_command.hpp"
 #include "server/commands/forecast_command.hpp"
 #include "server/commands/league_command_line.hpp"
 #include "server/commands/person_commands.hpp"
+#include "server/effects/league_effects.hpp"
 #include "server/settings/league_settings.hpp"
+#include "server/simulation/league_workload.hpp"
 
 namespace touchline::nodes {
 
 namespace {
 
-class league_commands final : public application_commands {
+class league_program final : public program_extension {
 public:
   program_details details() const override {
     return {.title = "Touchline",
@@ -22,7 +25,7 @@ public:
             .is_packaged = true};
   }
 
-  std::shared_ptr<void> add(CLI::App& app, chosen_command& chosen) const override {
+  std::shared_ptr<void> add_commands(CLI::App& app, chosen_command& chosen) const override {
     auto args = std::make_shared<league_arguments>();
     // A command joins the group that `app` has when the command is added.
     app.group(help_groups::try_it);
@@ -36,10 +39,12 @@ public:
     add_person_commands(app, *args, chosen);
     app.group(help_groups::inspect);
     add_audit_command(app, *args, chosen);
+    app.group(help_groups::try_it);
+    simulated::add_simulate_cluster(app, chosen, simulated::league_scenario());
     return args;
   }
 
-  void adapt(CLI::App& app, arguments& args) const override {
+  void adapt_commands(CLI::App& app, arguments& args) const override {
     for (const auto* name : {"create", "update"}) {
       auto* command = app.get_subcommand("account")->get_subcommand(name);
       auto add_list = [&](const char* option, const char* field, const char* help) {
@@ -54,6 +59,31 @@ public:
     }
     use_league_help(app);
   }
+
+  std::vector<std::string> sections() const override { return {"mail", "pyramid"}; }
+
+  std::any read_settings(settings_file& file, settings_section& node) const override {
+    return read_league_settings(file, node);
+  }
+
+  std::vector<section_summary> check_settings(settings_file& file,
+                                              const configuration& config) const override {
+    return check_league_settings(file, config);
+  }
+
+  named_files files(const configuration& config) const override {
+    const auto& mail = league_settings_of(config).mail;
+    if (!mail)
+      return {};
+    return {{"mail.password-file", mail->password_file}, {"mail.ca", mail->ca}};
+  }
+
+  std::string data_role() const override { return "league"; }
+
+  std::shared_ptr<node_services> start_services(const configuration& config,
+                                                const task_host& host) const override {
+    return start_league_effects(config, host);
+  }
 };
 
 } // namespace
@@ -61,6 +91,5 @@ public:
 } // namespace touchline::nodes
 
 void touchline::add_commands(application& app) {
-  nodes::add_settings(app);
-  app.extend<nodes::application_commands>(std::make_shared<nodes::league_commands>());
+  app.extend<nodes::program_extension>(std::make_shared<nodes::league_program>());
 }

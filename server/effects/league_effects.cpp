@@ -97,14 +97,6 @@ private:
   caf::telemetry::int_counter* const erased_;
 };
 
-class league_tasks final : public background_tasks {
-public:
-  std::shared_ptr<node_services> start(const configuration& config,
-                                       const task_host& host) const override {
-    return std::make_shared<league_effects>(config, host);
-  }
-};
-
 template <class Message>
 void add_league_effect(application& app, effect_options options) {
   // Email has one rate limit per node, and the other two read a whole league.
@@ -124,14 +116,17 @@ void add_league_effect(application& app, effect_options options) {
 
 } // namespace
 
-} // namespace touchline::nodes
+std::shared_ptr<node_services> start_league_effects(const configuration& config,
+                                                    const task_host& host) {
+  return std::make_shared<league_effects>(config, host);
+}
 
-void touchline::add_effects(application& app) {
+void add_effects(application& app) {
   using namespace std::chrono_literals;
   // Longer than a turn with the longest SMTP timeout and the lowest rate limit.
-  nodes::add_league_effect<MailSend>(app,
-                                     {.timeout = 10min, .first_delay = 2s, .longest_delay = 1min});
-  nodes::add_league_effect<DeletionRun>(app, {.timeout = 1h, .longest_delay = 5s});
-  nodes::add_league_effect<RetentionRun>(app, {.timeout = 1h, .longest_delay = 1h});
-  app.extend<nodes::background_tasks>(std::make_shared<nodes::league_tasks>());
+  add_league_effect<MailSend>(app, {.timeout = 10min, .first_delay = 2s, .longest_delay = 1min});
+  add_league_effect<DeletionRun>(app, {.timeout = 1h, .longest_delay = 5s});
+  add_league_effect<RetentionRun>(app, {.timeout = 1h, .longest_delay = 1h});
 }
+
+} // namespace touchline::nodes

@@ -1,12 +1,16 @@
 // Registers the league's effects, and gives them what they need of their node.
 #pragma once
 
-#include "touchline/application.hpp"
+#include "nodes/configuration/program_extension.hpp"
 
-namespace touchline {
+namespace touchline::nodes {
 
 /// Adds deletion.run, retention.run and mail.send, which runs only on nodes that have a section
 /// `mail` in their configuration.
 void add_effects(application& app);
 
-} // namespace touchline
+/// See `program_extension::start_services`.
+std::shared_ptr<node_services> start_league_effects(const configuration& config,
+                                                    const task_host& host);
+
+} // namespace touchline::nodes

@@ -90,4 +90,13 @@ private:
   actors::recent_table<kept_answer> kept_{max_kept_forecasts};
 };
 
+/// Gives each node a `forecast_desk`.
+class forecast_factory final : public side_read_factory {
+public:
+  std::unique_ptr<side_read_worker> start(caf::actor_system& system,
+                                          const whole_store_opener& open_store) const override {
+    return std::make_unique<forecast_desk>(system, open_store);
+  }
+};
+
 } // namespace touchline::nodes

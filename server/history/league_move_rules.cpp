@@ -6,10 +6,11 @@
 #include "messages/league/administration/league_deletion.hpp"
 #include "messages/league/privacy/rules_lease.hpp"
 #include "messages/league/pyramid.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
-#include "nodes/tenants/tenant_rules.hpp"
+#include "server/history/audit.hpp"
 #include "text/counted.hpp"
 
 #include <algorithm>
@@ -97,6 +98,27 @@ std::string held_mail_text(const std::string& address, const actors::MailManager
 
 class league_move_rules final : public nodes::tenant_rules {
 public:
+  std::string name() const override { return "league"; }
+
+  std::string restore_help() const override {
+    return "Restore only this league, with all its divisions";
+  }
+
+  std::string tenant_of(std::string_view key) const override {
+    return std::string{pyramid_of(key)};
+  }
+
+  tl::expected<std::vector<std::string>, std::string> problems(
+    const storage::store& from) const override {
+    return nodes::audit_store(from).map([](const auto& audit) {
+      std::vector<std::string> out;
+      for (const auto& pyramid : audit)
+        for (const auto& problem : pyramid.problems)
+          out.push_back(pyramid.pyramid + ": " + problem);
+      return out;
+    });
+  }
+
   /// Two leagues are joined only if both say so. One that is not in the store is listed, so that
   /// the caller fetches it.
   tl::expected<std::vector<std::string>, refusal> joined_tenants(

@@ -1,4 +1,4 @@
-// What the runtime needs to know to download and load a league.
+// What the runtime needs to know to restore, download and load a league.
 #pragma once
 
 #include "touchline/application.hpp"

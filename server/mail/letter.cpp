@@ -1,7 +1,7 @@
 #include "server/mail/letter.hpp"
 
 #include "server/mail/header_text.hpp"
-#include "server/mail/html_escape.hpp"
+#include "touchline/route.hpp"
 
 namespace touchline::mail {
 

@@ -7,11 +7,7 @@ html void_element(std::string_view name, attributes with) {
   out.markup_.append("<").append(name);
   for (const auto& [key, value] : with)
     if (!value.empty())
-      out.markup_.append(" ")
-        .append(key)
-        .append("=\"")
-        .append(mail::escape_html(value))
-        .append("\"");
+      out.markup_.append(" ").append(key).append("=\"").append(escape_html(value)).append("\"");
   out.markup_ += '>';
   return out;
 }

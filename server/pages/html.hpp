@@ -1,7 +1,7 @@
 // Builds HTML. Text is always escaped, and only elements make markup.
 #pragma once
 
-#include "server/mail/html_escape.hpp"
+#include "touchline/route.hpp"
 
 #include <initializer_list>
 #include <string>
@@ -18,9 +18,9 @@ class html {
 public:
   html() = default;
   // NOLINTBEGIN(google-explicit-constructor): text can stand wherever an element can.
-  html(std::string_view text) : markup_{mail::escape_html(text)} {}
-  html(const std::string& text) : markup_{mail::escape_html(text)} {}
-  html(const char* text) : markup_{mail::escape_html(text)} {}
+  html(std::string_view text) : markup_{escape_html(text)} {}
+  html(const std::string& text) : markup_{escape_html(text)} {}
+  html(const char* text) : markup_{escape_html(text)} {}
   // NOLINTEND(google-explicit-constructor)
 
   html& operator+=(const html& more) {

@@ -3,15 +3,21 @@
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/privacy/privacy_options.pb.h"
+#include "messages/runtime/permissions.hpp"
+#include "messages/runtime/queries.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
 #include "server/routes/league_field_texts.hpp"
 #include "server/routes/league_hooks.hpp"
+#include "server/routes/route_groups.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <array>
 
 namespace touchline::front {
+
+/// Generated from web/ by cmake/embed_page.cmake.
+std::span<const page_file> league_page_files();
 
 namespace {
 
@@ -20,6 +26,8 @@ public:
   std::shared_ptr<gateway_hooks> start(gateway& services) const override {
     return std::make_shared<league_hooks>(services);
   }
+
+  std::span<const page_file> page() const override { return league_page_files(); }
 
   bool serves(const message_info& info, const front_configuration& config) const override {
     return config.sends_mail || info.descriptor->file()->name() != "messages/league/administration/mail.proto";
@@ -49,8 +57,16 @@ public:
       = "Run football leagues: fixtures, results, tables, teams and accounts. In paths and field "
         "names, `pyramid` is a league (such as `en`) and `league` is one of its divisions (such as "
         "`en.1`). Field names are the same as in the .proto files in messages/.";
-    // These reads answer with CSV if the Accept header prefers it.
     const route_table routes;
+    for (const auto& x : routes.routes())
+      if (is_query(*x.info) && is_open_to_viewers(*x.info) && x.method == "GET")
+        document["paths"][x.path]["get"]["parameters"].push_back(
+          {{"name", "key"},
+           {"in", "query"},
+           {"required", false},
+           {"description", link_key_description},
+           {"schema", {{"type", "string"}}}});
+    // These reads answer with CSV if the Accept header prefers it.
     for (auto number : {number_of<LeagueTableGet>, number_of<FixtureListGet>}) {
       auto& content
         = document["paths"][routes.find(number)->path]["get"]["responses"]["200"]["content"];
@@ -66,7 +82,16 @@ public:
 namespace touchline {
 
 void add_routes(application& app) {
+  front::add_season_queries(app);
+  front::add_schedule_queries(app);
+  front::add_history_queries(app);
+  front::add_person_queries(app);
+  front::add_duplicate_queries(app);
+  front::add_own_account_queries(app);
+  front::add_search_query(app);
+  front::add_crawler_routes(app);
   app.extend<front::gateway_extension>(std::make_shared<front::league_gateway_extension>());
+  front::add_edition_query(app);
 }
 
 } // namespace touchline

@@ -121,17 +121,13 @@ std::vector<Clash> read_clash_warnings(league_access& access, const changed_matc
   return season ? clashes_after(std::move(*season), changed) : std::vector{unchecked_warning()};
 }
 
-bool clash_review::applies_to(const message_info& info) {
-  return may_book_matches(info.number);
-}
-
-void clash_review::skip(const message_info& info, std::string& reply) {
+void skip_clash_warnings(const message_info& info, std::string& reply) {
   add_to_answer(info, {unchecked_warning()}, reply);
 }
 
-void clash_review::review(league_access& access, const message_info& info,
-                          const google::protobuf::Message& command, std::string& reply) const {
-  if (!applies_to(info))
+void add_clash_warnings(league_access& access, const message_info& info,
+                        const google::protobuf::Message& command, std::string& reply) {
+  if (!may_book_matches(info.number))
     return;
   const auto changed = commanded_matches(access, info.number, command, reply);
   if (!changed)

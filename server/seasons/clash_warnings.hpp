@@ -2,7 +2,8 @@
 #pragma once
 
 #include "messages/league/matches/schedules.hpp"
-#include "nodes/access/answer_review.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "nodes/access/league_access.hpp"
 #include "server/seasons/commanded_matches.hpp"
 #include "server/seasons/season_focus.hpp"
 
@@ -31,17 +32,11 @@ Clash unchecked_warning();
 /// The warning that only some of a large league's related competitions were checked.
 Clash partly_checked_warning();
 
-/// Fills `warnings` in the answers to the commands that give a match a date, a ground or a referee.
-class clash_review final : public answer_review {
-public:
-  /// Whether the answer to a message can have warnings.
-  static bool applies_to(const message_info& info);
+/// Fills `warnings` in the answer to a command that gives a match a date, a ground or a referee.
+void add_clash_warnings(league_access& access, const message_info& info,
+                        const google::protobuf::Message& command, std::string& reply);
 
-  /// Adds the `unchecked_warning` to an answer.
-  static void skip(const message_info& info, std::string& reply);
-
-  void review(league_access& access, const message_info& info,
-              const google::protobuf::Message& command, std::string& reply) const override;
-};
+/// Adds the `unchecked_warning` to such an answer instead.
+void skip_clash_warnings(const message_info& info, std::string& reply);
 
 } // namespace touchline::nodes

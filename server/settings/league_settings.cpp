@@ -1,14 +1,12 @@
 #include "server/settings/league_settings.hpp"
 
 #include "actors/league/team_manager/squad_rules.hpp"
-#include "nodes/configuration/application_settings.hpp"
 #include "server/settings/pyramid_configuration.hpp"
 #include "server/settings/windows_section.hpp"
 
 #include <fmt/format.h>
 
 #include <limits>
-#include <memory>
 
 namespace touchline::nodes {
 
@@ -50,44 +48,30 @@ section_summary summary_of(const PyramidCreate& pyramid) {
           {{"key", pyramid.pyramid()}, {"tiers", tiers}, {"teams", teams}}};
 }
 
-class league_settings_reader final : public application_settings {
-public:
-  std::vector<std::string> sections() const override { return {"mail", "pyramid"}; }
-
-  std::any read(settings_file& file, settings_section& node) const override {
-    league_settings out;
-    node.optional_path("season", out.season);
-    auto rules = node.optional_section("league-rules");
-    if (node.has("league-rules"))
-      read_rules(std::move(rules), out.rules);
-    read_deals(node, out.sponsors);
-    out.mail = read_mail(file);
-    return out;
-  }
-
-  std::vector<section_summary> check(settings_file& file,
-                                     const configuration& config) const override {
-    if (config.cluster && league_settings_of(config).mail && !file.settings().contains("front"))
-      file.add("mail.address",
-               "Links in emails will not work, because a cluster serves HTTP only if its "
-               "configuration has a front { ... } section.",
-               true);
-    if (!file.settings().contains("pyramid"))
-      return {};
-    return {summary_of(read_pyramid(file).pyramid)};
-  }
-
-  named_files files(const configuration& config) const override {
-    const auto& mail = league_settings_of(config).mail;
-    if (!mail)
-      return {};
-    return {{"mail.password-file", mail->password_file}, {"mail.ca", mail->ca}};
-  }
-
-  std::string data_role() const override { return "league"; }
-};
-
 } // namespace
+
+league_settings read_league_settings(settings_file& file, settings_section& node) {
+  league_settings out;
+  node.optional_path("season", out.season);
+  auto rules = node.optional_section("league-rules");
+  if (node.has("league-rules"))
+    read_rules(std::move(rules), out.rules);
+  read_deals(node, out.sponsors);
+  out.mail = read_mail(file);
+  return out;
+}
+
+std::vector<section_summary> check_league_settings(settings_file& file,
+                                                   const configuration& config) {
+  if (config.cluster && league_settings_of(config).mail && !file.settings().contains("front"))
+    file.add("mail.address",
+             "Links in emails will not work, because a cluster serves HTTP only if its "
+             "configuration has a front { ... } section.",
+             true);
+  if (!file.settings().contains("pyramid"))
+    return {};
+  return {summary_of(read_pyramid(file).pyramid)};
+}
 
 LeagueRules default_rules() {
   LeagueRules rules;
@@ -107,10 +91,6 @@ const league_settings& league_settings_of(const configuration& config) {
   static const league_settings defaults;
   const auto* read = std::any_cast<league_settings>(&config.application);
   return read ? *read : defaults;
-}
-
-void add_settings(application& app) {
-  app.extend<application_settings>(std::make_shared<league_settings_reader>());
 }
 
 } // namespace touchline::nodes

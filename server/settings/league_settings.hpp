@@ -3,8 +3,8 @@
 
 #include "messages/league/values.hpp"
 #include "nodes/configuration/configuration.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "server/settings/mail_settings.hpp"
-#include "touchline/application.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -44,7 +44,9 @@ struct league_settings {
 /// The league's settings in a configuration, or the defaults if it was not read from a file.
 const league_settings& league_settings_of(const configuration& config);
 
-/// Makes `read_configuration` and `config check` accept the league's settings.
-void add_settings(application& app);
+/// See `program_extension::read_settings` and `check_settings`.
+league_settings read_league_settings(settings_file& file, settings_section& node);
+std::vector<section_summary> check_league_settings(settings_file& file,
+                                                   const configuration& config);
 
 } // namespace touchline::nodes

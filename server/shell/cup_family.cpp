@@ -7,8 +7,8 @@
 #include "messages/league/pyramid.hpp"
 #include "nodes/security/password.hpp"
 #include "server/seasons/clash_warnings.hpp"
+#include "server/seasons/cup_output.hpp"
 #include "server/seasons/league_season.hpp"
-#include "server/shell/cup_report.hpp"
 #include "server/shell/league_families.hpp"
 #include "server/shell/league_names.hpp"
 
@@ -24,14 +24,6 @@ namespace {
 
 using nlohmann::json;
 using result = tl::expected<report, std::string>;
-
-template <class Message>
-Message about_season(const std::string& league, const std::string& season) {
-  Message out;
-  out.set_league(league);
-  out.set_season(season);
-  return out;
-}
 
 // -- reading --------------------------------------------------------------------------------------
 
@@ -62,7 +54,7 @@ result show_cups(session& with, const invocation&) {
                         {"teams", cup.teams_size()},
                         {"winner", cup.winner()}});
     out.table->rows.push_back(
-      {key, *season, cup.league_name(), std::to_string(cup.teams_size()), cup_status(cup)});
+      {key, *season, cup.league_name(), std::to_string(cup.teams_size()), nodes::cup_status(cup)});
   }
   if (with.stopped())
     return tl::unexpected{std::string{"Stopped."}};
@@ -72,11 +64,8 @@ result show_cups(session& with, const invocation&) {
 }
 
 result show_cup(session& with, const invocation& how) {
-  return season_of(with, how.argument(0), how.argument(1))
-    .and_then([&](const std::string& season) {
-      return with.read<Cup>(about_season<CupGet>(how.argument(0), season));
-    })
-    .map([](const Cup& cup) { return cup_report(cup); });
+  return read_season<Cup, CupGet>(with, how).map(
+    [](const Cup& cup) { return nodes::bracket_report(cup); });
 }
 
 // -- changing -------------------------------------------------------------------------------------
@@ -88,14 +77,12 @@ tl::expected<Cup, std::string> send_to_cup(session& with, const Command& command
   const auto& info = *catalogue_data::find(number_of<Command>);
   const auto id = nodes::random_hex(id_bytes);
   const auto what = info.name + ' ' + command.league() + ' ' + command.season() + ", id " + id;
-  if (!command.preview())
-    with.questions().note(what, "begun");
-  auto reply = with.send(id, std::make_shared<const Command>(command), info);
-  if (!command.preview())
-    with.questions().note(what, reply.ok() ? "ok" : std::string{error_name(reply.code)});
+  const auto body = std::make_shared<const Command>(command);
+  auto reply
+    = command.preview() ? with.send(id, body, info) : with.send_audited(what, id, body, info);
   if (!reply.ok())
     return tl::unexpected{with.explain({reply.code, reply.text})};
-  nodes::clash_review{}.review(with.access(), info, command, reply.body);
+  nodes::add_clash_warnings(with.access(), info, command, reply.body);
   Cup out;
   if (!out.ParseFromString(reply.body))
     return tl::unexpected{std::string{"The reply is not a valid cup."}};
@@ -103,7 +90,7 @@ tl::expected<Cup, std::string> send_to_cup(session& with, const Command& command
 }
 
 report cup_change_report(const Cup& cup, uint32_t stage, bool is_preview) {
-  auto out = cup_report(cup, stage);
+  auto out = nodes::bracket_report(cup, stage);
   if (!is_preview)
     out.after.append(cup.text()).append("\n");
   for (const auto& warning : cup.warnings())

@@ -1,6 +1,7 @@
 #include "server/shell/league_shell.hpp"
 
 #include "nodes/shell/shell_extension.hpp"
+#include "server/seasons/clash_warnings.hpp"
 #include "server/shell/league_families.hpp"
 #include "server/shell/league_names.hpp"
 #include "server/shell/message_examples.hpp"
@@ -76,6 +77,11 @@ public:
 
   std::string_view message_example(std::string_view message) const override {
     return example_of(message);
+  }
+
+  void review_answer(nodes::league_access& access, const message_info& info,
+                     const google::protobuf::Message& sent, std::string& reply) const override {
+    nodes::add_clash_warnings(access, info, sent, reply);
   }
 
   word_kind kind_of_field(std::string_view name) const override {

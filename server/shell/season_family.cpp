@@ -32,7 +32,6 @@ namespace touchline::shell {
 
 namespace {
 
-using nlohmann::json;
 using result = tl::expected<report, std::string>;
 
 // -- seasons --------------------------------------------------------------------------------------
@@ -47,15 +46,6 @@ tl::expected<double, std::string> pace_of(const invocation& how) {
   if (failed != std::errc{} || end != text.data() + text.size() || !(out > 0))
     return tl::unexpected{"--pace must be a number of matches per second above 0, not \"" + text
                           + "\"."};
-  return out;
-}
-
-/// Tables as `touchline season` prints them.
-report tables_report(const std::vector<LeagueTable>& tables) {
-  using nodes::output_format;
-  report out{json::parse(nodes::format_tables(tables, output_format::json))};
-  out.before = nodes::format_tables(tables, output_format::text);
-  out.csv = nodes::format_tables(tables, output_format::csv);
   return out;
 }
 
@@ -99,10 +89,7 @@ result simulate_pyramid(session& with, const invocation& how, const nodes::simul
                  });
   if (!played)
     return stopped_season(with, played.error());
-  report out{json::parse(nodes::format_seasons(played->seasons, nodes::output_format::json))};
-  out.before = nodes::format_seasons(played->seasons, nodes::output_format::text);
-  out.csv = nodes::format_seasons(played->seasons, nodes::output_format::csv);
-  return out;
+  return reports::written_report(played->seasons, nodes::format_seasons);
 }
 
 result simulate(session& with, const invocation& how) {
@@ -132,7 +119,7 @@ result simulate(session& with, const invocation& how) {
   std::vector<LeagueTable> tables;
   for (auto& season : *played)
     tables.push_back(std::move(season.table));
-  return tables_report(tables);
+  return reports::written_report(tables, nodes::format_tables);
 }
 
 result replay(session& with, const invocation& how) {
@@ -160,11 +147,7 @@ result replay(session& with, const invocation& how) {
   });
   if (!played)
     return stopped_season(with, played.error());
-  const auto& seasons = *played;
-  report out{json::parse(nodes::format_played(seasons, nodes::output_format::json))};
-  out.before = nodes::format_played(seasons, nodes::output_format::text);
-  out.csv = nodes::format_played(seasons, nodes::output_format::csv);
-  return out;
+  return reports::written_report(*played, nodes::format_played);
 }
 
 // -- fixture lists --------------------------------------------------------------------------------
@@ -190,13 +173,12 @@ result accept_list(session& with, const FixtureListGenerate& list, report out) {
   const auto& info = *catalogue_data::find(number_of<FixtureListGenerate>);
   const auto id = nodes::command_id("draft/" + list.league() + '/' + list.season(),
                                     number_of<FixtureListGenerate>, list);
-  with.questions().note("fixtures draft " + list.league() + ' ' + list.season() + ", id " + id,
-                        "begun");
-  auto reply = with.send(id, std::make_shared<const FixtureListGenerate>(list), info);
+  const auto what = "fixtures draft " + list.league() + ' ' + list.season() + ", id " + id;
+  auto reply = with.send_audited(what, id, std::make_shared<const FixtureListGenerate>(list), info);
   if (!reply.ok())
     return tl::unexpected{with.explain({reply.code, reply.text})};
   out.after += "Saved as the season's fixture list.\n";
-  nodes::clash_review{}.review(with.access(), info, list, reply.body);
+  nodes::add_clash_warnings(with.access(), info, list, reply.body);
   if (Changes changes; changes.ParseFromString(reply.body))
     for (const auto& warning : changes.warnings())
       out.after.append("Warning: ").append(warning.text()).append("\n");

@@ -3,6 +3,7 @@
 #include "messages/league/clubs/sponsors.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "server/simulation/league_clock_promises.hpp"
 
 #include <utility>
 
@@ -304,6 +305,16 @@ void league_workload::read_results(int64_t limit_us) {
     table_->ParseFromString(x.body);
   });
   cluster_.run_until([this] { return table_.has_value(); }, limit_us);
+}
+
+scenario league_scenario() {
+  const auto create = [](simulated_cluster& cluster) {
+    workload_options work;
+    work.pause_us = cluster.chance().chance(500) ? 0 : 500 * millisecond;
+    return std::make_unique<league_workload>(cluster, work);
+  };
+  return {"Test a league on simulated clusters with injected faults", create,
+          league_clock_promises()};
 }
 
 } // namespace touchline::simulated

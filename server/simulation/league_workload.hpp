@@ -110,4 +110,7 @@ private:
   std::optional<LeagueTable> table_;
 };
 
+/// That workload, with or without pauses, and the checks for wrong clocks.
+scenario league_scenario();
+
 } // namespace touchline::simulated

@@ -5,9 +5,9 @@
 #include "nodes/backup/erasure/restored_erasures.hpp"
 #include "nodes/backup/restore/archived_copy.hpp"
 #include "nodes/backup/restore/restored_markers.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/founded_directory.hpp"
-#include "nodes/records/store_check.hpp"
 #include "storage/data_directory.hpp"
 #include "storage/private_files.hpp"
 
@@ -148,7 +148,7 @@ tl::expected<restored_league, std::string> restore_directory(league_records& fro
   auto built = build_content(from, what, where, work, **store, notes);
   if (!built)
     return tl::unexpected{built.error()};
-  auto problems = extension<store_check>().problems(**store);
+  auto problems = extension<tenant_rules>().problems(**store);
   if (!problems)
     return tl::unexpected{problems.error()};
   restored_league out{*built, std::move(*problems), {}};

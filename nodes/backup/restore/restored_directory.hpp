@@ -28,7 +28,7 @@ struct directory_request {
   /// What the league signs with; nothing for the key that is in the directory already, or else a
   /// new one.
   std::optional<identity_key> key = {};
-  /// Go on although the store_check finds something.
+  /// Go on although `tenant_rules::problems` finds something.
   bool accept_problems = false;
   /// The erasures that the directory lists as complete. The records must be free of these people.
   erasure_list erasures = {};
@@ -55,7 +55,7 @@ tl::expected<void, std::string> check_vacant(const std::filesystem::path& direct
 
 /// Builds a league in a directory that has no data. One sentence why not, and then there is
 /// nothing: it has data, the records are damaged, the disk is full. There is nothing either when
-/// the result `is_empty`, and when the store_check found `problems` that are not accepted.
+/// the result `is_empty`, and when `tenant_rules::problems` found `problems` that are not accepted.
 tl::expected<restored_league, std::string> restore_directory(league_records& from,
                                                              const rebuild_request& what,
                                                              const directory_request& where);

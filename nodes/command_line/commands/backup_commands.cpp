@@ -20,7 +20,7 @@
 #include "nodes/backup/restore/restore_point.hpp"
 #include "nodes/backup/restore/restored_directory.hpp"
 #include "nodes/backup/restore/survivors.hpp"
-#include "nodes/backup/restore/tenant_option.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/cluster/membership/schema.hpp"
 #include "nodes/cluster/replicas/stored_content.hpp"
 #include "nodes/command_line/commands/tenant_commands.hpp"
@@ -422,7 +422,7 @@ void print_next_steps(const directory_request& where, const restored_league& res
 std::function<bool(std::string_view)> only_tenant(const std::string& named) {
   if (named.empty())
     return {};
-  return [tenant = extension<tenant_option>().tenant_of(named)](std::string_view address) {
+  return [tenant = extension<tenant_rules>().tenant_of(named)](std::string_view address) {
     const auto* context = catalogue_data::context_of_kind(kind_of(address));
     return !(context && context->is_built_in) && policy().tenant_of(address) == tenant;
   };
@@ -469,13 +469,13 @@ std::uint32_t configured_node_id(const configuration& config) {
 int report_rebuild(const restored_league& restored, const restore_point& point,
                    const backup_arguments& args) {
   if (restored.is_empty && restored.league.deleted > 0)
-    return fail("The " + extension<tenant_option>().name + ' ' + excerpt(args.tenant)
+    return fail("The " + extension<tenant_rules>().name() + ' ' + excerpt(args.tenant)
                 + " had been deleted by " + point.text
                 + ". Use --at to restore it as it was earlier.");
   if (restored.is_empty)
     return fail("The backups in " + args.folder + " contain no records "
                 + (args.tenant.empty() ? ""
-                                       : "for the " + extension<tenant_option>().name + ' '
+                                       : "for the " + extension<tenant_rules>().name() + ' '
                                            + excerpt(args.tenant) + ' ')
                 + "at or before " + point.text + '.');
   if (const auto count = restored.league.incomplete; count > 0)
@@ -494,7 +494,7 @@ int report_rebuild(const restored_league& restored, const restore_point& point,
 /// Keeps the erasures of the tenant that the option names, if it is given.
 void keep_only_tenant(erasure_list& erasures, const std::string& named) {
   if (!named.empty())
-    std::erase_if(erasures, [tenant = extension<tenant_option>().tenant_of(named)](const auto& x) {
+    std::erase_if(erasures, [tenant = extension<tenant_rules>().tenant_of(named)](const auto& x) {
       return x.second.erasure.tenant() != tenant;
     });
 }
@@ -532,7 +532,7 @@ tl::expected<backed_up_tenant, std::string> rebuild_tenant(const backup_argument
   applied = erasures_after(*erasures, point.used.back().head, point.moment_ms);
   auto out = read_backed_up_tenant([&] { return open_moment(point, *key, *erasures, stop); },
                                    {.until_ms = point.moment_ms, .stop = stop},
-                                   extension<tenant_option>().tenant_of(args.tenant), applied);
+                                   extension<tenant_rules>().tenant_of(args.tenant), applied);
   keep_only_tenant(applied, args.tenant);
   return out;
 }
@@ -620,7 +620,7 @@ int restore_beside(const common_options& options, directory_request where,
   print_restored(*restored, point, where);
   if (!where.applied.empty())
     std::cout << "Applied " << counted(where.applied.size(), "erasure") << ".\n";
-  std::cout << "The users of the restored " << extension<tenant_option>().name
+  std::cout << "The users of the restored " << extension<tenant_rules>().name()
             << " must sign in again.\n";
   print_next_steps(where, *restored, !where.key);
   return end_backup_output();
@@ -629,7 +629,7 @@ int restore_beside(const common_options& options, directory_request where,
 int restore(const common_options& options, const arguments& common, const backup_arguments& args) {
   if (args.running)
     return restore_into_running(common, args);
-  if (const auto& one = extension<tenant_option>().name; options.connect)
+  if (const auto& one = extension<tenant_rules>().name(); options.connect)
     return fail("Cannot restore into a running cluster. Restore into a new data directory with "
                 "--data-dir, then start the cluster from it."
                 + (one.empty() ? ""
@@ -868,15 +868,15 @@ void add_restore(CLI::App& app, arguments& common, chosen_command& chosen,
   command->add_option(
     "--at", args->moment,
     "Restore to this UTC time, such as \"2026-12-23 14:30\" (default: the latest backup)");
-  if (const auto& option = extension<tenant_option>(); option.tenant_of) {
-    auto* tenant = command->add_option("--" + option.name, args->tenant, option.help);
+  if (const auto& rules = extension<tenant_rules>(); !rules.name().empty()) {
+    auto* tenant = command->add_option("--" + rules.name(), args->tenant, rules.restore_help());
     command
       ->add_option("--beside", args->directories,
                    "Take all other data from these data directories of a stopped cluster. List "
                    "every node's directory if there are more nodes than replicas")
       ->needs(tenant);
     auto* running = command->add_flag("--running", args->running,
-                                      "Replace that " + option.name
+                                      "Replace that " + rules.name()
                                         + "'s data in the running server or cluster");
     running->needs(tenant)->excludes("--beside");
     command->add_flag("--yes", args->yes, "Do not ask for confirmation")->needs(running);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "nodes/command_line/command_line.hpp"
-#include "nodes/configuration/application_settings.hpp"
+#include "nodes/configuration/program_extension.hpp"
 
 namespace touchline::nodes {
 

@@ -1,6 +1,5 @@
 #include "nodes/command_line/commands/simulation_command.hpp"
 
-#include "nodes/application/installed_application.hpp"
 #include "nodes/simulation/simulation_run.hpp"
 #include "text/program_name.hpp"
 
@@ -17,6 +16,7 @@ namespace touchline::simulated {
 namespace {
 
 struct choice {
+  scenario tested;
   uint64_t seeds = 100;
   uint64_t first_seed = 1;
   uint32_t nodes = 3;
@@ -38,7 +38,7 @@ int simulate(const choice& what) {
   const auto shows = ::isatty(STDERR_FILENO) == 1;
   for (uint64_t i = 0; i < what.seeds; ++i) {
     auto seed = what.first_seed + i;
-    auto outcome = run_seed(seed, what.nodes);
+    auto outcome = run_seed(what.tested, seed, what.nodes);
     if (!outcome.problems.empty()) {
       ++failed;
       print_failure(what, seed, outcome);
@@ -60,12 +60,9 @@ int simulate(const choice& what) {
 
 } // namespace
 
-void add_simulate_cluster(CLI::App& app, std::function<int()>& chosen) {
-  const auto& extension = nodes::extension<workload_extension>();
-  if (!extension.create)
-    return;
-  auto what = std::make_shared<choice>();
-  auto* command = app.add_subcommand("simulate-cluster", extension.description);
+void add_simulate_cluster(CLI::App& app, std::function<int()>& chosen, const scenario& tested) {
+  auto what = std::make_shared<choice>(choice{tested});
+  auto* command = app.add_subcommand("simulate-cluster", tested.description);
   command->footer("Each seed runs one simulated cluster with network, disk and clock faults, and "
                   "checks that no acknowledged write is lost. Every run ends with a power cut and "
                   "a node restored from a disk image. A second cluster then has its clocks set "

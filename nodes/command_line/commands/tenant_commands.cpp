@@ -3,7 +3,7 @@
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/access/league_session.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "nodes/backup/restore/tenant_option.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/stored_state.hpp"
@@ -31,14 +31,14 @@ struct tenant_arguments {
 
 /// "the league en (with north, south)".
 std::string tenants_text(const std::vector<std::string>& tenants) {
-  auto text = "the " + extension<tenant_option>().name + ' ' + tenants.front();
+  auto text = "the " + extension<tenant_rules>().name() + ' ' + tenants.front();
   for (size_t i = 1; i < tenants.size(); ++i)
     text.append(i == 1 ? " (with " : ", ").append(tenants[i]);
   return tenants.size() > 1 ? text + ')' : text;
 }
 
 int download_tenant(const common_options& options, const tenant_arguments& args) {
-  const auto tenant = extension<tenant_option>().tenant_of(args.key);
+  const auto tenant = extension<tenant_rules>().tenant_of(args.key);
   if (const auto wrong = policy().check_tenant(tenant))
     return fail(*wrong);
   if (const auto stored = check_stored(options.config); !options.connect && !stored)
@@ -119,23 +119,21 @@ int load_tenant(const common_options& options, std::string_view bytes,
 }
 
 void add_tenant_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
-  const auto& option = extension<tenant_option>();
-  if (!option.tenant_of)
+  const auto name = extension<tenant_rules>().name();
+  if (name.empty())
     return;
   const auto own = std::make_shared<tenant_arguments>();
-  auto* download
-    = app.add_subcommand("download", "Save all data of one " + option.name + " as one file");
-  download->add_option("KEY", own->key, "Key of the " + option.name)->required();
+  auto* download = app.add_subcommand("download", "Save all data of one " + name + " as one file");
+  download->add_option("KEY", own->key, "Key of the " + name)->required();
   download->add_option("FILE", own->file, "File to write, or - for standard output")->required();
   download->add_flag("--force", own->overwrite, "Overwrite FILE if it exists");
   on_chosen(*download, args, chosen,
             [own](const common_options& options) { return download_tenant(options, *own); });
-  auto* load = app.add_subcommand("load", "Load one " + option.name + " from a downloaded file");
+  auto* load = app.add_subcommand("load", "Load one " + name + " from a downloaded file");
   load->footer("The whole file is checked before anything changes. If a load is interrupted, the "
-               + option.name + " stays locked until you run the same command again.");
+               + name + " stays locked until you run the same command again.");
   load->add_option("FILE", own->file, "File to load")->required();
-  load->add_flag("--replace", own->load.replace,
-                 "Replace the " + option.name + " that has the same key");
+  load->add_flag("--replace", own->load.replace, "Replace the " + name + " that has the same key");
   load->add_flag("--yes", own->load.is_confirmed, "Do not ask for confirmation");
   on_chosen(*load, args, chosen,
             [own](const common_options& options) { return load_named_file(options, *own); });

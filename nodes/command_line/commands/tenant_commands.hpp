@@ -1,4 +1,4 @@
-// The commands that move one tenant: download and load. They exist if there is a tenant_option.
+// The commands that move one tenant: download and load. They exist if tenant_rules has a name.
 #pragma once
 
 #include "nodes/command_line/command_line.hpp"

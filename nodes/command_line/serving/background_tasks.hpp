@@ -1,4 +1,4 @@
-// The hook for work that an application does in a node's process, outside its entities.
+// What work in a node's process, outside its entities, can use of that node.
 #pragma once
 
 #include "actors/runtime/runtime.hpp"
@@ -49,18 +49,6 @@ public:
   /// An entity that this node leads asks for this standing effect, or with null for none.
   virtual void note_standing(const std::string& /*caller*/,
                              const google::protobuf::Message* /*body*/) {}
-};
-
-/// Pass a derived class to `application::extend<background_tasks>`. By default there are none.
-class background_tasks {
-public:
-  virtual ~background_tasks() = default;
-
-  /// Called by `node_tasks` once the node runs. The tasks run until the result is destroyed, which
-  /// happens after the last attempt that uses it, and before the node hands over its partitions.
-  virtual std::shared_ptr<node_services> start(const configuration&, const task_host&) const {
-    return nullptr;
-  }
 };
 
 } // namespace touchline::nodes

@@ -8,6 +8,7 @@
 #include "nodes/command_line/serving/effect_runner.hpp"
 #include "nodes/command_line/serving/erasure_worker.hpp"
 #include "nodes/command_line/serving/feed_worker.hpp"
+#include "nodes/configuration/program_extension.hpp"
 
 #include <utility>
 
@@ -17,7 +18,7 @@ struct node_tasks::running {
   running(const configuration& config, const task_host& host)
     : erasures{host},
       feeds{host},
-      effects{config, host, extension<background_tasks>().start(config, host)} {}
+      effects{config, host, extension<program_extension>().start_services(config, host)} {}
 
   erasure_worker erasures;
   feed_worker feeds;

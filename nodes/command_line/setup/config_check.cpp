@@ -222,7 +222,7 @@ checked_configuration check_configuration(const std::filesystem::path& path,
     front::check_fronts(*file, *result.config->cluster);
   if (result.config->cluster)
     check_front_certificates(*file, *result.config->cluster, nodes);
-  result.summaries = extension<application_settings>().check(*file, *result.config);
+  result.summaries = extension<program_extension>().check_settings(*file, *result.config);
   if (auto summary = check_encryption(*file, *result.config))
     result.summaries.push_back(std::move(*summary));
   if (auto summary = check_effect_settings(*file, *result.config))

@@ -1,9 +1,9 @@
 // All that can be said about a configuration file without running anything.
 #pragma once
 
-#include "nodes/configuration/application_settings.hpp"
 #include "nodes/configuration/configuration.hpp"
 #include "nodes/configuration/output_format.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "nodes/configuration/settings_file.hpp"
 
 #include <cstdint>

@@ -3,7 +3,7 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/backup_configuration.hpp"
 #include "nodes/command_line/setup/service_user.hpp"
-#include "nodes/configuration/application_settings.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/readable_file.hpp"
@@ -45,7 +45,7 @@ named_files files_of_node(settings_file file, const configuration& config,
     out.emplace_back("backup.key", backups->key);
   for (const auto& [name, path] : config.effect_files)
     out.emplace_back("effects." + name + "-file", path);
-  std::ranges::move(extension<application_settings>().files(config), std::back_inserter(out));
+  std::ranges::move(extension<program_extension>().files(config), std::back_inserter(out));
   return out;
 }
 

@@ -3,10 +3,11 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/access/common_options.hpp"
 #include "nodes/access/local_cluster.hpp"
-#include "nodes/command_line/application_commands.hpp"
+#include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/setup/installed_file.hpp"
 #include "nodes/command_line/setup/page_setup.hpp"
 #include "nodes/command_line/setup/server_setup.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "nodes/security/certificates.hpp"
 #include "nodes/security/password_input.hpp"
 

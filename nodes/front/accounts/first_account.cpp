@@ -3,6 +3,7 @@
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "nodes/front/accounts/account_list.hpp"
+#include "nodes/front/page_files.hpp"
 #include "nodes/security/password.hpp"
 
 #include <nlohmann/json.hpp>
@@ -161,7 +162,8 @@ std::string first_account_code(const nodes::identity_key& key, const std::string
 
 std::string first_account_link(const nodes::host_port& page, bool is_https,
                                const std::string& code) {
-  return "http" + std::string{is_https ? "s" : ""} + "://" + to_string(page) + "/#/first/" + code;
+  return "http" + std::string{is_https ? "s" : ""} + "://" + to_string(page) + page_home()
+         + "#/first/" + code;
 }
 
 std::string first_account_sentence(const front_configuration& config, const std::string& code,

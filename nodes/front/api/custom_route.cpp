@@ -33,7 +33,7 @@ std::optional<std::string> route_list::find_conflict(const route_table& messages
         .append(x.info->http)
         .append("\" of the message ")
         .append(x.info->name)
-        .append(" conflicts with the built-in operation ")
+        .append(" conflicts with the operation ")
         .append(hiding->operation)
         .append(". Give the message another path.");
   }

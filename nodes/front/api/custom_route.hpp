@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/front/api/route_table.hpp"
+#include "touchline/route.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -16,18 +17,7 @@ namespace touchline::front {
 
 struct exchange;
 
-/// Who may call a route. The dispatcher enforces it before the handler runs.
-enum class permission {
-  /// No token is needed or looked at.
-  anyone,
-  /// Any account, and with public reads a visitor, whose role is VIEWER. The handler decides what
-  /// the caller sees.
-  reader,
-  /// Any account. The handler decides what it may do.
-  signed_in,
-  /// Accounts that may inspect the cluster.
-  operators,
-};
+using touchline::permission;
 
 /// A parameter of a route.
 struct route_parameter {

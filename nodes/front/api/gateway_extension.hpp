@@ -3,6 +3,7 @@
 #pragma once
 
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/front/http/page_file.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -41,6 +42,9 @@ public:
 
   /// Creates the routes and access rules of one running gateway; null for the default ones.
   virtual std::shared_ptr<gateway_hooks> start(gateway& services) const;
+
+  /// The files of the application's web page. The one at "/" replaces the operator's page.
+  virtual std::span<const page_file> page() const { return {}; }
 
   /// Whether the route of a message is served with this configuration.
   virtual bool serves(const message_info& info, const front_configuration& config) const;

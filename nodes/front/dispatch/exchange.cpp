@@ -32,6 +32,8 @@ http_response refusal_as_events(const http_response& refused) {
 void exchange::respond(http_response out) {
   compress_json(request, out);
   add_consistency_headers(out, wanted, stale_ms);
+  if (is_incomplete)
+    out.set("Touchline-Incomplete", "true");
   add_security_headers(out, config.server.certificate.empty() ? 0 : config.hsts_ms);
   if (is_for_everybody || !url_credential.empty())
     open_to_sites(out);
@@ -59,6 +61,8 @@ void exchange::refuse(const problem& why) {
   if (out.status == unsupported_media_type && request.method == "PATCH")
     out.set("Accept-Patch", "application/json");
   respond(is_event_source && is_retryable(why.code) ? refusal_as_events(out) : std::move(out));
+  if (on_refusal)
+    on_refusal(why);
 }
 
 origin exchange::sender() const {
@@ -69,6 +73,19 @@ origin exchange::sender() const {
   }
   out.from = std::string{front_origin} + request.peer;
   return out;
+}
+
+std::string origin_of(const exchange& x) {
+  const auto host = x.request.header("host");
+  const auto is_of_hosts = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')
+           || std::string_view{".-:[]"}.find(c) != std::string_view::npos;
+  };
+  if (host.empty() || !std::ranges::all_of(host, is_of_hosts))
+    return {};
+  const bool is_secure
+    = !x.config.server.certificate.empty() || x.request.header("x-forwarded-proto") == "https";
+  return (is_secure ? "https://" : "http://") + std::string{host};
 }
 
 void run_on(worker& who, const shared_exchange& x, blocking_handler job) {

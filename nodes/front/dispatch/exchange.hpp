@@ -56,6 +56,10 @@ struct exchange {
   read_requirement wanted = {};
   /// For how long no leader has confirmed what the response rests on; 0 if it is up to date.
   int64_t stale_ms = 0;
+  /// A query's reply lacks the rows of an unreadable entity.
+  bool is_incomplete = false;
+  /// Is told of a refusal, for a caller that does not use HTTP; may be empty.
+  std::function<void(const problem&)> on_refusal = {};
 
   /// Sends the response. Call this or `refuse` exactly once.
   void respond(http_response out);
@@ -69,8 +73,11 @@ struct exchange {
 
 using shared_exchange = std::shared_ptr<exchange>;
 
+/// "https://shop.example": the server as the client knows it. Empty if the request does not say.
+std::string origin_of(const exchange& x);
+
 /// Makes a response. May block.
-using blocking_handler = std::function<http_response(const exchange&)>;
+using blocking_handler = std::function<http_response(exchange&)>;
 
 /// Responds with what `job` returns on a worker, or with OVERLOADED if its queue is full.
 void run_on(worker& who, const shared_exchange& x, blocking_handler job);

@@ -56,6 +56,13 @@ public:
   /// Throws away what waits, sends `last`, and ends the connection.
   virtual void finish(std::string last) = 0;
 
+  /// Calls `then` on the server's thread, `pause_ms` after the client has taken all that was
+  /// written. It is dropped if the stream ends first. Only one can wait at a time.
+  virtual void when_sent(int64_t pause_ms, std::function<void()> then) = 0;
+
+  /// Ends the connection without the end of the body, so that the client sees it as incomplete.
+  virtual void abort() = 0;
+
   /// True once nothing is sent any more.
   virtual bool has_ended() const = 0;
 };

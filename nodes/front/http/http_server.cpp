@@ -235,6 +235,17 @@ public:
     send_piece();
   }
 
+  void stream_when_sent(int64_t pause_ms, std::function<void()> then) {
+    pause_ms_ = pause_ms;
+    on_sent_ = std::move(then);
+    send_piece();
+  }
+
+  void end_stream() {
+    facts_->ended = true;
+    beast::get_lowest_layer(stream_).cancel();
+  }
+
 private:
   void read_some(size_t bytes, io_handler then) {
     stream_.async_read_some(buffer_.prepare(bytes), std::move(then));
@@ -552,16 +563,20 @@ private:
     beast::get_lowest_layer(stream_).expires_never();
     buffer_.clear();
     read_some(spare_bytes, [self = this->shared_from_this()](error_code wrong, size_t) {
-      if (!wrong && !self->finishing_)
+      if (!wrong && !self->finishing_ && !self->facts_->ended)
         self->watch_for_end();
       else if (wrong)
         self->end_stream();
     });
   }
 
-  void end_stream() {
-    facts_->ended = true;
-    beast::get_lowest_layer(stream_).cancel();
+  /// The timer must not keep alive a session whose client has left.
+  void tell_sent() {
+    timer_.expires_after(milliseconds{pause_ms_});
+    timer_.async_wait([facts = facts_, then = std::exchange(on_sent_, {})](error_code wrong) {
+      if (!wrong && !facts->ended)
+        then();
+    });
   }
 
   void send_piece() {
@@ -570,6 +585,8 @@ private:
     if (pieces_.empty()) {
       if (finishing_)
         send_last();
+      else if (on_sent_)
+        tell_sent();
       return;
     }
     is_sending_ = true;
@@ -712,6 +729,8 @@ private:
   // Of a stream.
   std::shared_ptr<stream_facts> facts_;
   std::deque<std::string> pieces_;
+  std::function<void()> on_sent_;
+  int64_t pause_ms_ = 0;
   bool is_sending_ = false;
   bool is_chunked_ = true;
   bool finishing_ = false;
@@ -743,6 +762,20 @@ public:
     net::post(executor_, [session = session_, last = std::move(last)]() mutable {
       if (auto to = session.lock())
         to->stream_finish(std::move(last));
+    });
+  }
+
+  void when_sent(int64_t pause_ms, std::function<void()> then) override {
+    net::post(executor_, [session = session_, pause_ms, then = std::move(then)]() mutable {
+      if (auto to = session.lock())
+        to->stream_when_sent(pause_ms, std::move(then));
+    });
+  }
+
+  void abort() override {
+    net::post(executor_, [session = session_] {
+      if (auto to = session.lock())
+        to->end_stream();
     });
   }
 

@@ -8,8 +8,8 @@ namespace touchline::front {
 void add_page_routes(route_list& routes) {
   for (const auto& file : page_files()) {
     auto serve = [&file](const shared_exchange& x) { x->respond(page_response(file, x->request)); };
-    routes.add({"GET", std::string{file.path}, "page", permission::anyone, serve, outside_api})
-      .is_rate_limited
+    const auto path = file.path == "/" ? page_home() : std::string{file.path};
+    routes.add({"GET", path, "page", permission::anyone, serve, outside_api}).is_rate_limited
       = false;
   }
 }

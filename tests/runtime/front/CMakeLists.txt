@@ -15,7 +15,7 @@ touchline_tests(front_scale_tests
 
 # An application other than the league, which needs a process of its own.
 touchline_catalogue(locker_messages locker.proto)
-touchline_test(front_any_application_test SOURCES any_application_test.cpp
+touchline_test(front_any_application_test SOURCES any_application_test.cpp application_routes_test.cpp queries_test.cpp
   LINKS locker_messages touchline_front touchline_http_client LABELS front)
 
 # With the seeds of the fuzz target.
@@ -24,3 +24,4 @@ touchline_test(front_fuzzed_test SOURCES front_fuzzed_test.cpp ${PROJECT_SOURCE_
 touchline_joined(front_fuzzed_test)
 
 touchline_node_test(cluster_lists_test cluster_lists_test.mjs LABELS cluster)
+touchline_node_test(entity_inspection_test entity_inspection_test.mjs LABELS front)

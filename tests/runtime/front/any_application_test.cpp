@@ -4,6 +4,7 @@
 #include "locker_messages.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/cluster/peers/program_view.hpp"
+#include "tests/runtime/front/depot.hpp"
 #include "tests/support/front/served_node.hpp"
 
 #include <regex>
@@ -60,8 +61,12 @@ struct board {
   static void apply(state& current, const event& x) { current = x; }
 };
 
-front::front_configuration installed_depot() {
+} // namespace
+
+front::front_configuration touchline::testing::installed_depot() {
   application app{"depot", locker_messages()};
+  add_depot_routes(app);
+  add_depot_queries(app);
   const auto mistake = nodes::install(app.version("1.4.2").entity<locker>().entity<board>());
   BOOST_TEST_REQUIRE(!mistake, mistake.value_or(""));
   front::front_configuration config;
@@ -69,6 +74,8 @@ front::front_configuration installed_depot() {
   config.events.poll_ms = 20;
   return config;
 }
+
+namespace {
 
 struct served_depot {
   json get(const std::string& target, const header_list& headers = {}) const {
@@ -196,7 +203,7 @@ BOOST_FIXTURE_TEST_CASE(a_flow_shows_the_entities_that_one_may_follow, served_de
 
 BOOST_FIXTURE_TEST_CASE(the_page_and_the_probes_are_served_but_nothing_of_the_league,
                         served_depot) {
-  for (const auto* path : {"/", "/livez", "/readyz", "/metrics", "/v1/first-account"})
+  for (const auto* path : {"/operator", "/livez", "/readyz", "/metrics", "/v1/first-account"})
     BOOST_TEST(node.ask("GET", path).status == 200, path);
   for (const auto* path : {"/v1/leagues", "/v1/links", "/league/en.1", "/embed/en.1/table"})
     BOOST_TEST(node.ask("GET", path, root).status == 404, path);

@@ -2,11 +2,11 @@
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/application/installed_application.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/records/record_json.hpp"
 #include "nodes/records/state_replay.hpp"
-#include "nodes/records/store_check.hpp"
 #include "nodes/records/stored_flows.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/help.hpp"
@@ -196,7 +196,7 @@ BOOST_AUTO_TEST_CASE(timers_are_in_records_and_in_the_replayed_state) {
 BOOST_AUTO_TEST_CASE(the_default_check_of_a_store_finds_unreadable_events) {
   storage::memory_store store;
   append(store, "box/a", record_of(1, number_of<Fill>));
-  const auto& check = nodes::extension<nodes::store_check>();
+  const auto& check = nodes::extension<nodes::tenant_rules>();
   BOOST_TEST(check.problems(store).value().empty());
   auto newer = record_of(2, number_of<Fill>);
   newer.add_event("\x08\x01");

@@ -73,7 +73,7 @@ cluster_options with_short_logs() {
 void run_seeds(uint64_t first, uint64_t last, uint32_t nodes) {
   spdlog::set_level(spdlog::level::off);
   for (auto seed = first; seed <= last; ++seed)
-    for (auto& problem : run_seed(seed, nodes).problems)
+    for (auto& problem : run_seed(league_scenario(), seed, nodes).problems)
       BOOST_ERROR("touchline simulate-cluster --nodes " << nodes << " --seeds 1 --first-seed "
                                                         << seed << ": " << problem);
 }
@@ -106,11 +106,11 @@ BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_AUTO_TEST_CASE(the_same_seed_gives_the_same_run) {
   spdlog::set_level(spdlog::level::off);
-  auto first = run_seed(42, 3);
-  auto again = run_seed(42, 3);
+  auto first = run_seed(league_scenario(), 42, 3);
+  auto again = run_seed(league_scenario(), 42, 3);
   BOOST_TEST(first.trace == again.trace);
   BOOST_TEST(first.messages == again.messages);
-  BOOST_TEST(first.trace != run_seed(43, 3).trace);
+  BOOST_TEST(first.trace != run_seed(league_scenario(), 43, 3).trace);
 }
 
 BOOST_AUTO_TEST_CASE(a_league_is_played_when_nothing_happens) {
@@ -354,13 +354,13 @@ BOOST_AUTO_TEST_CASE(the_image_of_a_running_node_loses_commands_unless_histories
   int losses = 0;
   int conflicts = 0;
   for (uint64_t seed = 1; seed <= 10; ++seed) {
-    const auto unprotected = run_seed(seed, 3, false).problems;
+    const auto unprotected = run_seed(league_scenario(), seed, 3, false).problems;
     if (!unprotected.empty()
         && unprotected.front().find("was silently lost") != std::string::npos) {
       BOOST_TEST_MESSAGE("seed " << seed << ": " << unprotected.front());
       ++losses;
     }
-    const auto outcome = run_seed(seed, 3);
+    const auto outcome = run_seed(league_scenario(), seed, 3);
     BOOST_TEST(outcome.problems.empty());
     conflicts += outcome.had_conflict ? 1 : 0;
   }

@@ -104,6 +104,7 @@ describe('the bank', { skip }, () => {
     send('bank.deposit', 'account=ann', 'cents=1000');
     assert.equal(succeed(path.join(project.build, 'client'), [], options('')), '1000');
     assert.match(bank(['shell', '-c', 'actors']), /account\/ann/);
+    assert.match(succeed(inFolder('bank-1'), ['--version']), /1\.1\.1/);
   });
 
   test('lets a member use their own account only', async () => {
@@ -127,7 +128,7 @@ describe('the bank', { skip }, () => {
 
   test('completes a transfer and fires its timer, whichever node is killed', async () => {
     for (const id of ids) {
-      const order = { to: 'bob', cents: 100, delay_seconds: 1 };
+      const order = { to: 'bob', cents: 100, delay_seconds: 1, reference: `="<${id}>"` };
       assert.ok((await http(id, 'PUT', `/v1/bank/ann/transfers/t${id}`, order)).ok);
       await stop(id, 'SIGKILL');
       await eventually('the money arrives', () => cents('bob') === 100 * id);
@@ -137,6 +138,16 @@ describe('the bank', { skip }, () => {
     assert.equal(cents('ann'), 700);
     // The id of a timer's flow names its time and its entity.
     assert.match(bank(['history', 'transfer/ann/t1']), /"deadline\/\d+\/\d+"/);
+  });
+
+  test('serves a member their payments as a file, and a receipt as a page', async () => {
+    const lines = ['to,cents,reference', ...ids.map(id => `"bob",100,"'=""<${id}>"""`), ''];
+    const download = async () => (await http(1, 'GET', '/v1/payments.csv')).text();
+    await eventually('the last transfer is completed', async () => (await download()).includes('<3>'));
+    assert.equal(await download(), lines.join('\r\n'));
+    assert.match(await (await http(2, 'GET', '/v1/receipts/t1')).text(), /You paid bob 100 cents.<p>=&quot;&lt;1&gt;&quot;$/);
+    assert.equal((await http(2, 'GET', '/v1/receipts/none')).status, 404);
+    assert.equal((await fetch(`http://127.0.0.1:${httpPorts[0]}/v1/payments.csv`)).status, 401);
   });
 
   test("has kept a member's events for their subscription, and nobody else's", async () => {
@@ -178,8 +189,8 @@ describe('the bank', { skip }, () => {
   });
 
   test('is upgraded node by node, and can be rolled back until the upgrade is finished', async () => {
-    project.edit('bank.proto', /(message Deposit [^]*?cents = 2;)/, '$1\n  string memo = 3 [(touchline.since) = 2];');
-    project.edit('main.cpp', 'bank_application()', 'bank_application().revision(2, "1.1.0")');
+    project.edit('bank.proto', /(message Deposit [^]*?cents = 2;)/, '$1\n  string memo = 3 [(touchline.since) = 3];');
+    project.edit('main.cpp', 'bank_application()', 'bank_application().revision(3, "1.2.0", touchline::touchline_0_4).version("1.2.0")');
     project.compile('bank');
     copyFileSync(path.join(project.build, 'bank'), inFolder('bank-2'));
     const replace = async (id, version) => {

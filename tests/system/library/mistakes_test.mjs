@@ -43,6 +43,7 @@ const atStart = [
   ['app.entity<counter>().revision(3, "2.0.0")', /Revision 3 is out of sequence/],
   ['app.entity<counter>().version("two")', /"two" is not a valid version/],
   ['app.entity<counter>().revision(2, "2.0.0").version("1.0.0")', /1.0.0 is older than the last revision/],
+  ['app.entity<counter>().route("GET /a", {}, {.name = "a"})', /The route "GET .a" has no function/],
   ['application{"My Counter", counter_messages()}.entity<counter>()', /The application's name/]
 ];
 
@@ -92,6 +93,7 @@ describe('the counter, built against the installed package', { skip }, () => {
   test('what only shows when the parts are put together stops the program with status 2', () => {
     const cases = atStart.map(([app], i) => `if (argc == ${i + 1}) return run(${app}, argc, argv);`);
     const undo = counter.edit('main.cpp', /int main[^]*/, `
+      #include <touchline/route.hpp>
       struct adder : counter { using messages = message_list<demo::Add>; };
       struct other : counter { static constexpr std::string_view kind = "other"; };
       struct reserved : counter { static constexpr std::string_view kind = "cluster"; };

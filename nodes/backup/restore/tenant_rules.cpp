@@ -1,10 +1,10 @@
-#include "nodes/records/store_check.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 
 #include "nodes/records/reading_check.hpp"
 
 namespace touchline::nodes {
 
-tl::expected<std::vector<std::string>, std::string> store_check::problems(
+tl::expected<std::vector<std::string>, std::string> tenant_rules::problems(
   const storage::store& from) const {
   auto found = check_reading(from);
   if (!found)

@@ -1,4 +1,4 @@
-// What only an application knows about moving one of its tenants.
+// What only an application knows about restoring and moving its tenants.
 #pragma once
 
 #include "actors/runtime/client.hpp"
@@ -40,6 +40,21 @@ class tenant_rules {
 public:
   virtual ~tenant_rules() = default;
 
+  /// What the command line calls a tenant: "shop" gives `restore --shop`. Without a name there is
+  /// no such option, and no `download` or `load`.
+  virtual std::string name() const { return {}; }
+
+  /// The help for that option.
+  virtual std::string restore_help() const { return "Restore only this " + name(); }
+
+  /// The tenant that a key on the command line selects.
+  virtual std::string tenant_of(std::string_view key) const { return std::string{key}; }
+
+  /// One line for each inconsistency in restored data, before it is put in place. The default
+  /// checks that every event and snapshot is readable. Fails if the store cannot be read.
+  virtual tl::expected<std::vector<std::string>, std::string> problems(
+    const storage::store& from) const;
+
   /// The tenants that can only be moved together with this one, itself included, the main one
   /// first. The store may hold only some of them; asking again with those gives more.
   virtual tl::expected<std::vector<std::string>, refusal> joined_tenants(
@@ -68,8 +83,8 @@ public:
     return {};
   }
 
-  /// Whether entities of a kind decide who may see the others. They are loaded first, because read
-  /// models follow the store whether or not a tenant is locked.
+  /// Whether entities of a kind decide who may see the others. They are loaded first, because views
+  /// follow the store whether or not a tenant is locked.
   virtual bool guards_privacy(std::string_view /*kind*/) const { return false; }
 
   /// How long a gateway may use a tenant's cached privacy settings. A load writes nothing for that

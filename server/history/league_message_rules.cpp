@@ -1,5 +1,7 @@
-#include "server/history/league_input_rules.hpp"
+#include "server/history/league_message_rules.hpp"
 
+#include "messages/league/matches/fixtures.hpp"
+#include "messages/runtime/catalogue.hpp"
 #include "server/history/kick_off.hpp"
 
 #include <nlohmann/json.hpp>
@@ -24,7 +26,7 @@ std::optional<std::string> check_score(const nlohmann::json& score) {
 
 } // namespace
 
-std::span<const required_fields> league_input_rules::required() const {
+std::span<const required_fields> league_message_rules::required() const {
   // Programs written for 0.1.0 omit the `numbers` when they are 0.
   static const std::vector<required_fields> all{
     {"touchline.Deduction", {}, {"points"}},
@@ -38,16 +40,27 @@ std::span<const required_fields> league_input_rules::required() const {
   return all;
 }
 
-const google::protobuf::FieldDescriptor* league_input_rules::mask_of(
+const google::protobuf::FieldDescriptor* league_message_rules::mask_of(
   const google::protobuf::Descriptor& type) const {
   return type.FindFieldByName("mask");
 }
 
-std::optional<field_mistake> league_input_rules::check(
+std::optional<field_mistake> league_message_rules::check(
   const google::protobuf::Message& message) const {
   if (auto wrong = check_time_zones(message))
     return field_mistake{"time_zone", std::move(*wrong)};
   return std::nullopt;
+}
+
+/// The first step of "Season completed" follows every result, so the default would count too many.
+std::optional<std::string> league_message_rules::flow_begun_by(uint32_t message,
+                                                               bool is_from_entity) const {
+  static const auto season_completed = catalogue_data::find("info.seasoncompleted")->number;
+  if (message == season_completed)
+    return "Season completed";
+  return message == number_of<FixtureListGenerate>
+           ? message_rules::flow_begun_by(message, is_from_entity)
+           : std::nullopt;
 }
 
 } // namespace touchline::nodes

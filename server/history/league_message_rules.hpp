@@ -1,18 +1,19 @@
 // What the league requires of written messages: numbers that must not be left out, masks, and time
-// zones that exist.
+// zones that exist. Also the messages that begin a flow inside another one.
 #pragma once
 
-#include "nodes/records/input_rules.hpp"
+#include "nodes/records/message_rules.hpp"
 
 namespace touchline::nodes {
 
-/// The league's input_rules.
-class league_input_rules final : public input_rules {
+/// The league's message_rules.
+class league_message_rules final : public message_rules {
 public:
   std::span<const required_fields> required() const override;
   const google::protobuf::FieldDescriptor* mask_of(
     const google::protobuf::Descriptor& type) const override;
   std::optional<field_mistake> check(const google::protobuf::Message& message) const override;
+  std::optional<std::string> flow_begun_by(uint32_t message, bool is_from_entity) const override;
 };
 
 } // namespace touchline::nodes

@@ -1,11 +1,12 @@
-// An application's checks of the messages that people and programs write, as JSON or as
-// FIELD=VALUE.
+// The rules about an application's messages that its catalogue cannot express: what a message that
+// is written as JSON or FIELD=VALUE must contain, and which flow a message begins.
 #pragma once
 
 #include "touchline/phrase.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -41,9 +42,9 @@ struct required_fields {
 };
 
 /// An extension. By default every message that parses is accepted.
-class input_rules {
+class message_rules {
 public:
-  virtual ~input_rules() = default;
+  virtual ~message_rules() = default;
 
   /// At most one entry for each type.
   virtual std::span<const required_fields> required() const { return {}; }
@@ -59,6 +60,10 @@ public:
   virtual std::optional<field_mistake> check(const google::protobuf::Message&) const {
     return std::nullopt;
   }
+
+  /// The name of the flow that a handled message begins inside its own flow. By default, an entity
+  /// begins one by sending its first step.
+  virtual std::optional<std::string> flow_begun_by(uint32_t message, bool is_from_entity) const;
 };
 
 } // namespace touchline::nodes

@@ -1,0 +1,14 @@
+// Runs an application's route on its query pool: the function, and then each chunk of its stream.
+#pragma once
+
+#include "nodes/front/dispatch/gateway.hpp"
+#include "nodes/front/dispatch/gateway_hooks.hpp"
+#include "touchline/route.hpp"
+
+namespace touchline::front {
+
+/// Responds to an exchange whose caller has the route's permission. Does not block.
+void call_route(gateway& services, gateway_hooks& hooks,
+                const touchline::detail::route_definition& declared, const shared_exchange& x);
+
+} // namespace touchline::front
