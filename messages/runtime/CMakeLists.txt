@@ -1,7 +1,7 @@
 # messages/runtime/: what every application's messages have in common, and the runtime's own messages.
 set(own_messages messages/runtime/account_deletion.proto messages/runtime/accounts.proto messages/runtime/calls.proto messages/runtime/cron_schedules.proto messages/runtime/deletion.proto messages/runtime/effects.proto messages/runtime/email_index.proto messages/runtime/erasure.proto messages/runtime/feeds.proto messages/runtime/loading.proto messages/runtime/operations.proto messages/runtime/service_tokens.proto messages/runtime/subscriptions.proto messages/runtime/webhooks.proto messages/runtime/workflows.proto)
 touchline_batch(hot messages/runtime/accounts messages/runtime/calls messages/runtime/record messages/runtime/workflows touchline/errors touchline/options)
-touchline_protos(runtime_protos touchline/errors.proto touchline/options.proto messages/runtime/record.proto ${own_messages})
+touchline_protos(runtime_protos touchline/errors.proto touchline/options.proto messages/runtime/query_options.proto messages/runtime/record.proto ${own_messages})
 
 add_executable(touchline_catalogue_generator generator/catalogue_generator.cpp catalogue_check.cpp)
 add_executable(Touchline::catalogue_generator ALIAS touchline_catalogue_generator)

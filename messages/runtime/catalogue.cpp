@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/operations.hpp"
+#include "messages/runtime/queries.hpp"
 #include "messages/runtime/runtime_messages.hpp"
 #include "touchline/options.pb.h"
 
@@ -231,6 +232,8 @@ const message_info* find(std::string_view name) {
 std::vector<std::string> addresses_of(const message_info& info,
                                       const google::protobuf::Message& body) {
   std::vector<std::string> result;
+  if (is_query(info))
+    return result;
   for (auto& receiver : info.receivers) {
     std::string address;
     if (append_address(body, receiver, address))
@@ -244,6 +247,9 @@ tl::expected<std::string, refusal> first_address_of(const message_info& info,
   if (info.is_effect)
     return tl::unexpected<refusal>{
       {UNSUPPORTED, info.name + " is an effect, which only entities can call."}};
+  if (is_query(info))
+    return tl::unexpected<refusal>{
+      {UNSUPPORTED, info.name + " is a query, which a gateway answers instead of an entity."}};
   if (info.receivers.empty())
     return tl::unexpected<refusal>{{INVALID_ARGUMENT, info.name + " has no receiver."}};
   const auto& receiver = info.receivers.front();
@@ -259,7 +265,7 @@ tl::expected<std::string, refusal> first_address_of(const message_info& info,
 } // namespace catalogue_data
 
 bool is_for_built_in(const message_info& info) {
-  return !info.receivers.empty()
+  return !info.receivers.empty() && !is_query(info)
          && catalogue_data::context_of_kind(info.receivers.front().kind)->is_built_in;
 }
 

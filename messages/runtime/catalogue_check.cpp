@@ -65,6 +65,13 @@ mistake check_receivers(const Descriptor& type) {
       return std::nullopt;
     return "is an EFFECT, which only entities can call. Remove its `receiver`, `allow` and `http`.";
   }
+  if (entry.receiver_size() == 1 && entry.receiver(0).context() == "front"
+      && entry.receiver(0).key().empty()) {
+    if (entry.mode() == READ && !entry.reply().empty() && !entry.aside())
+      return std::nullopt;
+    return "is a query, because it goes to the context \"front\". Give it `mode: READ` and a "
+           "`reply`, and no `aside`.";
+  }
   // The receivers of deadline.passed are only known when the application starts.
   if (entry.receiver().empty() && type.full_name() != "touchline.DeadlinePassed")
     return R"(has no receiver. Add one, such as receiver: { context: "wallet" key: "{wallet}" }.)";

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/queries.hpp"
 #include "text/program_name.hpp"
 #include "touchline/options.pb.h"
 
@@ -26,6 +27,7 @@ std::string introduction() {
            "- A (asynchronous): the reply is sent after the commit and contains \"accepted\" and "
            "the command's ID.\n"
            "- R (read): the message changes nothing.\n"
+           "- Q (query): a read that a function answers in the gateway, from views and entities.\n"
            "- E (effect): a function that may do I/O handles the message, so it has no "
            "receiver.\n\n"
            "A receiver is an address of the form `kind/key`, whose key is built from the message's "
@@ -37,6 +39,8 @@ std::string introduction() {
 std::string_view letter_of(const message_info& message) {
   if (message.is_effect)
     return "E";
+  if (is_query(message))
+    return "Q";
   const auto mode = message.mode;
   return mode == message_mode::synchronous ? "S" : mode == message_mode::asynchronous ? "A" : "R";
 }
@@ -57,7 +61,7 @@ std::string code(const std::string& text) {
 std::string receivers_of(const message_info& message) {
   std::vector<std::string> addresses;
   for (auto& x : message.receivers)
-    addresses.push_back(code(x.kind + '/' + x.key_template));
+    addresses.push_back(is_query(message) ? "any gateway" : code(x.kind + '/' + x.key_template));
   return joined(addresses, "<br>");
 }
 

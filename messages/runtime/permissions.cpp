@@ -74,6 +74,12 @@ bool is_open_to_services(const message_info& what) {
   return !what.allowed.empty() && !what.goes_to_any_kind() && !is_for_built_in(what);
 }
 
+bool is_open_to_viewers(const message_info& what) {
+  return std::ranges::any_of(what.allowed, [](const message_permission& x) {
+    return x.role == VIEWER && x.about == ANYONE;
+  });
+}
+
 refusal beyond_service_token(std::string_view account, std::string_view what) {
   return {FORBIDDEN, "The token of " + std::string{account} + " does not allow " + std::string{what}
                        + ". A service token can only send the messages that it was created for."};

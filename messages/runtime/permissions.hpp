@@ -23,6 +23,9 @@ inline bool is_service(std::string_view account) {
 /// messages manage rights or reach other entities.
 bool is_open_to_services(const message_info& what);
 
+/// Whether any viewer may send a message, and therefore a visitor where reads are public.
+bool is_open_to_viewers(const message_info& what);
+
 /// The refusal of everything that is not one of a service token's messages.
 refusal beyond_service_token(std::string_view account, std::string_view what);
 

@@ -1,5 +1,6 @@
 #include "nodes/records/direct_json.hpp"
 
+#include "messages/runtime/query_options.pb.h"
 #include "messages/runtime/redact.hpp"
 #include "nodes/records/message_json.hpp"
 
@@ -32,17 +33,15 @@ public:
     out_ += '{';
     for (int i = 0; i < type.field_count(); ++i) {
       const auto* field = type.field(i);
-      if (field->has_presence() && !values.HasField(message, field))
+      const bool is_null = !field->is_repeated() && field->options().GetExtension(json_null)
+                           && !values.HasField(message, field);
+      if (!is_null && field->has_presence() && !values.HasField(message, field))
         continue;
       out_.append("\"").append(field->name()).append("\":");
-      if (field->is_repeated()) {
-        out_ += '[';
-        for (int item = 0; item < values.FieldSize(message, field); ++item)
-          write_value(message, values, field, item);
-        close(']');
-      } else {
-        write_value(message, values, field, singular);
-      }
+      if (is_null)
+        out_ += "null";
+      else
+        write_field(message, values, field);
       if (out_.back() != ',')
         out_ += ',';
     }
@@ -85,6 +84,30 @@ private:
     out_ += '"';
   }
 
+  void write_field(const any_message& x, const google::protobuf::Reflection& values,
+                   const field_info* field) {
+    if (!field->is_repeated())
+      return write_value(x, values, field, singular);
+    out_ += '[';
+    for (int item = 0; item < values.FieldSize(x, field); ++item)
+      write_value(x, values, field, item);
+    close(']');
+  }
+
+  void write_scalar(std::string_view text, bool is_json) {
+    if (is_json)
+      out_ += text.empty() ? "null" : text;
+    else
+      write_text(text);
+  }
+
+  void write_part(const any_message& part, bool is_embedded) {
+    if (is_embedded)
+      write_field(part, *part.GetReflection(), part.GetDescriptor()->field(0));
+    else
+      write(part);
+  }
+
   /// Writes a comma after it.
   void write_value(const any_message& x, const google::protobuf::Reflection& values,
                    const field_info* field, int item) {
@@ -100,12 +123,14 @@ private:
                                          : values.GetRepeatedUInt32(x, field, item));
         break;
       case field_info::CPPTYPE_INT64:
-        write_text(std::to_string(is_single ? values.GetInt64(x, field)
-                                            : values.GetRepeatedInt64(x, field, item)));
+        write_scalar(std::to_string(is_single ? values.GetInt64(x, field)
+                                              : values.GetRepeatedInt64(x, field, item)),
+                     field->options().GetExtension(json_number));
         break;
       case field_info::CPPTYPE_UINT64:
-        write_text(std::to_string(is_single ? values.GetUInt64(x, field)
-                                            : values.GetRepeatedUInt64(x, field, item)));
+        write_scalar(std::to_string(is_single ? values.GetUInt64(x, field)
+                                              : values.GetRepeatedUInt64(x, field, item)),
+                     field->options().GetExtension(json_number));
         break;
       case field_info::CPPTYPE_BOOL:
         out_ += (is_single ? values.GetBool(x, field) : values.GetRepeatedBool(x, field, item))
@@ -122,13 +147,17 @@ private:
         break;
       }
       case field_info::CPPTYPE_STRING:
-        write_text(is_single ? values.GetStringReference(x, field, &scratch)
-                             : values.GetRepeatedStringReference(x, field, item, &scratch));
+        write_scalar(is_single ? values.GetStringReference(x, field, &scratch)
+                               : values.GetRepeatedStringReference(x, field, item, &scratch),
+                     field->options().GetExtension(json_embedded));
         break;
       default:
-        write(is_single ? values.GetMessage(x, field) : values.GetRepeatedMessage(x, field, item));
+        write_part(is_single ? values.GetMessage(x, field)
+                             : values.GetRepeatedMessage(x, field, item),
+                   field->options().GetExtension(json_embedded));
     }
-    out_ += ',';
+    if (out_.back() != ',')
+      out_ += ',';
   }
 
   std::string& out_;

@@ -10,7 +10,7 @@ class Message;
 namespace touchline::nodes {
 
 /// The same JSON value as `message_json`, several times faster. The text may differ in the order of
-/// fields and in escapes.
+/// fields and in escapes. Only this function applies the options of query_options.proto.
 std::string direct_json(const google::protobuf::Message& message);
 
 } // namespace touchline::nodes

@@ -1,4 +1,4 @@
-// The league's hand-written routes, by subject. The arguments must outlive the routes.
+// The league's queries and hand-written routes, by subject. The arguments must outlive the routes.
 #pragma once
 
 #include "nodes/front/dispatch/message_handler.hpp"
@@ -7,6 +7,10 @@
 #include <string>
 
 namespace touchline::front {
+
+/// Of the parameter `key`, in the OpenAPI document.
+inline constexpr const char* link_key_description
+  = "The key of a read-only link, as an alternative to a token";
 
 /// The path of a season, and its two parameters.
 inline std::string season_path(const std::string& rest) {
@@ -17,28 +21,25 @@ inline constexpr route_parameter league_in_path{"league", "path",
 inline constexpr route_parameter season_in_path{"season", "path",
                                                 "The season's key, such as 2022-23"};
 
-/// The list of leagues, and the minutes, history and changes of a season.
-void add_season_routes(route_list& routes, league_services& services);
-
-/// The preview of the next season.
-void add_rollover_routes(route_list& routes, league_services& services);
+/// The list of leagues.
+void add_league_list_route(route_list& routes, league_services& services);
 
 /// Joining a separate league as a division.
 void add_join_routes(route_list& routes, league_services& services);
 
 /// Drafts of a whole league, and new dates for matches.
-void add_schedule_routes(route_list& routes, league_services& services);
+void add_schedule_queries(application& app);
 
 /// The history of a league, with the commands that undo it.
-void add_history_routes(route_list& routes, league_services& services);
+void add_history_queries(application& app);
 
-/// One season of a whole league.
-void add_league_season_routes(route_list& routes, league_services& services);
+/// One season of a whole league, and the preview of the next.
+void add_season_queries(application& app);
 
 /// Tables and fixtures as CSV, workbooks, calendars and positions by round.
 void add_export_routes(route_list& routes, league_services& services, message_handler& messages);
 
-/// Importing a season, and drafting its fixture list.
+/// Importing a season.
 void add_import_routes(route_list& routes, league_services& services);
 
 /// The accounts of a pyramid or club, and links.
@@ -47,17 +48,18 @@ void add_league_account_routes(route_list& routes, league_services& services);
 /// One team's fixtures for whoever has its link.
 void add_team_link_routes(route_list& routes, league_services& services);
 
-/// The matches of an account's teams, and those that it referees.
-void add_account_match_routes(route_list& routes, league_services& services);
+/// The signed-in account's rights, matches and links.
+void add_own_account_queries(application& app);
 
 /// Downloading and loading all data of a league.
 void add_league_data_routes(route_list& routes, league_services& services);
 
 /// Finding, exporting and erasing a league's people.
+void add_person_queries(application& app);
 void add_person_routes(route_list& routes, league_services& services);
 
 /// Players with the same name and date of birth.
-void add_duplicate_routes(route_list& routes, league_services& services);
+void add_duplicate_queries(application& app);
 
 /// Whether a command adds, changes or registers players.
 bool may_make_duplicates(const message_info& info);
@@ -75,21 +77,21 @@ void refuse_reads_during_load(route_list& routes, league_services& services);
 void add_mail_routes(route_list& routes, gateway& services);
 
 /// The value that tells devices to drop their saved pages.
-void add_edition_route(route_list& routes, league_services& services);
+void add_edition_query(application& app);
 
 /// A league's web app manifest.
 void add_manifest_route(route_list& routes, league_services& services);
-
-/// "https://league.example": the server as the client knows it. Empty if the request does not say.
-std::string origin_of(const exchange& x);
 
 /// Responds with the web app's page for the request's path, which may be "Page not found".
 void serve_league_page(league_services& services, const shared_exchange& x);
 
 /// robots.txt and sitemap.xml.
-void add_crawler_routes(route_list& routes, league_services& services);
+void add_crawler_routes(application& app);
 
-/// A league's home page and legal texts, and the search.
+/// The search for leagues and teams.
+void add_search_query(application& app);
+
+/// A league's home page and legal texts.
 void add_home_routes(route_list& routes, league_services& services);
 
 /// The pages that are about a league, and its crest.

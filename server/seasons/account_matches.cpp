@@ -11,15 +11,14 @@
 #include "messages/league/site/site.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "messages/runtime/text.hpp"
-#include "server/history/known_seasons.hpp"
-#include "server/seasons/league_season.hpp"
 #include "server/seasons/optional_reads.hpp"
-#include "server/seasons/schedule_phrases.hpp"
 #include "server/seasons/suspended_offers.hpp"
+#include "server/views/league_structure.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -78,18 +77,17 @@ class account_match_reader {
 public:
   account_match_reader(league_access& access, const Grant& who, const AccountMatchesRequest& asked,
                        const publication_lookup& published, int64_t now_ms)
-    : access_{access},
-      reads_{access},
+    : reads_{access},
       who_{who},
       asked_{asked},
       published_{published},
       squads_since_ms_{now_ms - int64_t{referee_squad_days} * 24 * 60 * 60'000} {}
 
-  tl::expected<AccountMatches, refusal> read(const League& league) {
-    if (!asked_.season().empty())
-      add_asked_season(league);
-    else if (!add_current_seasons(league))
-      return tl::unexpected{refusal{UNAVAILABLE, league_unreadable()}};
+  tl::expected<AccountMatches, refusal> read(const league_structure& structure) {
+    if (asked_.season().empty())
+      add_current_seasons(structure);
+    else
+      add_asked_season(structure.league);
     add_suspended_offers();
     if (const auto& failure = reads_.failure())
       return tl::unexpected{*failure};
@@ -111,17 +109,18 @@ private:
   }
 
   /// The league's latest season, and the competitions of the season before that are unfinished.
-  /// False if the store cannot be read.
-  bool add_current_seasons(const League& league) {
+  void add_current_seasons(const league_structure& structure) {
+    const auto& league = structure.league;
     std::vector<std::pair<std::string, std::string>> stored;
     // The last two seasons of each division. A league of only cups goes by those.
     std::set<std::string> recent;
     for (const auto* competitions : {&league.divisions(), &league.cups()})
       for (const auto& x : *competitions) {
-        const auto seasons = newest_seasons_of(access_.store(), x.league(), 2);
-        if (!seasons)
-          return false;
-        for (const auto& season : *seasons) {
+        const auto* found = structure.find(x.league());
+        if (!found)
+          continue;
+        for (const auto& season :
+             std::span{found->seasons}.last(std::min<size_t>(found->seasons.size(), 2))) {
           stored.emplace_back(x.league(), season);
           if (!x.cup() || league.divisions().empty())
             recent.insert(season);
@@ -134,7 +133,6 @@ private:
       if (auto list = read_list(key, season); is_latest || !list.complete())
         add_list(std::move(list));
     }
-    return true;
   }
 
   bool is_wanted(const FixtureList& list, const std::string& team) const {
@@ -266,7 +264,6 @@ private:
     return reply.ParseFromString(body) ? std::move(reply) : Reply{};
   }
 
-  league_access& access_;
   optional_reads reads_;
   const Grant& who_;
   const AccountMatchesRequest& asked_;
@@ -277,7 +274,8 @@ private:
 
 } // namespace
 
-tl::expected<AccountMatches, refusal> read_account_matches(league_access& access, const Grant& who,
+tl::expected<AccountMatches, refusal> read_account_matches(league_access& access,
+                                                           view_reader& views, const Grant& who,
                                                            const AccountMatchesRequest& asked,
                                                            const publication_lookup& published,
                                                            int64_t now_ms) {
@@ -291,7 +289,7 @@ tl::expected<AccountMatches, refusal> read_account_matches(league_access& access
     if (auto why = check_permission(who, *catalogue_data::find(number_of<DeskGet>), question))
       return tl::unexpected{*why};
   }
-  const auto league = read_league(access, asked.pyramid());
+  const auto league = read_joined_structure(views, asked.pyramid());
   if (!league)
     return tl::unexpected{league.error()};
   return account_match_reader{access, who, asked, published, now_ms}.read(*league);

@@ -4,6 +4,7 @@
 #include "messages/league/matches/account_matches.hpp"
 #include "messages/league/privacy/publication.hpp"
 #include "nodes/access/league_access.hpp"
+#include "touchline/view.hpp"
 
 #include <tl/expected.hpp>
 
@@ -21,7 +22,8 @@ inline constexpr int referee_squad_days = 28;
 
 /// Each part is checked and filtered as if `who` had sent its read message, except that a referee
 /// sees all players of their own matches. Blocks.
-tl::expected<AccountMatches, refusal> read_account_matches(league_access& access, const Grant& who,
+tl::expected<AccountMatches, refusal> read_account_matches(league_access& access,
+                                                           view_reader& views, const Grant& who,
                                                            const AccountMatchesRequest& asked,
                                                            const publication_lookup& published,
                                                            int64_t now_ms);

@@ -60,7 +60,8 @@ export function operationsOf(document) {
   const out = new Map();
   for (const [path, methods] of Object.entries(document.paths))
     for (const [method, said] of Object.entries(methods)) {
-      if (!said['x-allow']) continue;
+      // Queries change nothing, so they have no form.
+      if (!said['x-allow'] || said.tags[0] === 'front') continue;
       const body = said.requestBody?.content['application/json']?.schema;
       const inPath = said.parameters.filter(x => x.in === 'path');
       out.set(said.operationId, {

@@ -1,6 +1,7 @@
 #include "actors/runtime/entities/handler_mistakes.hpp"
 
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/queries.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -28,6 +29,10 @@ std::optional<std::string> find_answer_mistake(const header& head, uint32_t numb
 std::optional<std::string> find_lost_message(uint32_t number, const encoded_decision& decided) {
   for (const auto& message : decided.messages) {
     const auto& info = *catalogue_data::find(message.number);
+    if (!message.call && is_query(info))
+      return fmt::format("The handler of {} sends the query {}, which only clients can send. Call "
+                         "a read of an entity instead.",
+                         catalogue_data::find(number)->name, info.name);
     if (!message.call && !info.receivers.empty()
         && catalogue_data::addresses_of(info, *message.body).empty())
       return fmt::format("The handler of {} sends {}, which reaches no receiver because a field "

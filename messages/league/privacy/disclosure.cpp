@@ -1,7 +1,9 @@
 #include "messages/league/privacy/disclosure.hpp"
 
+#include "messages/league/privacy/query_subject.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "messages/runtime/queries.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -161,6 +163,8 @@ message_subject subject_of(const message_info& info, const Message& message) {
   message_subject out;
   if (auto addresses = catalogue_data::addresses_of(info, message); !addresses.empty())
     out.pyramid = pyramid_of_address(addresses.front());
+  else if (is_query(info))
+    out.pyramid = pyramid_of_address(query_address(info, message));
   const auto* field = message.GetDescriptor()->FindFieldByName("team");
   if (field && field->type() == FieldDescriptor::TYPE_STRING && !field->is_repeated())
     out.team = message.GetReflection()->GetString(message, field);

@@ -5,8 +5,11 @@
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/privacy/link_accounts.hpp"
 #include "messages/league/privacy/publication.hpp"
+#include "messages/league/privacy/query_subject.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "messages/runtime/permissions.hpp"
+#include "messages/runtime/queries.hpp"
 #include "messages/runtime/text.hpp"
 #include "touchline/options.pb.h"
 
@@ -47,11 +50,40 @@ void add_pyramids(const Message& body, std::vector<std::string>& out) {
   }
 }
 
+/// Null for a message that is not a query.
+const message_info* query_of(const Message& body) {
+  const auto* info
+    = catalogue_data::find(body.GetDescriptor()->options().GetExtension(catalogue).number());
+  return info && is_query(*info) ? info : nullptr;
+}
+
+/// The league in a query's route; empty for any other message.
+std::string pyramid_of_query(const Message& body) {
+  const auto* info = query_of(body);
+  return info ? subject_of(*info, body).pyramid : std::string{};
+}
+
+/// Whether a query is for the administrators of a league, and the account is not one of them.
+bool needs_administrator(const Grant& who, const Message& body) {
+  const auto pyramid = pyramid_of_query(body);
+  return !pyramid.empty() && !sees_all(who, pyramid) && !is_service(who.account())
+         && std::ranges::all_of(body.GetDescriptor()->options().GetExtension(catalogue).allow(),
+                                [](const Permission& x) {
+                                  return x.role() == OPERATOR || x.role() == LEAGUE_ADMINISTRATOR;
+                                });
+}
+
 bool is_about_own_league(const Grant& who, const Message& body) {
   if (who.account().find('/') == std::string::npos)
     return !who.account().empty();
+  // A query's other fields only select from that league's data.
+  if (const auto pyramid = pyramid_of_query(body); !pyramid.empty())
+    return belongs_to(who, pyramid);
   std::vector<std::string> named;
   add_pyramids(body, named);
+  // Where a query's league is optional, the default is the account's own.
+  if (const auto* info = named.empty() ? query_of(body) : nullptr)
+    return query_address(*info, body).empty();
   return !named.empty()
          && std::ranges::all_of(named, [&who](auto& x) { return belongs_to(who, x); });
 }
@@ -122,10 +154,7 @@ std::optional<phrase> check_sponsors(const access_policy::key_list& sponsors, bo
 std::set<std::string, std::less<>> open_kinds() {
   std::set<std::string> contexts;
   for (auto& info : catalogue_data::messages())
-    if (info.mode == message_mode::read
-        && std::ranges::any_of(info.allowed, [](const message_permission& x) {
-             return x.role == VIEWER && x.about == ANYONE;
-           }))
+    if (info.mode == message_mode::read && !is_query(info) && is_open_to_viewers(info))
       contexts.insert(info.receivers.front().context);
   std::set<std::string, std::less<>> out;
   for (auto& info : catalogue_data::messages())
@@ -238,6 +267,8 @@ std::string_view league_policy::operators_accounts() const {
 
 /// What takes the word of somebody else as well, and how to ask for it.
 std::optional<refusal> league_policy::check_consent(const Grant& who, const Message& body) const {
+  if (needs_administrator(who, body))
+    return refusal{FORBIDDEN, for_administrators_only()};
   const auto* sale = dynamic_cast<const TransferOut*>(&body);
   if (who.role() == TEAM_OWNER && sale && sale->to_team().empty() && sale->fee().minor_units() > 0)
     return refusal{FORBIDDEN,

@@ -4,8 +4,8 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
-#include "nodes/records/input_rules.hpp"
 #include "nodes/records/message_fields.hpp"
+#include "nodes/records/message_rules.hpp"
 #include "nodes/records/needed_fields.hpp"
 #include "nodes/security/password.hpp"
 #include "text/trimmed.hpp"
@@ -323,7 +323,7 @@ tl::expected<void, problem> read_fields(const path_match& where, const http_requ
   // Other nodes could not read it, and could not say why.
   if (auto why = check_text_fields(out))
     return wrong(0, *why);
-  if (auto why = nodes::extension<nodes::input_rules>().check(out))
+  if (auto why = nodes::extension<nodes::message_rules>().check(out))
     return wrong(0, why->text, why->path);
   return {};
 }
@@ -334,7 +334,7 @@ tl::expected<std::shared_ptr<Message>, problem> read_message(const route_match& 
   const auto& info = *where.found->info;
   std::shared_ptr<Message> out{
     MessageFactory::generated_factory()->GetPrototype(info.descriptor)->New()};
-  const auto has_body = info.mode != message_mode::read;
+  const auto has_body = where.found->has_body();
   if (auto read = read_fields({where.fields, where.malformed}, request, has_body, *out, warnings);
       !read)
     return tl::unexpected{read.error()};

@@ -1,6 +1,7 @@
 #include "nodes/front/api/message_schemas.hpp"
 
 #include "messages/runtime/access_policy.hpp"
+#include "messages/runtime/query_options.pb.h"
 #include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/api/json_schema.hpp"
@@ -92,10 +93,23 @@ json schema_set::of_fields(const Descriptor& type, const std::set<std::string>& 
 json schema_set::of_field(const FieldDescriptor& field) {
   if (field.is_map())
     return json_schema::map_of(of_value(*field.message_type()->map_value()));
-  return field.is_repeated() ? json_schema::list_of(of_value(field)) : of_value(field);
+  if (field.is_repeated())
+    return json_schema::list_of(of_value(field));
+  auto out = of_value(field);
+  if (!field.options().GetExtension(json_null))
+    return out;
+  if (!out.contains("type") || !out["type"].is_string())
+    return {{"anyOf", json::array({std::move(out), {{"type", "null"}}})}};
+  out["type"] = json::array({out["type"], "null"});
+  return out;
 }
 
 json schema_set::of_value(const FieldDescriptor& field) {
+  if (field.options().GetExtension(json_number))
+    return {{"type", "integer"}};
+  if (field.options().GetExtension(json_embedded))
+    return field.message_type() ? of_field(*field.message_type()->field(0))
+                                : json{{"type", "object"}};
   switch (field.cpp_type()) {
     case FieldDescriptor::CPPTYPE_INT32:
       return {{"type", "integer"}, {"format", "int32"}};

@@ -2,6 +2,8 @@
 
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/catalogue_check.hpp"
+#include "messages/runtime/queries.hpp"
+#include "messages/runtime/query_options.pb.h"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
@@ -107,6 +109,16 @@ std::set<std::string> path_fields(const route& x) {
   return out;
 }
 
+/// For a route that combines entities and can be answered from replicas.
+json replica_parameter() {
+  return {{"name", "Touchline-Consistency"},
+          {"in", "header"},
+          {"required", false},
+          {"description", "With `replica`, a visitor is also answered while partitions have no "
+                          "leader. Such a response has the header Touchline-Stale."},
+          {"schema", {{"type", "string"}, {"enum", json::array({"leader", "replica"})}}}};
+}
+
 json parameters_of(const route& x, schema_set& schemas) {
   json out = json::array();
   auto in_path = path_fields(x);
@@ -129,9 +141,13 @@ json parameters_of(const route& x, schema_set& schemas) {
                    {"schema", {{"type", "string"}}}});
   };
   const bool is_credential = !credential_fields(x.info->number).empty();
-  if (x.info->mode == message_mode::read) {
+  if (!x.has_body())
     add_header("If-None-Match",
                "An ETag from an earlier response. The status is 304 if it still matches.");
+  if (is_query(*x.info)) {
+    if (type.options().GetExtension(reads_replicas))
+      out.push_back(replica_parameter());
+  } else if (x.info->mode == message_mode::read) {
     add_header("Touchline-Consistency",
                "Who answers: the leader (the default), a leader that a majority has just "
                "confirmed, or any replica.");
@@ -157,6 +173,9 @@ json parameters_of(const route& x, schema_set& schemas) {
 }
 
 json body_schema(const route& x, schema_set& schemas) {
+  // The released bodies of queries also list the fields of their paths.
+  if (is_query(*x.info))
+    return schemas.of_message(*x.info->descriptor);
   auto fields = credential_fields(x.info->number);
   if (fields.empty())
     return schemas.of_fields(*x.info->descriptor, path_fields(x));
@@ -223,6 +242,15 @@ json read_responses(const message_info& info, schema_set& schemas) {
         {"Touchline-Stale", "Present if a replica without a leader has answered: the seconds since "
                             "it was last known to be up to date."}})},
     {"content", content(answer_schema(info, schemas))}};
+  if (is_query(info)) {
+    auto& sent = read["headers"];
+    sent.erase("Touchline-Position");
+    if (!info.descriptor->options().GetExtension(reads_replicas))
+      sent.erase("Touchline-Stale");
+    sent.update(
+      headers({{"Touchline-Incomplete",
+                "true if the response lacks the rows of an entity that is damaged or blocked."}}));
+  }
   return {{"200", std::move(read)}, {"304", not_modified()}, {"default", refused()}};
 }
 
@@ -271,7 +299,7 @@ json operation_of(const route& x, const route_table& routes, schema_set& schemas
   for (auto& who : info.allowed)
     out["x-allow"].push_back({{"role", Role_Name(who.role)}, {"about", About_Name(who.about)}});
   // A DELETE has a body only for fields that are not in the path.
-  if (info.mode != message_mode::read
+  if (x.has_body()
       && (x.method != "DELETE"
           || std::cmp_less(path_fields(x).size(), info.descriptor->field_count())))
     out["requestBody"] = {{"required", !credential_fields(info.number).empty()},
@@ -292,13 +320,7 @@ json operation_of(const custom_route& x) {
                           {"description", parameter.description},
                           {"schema", {{"type", parameter.type}}}});
   if (x.reads_replicas)
-    parameters.push_back(
-      {{"name", "Touchline-Consistency"},
-       {"in", "header"},
-       {"required", false},
-       {"description", "With `replica`, a visitor is also answered while partitions have no "
-                       "leader. Such a response has the header Touchline-Stale."},
-       {"schema", {{"type", "string"}, {"enum", json::array({"leader", "replica"})}}}});
+    parameters.push_back(replica_parameter());
   auto schema = about.response.name.empty() ? json_schema::text() : reference(about.response.name);
   json answer{{"description", about.summary},
               {"content", content(std::move(schema), about.content_type.c_str())}};

@@ -2,9 +2,11 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "messages/runtime/queries.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/http/problem.hpp"
+#include "nodes/records/direct_json.hpp"
 #include "nodes/records/message_json.hpp"
 
 #include <google/protobuf/text_format.h>
@@ -112,6 +114,11 @@ http_response read_response(const packed_text& text, const http_request& request
 
 tl::expected<std::string, problem> text_of_read(const answered_operation& x) {
   auto body = body_of_answer(*x.what.info, x.reply);
+  if (is_query(*x.what.info) && !body)
+    return tl::unexpected{wrong(HANDLER_FAILED, "The reply of the query " + x.what.info->name
+                                                  + " has text that is not valid UTF-8.")};
+  if (is_query(*x.what.info) && !x.shown)
+    return nodes::direct_json(*body);
   if (!x.shown)
     return body ? answer_json(*body) : "{}";
   if (!body)

@@ -1,5 +1,6 @@
 #include "nodes/front/api/route_table.hpp"
 
+#include "messages/runtime/queries.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 
 #include <algorithm>
@@ -60,6 +61,10 @@ void take_fields(const std::vector<std::string>& segments,
 std::string_view parameter_of(std::string_view segment) {
   return segment.starts_with('{') && segment.ends_with('}') ? segment.substr(1, segment.size() - 2)
                                                             : std::string_view{};
+}
+
+bool route::has_body() const {
+  return info->mode != message_mode::read || (is_query(*info) && method != "GET");
 }
 
 std::string path_match::field(std::string_view name) const {

@@ -23,6 +23,9 @@ struct route {
   std::string path;
   /// The parts of the path; "{wallet}" stands for the message's field `wallet`.
   std::vector<std::string> segments;
+
+  /// Whether the other fields are in the request's body, rather than in its query string.
+  bool has_body() const;
 };
 
 /// What was found for a method and a path.

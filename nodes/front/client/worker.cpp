@@ -1,8 +1,16 @@
 #include "nodes/front/client/worker.hpp"
 
+#include <system_error>
+
 namespace touchline::front {
 
-worker::worker(std::size_t max_waiting) : max_waiting_{max_waiting}, thread_{[this] { run(); }} {}
+worker::worker(std::size_t max_waiting) : worker{max_waiting, 1} {
+  threads_.emplace_back([this] { run(); });
+}
+
+worker::worker(std::size_t max_waiting, std::size_t max_threads)
+  : max_waiting_{max_waiting},
+    max_threads_{max_threads} {}
 
 worker::~worker() {
   close();
@@ -13,15 +21,30 @@ void worker::close() {
     std::lock_guard guard{mutex_};
     ending_ = true;
   }
-  came_.notify_one();
-  if (thread_.joinable())
-    thread_.join();
+  came_.notify_all();
+  for (auto& thread : threads_)
+    if (thread.joinable())
+      thread.join();
+}
+
+bool worker::start_thread() {
+  if (threads_.size() == max_threads_)
+    return false;
+  try {
+    threads_.emplace_back([this] { run(); });
+  } catch (const std::system_error&) {
+    return false;
+  }
+  return true;
 }
 
 bool worker::post(std::function<void()> job) {
   {
     std::lock_guard guard{mutex_};
-    if (ending_ || jobs_.size() >= max_waiting_) {
+    if (!ending_ && running_ + jobs_.size() >= threads_.size())
+      start_thread();
+    // A job that an idle thread is about to take does not count as waiting.
+    if (ending_ || threads_.empty() || running_ + jobs_.size() >= threads_.size() + max_waiting_) {
       ++refused_;
       return false;
     }
@@ -41,6 +64,11 @@ std::size_t worker::refused() const {
   return refused_;
 }
 
+std::size_t worker::running() const {
+  const std::lock_guard guard{mutex_};
+  return running_;
+}
+
 void worker::run() {
   std::unique_lock guard{mutex_};
   for (;;) {
@@ -49,10 +77,12 @@ void worker::run() {
       return;
     auto job = std::move(jobs_.front());
     jobs_.pop_front();
+    ++running_;
     guard.unlock();
     job();
     job = nullptr;
     guard.lock();
+    --running_;
   }
 }
 

@@ -1,4 +1,4 @@
-// A thread with a bounded queue, for jobs that take long or block.
+// Threads with a bounded queue, for jobs that take long or block.
 #pragma once
 
 #include <condition_variable>
@@ -7,6 +7,7 @@
 #include <functional>
 #include <mutex>
 #include <thread>
+#include <vector>
 
 namespace touchline::front {
 
@@ -16,10 +17,13 @@ inline constexpr std::size_t max_waiting_jobs = 32;
 /// The same for short jobs that many callers ask for at once.
 inline constexpr std::size_t max_waiting_short_jobs = 1'024;
 
-/// Runs jobs one after the other.
+/// Starts jobs in the order in which they were posted.
 class worker {
 public:
+  /// Has one thread, which starts at once.
   explicit worker(std::size_t max_waiting = max_waiting_jobs);
+  /// Starts a thread whenever a job finds all others busy, up to `max_threads`.
+  worker(std::size_t max_waiting, std::size_t max_threads);
   worker(const worker&) = delete;
   worker& operator=(const worker&) = delete;
 
@@ -36,16 +40,25 @@ public:
   std::size_t waiting() const;
   std::size_t refused() const;
 
+  /// The jobs that are running.
+  std::size_t running() const;
+
 private:
+  bool start_thread();
   void run();
 
   const std::size_t max_waiting_;
+  const std::size_t max_threads_;
   std::size_t refused_ = 0;
+  std::size_t running_ = 0;
   mutable std::mutex mutex_;
   std::condition_variable came_;
   std::deque<std::function<void()>> jobs_;
   bool ending_ = false;
-  std::thread thread_;
+  std::vector<std::thread> threads_;
 };
+
+/// Is told of a worker and its name.
+using worker_visitor = std::function<void(const char* name, const worker&)>;
 
 } // namespace touchline::front

@@ -1,5 +1,6 @@
 #include "nodes/front/dispatch/conditions.hpp"
 
+#include "messages/runtime/queries.hpp"
 #include "nodes/front/http/entity_tag.hpp"
 
 namespace touchline::front {
@@ -32,6 +33,9 @@ problem changed_meanwhile(const std::string& etag) {
 route_match find_read(const route_table& routes, std::string path, std::string& found) {
   for (;; path.resize(path.rfind('/'))) {
     auto match = routes.match("GET", path);
+    // A query has no position, which a conditional command's id is derived from.
+    if (match.found && is_query(*match.found->info))
+      match = {};
     if (match.found || path.find('/', 1) == std::string::npos) {
       found = std::move(path);
       return match;

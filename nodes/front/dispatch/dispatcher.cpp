@@ -1,5 +1,8 @@
 #include "nodes/front/dispatch/dispatcher.hpp"
 
+#include "messages/runtime/permissions.hpp"
+#include "messages/runtime/queries.hpp"
+#include "messages/runtime/query_options.pb.h"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/dispatch/authorization.hpp"
 #include "nodes/front/dispatch/conditions.hpp"
@@ -123,6 +126,13 @@ void dispatcher::handle_message(const shared_exchange& x) {
     return x->respond(about_methods(x->request, where.methods));
   x->operation = where.found->info->name;
   x->is_reading = where.found->info->mode == message_mode::read;
+  if (const auto& info = *where.found->info; is_query(info)) {
+    if (const auto why = check_combined_read(x->wanted))
+      return x->refuse(*why);
+    if (!info.descriptor->options().GetExtension(reads_replicas))
+      x->wanted = {};
+    x->is_reading = is_open_to_viewers(info);
+  }
   x->shown = hooks_.rendering_for(*where.found->info, x->request);
   authenticate(services_, hooks_, x, [this, x] { messages_.serve(x); });
 }

@@ -59,14 +59,21 @@ bool gateway::admit(exchange& x, const std::optional<std::string>& token) {
   return false;
 }
 
-void gateway::ask_models(const shared_exchange& x, model_keeper::query respond) {
-  models.ask(std::move(respond), [x](const problem& why) { x->refuse(why); });
+void gateway::each_worker(const worker_visitor& visit) const {
+  visit("visitors", store_worker);
+  visit("flows", flow_worker);
+  visit("operators", operator_worker);
+  visit("views", view_worker);
+  visit("accounts", account_worker);
+  visit("metrics", metrics_worker);
 }
 
 void gateway::close_readers() {
+  queries.close();
   store_worker.close();
   flow_worker.close();
   operator_worker.close();
+  view_worker.close();
   metrics_worker.close();
 }
 

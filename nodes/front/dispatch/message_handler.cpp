@@ -4,6 +4,8 @@
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/permissions.hpp"
+#include "messages/runtime/queries.hpp"
+#include "messages/runtime/query_options.pb.h"
 #include "messages/runtime/record.pb.h"
 #include "nodes/access/last_administrator.hpp"
 #include "nodes/front/accounts/credentials.hpp"
@@ -13,6 +15,7 @@
 #include "nodes/front/dispatch/password_messages.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/entity_tag.hpp"
+#include "nodes/front/queries/query_dispatch.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -26,7 +29,8 @@ namespace {
 http_response response_of_read(const exchange& x, const packed_text& text, const answer& reply) {
   auto out = read_response(text, x.request, x.is_for_everybody);
   // How fresh it is: what the entity had recorded, all of it committed.
-  out.set("Touchline-Position", std::to_string(reply.position));
+  if (!is_query(*x.where.found->info))
+    out.set("Touchline-Position", std::to_string(reply.position));
   return out;
 }
 
@@ -47,6 +51,9 @@ void message_handler::serve(const shared_exchange& x) {
       forbidden->code = UNAUTHENTICATED;
     return x->refuse(problem_of(*forbidden));
   }
+  if (is_query(info))
+    return dispatch_query(services_, hooks_, x,
+                          [this, x](const answer& reply) { finish_query(x, reply); });
   if (info.mode == message_mode::read)
     return hooks_.when_readable(x, [this, x] { send_read(x); });
   if (auto why = hooks_.check_command(*x))
@@ -172,6 +179,20 @@ void message_handler::finish_command(const shared_exchange& x, const answer& rep
         = nodes::invitation_code(services_.key, {details.account(), details.invitation()});
       out.body = body.dump();
     }
+  x->respond(std::move(out));
+}
+
+void message_handler::finish_query(const shared_exchange& x, const answer& reply) {
+  const auto& what = *x->where.found;
+  const bool is_stored = !what.info->descriptor->options().GetExtension(no_store);
+  if (is_stored && what.method == "GET")
+    return finish_read(x, reply);
+  auto text = text_of_read({what, *x->message, reply});
+  if (!text)
+    return x->refuse(text.error());
+  auto out = response_of_read(*x, {std::move(*text), "application/json"}, reply);
+  if (!is_stored)
+    out.set("Cache-Control", "no-store");
   x->respond(std::move(out));
 }
 

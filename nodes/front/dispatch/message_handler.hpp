@@ -28,6 +28,7 @@ private:
   void send_read(const shared_exchange& x);
   void take_answer(const shared_exchange& x, const answer& reply, int64_t retry_after_ms);
   void finish_command(const shared_exchange& x, const answer& reply);
+  void finish_query(const shared_exchange& x, const answer& reply);
   void finish_read(const shared_exchange& x, const answer& reply);
   void finish_with_stamp(const shared_exchange& x, const answer& reply);
 

@@ -7,7 +7,7 @@ namespace touchline::front {
 void open_to_sites(http_response& out) {
   out.set("Access-Control-Allow-Origin", "*");
   out.set("Access-Control-Expose-Headers",
-          "ETag, Retry-After, Touchline-Position, Touchline-Stale");
+          "ETag, Retry-After, Touchline-Position, Touchline-Stale, Touchline-Incomplete");
 }
 
 void answer_preflight(const http_request& request, http_response& out) {

@@ -1,5 +1,7 @@
 #include "server/routes/access/league_problems.hpp"
 
+#include "messages/league/privacy/query_subject.hpp"
+
 namespace touchline::front {
 
 problem removed_league() {
@@ -8,8 +10,7 @@ problem removed_league() {
 }
 
 problem administrators_only() {
-  return wrong(FORBIDDEN, phrase("route.administrators-only",
-                                 "Only the league's administrators can do this."));
+  return wrong(FORBIDDEN, for_administrators_only());
 }
 
 problem private_league(const Grant& who) {

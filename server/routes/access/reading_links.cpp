@@ -9,7 +9,7 @@
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/credentials.hpp"
-#include "nodes/front/http/percent_encoding.hpp"
+#include "nodes/records/direct_json.hpp"
 #include "nodes/security/password.hpp"
 #include "server/routes/access/link_keys.hpp"
 #include "server/routes/site/moved_teams.hpp"
@@ -87,19 +87,20 @@ tl::expected<std::vector<std::optional<AccountDetails>>, problem> read_links(
   return out;
 }
 
-json link_json(const AccountDetails& x) {
-  json out{{"link", x.account()},
-           {"name", x.name()},
-           {"league", std::string{tenant_of_account(x.account())}}};
+Link describe_link(const AccountDetails& x) {
+  Link out;
+  out.set_link(x.account());
+  out.set_name(x.name());
+  out.set_league(std::string{tenant_of_account(x.account())});
   if (!x.teams().empty())
-    out["team"] = x.teams(0);
+    out.set_team(x.teams(0));
   return out;
 }
 
-http_response done_with(const json& body, unsigned status = 200) {
+http_response done_with(const Link& body, unsigned status = 200) {
   http_response out;
   out.status = status;
-  out.body = body.dump();
+  out.body = nodes::direct_json(body);
   out.set("Content-Type", "application/json");
   out.set("Cache-Control", "no-store");
   return out;
@@ -229,40 +230,10 @@ http_response add_link(const http_request& request, const Grant& holder,
   auto made = place_link(std::move(wanted), link_prefix(*pyramid, holder), holder, services);
   if (!made)
     return response_of(made.error());
-  auto out = link_json(*made);
-  out["key"] = link_key(services.key, *scope, holder.account(), *made);
+  auto out = describe_link(*made);
+  out.set_key(link_key(services.key, *scope, holder.account(), *made));
   constexpr unsigned created_status = 201;
   return done_with(out, created_status);
-}
-
-http_response list_links(const http_request& request, const Grant& holder,
-                         const link_services& services) {
-  auto parameters = query_parameters(request.query);
-  std::string league;
-  for (auto& [name, value] :
-       parameters.value_or(std::vector<std::pair<std::string, std::string>>{}))
-    if (name == "league")
-      league = value;
-    else
-      return response_of(wrong(
-        INVALID_ARGUMENT, "Unknown parameter " + excerpt(name) + ". The only parameter is league.",
-        excerpt(name)));
-  auto pyramid = pyramid_for(league, holder);
-  if (!pyramid)
-    return response_of(pyramid.error());
-  const auto known = read_links(link_prefix(*pyramid, holder), holder, services);
-  if (!known)
-    return response_of(known.error());
-  auto links = json::array();
-  for (const auto& x : *known) {
-    if (!x || x->suspended())
-      continue;
-    links.push_back(link_json(*x));
-    // Officials send the same link to each new parent.
-    if (!x->teams().empty())
-      links.back()["key"] = link_key(services.key, link_scope::team, holder.account(), *x);
-  }
-  return done_with({{"links", std::move(links)}});
 }
 
 /// Of one's own, or as an administrator of the pyramid.
@@ -281,17 +252,34 @@ http_response revoke_link(const std::string& link, const Grant& holder, actors::
   update.set_account(link);
   update.set_suspended(true);
   auto revoked = send(client, update);
-  return revoked ? done_with(link_json(*revoked)) : response_of(revoked.error());
+  return revoked ? done_with(describe_link(*revoked)) : response_of(revoked.error());
 }
 
 } // namespace
 
+tl::expected<Links, problem> list_links(const std::string& league, const Grant& holder,
+                                        const link_services& services) {
+  const auto known = pyramid_for(league, holder).and_then([&](const std::string& pyramid) {
+    return read_links(link_prefix(pyramid, holder), holder, services);
+  });
+  if (!known)
+    return tl::unexpected{known.error()};
+  Links out;
+  for (const auto& x : *known) {
+    if (!x || x->suspended())
+      continue;
+    auto& link = *out.add_links() = describe_link(*x);
+    // Officials send the same link to each new parent.
+    if (link.has_team())
+      link.set_key(link_key(services.key, link_scope::team, holder.account(), *x));
+  }
+  return out;
+}
+
 http_response answer_links(const http_request& request, const std::string& link,
                            const Grant& holder, const link_services& services) {
-  if (request.method == "POST")
-    return add_link(request, holder, services);
-  return request.method == "DELETE" ? revoke_link(link, holder, services.client)
-                                    : list_links(request, holder, services);
+  return request.method == "POST" ? add_link(request, holder, services)
+                                  : revoke_link(link, holder, services.client);
 }
 
 } // namespace touchline::front

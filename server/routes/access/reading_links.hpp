@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/runtime/client.hpp"
+#include "messages/league/administration/own_account.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/security/identity_key.hpp"
@@ -24,13 +25,15 @@ struct link_services {
   const nodes::identity_key& key;
   actors::client& client;
   publications& records;
-  /// The revision that the cluster uses.
-  uint32_t revision;
+  /// The revision that the cluster uses; needed to create a link.
+  uint32_t revision = 0;
 };
 
-/// Answers /v1/links for the holder of a token: GET lists their links of a league, the parameter
-/// `league`; POST makes one and gives its key; DELETE of /v1/links/{link} revokes one. Waits for
-/// the identity context.
+/// The holder's links to a league, by default to their own. Blocks.
+tl::expected<Links, problem> list_links(const std::string& league, const Grant& holder,
+                                        const link_services& services);
+
+/// POST /v1/links creates a link and returns its key; DELETE /v1/links/{link} revokes one. Blocks.
 http_response answer_links(const http_request& request, const std::string& link,
                            const Grant& holder, const link_services& services);
 

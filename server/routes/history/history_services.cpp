@@ -1,7 +1,5 @@
 #include "server/routes/history/history_services.hpp"
 
-#include "nodes/front/http/json_response.hpp"
-#include "nodes/front/http/packed_text.hpp"
 #include "nodes/records/stream_ends.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 #include "server/history/known_seasons.hpp"
@@ -12,11 +10,12 @@
 
 namespace touchline::front {
 
-history_services::history_services(nodes::league_access& access)
+history_services::history_services(nodes::league_access& access, query_pools& pools)
   : history{access.store()},
     minutes{access.store(), max_minutes_cache_bytes},
-    access_{access} {
-  history_thread.post([this] { find_old_leagues(); });
+    access_{access},
+    history_thread_{pools.worker_of(history_pool.name)} {
+  history_thread_.post([this] { find_old_leagues(); });
 }
 
 void history_services::find_old_leagues() {
@@ -54,7 +53,7 @@ void history_services::preload(std::vector<std::string> pyramids) {
     if (!history.read(query))
       return;
   }
-  history_thread.post([this, rest = std::move(pyramids)]() mutable { preload(std::move(rest)); });
+  history_thread_.post([this, rest = std::move(pyramids)]() mutable { preload(std::move(rest)); });
 }
 
 void history_services::show_metrics(caf::actor_system& system) const {
@@ -64,17 +63,6 @@ void history_services::show_metrics(caf::actor_system& system) const {
   nodes::show_total(system, "front-history-records-read",
                     "Records that were read to bring histories and minutes up to date.",
                     history.cache().records_read() + minutes.cache().records_read());
-}
-
-void history_services::close() {
-  history_thread.close();
-  minutes_thread.close();
-}
-
-http_response history_response(const nlohmann::json& body, const http_request& request) {
-  auto out = packed_text{std::move(json_response(body).body), "application/json"}.response(request);
-  out.set("Cache-Control", "no-store");
-  return out;
 }
 
 } // namespace touchline::front

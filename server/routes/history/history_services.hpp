@@ -2,11 +2,9 @@
 #pragma once
 
 #include "nodes/access/league_access.hpp"
-#include "nodes/front/client/worker.hpp"
-#include "nodes/front/http/http_message.hpp"
+#include "nodes/front/queries/query_pools.hpp"
 #include "server/history/history_reader.hpp"
-
-#include <nlohmann/json_fwd.hpp>
+#include "touchline/application.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -24,30 +22,29 @@ inline constexpr std::size_t max_waiting_minute_reads = 256;
 /// A league whose list of teams has this many records is read into the cache at start-up.
 inline constexpr std::uint64_t min_preloaded_records = 1'000;
 
+/// The readers are not thread safe, so each pool has one thread.
+inline constexpr query_pool history_pool{"history", 1, max_waiting_jobs};
+inline constexpr query_pool minutes_pool{"minutes", 1, max_waiting_minute_reads};
+
 class history_services {
 public:
   /// Starts to read the oldest leagues in the background, until the cache is half full.
-  explicit history_services(nodes::league_access& access);
+  history_services(nodes::league_access& access, query_pools& pools);
 
   void show_metrics(caf::actor_system& system) const;
-  void close();
 
-  /// Only jobs of `history_thread` may use it.
+  /// Only jobs of `history_pool` may use it.
   nodes::history_reader history;
-  /// Only jobs of `minutes_thread` may use it. Visitors read minutes, so they must neither wait for
+  /// Only jobs of `minutes_pool` may use it. Visitors read minutes, so they must neither wait for
   /// a league's history nor push it out of the cache.
   nodes::history_reader minutes;
-  worker history_thread;
-  worker minutes_thread{max_waiting_minute_reads};
 
 private:
   void find_old_leagues();
   void preload(std::vector<std::string> pyramids);
 
   nodes::league_access& access_;
+  worker& history_thread_;
 };
-
-/// Like `json_response`, but compressed if the client accepts that.
-http_response history_response(const nlohmann::json& body, const http_request& request);
 
 } // namespace touchline::front

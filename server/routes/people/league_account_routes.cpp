@@ -1,8 +1,6 @@
 // Routes about a league's accounts, and about links, each of which is an account that only reads.
-#include "nodes/access/connect_access.hpp"
 #include "server/routes/route_groups.hpp"
 
-#include "messages/league/administration/joining.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/account_list.hpp"
@@ -17,21 +15,6 @@ namespace json_schema {
 
 namespace {
 
-json link_fields() {
-  return {{"link", text("The link's ID, which is needed to revoke it.")},
-          {"name", text("A label that says what the link is for.")},
-          {"league", text("The key of the league that the link can read, such as en.")},
-          {"team", text("The ID of the only team that the link can read. Absent if it can read the "
-                        "whole league.")}};
-}
-
-json made_link_schema() {
-  auto fields = link_fields();
-  fields["key"] = text("The secret to pass as the URL parameter `key`. It is returned only once, "
-                       "unless the link is for a team.");
-  return object_of(std::move(fields), {"team"});
-}
-
 json new_link_schema() {
   return object_of(
     {{"name", text("A label that says what the link is for.")},
@@ -41,16 +24,6 @@ json new_link_schema() {
                     "fixtures at /v1/team-link.")},
      {"team", text("The key of the team, if `reads` is team, which is then the default.")}},
     {"league", "reads", "team"});
-}
-
-json link_schema() {
-  auto fields = link_fields();
-  fields["key"] = text("The secret of a link for a team. Absent for other links.");
-  return object_of(std::move(fields), {"team", "key"});
-}
-
-json links_schema() {
-  return object_of({{"links", list_of(reference("Link"))}});
 }
 
 } // namespace
@@ -96,15 +69,6 @@ void serve_account_list(gateway& services, const shared_exchange& x) {
       {{"account", excerpt(holder.account())}})));
 }
 
-void serve_own_rights(bool has_cluster, const shared_exchange& x) {
-  if (x->path.field("account") != x->holder->account())
-    return x->refuse(wrong(FORBIDDEN, "An account can only read its own rights."));
-  auto rights = rights_of(*x->holder);
-  rights.set_public_reads(x->config.public_reads);
-  rights.set_has_cluster(has_cluster);
-  x->respond(read_response({answer_json(rights), "application/json"}, x->request, false));
-}
-
 } // namespace
 
 void add_league_account_routes(route_list& routes, league_services& services) {
@@ -116,16 +80,6 @@ void add_league_account_routes(route_list& routes, league_services& services) {
   routes.add({"GET", "/v1/accounts", "account.list", permission::signed_in,
               std::bind_front(serve_account_list, std::ref(base)), std::move(list)});
 
-  routes.add(
-    {"GET", "/v1/accounts/{account}/rights", "account.rights", permission::signed_in,
-     std::bind_front(serve_own_rights,
-                     dynamic_cast<nodes::cluster_access*>(&base.access) != nullptr),
-     route_description{.summary = "List the leagues, teams and sponsors that the signed-in account "
-                                  "can act for, including those in joined leagues",
-                       .parameters = {{"account", "path", "The caller's own account"}},
-                       .response = {"Rights"},
-                       .messages = {Rights::descriptor()}}});
-
   const auto links = on_worker(services.league_reader, [&base, &services](const exchange& x) {
     // Only a node's own router knows the revision.
     const auto& router = base.around.routes ? *base.around.routes : base.access.routes();
@@ -133,24 +87,19 @@ void add_league_account_routes(route_list& routes, league_services& services) {
       x.request, x.path.field("link"), *x.holder,
       {base.key, *base.client_for(x.sender()), services.published, router.revision()});
   });
-  routes.add({"GET", "/v1/links", "link.list", permission::signed_in, links,
-              route_description{
-                .summary = "List the read-only links that this account has created",
-                .parameters = {{"league", "query",
-                                "The key of the league. By default, the account's own league."}},
-                .response = {"Links", json_schema::links_schema()}}});
   routes.add(
     {"POST", "/v1/links", "link.create", permission::signed_in, links,
      route_description{
        .summary = "Create a read-only link for a calendar, a spreadsheet or a team's parents",
        .request = {"NewLink", json_schema::new_link_schema()},
        .status = "201",
-       .response = {"MadeLink", json_schema::made_link_schema()}}});
+       .response = {"Link"},
+       .messages = {Link::descriptor()}}});
   routes.add(
     {"DELETE", "/v1/links/{link}", "link.revoke", permission::signed_in, links,
      route_description{.summary = "Revoke a link, so that its key stops working",
                        .parameters = {{"link", "path", "The link's ID, as returned by link.list"}},
-                       .response = {"Link", json_schema::link_schema()}}});
+                       .response = {"Link"}}});
 }
 
 } // namespace touchline::front

@@ -8,8 +8,8 @@
 #include "messages/runtime/record.pb.h"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
-#include "server/history/known_seasons.hpp"
-#include "server/seasons/undescribed_divisions.hpp"
+#include "server/seasons/optional_reads.hpp"
+#include "server/views/league_structure.hpp"
 
 #include <algorithm>
 #include <map>
@@ -75,7 +75,7 @@ void add_calendar_grounds(league_services& services, const League& league, calen
   // A whole competition's calendar can be imported again, and its locations become grounds' names.
   if (team.empty())
     part.addresses.clear();
-  const auto rules = services.shown.known(std::string{pyramid_of(list.league())});
+  const auto rules = services.published.wait_for_league(std::string{pyramid_of(list.league())});
   for (auto* texts : {&out, &part.addresses})
     for (auto& [key, text] : *texts)
       text = rules.knows_struck ? without_struck(text, rules.people) : std::string{};
@@ -90,28 +90,26 @@ bool is_entered(const FixtureList& list, const std::string& team) {
 
 /// The team's cups, and its division if `own` is a cup. A calendar that lacked one of them would
 /// delete its matches from subscribers' calendars, so any failure fails the whole read.
-tl::expected<std::vector<calendar_part>, problem> other_competitions(nodes::league_access& access,
+tl::expected<std::vector<calendar_part>, problem> other_competitions(gateway& runtime,
                                                                      const FixtureList& own,
                                                                      const std::string& team) {
-  const std::string pyramid{pyramid_of(own.league())};
-  wait_for_records_of_kind(access, "fixture-manager/" + pyramid + '*');
-  const auto keys = nodes::stored_competitions(access, pyramid);
-  if (!keys)
-    return tl::unexpected{problem_of(keys.error())};
-  nodes::optional_reads reads{access};
-  const auto described = reads.of_league<League, PyramidDescribe>(pyramid);
+  const auto stored
+    = nodes::read_stored_league(*runtime.views.reader(), std::string{pyramid_of(own.league())});
+  if (!stored)
+    return tl::unexpected{problem_of(stored.error())};
+  nodes::optional_reads reads{runtime.access};
   std::vector<calendar_part> out;
-  for (const auto& key : *keys) {
-    if (key == own.league() || (!own.rules().cup() && actors::lists_key(described, key)))
-      continue;
-    const auto address
-      = std::string{"fixture-manager/"}.append(key).append("/").append(own.season());
-    if (!nodes::has_season(access.store(), address).value_or(true))
+  for (const auto& [key, x] : stored->competitions) {
+    if (key == own.league() || !std::ranges::binary_search(x.seasons, own.season())
+        || (!own.rules().cup() && actors::lists_key(stored->described, key)))
       continue;
     auto list = reads.of_season<FixtureList, FixtureListGet>(key, own.season());
     if (!is_entered(list, team) || (!own.rules().cup() && !list.rules().cup()))
       continue;
-    const auto stamp_ms = last_change_ms(access.store(), address);
+    const auto address
+      = std::string{"fixture-manager/"}.append(key).append("/").append(own.season());
+    wait_for_records(runtime.access, address);
+    const auto stamp_ms = last_change_ms(runtime.access.store(), address);
     if (!stamp_ms)
       return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
     out.push_back({std::move(list), *stamp_ms});
@@ -139,7 +137,7 @@ tl::expected<std::vector<calendar_part>, problem> read_calendar_parts(league_ser
                                                                       int64_t stamp_ms) {
   std::vector<calendar_part> out{{list, stamp_ms}};
   if (std::ranges::count(list.teams(), team, &TeamRef::team) > 0) {
-    auto others = other_competitions(services.base.access, list, team);
+    auto others = other_competitions(services.base, list, team);
     if (!others)
       return others;
     const auto pyramid = pyramid_of(list.league());

@@ -1,11 +1,10 @@
-// Routes that make a season's fixtures from a file or from scheduling rules.
+// The route that imports a season from a file.
 #include "server/routes/route_groups.hpp"
 
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "server/imports/import_options.hpp"
-#include "server/routes/seasons/fixture_draft.hpp"
 #include "server/routes/seasons/season_import.hpp"
 
 namespace touchline::front {
@@ -148,40 +147,13 @@ json import_schema() {
      "third", "plate_winner", "rounds"});
 }
 
-json wishes_schema() {
-  return object_of(
-    {{"wishes", text("The scheduling rules, one per line. See docs/reference/scheduling.md.")},
-     {"teams", list_of(text("A team name. Not needed if the scheduling rules name the teams."))},
-     {"seed", number("The random seed. The same seed gives the same fixture list.")},
-     {"seconds", number("Roughly how long to search, from 1 to 10 seconds.")}},
-    {"teams", "seed", "seconds"});
-}
-
-json draft_schema() {
-  const auto wish = [](const json& more) {
-    json fields{{"line", number("The rule's line number, or 0 for a default rule.")},
-                {"wish", text()},
-                {"must", json{{"type", "boolean"}}}};
-    fields.update(more);
-    return object_of(fields);
-  };
-  return object_of(
-    {{"list", json{{"$ref", "#/components/schemas/FixtureListGenerate"}}},
-     {"playable", flag("Whether all mandatory rules are met.")},
-     {"unmet",
-      list_of(wish({{"matches", list_of(number("The number of a match in the fixture list."))},
-                    {"instead", list_of(wish(json::object()))}}))},
-     {"contradiction", list_of(wish(json::object()))},
-     {"report", text("The same information as readable text.")}});
-}
-
 } // namespace
 
 } // namespace json_schema
 
 namespace {
 
-/// Importing and drafting need the permission to generate the season's fixture list.
+/// Importing needs the permission to generate the season's fixture list.
 std::optional<refusal> check_may_generate(const Grant& who, const std::string& league,
                                           const std::string& season) {
   FixtureListGenerate list;
@@ -193,18 +165,6 @@ std::optional<refusal> check_may_generate(const Grant& who, const std::string& l
 http_response serve_import(league_services& services, const exchange& x) {
   return run_import(services.base.access, x.request, x.sender(),
                     std::bind_front(check_may_generate, std::cref(*x.holder)));
-}
-
-void serve_draft(league_services& services, const shared_exchange& x) {
-  const auto league = x->path.field("league");
-  const auto season = x->path.field("season");
-  if (auto why = check_may_generate(*x->holder, league, season))
-    return x->refuse(problem_of(*why));
-  run_on(services.planner, x, [&services, league, season](const exchange& y) {
-    auto asked = read_draft_request(y.request);
-    return asked ? run_draft(services.base.access, league, season, *asked)
-                 : response_of(asked.error());
-  });
 }
 
 std::vector<route_parameter> import_route_parameters() {
@@ -240,15 +200,6 @@ void add_import_routes(route_list& routes, league_services& services) {
        .request = {"Season", json_schema::season_schema()},
        .other_request_type = "text/csv",
        .response = {"Import", json_schema::import_schema()}}});
-  routes.add(
-    {"POST", season_path("fixtures/draft"), "fixturelist.draft", permission::signed_in,
-     std::bind_front(serve_draft, std::ref(services)),
-     route_description{.summary
-                       = "Draft a division's fixture list from scheduling rules, without saving it",
-                       .parameters = {league_in_path, season_in_path},
-                       .request = {"Wishes", json_schema::wishes_schema()},
-                       .response = {"Draft", json_schema::draft_schema()},
-                       .messages = {FixtureListGenerate::descriptor()}}});
 }
 
 } // namespace touchline::front

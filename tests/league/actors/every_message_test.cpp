@@ -6,6 +6,7 @@
 #include "actors/runtime/entities/tenant_loader.hpp"
 #include "actors/runtime/subscriptions/subscription_list.hpp"
 #include "messages/league/matches/fixtures.hpp"
+#include "messages/runtime/queries.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "storage/write_batch.hpp"
 #include "tests/support/actors/small_pyramid.hpp"
@@ -547,14 +548,14 @@ BOOST_AUTO_TEST_CASE(there_is_an_example_of_every_message_that_comes_from_outsid
   for (const auto& x : storage_commands())
     with_example.insert(x.command.message);
   for (auto& message : catalogue_data::messages())
-    if (message.is_sent_by("outside"))
+    if (message.is_sent_by("outside") && !is_query(message))
       BOOST_TEST(with_example.contains(message.name), message.name << " has no example");
 }
 
 BOOST_AUTO_TEST_CASE(no_handler_fails_on_a_message_with_nothing_but_its_address) {
   test_node node;
   for (const auto& message : catalogue_data::messages()) {
-    if (!message.is_sent_by("outside"))
+    if (!message.is_sent_by("outside") || is_query(message))
       continue;
     example bare{message.name, {}};
     for (const auto& field : nodes::receiver_fields(message))

@@ -6,7 +6,10 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/privacy/publication.hpp"
+#include "messages/league/privacy/query_subject.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/queries.hpp"
+#include "messages/runtime/query_options.pb.h"
 #include "touchline/phrase.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -72,6 +75,13 @@ BOOST_AUTO_TEST_CASE(every_text_in_a_public_answer_declares_its_visibility) {
         add_unmarked(*message.reply_descriptor, seen, unmarked);
   BOOST_TEST(seen.contains(FixtureRequest::descriptor()));
   BOOST_TEST(unmarked == "");
+}
+
+// The gateway would not know whose rules to apply.
+BOOST_AUTO_TEST_CASE(a_query_without_a_league_in_its_route_filters_its_own_reply) {
+  for (const auto& x : catalogue_data::messages())
+    if (is_query(x) && !is_in_route(x, "pyramid") && !is_in_route(x, "league"))
+      BOOST_TEST(x.descriptor->options().GetExtension(filters_itself), x.name);
 }
 
 BOOST_AUTO_TEST_CASE(text_is_withheld_while_the_exceptions_are_unknown) {

@@ -466,8 +466,8 @@ async function rethinkSeason(client: League) {
     answer: answer.state,
     reported: [reported.state, desk.reports?.length, desk.consents?.[0]?.agrees],
     undone: undone.changed,
-    decided: history.entries[0]?.message,
-    said: minutes.minutes.length > 0
+    decided: history.entries?.[0]?.message,
+    said: Boolean(minutes.minutes?.length)
   };
 }
 
@@ -684,15 +684,15 @@ async function subscribe(client: League, baseUrl: string) {
   await done(client.GET(team, { params: ofTeam, parseAs: 'text' }));
   const url = `${baseUrl}/v1/leagues/${league}/teams/ash/fixtures.ics?key=${key}`;
   const before = (await fetch(url)).status;
-  const { links } = await done(client.GET('/v1/links', { params: { query: { league } } }));
-  await done(client.DELETE('/v1/links/{link}', { params: { path: { link: made.link } } }));
+  const { links = [] } = await done(client.GET('/v1/links', { params: { query: { league } } }));
+  await done(client.DELETE('/v1/links/{link}', { params: { path: { link: made.link ?? '' } } }));
   const after = (await fetch(url)).status;
   const parents = await done(client.POST('/v1/links', { body: { name: 'Ash', league, team: 'ash' } }));
   const params = { query: { key: parents.key } };
   await done(client.GET('/v1/team-link', { params }));
   await done(client.GET('/v1/team-link/fixtures.ics', { params, parseAs: 'text' }));
   await done(client.GET('/v1/links', { params: { query: { league } } }));
-  await done(client.DELETE('/v1/links/{link}', { params: { path: { link: parents.link } } }));
+  await done(client.DELETE('/v1/links/{link}', { params: { path: { link: parents.link ?? '' } } }));
   const matches = calendar.split('BEGIN:VEVENT').length - 1;
   return { matches, links: links.map(x => x.name), before, after };
 }
@@ -780,6 +780,11 @@ async function seeCluster(client: League) {
   await done(client.POST('/v1/cluster/effects/retry', { body }));
   await done(client.POST('/v1/cluster/effects/resume', { body }));
   await done(client.GET('/v1/cluster/schedules'));
+  const entity = { params: { query: { address: actors[0].address } } };
+  await done(client.GET('/v1/cluster/state', entity));
+  await done(client.GET('/v1/cluster/history', entity));
+  await done(client.GET('/v1/cluster/workflows'));
+  await done(client.GET('/v1/cluster/views'));
   const flows = await done(
     client.GET('/v1/cluster/flows', { params: { query: { state: 'completed', limit: 3 } } })
   );
@@ -822,7 +827,7 @@ async function erasePlayer(client: League) {
   await done(client.GET(people, { params: { path: league } }));
   const person = await eventually(async () => {
     const found = await done(client.POST(`${people}/search`, { params: { path: league }, body: { name: 'rook' } }));
-    return found.people[0]?.id;
+    return found.people?.[0]?.id;
   }, 'the player');
   const params = { path: { ...league, person } };
   await done(client.GET(`${people}/{person}`, { params }));

@@ -180,6 +180,20 @@ describe('new data', () => {
     assert.match(await read('u12/elm'), /PRIVATE-open/);
   });
 
+  test("a program's queries are checked and filtered as they are over HTTP", async t => {
+    const operator = cluster.token;
+    t.after(() => (cluster.token = operator));
+    const ask = (who, query) => {
+      cluster.token = site.server.tokens[who];
+      return cluster.run('', 'send', query, 'league=u12', 'season=2024-25');
+    };
+    const minutes = await ask('u12/oak', 'minutes.get');
+    assert.match(minutes, /PUBLIC-moved/);
+    assert.doesNotMatch(minutes, /PRIVATE|u12\/admin/);
+    assert.match(await ask('u12/admin', 'minutes.get'), /PRIVATE/);
+    await assert.rejects(ask('u12/oak', 'history.get'), /Only the league's administrators/);
+  });
+
   testLeague(() => site);
 });
 

@@ -25,6 +25,8 @@ const rights = rowsOf(`
   account.delete       pyramid  account  account   account  all
   account.get          pyramid  account  account   account  all
   account.invite       pyramid  -        -         -        all
+  account.matches      account  account  account   account  account
+  account.rights       account  account  account   account  account
   account.setpassword  account  account  account   account  account
   account.unlock       pyramid  -        -         -        all
   account.update       pyramid  -        -         -        all
@@ -33,7 +35,9 @@ const rights = rowsOf(`
   availability.list    pyramid  -        -         -        all
   availability.set     pyramid  account  account   account  all
   calendar.get         all      all      all       all      all
+  calendar.propose     pyramid  -        -         -        all
   calendar.set         pyramid  -        -         -        all
+  changes.get          pyramid  -        -         -        all
   club.create          pyramid  -        -         -        all
   club.list            all      all      all       all      all
   club.remove          pyramid  -        -         -        all
@@ -63,6 +67,7 @@ const rights = rowsOf(`
   fixture.remove       pyramid  -        -         -        all
   fixture.request      pyramid  teams    -         -        all
   fixture.update       pyramid  -        -         -        all
+  fixturelist.draft    pyramid  -        -         -        all
   fixturelist.generate pyramid  -        -         -        all
   fixturelist.get      all      all      all       all      all
   fixtures.change      pyramid  -        -         -        all
@@ -74,19 +79,26 @@ const rights = rowsOf(`
   ground.list          all      all      all       all      all
   ground.remove        pyramid  -        -         -        all
   ground.update        pyramid  -        -         -        all
+  history.get          pyramid  -        -         -        all
   import.list          pyramid  -        -         -        all
   import.record        pyramid  -        -         -        all
   interpretation.get   pyramid  -        -         -        all
   interpretation.save  pyramid  -        -         -        all
   league.configure     pyramid  -        -         -        all
   league.get           all      all      all       all      all
+  league.history       pyramid  -        -         -        all
   league.reserve       pyramid  -        -         -        all
+  league.search        all      all      all       all      all
   league.update        pyramid  -        -         -        all
+  leagueseason.get     pyramid  -        -         -        all
   leaguetable.get      all      all      all       all      all
   legal.update         pyramid  -        -         -        all
   lineup.get           all      all      all       all      all
   lineup.report        pyramid  teams    -         -        all
+  link.list            league   league   league    league   all
   match.report         pyramid  account  account   account  all
+  matchday.get         pyramid  -        -         -        all
+  minutes.get          all      all      all       all      all
   note.acknowledge     pyramid  -        -         -        all
   notice.list          all      all      all       all      all
   notice.listall       pyramid  league   -         -        all
@@ -94,10 +106,16 @@ const rights = rowsOf(`
   notice.remove        pyramid  -        -         -        all
   notice.update        pyramid  -        -         -        all
   person.distinguish   pyramid  -        -         -        all
+  person.duplicates    pyramid  -        -         -        all
+  person.erasure       pyramid  -        -         -        all
+  person.erasure.preview pyramid -       -         -        all
+  person.get           pyramid  -        -         -        all
   person.hide          pyramid  teams    -         -        all
   person.identities    pyramid  -        -         -        all
+  person.list          pyramid  -        -         -        all
   person.merge         pyramid  -        -         -        all
   person.rules         pyramid  -        -         -        all
+  person.search        pyramid  -        -         -        all
   person.show          pyramid  -        -         -        all
   person.split         pyramid  -        -         -        all
   player.add           pyramid  teams    -         -        all
@@ -122,9 +140,13 @@ const rights = rowsOf(`
   retention.extend     pyramid  -        -         -        all
   retention.get        pyramid  -        -         -        all
   retention.set        pyramid  -        -         -        all
+  rollover.choices     pyramid  -        -         -        all
   rollover.confirm     pyramid  -        -         -        all
+  rollover.preview     pyramid  -        -         -        all
   rollover.undo        pyramid  -        -         -        all
   schedule.change      pyramid  -        -         -        all
+  schedule.draft       pyramid  -        -         -        all
+  schedule.rearrange   pyramid  -        -         -        all
   schedule.undo        pyramid  -        -         -        all
   season.close         pyramid  -        -         -        all
   season.next          pyramid  -        -         -        all
@@ -132,6 +154,7 @@ const rights = rowsOf(`
   season.reopen        pyramid  -        -         -        all
   season.restore       pyramid  -        -         -        all
   season.update        pyramid  -        -         -        all
+  edition.get          all      all      all       all      all
   site.get             all      all      all       all      all
   site.update          pyramid  -        -         -        all
   sponsor.remove       pyramid  -        -         -        all
@@ -145,6 +168,7 @@ const rights = rowsOf(`
   team.alias           pyramid  -        -         -        all
   team.carried         pyramid  -        -         -        all
   team.create          pyramid  -        -         -        all
+  team.duplicates      pyramid  teams    -         -        all
   team.fine            pyramid  -        -         -        all
   team.get             all      all      all       all      all
   team.list            all      all      all       all      all
@@ -175,52 +199,32 @@ const mailRights = rowsOf(`
 /** What is no message of the catalogue. "none" is for administrators who belong to no pyramid. */
 const ownRights = rowsOf(`
   account.list         all      all      -         -        all
-  account.matches      account  account  account   account  account
-  account.rights       account  account  account   account  account
-  calendar.propose     pyramid  -        -         -        all
   cluster.actors       none     -        -         -        all
   cluster.dead-letters none     -        -         -        all
   cluster.flows        none     -        -         -        all
+  cluster.history      none     -        -         -        all
   cluster.nodes        none     -        -         -        all
   cluster.partitions   none     -        -         -        all
+  cluster.state        none     -        -         -        all
   cluster.supervisors  none     -        -         -        all
-  edition.get          all      all      all       all      all
+  cluster.views        none     -        -         -        all
+  cluster.workflows    none     -        -         -        all
   events.follow        all      all      all       all      all
-  fixturelist.draft    pyramid  -        -         -        all
   fixtures.csv         all      all      all       all      all
   fixtures.ics         all      all      all       all      all
   fixtures.xlsx        all      all      all       all      all
   flow.get             all      all      all       all      all
-  changes.get          pyramid  -        -         -        all
-  history.get          pyramid  -        -         -        all
   home.get             all      all      all       all      all
-  league.history       pyramid  -        -         -        all
   league.join          pyramid  -        -         -        all
   league.list          all      all      all       all      all
-  league.search        all      all      all       all      all
   league.separate      pyramid  -        -         -        all
-  leagueseason.get     pyramid  -        -         -        all
   link.create          league   league   league    league   league
-  link.list            league   league   league    league   league
   link.revoke          all      all      all       all      all
-  matchday.get         pyramid  -        -         -        all
-  minutes.get          all      all      all       all      all
-  person.duplicates    pyramid  -        -         -        all
   person.erase         pyramid  -        -         -        all
-  person.erasure       pyramid  -        -         -        all
-  person.erasure.preview pyramid -       -         -        all
   person.export        pyramid  -        -         -        all
   person.export.html   pyramid  -        -         -        all
-  person.get           pyramid  -        -         -        all
-  person.list          pyramid  -        -         -        all
-  person.search        pyramid  -        -         -        all
-  team.duplicates      pyramid  teams    -         -        all
   positions.get        all      all      all       all      all
   results.csv          all      all      all       all      all
-  rollover.choices     pyramid  -        -         -        all
-  rollover.preview     pyramid  -        -         -        all
-  schedule.draft       pyramid  -        -         -        all
-  schedule.rearrange   pyramid  -        -         -        all
   season.ics           all      all      all       all      all
   league.download      pyramid  -        -         -        all
   league.load          none     -        -         -        all
@@ -525,6 +529,8 @@ async function send(operation, scope, token) {
   };
   const target = operation.path.replace(/{(\w+)}/g, (_, name) => encodeURIComponent(values[name]));
   const queries = {
+    'cluster.history': '?address=team-manager/en',
+    'cluster.state': '?address=team-manager/en',
     'desk.get': `?team=${scope.team}`,
     'link.list': `?league=${scope.league}`,
     'season.import': '?file=2010-11/en.1.json'

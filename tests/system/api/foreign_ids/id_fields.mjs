@@ -99,6 +99,10 @@ export const answeredOtherwise = {
   'league.join divisions.promotion.shared_cup': 'league.promotion-to-unknown',
   'pyramid.update divisions.promotion.shared_cup': 'league.promotion-to-unknown',
   // It differs from the league in the address.
+  'fixturelist.draft league': 422,
+  'person.erase pyramid': 422,
+  'person.erasure.preview pyramid': 422,
+  'person.search pyramid': 422,
   'rollover.preview pyramid': 422,
   'schedule.draft pyramid': 422,
   'schedule.rearrange pyramid': 422,

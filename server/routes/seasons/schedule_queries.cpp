@@ -1,6 +1,6 @@
 // Drafts, rearrangements and proposed calendars of whole leagues. They store nothing.
-#include "messages/league/matches/calendars.hpp"
-#include "server/routes/league_route.hpp"
+#include "messages/league/matches/schedules.hpp"
+#include "server/routes/league_query.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/routes/seasons/fixture_draft.hpp"
 #include "server/seasons/calendar_proposal.hpp"
@@ -9,7 +9,6 @@
 #include "server/seasons/planned_league.hpp"
 #include "server/seasons/schedule_draft.hpp"
 #include "server/seasons/schedule_rearrangement.hpp"
-#include "touchline/entity.hpp"
 
 namespace touchline::front {
 
@@ -52,8 +51,8 @@ nodes::season_focus focus_of(const RearrangeRequest& asked) {
   return focus;
 }
 
-tl::expected<ScheduleDraft, refusal> serve_schedule_draft(nodes::league_access& access,
-                                                          const DraftRequest& asked) {
+query_result<DraftRequest> serve_schedule_draft(const DraftRequest& asked,
+                                                const league_query& query) {
   lower_search_priority();
   if (asked.new_league()) {
     LeagueSeason empty;
@@ -61,7 +60,7 @@ tl::expected<ScheduleDraft, refusal> serve_schedule_draft(nodes::league_access& 
     empty.set_season(asked.season());
     return nodes::draft_schedule(std::move(empty), asked);
   }
-  auto season = read_season_to_plan(access, asked.pyramid(), asked.season(), focus_of(asked));
+  auto season = read_season_to_plan(query.access, asked.pyramid(), asked.season(), focus_of(asked));
   if (!season)
     return tl::unexpected{season.error()};
   const auto is_incomplete = season->incomplete_clashes();
@@ -71,42 +70,30 @@ tl::expected<ScheduleDraft, refusal> serve_schedule_draft(nodes::league_access& 
   return draft;
 }
 
-tl::expected<Rearrangement, refusal> serve_rearrangement(nodes::league_access& access,
-                                                         const RearrangeRequest& asked) {
+query_result<RearrangeRequest> serve_rearrangement(const RearrangeRequest& asked,
+                                                   const league_query& query) {
   lower_search_priority();
-  auto season = read_season_to_plan(access, asked.pyramid(), asked.season(), focus_of(asked));
+  auto season = read_season_to_plan(query.access, asked.pyramid(), asked.season(), focus_of(asked));
   if (!season)
     return tl::unexpected{season.error()};
-  const auto intended = nodes::preview_intended(access, *season, asked);
+  const auto intended = nodes::preview_intended(query.access, *season, asked);
   if (!intended)
     return tl::unexpected{intended.error()};
   const auto today = nodes::today_in(season->league().settings().time_zone());
   return nodes::rearrange_schedule(std::move(*season), asked, today, *intended);
 }
 
-tl::expected<Calendar, refusal> serve_calendar_proposal(nodes::league_access& access,
-                                                        const CalendarGet& asked) {
-  return nodes::propose_calendar(access, asked.pyramid(), asked.season());
-}
-
 } // namespace
 
-void add_schedule_routes(route_list& routes, league_services& services) {
-  add_league_route<DraftRequest, ScheduleDraft>(
-    routes, services, services.planner,
-    {"POST", "/v1/pyramids/{pyramid}/seasons/{season}/draft", "schedule.draft",
-     "Draft fixture lists for a league's divisions together, without saving them"},
-    serve_schedule_draft);
-  add_league_route<RearrangeRequest, Rearrangement>(
-    routes, services, services.planner,
-    {"POST", "/v1/pyramids/{pyramid}/seasons/{season}/rearrangement", "schedule.rearrange",
-     "Suggest new dates for matches, without saving them"},
-    serve_rearrangement);
-  add_league_route<CalendarGet, Calendar>(
-    routes, services, services.league_reader,
-    {"GET", "/v1/pyramids/{pyramid}/seasons/{season}/calendar/proposal", "calendar.propose",
-     "Suggest a season's calendar, based on its fixtures or on the previous season"},
-    serve_calendar_proposal);
+void add_schedule_queries(application& app) {
+  // Its thread runs at a low priority, so no other query may use it.
+  constexpr query_pool planner{"planning", 1, max_waiting_jobs};
+  add_league_query<Wishes>(app, draft_fixture_list, planner);
+  add_whole_league_query<DraftRequest>(app, serve_schedule_draft, planner);
+  add_whole_league_query<RearrangeRequest>(app, serve_rearrangement, planner);
+  add_whole_league_query<CalendarPropose>(app, [](auto& asked, const league_query& query) {
+    return nodes::propose_calendar(query.access, asked.pyramid(), asked.season());
+  });
 }
 
 } // namespace touchline::front
