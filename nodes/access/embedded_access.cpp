@@ -1,7 +1,7 @@
 #include "nodes/access/embedded_access.hpp"
 
 #include "nodes/cluster/admin/operator_questions.hpp"
-#include "nodes/cluster/replicas/replica_state.hpp"
+#include "nodes/cluster/replicas/log_reach.hpp"
 
 namespace touchline::nodes {
 
@@ -42,10 +42,10 @@ tl::expected<cluster::TailBatch, refusal> embedded_access::tail(const cluster::T
   const auto partitions = routes().partitions();
   // What the only replica has on disk is committed.
   for (uint32_t i = 0; i < partitions; ++i) {
-    auto bounds = store().log_bounds(cluster::group_of(i));
-    if (!bounds)
+    const auto kept = cluster::kept_entries(store(), i);
+    if (!kept)
       return tl::unexpected<refusal>{{UNAVAILABLE, "Cannot read the replication log."}};
-    committed[i] = *bounds ? (*bounds)->last : 0;
+    committed[i] = kept->last;
   }
   return cluster::read_tail(store(), query, committed, partitions);
 }

@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,14 @@ namespace touchline::nodes {
 
 /// Why an entity has no records: it was deleted, or it never existed.
 std::string no_entity_text(const storage::store& from, const std::string& address);
+
+/// The code that a replay runs, and its guard.
+struct replay_host {
+  const actors::entity_kinds* kinds = &actors::installed_kinds();
+  std::shared_ptr<actors::handler_guard> guard = actors::handler_guard::of_process();
+  /// See `handler_call`.
+  bool is_replica_read = false;
+};
 
 /// One entity on its way to a position. `from` outlives it.
 class state_replay {
@@ -28,25 +37,34 @@ public:
   /// kind.
   static tl::expected<std::unique_ptr<state_replay>, refusal> begin(const storage::store& from,
                                                                     std::string address,
-                                                                    uint64_t until = 0);
+                                                                    uint64_t until = 0,
+                                                                    replay_host host = {});
 
   /// Applies the next records; true when there are no more to apply. DAMAGED when they are not
   /// those of such an entity, NOT_FOUND when the stream ends before `until`, HANDLER_FAILED when
-  /// `apply` fails.
+  /// `apply` fails. Without `until`, it can be called again when the stream has grown.
   tl::expected<bool, refusal> step();
 
+  /// Takes all remaining steps.
+  tl::expected<void, refusal> finish();
+
   const actors::entity& state() const noexcept { return *entity_; }
+  /// For answering reads, which must not change it.
+  actors::entity& state() noexcept { return *entity_; }
   /// The timers that are running, the earliest first.
   std::vector<Timer> timers() const;
   /// Of the last record that was applied; 0 for none.
   uint64_t position() const noexcept { return position_; }
+  /// When that record was handled; nothing if the state is still that of the snapshot.
+  std::optional<int64_t> handled_ms() const noexcept { return handled_ms_; }
+  /// The last applied record that erased a person or deleted the entity; 0 for none. If it was
+  /// written after the replay began, the state may hold erased data, so begin again.
+  uint64_t last_erasure() const noexcept { return last_erasure_; }
   const std::string& address() const noexcept { return address_; }
 
 private:
   state_replay(const storage::store& from, std::string address, uint64_t until,
-               const actors::entity_kind& kind);
-
-  refusal damaged() const;
+               const actors::entity_kind& kind, replay_host host);
 
   const storage::store& from_;
   std::string address_;
@@ -55,7 +73,9 @@ private:
   std::unique_ptr<actors::entity> entity_;
   actors::timer_table timers_;
   uint64_t position_ = 0;
-  std::shared_ptr<actors::handler_guard> guard_ = actors::handler_guard::of_process();
+  std::optional<int64_t> handled_ms_;
+  uint64_t last_erasure_ = 0;
+  replay_host host_;
 };
 
 } // namespace touchline::nodes

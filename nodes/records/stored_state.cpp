@@ -21,13 +21,9 @@ tl::expected<std::string, std::string> read_state(const storage::store& from,
   auto replay = state_replay::begin(from, address);
   if (!replay)
     return tl::unexpected{replay.error().text};
-  for (;;) {
-    auto done = (*replay)->step();
-    if (!done)
-      return tl::unexpected{done.error().text};
-    if (*done)
-      return (*replay)->state().save();
-  }
+  if (const auto done = (*replay)->finish(); !done)
+    return tl::unexpected{done.error().text};
+  return (*replay)->state().save();
 }
 
 tl::expected<std::vector<std::string>, std::string> addresses_with(const storage::store& from,

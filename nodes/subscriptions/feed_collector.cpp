@@ -10,7 +10,6 @@
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/access/ask_entity.hpp"
-#include "nodes/cluster/admin/operator_questions.hpp"
 #include "nodes/subscriptions/feed_scan.hpp"
 
 #include <spdlog/spdlog.h>
@@ -53,31 +52,14 @@ storage::result<bool> is_deleted_for_good(const league_access& access, const std
   });
 }
 
-cluster::TailQuery feed_tail_query(const std::map<uint32_t, uint64_t>& seen) {
-  cluster::TailQuery out;
-  out.set_in_order(true);
-  out.set_limit(cluster::max_tail);
+cluster::log_filter feed_log_filter() {
+  cluster::log_filter out;
   for (const auto& kind : actors::installed_kinds().all())
     if (policy().has_live_events(kind.name) || kind.name == owner_kind
         || kind.name == actors::subscription_list::kind || kind.name == actors::replacements::kind
         || is_about_tenants(kind.name))
-      out.add_kind(std::string{kind.name});
-  for (const auto& [partition, index] : seen) {
-    auto& cursor = *out.add_cursor();
-    cursor.set_partition(partition);
-    cursor.set_index(index);
-  }
+      out.kinds.emplace_back(kind.name);
   return out;
-}
-
-/// Whether a partition has used up its share of a batch, or the entries that one query reads.
-bool is_cut_short(const cluster::TailBatch& batch, const std::map<uint32_t, uint64_t>& seen) {
-  return std::ranges::any_of(batch.cursor(), [&](const auto& x) {
-    const auto records
-      = std::ranges::count(batch.record(), x.partition(), &cluster::TailRecord::partition);
-    return static_cast<size_t>(records) >= cluster::max_tail / seen.size()
-           || x.index() >= seen.at(x.partition()) + cluster::max_tail_entries;
-  });
 }
 
 } // namespace
@@ -87,7 +69,8 @@ feed_collector::feed_collector(std::shared_ptr<league_access> access)
     client_{access_->system(),
             access_->routes(),
             actors::system_clock(),
-            {.deadline_ms = feed_command_timeout_ms}} {}
+            {.deadline_ms = feed_command_timeout_ms}},
+    logs_{std::bind_front(&league_access::tail, access_), feed_log_filter()} {}
 
 tl::expected<bool, refusal> feed_collector::collect(const WantedFeeds& wanted) {
   std::erase_if(feeds_, [&wanted](const auto& x) {
@@ -97,7 +80,7 @@ tl::expected<bool, refusal> feed_collector::collect(const WantedFeeds& wanted) {
     feeds_.try_emplace(key);
   if (const auto now_ms = actors::system_clock().steady_ms(); now_ms >= next_scan_ms_) {
     next_scan_ms_ = now_ms + feed_scan_interval_ms;
-    seen_.clear();
+    logs_.seek({});
   }
   return find_log_ends()
     .and_then([this] { return scan(); })
@@ -111,16 +94,10 @@ tl::expected<bool, refusal> feed_collector::collect(const WantedFeeds& wanted) {
 
 /// The logs are read from here on, and a scan finds what came before.
 tl::expected<void, refusal> feed_collector::find_log_ends() {
-  if (!seen_.empty())
+  if (!logs_.cursors().empty())
     return {};
-  const auto ends = access_->tail({});
-  if (!ends)
-    return tl::unexpected{ends.error()};
-  if (!ends->missing_partition().empty())
-    return refuse(UNAVAILABLE,
-                  "Partition " + std::to_string(ends->missing_partition(0)) + " has no leader.");
-  for (const auto& x : ends->cursor())
-    seen_[x.partition()] = x.index();
+  if (auto moved = logs_.skip_to_ends(); !moved)
+    return moved;
   for (auto& [key, feed] : feeds_)
     feed.needs_scan = feed.needs_list = true;
   may_have_orphans_ = true;
@@ -162,16 +139,24 @@ tl::expected<void, refusal> feed_collector::scan_tenant(const std::string& tenan
 }
 
 tl::expected<bool, refusal> feed_collector::follow_logs() {
-  const auto batch = access_->tail(feed_tail_query(seen_));
-  if (!batch)
-    return tl::unexpected{batch.error()};
-  if (batch->lost_entries() > 0) {
-    seen_.clear();
+  const auto before = logs_.cursors();
+  const auto step = logs_.poll();
+  if (!step)
+    return tl::unexpected{step.error()};
+  if (step->has_gap() || step->is_reset) {
+    logs_.seek({});
     return true;
   }
+  const auto added = add_records(step->batch);
+  if (!added)
+    logs_.seek(before);
+  return added.map([&step] { return step->has_more; });
+}
+
+tl::expected<void, refusal> feed_collector::add_records(const cluster::TailBatch& batch) {
   std::vector<std::pair<int64_t, StreamEnd>> by_time;
   Record record;
-  for (const auto& x : batch->record()) {
+  for (const auto& x : batch.record()) {
     const auto kind = kind_of(x.address());
     record.ParseFromString(x.record());
     if (kind == owner_kind || is_about_tenants(kind)) {
@@ -193,10 +178,7 @@ tl::expected<bool, refusal> feed_collector::follow_logs() {
   for (const auto& [key, ends] : additions)
     if (const auto reply = extend(key, ends); !reply)
       return tl::unexpected{reply.error()};
-  const bool has_more = is_cut_short(*batch, seen_);
-  for (const auto& x : batch->cursor())
-    seen_[x.partition()] = x.index();
-  return has_more;
+  return {};
 }
 
 /// A record belongs to the feed of its tenant and to that of the cluster. The cluster's own

@@ -6,6 +6,7 @@
 #include "messages/runtime/feeds.hpp"
 #include "messages/runtime/subscriptions.hpp"
 #include "nodes/access/league_access.hpp"
+#include "nodes/cluster/reads/log_follower.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -51,6 +52,7 @@ private:
   tl::expected<void, refusal> scan();
   tl::expected<void, refusal> scan_tenant(const std::string& tenant);
   tl::expected<bool, refusal> follow_logs();
+  tl::expected<void, refusal> add_records(const cluster::TailBatch& batch);
   void assign(const StreamEnd& end, feed_additions& out) const;
   tl::expected<FeedExtended, refusal> extend(const std::string& feed,
                                              const std::vector<StreamEnd>& ends);
@@ -61,8 +63,8 @@ private:
   const std::shared_ptr<league_access> access_;
   actors::client client_;
   std::map<std::string, collected_feed> feeds_;
-  /// The last entry that was read of each partition's log.
-  std::map<uint32_t, uint64_t> seen_;
+  /// Has no cursors while a scan is due.
+  cluster::log_follower logs_;
   /// An account or a tenant may have been deleted.
   bool may_have_orphans_ = true;
   int64_t next_scan_ms_ = 0;

@@ -3,32 +3,26 @@
 #include "actors/runtime/entities/event_replay.hpp"
 #include "actors/runtime/entities/inbox.hpp"
 #include "actors/runtime/entities/snapshot_version.hpp"
-#include "actors/runtime/partitions/storage_refusal.hpp"
 #include "messages/runtime/revision.hpp"
 
 namespace touchline::actors {
 
 tl::expected<void, refusal> entity_actor::begin_load() {
-  auto stored = environment_->store->read_snapshot(address_);
-  if (!stored)
-    return tl::unexpected{to_refusal(stored.error())};
-  const auto& snapshot = *stored;
-  if (!snapshot)
+  auto found = load_snapshot(*environment_->store, address_, kind_, *entity_,
+                             must_rebuild_ ? 0 : any_snapshot_position);
+  if (!found)
+    return tl::unexpected{std::move(found.error())};
+  auto& loaded = *found;
+  if (!loaded)
     return {};
-  EntitySnapshot x;
-  const auto is_parsed = x.ParseFromString(snapshot->bytes);
-  const auto is_usable = is_parsed && !must_rebuild_ && is_current(x, kind_);
-  if (!is_parsed || (is_usable && !entity_->load(x.state())))
-    return refuse(DAMAGED, "The snapshot of " + address_ + " is not valid for the entity type "
-                             + kind_.name + ". Restore the data directory from a backup.");
+  auto& x = loaded->snapshot;
   snapshot_position_ = x.position();
-  snapshot_bytes_ = snapshot->bytes.size();
-  if (is_usable) {
+  snapshot_bytes_ = loaded->stored_bytes;
+  if (loaded->is_used) {
     position_ = x.position();
     take_marks_and_timers(x);
     return {};
   }
-  x.clear_state();
   outdated_ = std::make_unique<EntitySnapshot>(std::move(x));
   return {};
 }

@@ -1,8 +1,6 @@
 #include "nodes/cluster/reads/entity_copies.hpp"
 
 #include "actors/runtime/entities/command_check.hpp"
-#include "actors/runtime/entities/event_replay.hpp"
-#include "actors/runtime/entities/snapshot_version.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 
@@ -40,12 +38,12 @@ tl::expected<ReplicaAnswer, refusal> entity_copies::read(const ReplicaRead& ques
   auto* found = copies_.find(address);
   auto& copy = found ? *found : copies_.put(address, {});
   try {
-    const bool is_loaded = copy.state && copy.content_version == content_version;
-    if ((is_loaded || load(address, kind, copy)) && advance(address, kind, copy)) {
+    const bool is_loaded = copy.replay && copy.content_version == content_version;
+    if ((is_loaded && advance(copy)) || (load(address, copy) && advance(copy))) {
       copy.content_version = content_version;
       auto out = to_replica_answer(decide(kind, copy, head, info->number, *body));
       out.set_changed_ms(copy.changed_ms);
-      if (copy.place.position == 0)
+      if (copy.replay->position() == 0)
         if (const auto deleted = store_.read_tombstone(address).value_or(std::nullopt))
           out.set_position(deleted->position);
       return out;
@@ -59,66 +57,47 @@ tl::expected<ReplicaAnswer, refusal> entity_copies::read(const ReplicaRead& ques
   return tl::unexpected{refusal{UNAVAILABLE, "This replica cannot read " + address + '.'}};
 }
 
-bool entity_copies::load(const std::string& address, const actors::entity_kind& kind,
-                         entity_copy& out) const {
+bool entity_copies::load(const std::string& address, entity_copy& out) const {
   out = {};
-  out.state = kind.create();
-  const auto stored = store_.read_snapshot(address);
-  if (!stored)
+  const auto last = store_.last_position(address);
+  auto begun = nodes::state_replay::begin(store_, address, 0, {&kinds_, guard_, true});
+  if (!last || !begun)
     return false;
-  const auto& snapshot = *stored;
-  if (!snapshot)
+  out.replay = std::move(*begun);
+  out.loaded_at = *last;
+  if (out.replay->position() == 0)
     return true;
-  const auto last = store_.read_record(address, snapshot->position).value_or(std::nullopt);
-  EntitySnapshot saved;
+  const auto stored = store_.read_record(address, out.replay->position()).value_or(std::nullopt);
   Record record;
-  if (!last || !record.ParseFromString(*last) || !saved.ParseFromString(snapshot->bytes))
+  if (!stored || !record.ParseFromString(*stored))
     return false;
-  if (!actors::is_current(saved, kind))
-    return true;
-  out.place.position = snapshot->position;
   out.changed_ms = record.handled_ms();
-  return out.state->load(saved.state());
+  return true;
 }
 
-bool entity_copies::advance(const std::string& address, const actors::entity_kind& kind,
-                            entity_copy& copy) const {
-  const auto last = store_.last_position(address);
-  if (!last || *last > copy.place.position + max_copy_replay_records)
+/// False if the copy cannot be brought up to date, and must not be used.
+bool entity_copies::advance(entity_copy& copy) const {
+  auto& replay = *copy.replay;
+  const auto last = store_.last_position(replay.address());
+  if (!last || *last < replay.position() || *last > replay.position() + max_copy_replay_records)
     return false;
-  std::vector<Record> records;
-  const auto restart = [&] {
-    records.clear();
-    copy.state = kind.create();
-    copy.answers = {};
-  };
-  bool is_valid = true;
-  const auto take = [&](const Record* record) {
-    is_valid = is_valid && record && records.size() < max_copy_replay_records;
-    if (!is_valid)
-      return;
-    copy.changed_ms = record->handled_ms();
-    if (record->ends_entity())
-      return restart();
-    records.emplace_back().set_position(record->position());
-    *records.back().mutable_event() = record->event();
-  };
-  actors::handler_call call{address, actors::load_key(address), nullptr, nullptr, true};
-  return nodes::follow_stream(store_, address, copy.place, *last, restart, take) && is_valid
-         && actors::apply_records(kind, copy.state, records, guard_, call);
+  if (*last > replay.position() && !replay.finish())
+    return false;
+  copy.changed_ms = replay.handled_ms().value_or(copy.changed_ms);
+  return replay.position() >= *last && replay.last_erasure() <= copy.loaded_at;
 }
 
 answer entity_copies::decide(const actors::entity_kind& kind, entity_copy& copy, const header& head,
                              uint32_t number, const google::protobuf::Message& body) const {
-  const auto position = copy.place.position;
+  const auto position = copy.replay->position();
   actors::read_key key{number, stable_bytes(body), position, head.revision};
   if (const auto* cached = copy.answers.find(key))
     return {{}, OK, {}, *cached, position};
   tl::expected<actors::encoded_decision, refusal> decided;
   actors::handler_guard::run(
-    guard_,
+    guard_.get(),
     {head.to, actors::message_key(actors::load_key(head.to), head, number), &head, nullptr, true},
-    [&] { decided = copy.state->decide(head, number, body); });
+    [&] { decided = copy.replay->state().decide(head, number, body); });
   if (!decided)
     return {{}, decided.error().code, decided.error().text, {}, position};
   if (std::ranges::count(kind.cached_reads, number) > 0)

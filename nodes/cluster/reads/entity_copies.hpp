@@ -6,7 +6,7 @@
 #include "actors/runtime/recent_table.hpp"
 #include "actors/runtime/supervision/handler_guard.hpp"
 #include "nodes/cluster/cluster.pb.h"
-#include "nodes/records/stream_follower.hpp"
+#include "nodes/records/state_replay.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -25,12 +25,12 @@ inline constexpr uint64_t max_copy_replay_records = 20'000;
 /// Not thread safe.
 class entity_copies {
 public:
-  /// `store` and `guard`, which may be null, must outlive it.
+  /// `store` must outlive it. `guard` may be null.
   entity_copies(const storage::store& store, actors::entity_kinds kinds,
-                actors::handler_guard* guard = nullptr)
+                std::shared_ptr<actors::handler_guard> guard = nullptr)
     : store_{store},
       kinds_{std::move(kinds)},
-      guard_{guard} {}
+      guard_{std::move(guard)} {}
 
   /// Answers a read from what the store holds now, as the entity would. Fails if the leader has to
   /// answer instead. A copy that was made at another `content_version` is loaded again.
@@ -44,22 +44,22 @@ public:
 private:
   struct entity_copy {
     /// Null until it is loaded, and after a failure.
-    std::unique_ptr<actors::entity> state;
-    nodes::stream_place place;
+    std::unique_ptr<nodes::state_replay> replay;
+    /// The end of the stream when it was loaded. Erasures up to there are reflected in it.
+    uint64_t loaded_at = 0;
     int64_t changed_ms = 0;
     uint64_t content_version = 0;
     actors::read_cache answers;
   };
 
-  bool load(const std::string& address, const actors::entity_kind& kind, entity_copy& out) const;
-  bool advance(const std::string& address, const actors::entity_kind& kind,
-               entity_copy& copy) const;
+  bool load(const std::string& address, entity_copy& out) const;
+  bool advance(entity_copy& copy) const;
   answer decide(const actors::entity_kind& kind, entity_copy& copy, const header& head,
                 uint32_t number, const google::protobuf::Message& body) const;
 
   const storage::store& store_;
   const actors::entity_kinds kinds_;
-  actors::handler_guard* guard_;
+  std::shared_ptr<actors::handler_guard> guard_;
   actors::recent_table<entity_copy> copies_{max_entity_copies};
 };
 

@@ -39,7 +39,7 @@ replica_reader::replica_reader(caf::actor_config& config,
                                actors::entity_kinds kinds)
   : event_based_actor{config},
     environment_{std::move(environment)},
-    copies_{*environment_->store, std::move(kinds), environment_->guard.get()},
+    copies_{*environment_->store, std::move(kinds), environment_->guard},
     partitions_(environment_->partitions) {
   // The store outlives this actor.
   environment_->connections->running->fetch_add(1);
@@ -182,8 +182,7 @@ void replica_reader::poll_again(uint32_t partition) {
 void replica_reader::take_progress(uint32_t partition, const replica_progress& progress) {
   auto& x = partitions_[partition].current;
   auto& changes = partitions_[partition].changes;
-  // After the loss of a majority's data, a log can be shorter than it was.
-  if (!progress.is_readable || changes.seen() > progress.committed || !changes.take(progress)) {
+  if (!progress.is_readable || !changes.take(progress, now_ms())) {
     changes = {};
     return fail_round(partition, "is stopped or is installing a snapshot");
   }

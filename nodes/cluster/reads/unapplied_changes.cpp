@@ -7,7 +7,11 @@
 
 namespace touchline::cluster {
 
-bool unapplied_changes::take(const replica_progress& progress) {
+bool unapplied_changes::take(const replica_progress& progress, int64_t now_ms) {
+  // Starting again is cheap, so there is no need to wait for `is_reset`.
+  cursor_.note_end(progress.committed, now_ms);
+  if (cursor_.is_ahead())
+    return false;
   if (std::exchange(applied_, progress.applied) != progress.applied)
     std::erase_if(changes_, [this](const auto& x) { return x.second <= applied_; });
   auto index = progress.seen - progress.entries.size();
@@ -22,7 +26,7 @@ bool unapplied_changes::take(const replica_progress& progress) {
           || operation.where == storage::table::snapshots)
         changes_[std::string{storage::split_key(batch.key(operation)).name}] = index;
   }
-  seen_ = progress.seen;
+  cursor_.move_to(progress.seen);
   return true;
 }
 

@@ -42,6 +42,20 @@ log_reach with_removed_log(const storage::store& from, const std::string& group,
 
 } // namespace
 
+storage::result<storage::log_range> kept_entries(const storage::store& from, uint32_t partition) {
+  const auto group = group_of(partition);
+  const auto bounds = from.log_bounds(group);
+  if (!bounds)
+    return tl::unexpected{bounds.error()};
+  if (const auto& kept = *bounds)
+    return *kept;
+  return from.read_replica(group, snapshot_field).map([](const auto& stored) {
+    const auto point = stored ? decode_snapshot(*stored) : std::nullopt;
+    const uint64_t last = point ? point->index : 0;
+    return storage::log_range{last + 1, last};
+  });
+}
+
 void log_reaches::read(const storage::store& from) {
   auto groups = from.groups();
   if (!groups)

@@ -23,7 +23,11 @@ struct log_reach {
   friend bool operator==(const log_reach&, const log_reach&) = default;
 };
 
-/// Those of all replicas of a node. Thread safe: replicas note them, the node tells them.
+/// The entries that a partition's log still has. If all have been removed, as by a purge, `last` is
+/// the last one that it had, and `first` is the next.
+storage::result<storage::log_range> kept_entries(const storage::store& from, uint32_t partition);
+
+/// The reach of each replica of a node. Thread safe: replicas note them, the node tells them.
 class log_reaches {
 public:
   /// What is stored when the node starts.

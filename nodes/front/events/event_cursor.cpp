@@ -87,14 +87,12 @@ void event_cursor::set(uint32_t partition, const log_place& where) {
   places_.at(partition) = where;
 }
 
-void event_cursor::put(cluster::TailQuery& query) const {
-  query.clear_cursor();
+cluster::log_cursors event_cursor::indexes() const {
+  cluster::log_cursors out;
   for (uint32_t i = 0; i < places_.size(); ++i)
-    if (places_[i]) {
-      auto& cursor = *query.add_cursor();
-      cursor.set_partition(i);
-      cursor.set_index(places_[i]->index);
-    }
+    if (places_[i])
+      out[i] = places_[i]->index;
+  return out;
 }
 
 } // namespace touchline::front

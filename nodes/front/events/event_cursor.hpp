@@ -1,7 +1,7 @@
 // How far a client has read the events of all partitions: the id of an event.
 #pragma once
 
-#include "nodes/cluster/cluster.pb.h"
+#include "nodes/cluster/reads/log_follower.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -50,9 +50,8 @@ public:
   /// Sets a place. `partition` is below `max_cursor_partitions`.
   void set(uint32_t partition, const log_place& where);
 
-  /// The cursors of a question for what comes next. Of an entry that was seen in part, all is
-  /// asked for.
-  void put(cluster::TailQuery& query) const;
+  /// Where a follower continues. An entry that was seen in part is read again.
+  cluster::log_cursors indexes() const;
 
   friend bool operator==(const event_cursor&, const event_cursor&) = default;
 

@@ -41,6 +41,11 @@ std::string gap_text(uint64_t lost_entries) {
   return "event: gap\ndata: {\"lost_entries\": " + std::to_string(lost_entries) + "}\n\n";
 }
 
+cluster::log_follower event_follower(nodes::league_access& access) {
+  return {std::bind_front(&nodes::league_access::tail, &access),
+          {.open_only = true, .limit = records_per_look}};
+}
+
 int64_t now_ms() {
   return actors::system_clock().steady_ms();
 }
@@ -173,6 +178,7 @@ event_hub::event_hub(nodes::league_access& league, const event_options& options,
     options_{options},
     shown_{std::move(shown)},
     seats_{std::make_shared<seat_table>(options)},
+    logs_{event_follower(league)},
     thread_{[this] { run(); }} {}
 
 event_hub::~event_hub() {
@@ -289,44 +295,53 @@ void event_hub::read_epoch() {
 /// A place from before a restore refers to logs that are gone, so its listener starts again.
 void event_hub::restart_outdated() {
   const auto partitions = league_.routes().partitions();
-  if (live_ && live_->epoch() != epoch_) {
-    for (auto& [number, x] : listeners_)
-      if (unindexed_.insert(number).second) {
-        index_.remove(x.key, number);
-        x.seen = live_;
-      }
-    live_.reset();
-  }
+  if (live_ && live_->epoch() != epoch_)
+    restart_live();
   for (const auto number : unindexed_)
-    if (auto& x = listeners_.at(number);
-        x.seen && (x.seen->epoch() != epoch_ || x.seen->partitions() != partitions)) {
-      x.seen.reset();
-      x.has_gap = true;
-    }
+    if (const auto& seen = listeners_.at(number).seen;
+        seen && (seen->epoch() != epoch_ || seen->partitions() != partitions))
+      restart(number);
 }
 
-std::optional<tail_batch> event_hub::look_from(const event_cursor& from) {
-  cluster::TailQuery query;
-  query.set_open_only(true);
-  query.set_in_order(true);
-  query.set_limit(records_per_look);
-  from.put(query);
-  auto batch = league_.tail(query);
-  if (!batch) {
-    ++failed_looks_;
+/// The listener continues from now, and is told of the gap.
+void event_hub::restart(uint64_t number) {
+  auto& x = listeners_.at(number);
+  if (unindexed_.insert(number).second)
+    index_.remove(x.key, number);
+  x.seen.reset();
+  x.has_gap = true;
+}
+
+void event_hub::restart_live() {
+  for (const auto& [number, x] : listeners_)
+    if (!unindexed_.contains(number))
+      restart(number);
+  live_.reset();
+}
+
+std::optional<cluster::log_step> event_hub::poll(cluster::log_follower& logs,
+                                                 const event_cursor& from) {
+  logs.seek(from.indexes());
+  auto step = logs.poll();
+  if (!step || step->is_reset)
     knows_epoch_ = false;
-    return std::nullopt;
-  }
-  return tail_batch{from, std::move(*batch), shown_};
+  if (step)
+    return std::move(*step);
+  ++failed_looks_;
+  return std::nullopt;
 }
 
 /// Those that are not behind get what is new, and those that are new begin with it.
 void event_hub::look_for_all() {
-  auto found = look_from(live_.value_or(event_cursor{league_.routes().partitions(), epoch_}));
-  if (!found)
+  const auto from = live_.value_or(event_cursor{league_.routes().partitions(), epoch_});
+  auto step = poll(logs_, from);
+  if (!step)
     return;
-  auto& batch = *found;
-  goes_on_ = batch.has_more(records_per_look);
+  if (step->is_reset)
+    return restart_live();
+  tail_batch batch{from, std::move(step->batch), shown_};
+  // Entries without events, such as the archiver's, may have filled the whole poll.
+  goes_on_ = step->has_more || (batch.records.empty() && batch.to != from);
   deliver_live(batch);
   live_ = batch.to;
   std::erase_if(unindexed_, [&](uint64_t number) {
@@ -340,6 +355,7 @@ void event_hub::look_for_all() {
     if (x.seen && *x.seen != batch.to)
       return false;
     x.seen.reset();
+    x.logs.reset();
     index_.add(x.key, number);
     return true;
   });
@@ -381,17 +397,25 @@ void event_hub::deliver_live(tail_batch& what) {
 }
 
 /// Those that are behind read for themselves, as fast as their clients read, some in each round.
+/// So do those that are ahead, because their place may be in a log that has been replaced.
 void event_hub::catch_up() {
   size_t tried = 0;
   for (size_t i = 0; live_ && i < unindexed_.size() && tried < catching_up_per_round; ++i) {
     const auto next = unindexed_.upper_bound(last_caught_up_);
     last_caught_up_ = next == unindexed_.end() ? *unindexed_.begin() : *next;
     auto& x = listeners_.at(last_caught_up_);
-    if (!x.seen || joins(*x.seen, *live_, *live_) || is_full(x))
+    if (!x.seen || (joins(*x.seen, *live_, *live_) && joins(*live_, *x.seen, *x.seen))
+        || is_full(x))
       continue;
     ++tried;
-    auto found = look_from(*x.seen);
-    if (found && deliver(x, *found))
+    if (!x.logs)
+      x.logs = std::make_unique<cluster::log_follower>(event_follower(league_));
+    auto step = poll(*x.logs, *x.seen);
+    if (!step)
+      continue;
+    if (step->is_reset)
+      restart(last_caught_up_);
+    else if (tail_batch batch{*x.seen, std::move(step->batch), shown_}; deliver(x, batch))
       goes_on_ = true;
   }
 }

@@ -111,12 +111,16 @@ private:
     bool has_gap = false;
     /// See key_of_filter.
     std::string key = key_of_filter(filter);
+    /// Reads from `seen`; null until that is needed.
+    std::unique_ptr<cluster::log_follower> logs = nullptr;
   };
 
   void run();
   bool wait_for_listeners();
   void round();
-  std::optional<tail_batch> look_from(const event_cursor& from);
+  std::optional<cluster::log_step> poll(cluster::log_follower& logs, const event_cursor& from);
+  void restart(uint64_t number);
+  void restart_live();
   void read_epoch();
   void restart_outdated();
   void look_for_all();
@@ -157,6 +161,8 @@ private:
   std::set<uint64_t> unindexed_;
   /// How far those are that are not behind; nothing while there are none.
   std::optional<event_cursor> live_;
+  /// Reads from `live_`.
+  cluster::log_follower logs_;
   /// See event_cursor::epoch.
   uint64_t epoch_ = 0;
   /// False while the cluster may have been replaced by a restored one.

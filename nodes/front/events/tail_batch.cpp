@@ -2,7 +2,6 @@
 
 #include "nodes/front/events/listener_index.hpp"
 
-#include <algorithm>
 #include <utility>
 
 namespace touchline::front {
@@ -52,11 +51,6 @@ const nodes::league_event* tail_batch::shown_to(const Grant& who, record& x) {
   last_shown_ = nodes::event_of(*x.stored, nodes::max_fact_bytes,
                                 [&](google::protobuf::Message& fact) { rules.filter(who, fact); });
   return last_shown_ ? &*last_shown_ : nullptr;
-}
-
-bool tail_batch::has_more(uint32_t limit) const {
-  const auto share = limit / std::max<size_t>(to.partitions(), 1);
-  return records.empty() ? to != from : records.size() >= share;
 }
 
 } // namespace touchline::front

@@ -46,10 +46,6 @@ public:
 
   uint64_t lost_entries() const { return answer_->lost_entries(); }
 
-  /// Whether the logs probably have more at once: a partition has used up its share of `limit`, or
-  /// the poll got no further than entries without events, such as the archiver's.
-  bool has_more(uint32_t limit) const;
-
   event_cursor from;
   event_cursor to;
   std::vector<record> records;

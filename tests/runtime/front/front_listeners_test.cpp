@@ -92,6 +92,17 @@ BOOST_AUTO_TEST_CASE(only_the_listeners_of_a_league_are_offered_its_records) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_listener_whose_place_is_beyond_the_logs_gets_a_gap_and_then_new_events) {
+  watched_node x;
+  std::string beyond = "zzz";
+  for (uint32_t i = 1; i < x.node.league().routes().partitions(); ++i)
+    beyond += ".zzz";
+  auto& client = x.follow("en.1", beyond);
+  BOOST_TEST(client.next_event().value().event == "gap");
+  x.make_team("en.1", "Ash");
+  BOOST_TEST(manager_positions(client, 1).front() == 1);
+}
+
 BOOST_AUTO_TEST_CASE(archiving_neither_repeats_nor_hides_events) {
   watched_node x;
   auto& live = x.follow("en.1");
