@@ -302,6 +302,8 @@ public:
     desk_->stop_waiting_when(std::move(stop));
   }
 
+  const caf::actor& query_relay() const noexcept override { return client_; }
+
   std::vector<uint32_t> connected() override { return desk_->connected(); }
 
   tl::expected<std::unique_ptr<credential_signer>, refusal> signer(actors::client&) override {

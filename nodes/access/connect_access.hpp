@@ -61,6 +61,9 @@ public:
   /// offer.
   virtual read_channel& reads() = 0;
 
+  /// The actor for a `query_client`.
+  virtual const caf::actor& query_relay() const noexcept = 0;
+
   /// The ids of the nodes that are connected, the one that has been for longest first: it is the
   /// one that is asked what any node can answer.
   virtual std::vector<uint32_t> connected() = 0;

@@ -2,8 +2,10 @@
 
 #include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/permissions.hpp"
+#include "messages/runtime/queries.hpp"
 #include "nodes/access/last_administrator.hpp"
 #include "nodes/access/open_access.hpp"
+#include "nodes/access/query_client.hpp"
 
 namespace touchline::nodes {
 
@@ -54,6 +56,9 @@ std::optional<refusal> league_session::check(const message_info& info,
                                              const google::protobuf::Message& body) const {
   if (auto wrong = check_not_internal(info))
     return wrong;
+  // The gateway checks it, with any rights that the application adds to the grant.
+  if (is_query(info))
+    return std::nullopt;
   if (auto wrong = holder_ ? check_permission(*holder_, info, body) : std::nullopt)
     return wrong;
   if (const auto* deletion = dynamic_cast<const AccountDelete*>(&body))
@@ -67,6 +72,8 @@ answer league_session::ask(const std::string& id,
                            const message_info& info, bool is_linearizable) {
   if (auto wrong = check(info, *body))
     return {id, wrong->code, wrong->text, {}, 0, false};
+  if (is_query(info))
+    return ask_gateway(*access_, info, *body, is_linearizable, holder_);
   answer reply;
   client_.post(
     id, info.number, std::move(body), [&reply](const answer& x) { reply = x; }, is_linearizable);

@@ -431,6 +431,7 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   if (setup.id != 0 && !config.sets_partitions && cluster::has_never_joined(*store_))
     env.adopt_partitions = std::bind_front(&cluster_node::adopt_partitions, this);
   env.self = *self_;
+  env.gateway = std::make_shared<cluster::gateway_link>(self_->id());
   // Whoever set data aside does not begin a cluster without them.
   env.joins = setup.join.has_value() || std::filesystem::exists(storage::aside(data_directory_));
   env.life = *life_;
@@ -625,6 +626,10 @@ cluster::job_board& cluster_node::jobs() noexcept {
   return *environment_->jobs;
 }
 
+cluster::gateway_link& cluster_node::gateway() noexcept {
+  return *environment_->gateway;
+}
+
 bool cluster_node::wants_renewal() const {
   return environment_->wants_renewal->load();
 }
@@ -757,7 +762,8 @@ tl::expected<cluster::Reply, refusal> cluster_node::ask(const cluster::Request& 
   constexpr std::chrono::seconds timeout{20};
   constexpr std::chrono::milliseconds retry_pause{20};
   cluster::serve_request question;
-  question.who.node = self_->id();
+  // A request on somebody's behalf is checked and audited, as a connected program's is.
+  question.who.node = request.who().token().empty() ? self_->id() : 0;
   question.body = request;
   caf::scoped_actor self{*system_};
   for (const auto deadline = std::chrono::steady_clock::now() + timeout;;) {

@@ -26,6 +26,7 @@
 namespace touchline::cluster {
 class clock_watch;
 class connector;
+class gateway_link;
 class job_board;
 class Life;
 class Node;
@@ -108,6 +109,12 @@ public:
   /// Where its background jobs report that they keep failing.
   cluster::job_board& jobs() noexcept;
 
+  /// Where its gateway registers.
+  cluster::gateway_link& gateway() noexcept;
+
+  /// The actor for a `query_client`. It trusts the rights that a query names.
+  const caf::actor& query_relay() const noexcept { return node_; }
+
   /// The port that it listens on. For a node that is alone, that of its local socket, or 0.
   uint16_t port() const noexcept { return port_; }
 
@@ -136,6 +143,9 @@ public:
   /// What the nodes of its cluster sign with; nothing before it knows its cluster, or when it does
   /// not answer.
   std::optional<identity_key> key() const;
+
+  /// How its store was opened.
+  const storage::lmdb_options& store_options() const noexcept { return store_options_; }
 
   /// Waits until the store shows everything that this node has acknowledged as a leader, for at
   /// most `timeout_ms` for each partition, and returns whether it does. Thread safe.

@@ -2,6 +2,7 @@
 // says.
 #pragma once
 
+#include "nodes/cluster/admin/gateway_link.hpp"
 #include "nodes/cluster/health/job_board.hpp"
 #include "nodes/cluster/peers/node_address.hpp"
 #include "nodes/cluster/peers/peer_actor.hpp"
@@ -126,6 +127,7 @@ struct node_environment {
   std::shared_ptr<leader_watch> leaders;
   /// The background jobs that keep failing.
   std::shared_ptr<job_board> jobs = std::make_shared<job_board>();
+  std::shared_ptr<gateway_link> gateway = std::make_shared<gateway_link>();
   /// For the status.
   std::function<void(NodeStatus&)> describe;
   /// At every tick.

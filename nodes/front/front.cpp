@@ -52,6 +52,9 @@ tl::expected<std::unique_ptr<front>, refusal> front::start(nodes::league_access&
     return tl::unexpected{server.error()};
   out->server_ = std::move(*server);
   out->counted_ = out->server_.get();
+  options.listen.port = out->port();
+  out->service_->start_actor((options.certificate.empty() ? "http://" : "https://")
+                             + to_string(options.listen));
   return out;
 }
 

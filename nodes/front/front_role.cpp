@@ -2,8 +2,10 @@
 
 #include "messages/runtime/log_context.hpp"
 #include "nodes/access/beside_access.hpp"
+#include "nodes/cluster/admin/gateway_link.hpp"
 #include "nodes/cluster/cluster_node.hpp"
 #include "nodes/front/front.hpp"
+#include "nodes/front/views/view_place.hpp"
 #include "nodes/telemetry/span_exporter.hpp"
 
 #include <spdlog/spdlog.h>
@@ -82,15 +84,18 @@ private:
       spdlog::debug("the HTTP gateway cannot reach the cluster yet: {}", league.error().text);
       return false;
     }
-    auto front = front::start(**league, *key, served_,
-                              {&beside_.system(),
-                               &beside_.runtime().routes(),
-                               {beside_.spans(), config_.tracing.ratio},
-                               [&node = beside_] { return node.is_stalled(); },
-                               [&node = beside_] { return node.may_serve(); },
-                               beside_.replica_reads(),
-                               &beside_.jobs(),
-                               &beside_.runtime().time()});
+    auto front = front::start(
+      **league, *key, served_,
+      {&beside_.system(),
+       &beside_.runtime().routes(),
+       {beside_.spans(), config_.tracing.ratio},
+       [&node = beside_] { return node.is_stalled(); },
+       [&node = beside_] { return node.may_serve(); },
+       beside_.replica_reads(),
+       &beside_.jobs(),
+       &beside_.runtime().time(),
+       std::make_shared<nodes::view_place>(beside_.runtime().store(), beside_.store_options()),
+       &beside_.gateway()});
     if (!front) {
       if (std::exchange(last_failure_, front.error().text) != front.error().text)
         spdlog::error("the HTTP gateway failed to start: {}", front.error().text);
@@ -142,6 +147,7 @@ nodes::companion_start front_beside_node(const nodes::configuration& config, uin
     return {};
   return [config, node,
           served = *served](nodes::cluster_node& beside) -> std::unique_ptr<nodes::companion> {
+    beside.gateway().expect();
     return std::make_unique<front_of_node>(config, node, served, beside);
   };
 }

@@ -11,9 +11,14 @@
 #include <memory>
 
 namespace touchline::cluster {
+class gateway_link;
 class job_board;
 struct replica_reads;
 } // namespace touchline::cluster
+
+namespace touchline::nodes {
+struct view_place;
+} // namespace touchline::nodes
 
 namespace touchline::front {
 
@@ -36,6 +41,10 @@ struct front_surroundings {
   cluster::job_board* jobs = nullptr;
   /// The node's clock, which follows the majority of its cluster.
   const actors::clock* time = &actors::system_clock();
+  /// Where views are stored; null to hold them in memory.
+  std::shared_ptr<const nodes::view_place> views = {};
+  /// Where the gateway's actor registers; null without a node.
+  cluster::gateway_link* link = nullptr;
 
   bool is_held_back() const { return may_serve && !may_serve(); }
 };

@@ -1,13 +1,14 @@
 // send.
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/queries.hpp"
 #include "messages/runtime/redact.hpp"
-#include "nodes/access/answer_review.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/security/password.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
+#include "nodes/shell/shell_extension.hpp"
 #include "text/program_name.hpp"
 
 namespace touchline::shell {
@@ -45,18 +46,17 @@ result send(session& with, const invocation& how) {
   auto is_read = (*info)->mode == message_mode::read;
   constexpr size_t id_bytes = 16;
   auto id = how.has("--id") ? how.value("--id") : nodes::random_hex(id_bytes);
-  auto to = catalogue_data::addresses_of(**info, **message).front();
+  auto to = is_query(**info) ? "front" : catalogue_data::addresses_of(**info, **message).front();
   auto what = "send " + (*info)->name + " to " + to + ", id " + id;
-  if (!is_read)
-    with.questions().note(what, "begun");
   const std::shared_ptr<const google::protobuf::Message> sent = std::move(*message);
-  auto reply = with.send(id, sent, **info, how.has("--linearizable"));
-  if (!is_read)
-    with.questions().note(what, reply.ok() ? "ok" : std::string{error_name(reply.code)});
+  auto reply = is_read ? with.send(id, sent, **info, how.has("--linearizable"))
+                       : with.send_audited(what, id, sent, **info);
   if (!reply.ok())
     return tl::unexpected{with.explain({reply.code, reply.text})
                           + (is_read ? "" : " The command ID is " + id + '.')};
-  nodes::extension<nodes::answer_review>().review(with.access(), **info, *sent, reply.body);
+  if (is_query(**info) && !reply.text.empty())
+    warnings.push_back(reply.text.text());
+  application_shell().review_answer(with.access(), **info, *sent, reply.body);
   auto body = nodes::body_of(reply, **info);
   json data{{"message", (*info)->name}, {"to", to}, {"answer", body}};
   if (!is_read) {
@@ -118,7 +118,7 @@ std::vector<command> action_family() {
     {"send",
      {{"MESSAGE", word_kind::message}, {"FIELD=VALUE", word_kind::field, false, true}},
      {{"--id", "ID", word_kind::text, "command ID (default: generated)"},
-      {"--linearizable", "", word_kind::text, "have a majority of replicas confirm a query"}},
+      {"--linearizable", "", word_kind::text, "have a majority of replicas confirm a read"}},
      "Send a command or a query and show the reply",
      "Write nested fields with dots, list elements by index and enum values by name:\n"
      "  address.city=Leeds items.0.count=2 colour=RED\n"

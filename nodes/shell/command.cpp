@@ -71,7 +71,7 @@ private:
     const auto& parameter = places[std::min(place, places.size() - 1)];
     if (auto good = check_word(text, parameter.kind, parameter.name); !good)
       return good;
-    out_.arguments.push_back(text);
+    out_.arguments.push_back(quote_mark(parameter.kind) + text);
     return {};
   }
 
@@ -92,8 +92,14 @@ private:
     auto value = equals == std::string::npos ? words_[at_++].text : text.substr(equals + 1);
     if (auto good = check_word(value, known->kind, name); !good)
       return good;
-    out_.options[name] = std::move(value);
+    out_.options[name] = quote_mark(known->kind) + value;
     return {};
+  }
+
+  /// For the word that was read last; see `word_kind::key_part`.
+  std::string quote_mark(word_kind kind) const {
+    const auto& typed = words_[at_ - 1];
+    return kind == word_kind::key_part && typed.end - typed.begin > typed.text.size() ? "\"" : "";
   }
 
   std::string unknown_option(const std::string& name) const {

@@ -3,7 +3,7 @@
 // completion, and the checks of what was typed.
 #pragma once
 
-#include "nodes/shell/report.hpp"
+#include "nodes/reports/report.hpp"
 #include "nodes/shell/words.hpp"
 
 #include <tl/expected.hpp>
@@ -17,6 +17,14 @@
 #include <vector>
 
 namespace touchline::shell {
+
+using reports::cell_text;
+using reports::cut_text;
+using reports::report;
+using reports::sentence;
+using reports::text_column;
+using reports::text_style;
+using reports::text_table;
 
 class session;
 
@@ -36,6 +44,9 @@ enum class word_kind {
   log_level,
   file,
   pattern,
+  view_name,
+  /// A part of a view's key. If it was typed with quotes, its text begins with a double quote.
+  key_part,
   /// A name of the application that limits the completion of the words after it.
   scope,
 };

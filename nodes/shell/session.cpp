@@ -2,9 +2,14 @@
 
 #include "actors/runtime/entities/entity.hpp"
 #include "actors/runtime/time/clock.hpp"
+#include "messages/runtime/gateway_address.hpp"
 #include "messages/runtime/permissions.hpp"
+#include "messages/runtime/queries.hpp"
 #include "nodes/access/membership_report.hpp"
+#include "nodes/access/query_client.hpp"
+#include "nodes/reports/record_source.hpp"
 #include "nodes/security/authentication.hpp"
+#include "nodes/shell/gateway_family.hpp"
 #include "nodes/shell/shell_extension.hpp"
 #include "nodes/shell/terminal.hpp"
 #include "text/program_name.hpp"
@@ -41,7 +46,7 @@ std::string user_and_host() {
 
 /// What addresses begin with: "team/".
 std::vector<std::string> kinds() {
-  std::set<std::string> out;
+  std::set<std::string> out{std::string{gateway_prefix}};
   for (const auto& kind : actors::installed_kinds().all())
     out.insert(kind.name + '/');
   return {out.begin(), out.end()};
@@ -159,6 +164,8 @@ answer session::wait(const std::string& id, std::optional<answer>& reply) {
 
 answer session::send(const std::string& id, std::shared_ptr<const google::protobuf::Message> body,
                      const message_info& info, bool is_linearizable) {
+  if (is_query(info))
+    return nodes::ask_gateway(*access_, info, *body, is_linearizable);
   if (grant_)
     if (auto wrong = check_permission(*grant_, info, *body))
       return {id, wrong->code, wrong->text, {}, 0, false};
@@ -166,6 +173,15 @@ answer session::send(const std::string& id, std::shared_ptr<const google::protob
   client_->post(
     id, info.number, std::move(body), [&reply](const answer& x) { reply = x; }, is_linearizable);
   return wait(id, reply);
+}
+
+answer session::send_audited(const std::string& what, const std::string& id,
+                             std::shared_ptr<const google::protobuf::Message> body,
+                             const message_info& info) {
+  questions_->note(what, "begun");
+  auto reply = send(id, std::move(body), info);
+  questions_->note(what, reply.ok() ? "ok" : std::string{error_name(reply.code)});
+  return reply;
 }
 
 answer session::retry(const DeadLetter& letter) {
@@ -204,8 +220,7 @@ std::string session::explain(const refusal& why) const {
 }
 
 std::string session::explain(const storage::storage_error& why) const {
-  return explain(refusal{why.code == storage::error_code::closed ? UNAVAILABLE : STORAGE_FAILED,
-                         why.text + '.'});
+  return explain(reports::read_failure(why).value());
 }
 
 // -- names ----------------------------------------------------------------------------------------
@@ -224,8 +239,12 @@ std::vector<std::string> session::look_up(word_kind kind, const std::string& pre
   switch (kind) {
     case word_kind::address:
     case word_kind::pattern:
+      if (is_gateway_address(prefix))
+        return gateway_addresses(*this);
       return prefix.find('/') == std::string::npos ? kinds()
                                                    : addresses(prefix, {}, max_names).value_or(out);
+    case word_kind::view_name:
+      return view_names();
     case word_kind::node:
       for (auto node : nodes::read_known_nodes(*access_))
         out.push_back(std::to_string(node));

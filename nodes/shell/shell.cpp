@@ -2,6 +2,7 @@
 
 #include "nodes/security/password_input.hpp"
 #include "nodes/shell/command_families.hpp"
+#include "nodes/shell/gateway_family.hpp"
 #include "nodes/shell/line_editor.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/terminal.hpp"
@@ -68,6 +69,8 @@ private:
     auto parsed = all_commands().parse(*words);
     if (!parsed)
       return tell(where + parsed.error());
+    if (const auto why = check_gateway_use(*parsed))
+      return tell(where + *why);
     if (auto agreed = agree(*parsed); !agreed)
       return tell(where + agreed.error());
     auto result = parsed->what->run(with_, parsed->how);
@@ -98,7 +101,7 @@ private:
 
   bool tell(const std::string& sentence) const {
     if (with_.options().interactive)
-      std::cerr << red(sentence, {0, has_colours(STDERR_FILENO)}) << '\n' << std::flush;
+      std::cerr << reports::red(sentence, {0, has_colours(STDERR_FILENO)}) << '\n' << std::flush;
     else
       nodes::fail(sentence);
     return false;

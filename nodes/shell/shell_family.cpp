@@ -1,6 +1,7 @@
 // help, login, whoami, exit; and all families put together.
 #include "nodes/security/password_input.hpp"
 #include "nodes/shell/command_families.hpp"
+#include "nodes/shell/gateway_family.hpp"
 #include "nodes/shell/help.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"
@@ -83,7 +84,7 @@ std::vector<command> shell_family() {
 command_table make_table() {
   std::vector<command> all;
   for (auto family : {cluster_family, record_family, subscription_family, effect_family,
-                      action_family, actor_family, shell_family}) {
+                      action_family, actor_family, gateway_family, shell_family}) {
     auto some = family();
     std::ranges::move(some, std::back_inserter(all));
   }

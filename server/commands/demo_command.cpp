@@ -45,8 +45,9 @@ int serve_demo(const std::filesystem::path& directory, front::front_configuratio
   if (const auto created = demo::create_league(**league, *key, today); !created)
     return fail("The demo league could not be created. " + created.error().text);
   auto& node = (*league)->node().host();
-  const auto served = front::front::start(**league, *key, page,
-                                          {.jobs = &node.jobs(), .time = &node.runtime().time()});
+  const auto served = front::front::start(
+    **league, *key, page,
+    {.jobs = &node.jobs(), .time = &node.runtime().time(), .link = &node.gateway()});
   if (!served)
     return fail(served.error().text + " Choose another address with --listen HOST:PORT.");
   const node_tasks tasks{node, config, 0, std::nullopt};

@@ -37,6 +37,8 @@ node_inspection::node_inspection(caf::event_based_actor* self,
     compaction_{self, environment_} {}
 
 void node_inspection::find(const AdminRequest& x, const reply_callback& then) {
+  if (is_for_one_gateway(x))
+    return gateways_.find(x, then);
   auto partition = routes().index_of(address_of(x));
   if (!address_of(x).empty() && !routes().here(partition)) {
     then(no_leader(partition));
@@ -60,6 +62,8 @@ void node_inspection::find(const AdminRequest& x, const reply_callback& then) {
       return rebuild(x.rebuild(), then);
     case AdminRequest::kStatuses:
       return show_status(then);
+    case AdminRequest::kGateways:
+      return gateways_.show_own(then);
     case AdminRequest::kMetrics:
       *reply.mutable_admin()->mutable_metrics()
         = collect_metrics(self_->home_system(), x.metrics().pattern(), self_id());
@@ -109,10 +113,9 @@ void node_inspection::list(const ActorsQuery& query, const reply_callback& then)
   auto close = [this, all, query, then] {
     if (--all->open > 0)
       return;
-    Reply reply;
-    *reply.mutable_admin()->mutable_actors()
+    auto page
       = list_entities(*environment_->store, query, all->rows, environment_->partitions, self_id());
-    then(std::move(reply));
+    gateways_.add_to_page(query, std::move(page), then);
   };
   for (auto partition : led()) {
     ++all->open;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "actors/runtime/partitions/inspection.hpp"
+#include "nodes/cluster/admin/gateway_inspection.hpp"
 #include "nodes/cluster/admin/node_compaction.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/cluster/node_environment.hpp"
@@ -71,6 +72,7 @@ private:
   std::shared_ptr<node_environment> environment_;
   caf::actor node_;
   node_compaction compaction_;
+  gateway_inspection gateways_{self_, environment_, node_};
 };
 
 } // namespace touchline::cluster

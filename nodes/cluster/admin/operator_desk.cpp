@@ -340,6 +340,8 @@ void operator_desk::perform(const task_ptr& x) {
     return;
   }
   const auto& admin = body.admin();
+  if (is_for_one_gateway(admin))
+    return inspection_->find(admin, [this, x](Reply reply) { finish(x, std::move(reply)); });
   switch (admin.question_case()) {
     case AdminRequest::kWhoAmI:
     case AdminRequest::kNote:

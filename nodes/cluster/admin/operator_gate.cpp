@@ -2,9 +2,12 @@
 
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "nodes/application/installed_application.hpp"
 #include "nodes/security/account_roles.hpp"
 #include "nodes/security/base64.hpp"
+#include "touchline/view.hpp"
 
+#include <algorithm>
 #include <array>
 #include <limits>
 #include <utility>
@@ -55,6 +58,9 @@ need need_of(const Request& x) {
       switch (x.admin().question_case()) {
         case AdminRequest::kInspect:
           return is_for_operators(x.admin().inspect().address()) ? need::act : need::look;
+        case AdminRequest::kView:
+          return is_view_for_operators(x.admin().view().name()) ? need::act : need::look;
+        case AdminRequest::kGateways:
         case AdminRequest::kActors:
         case AdminRequest::kSupervisors:
         case AdminRequest::kMetrics:
@@ -84,6 +90,12 @@ bool is_for_nodes(std::string_view address) {
 bool is_for_operators(std::string_view address) {
   return address.starts_with("identity/") || address.starts_with("email-index/")
          || address.starts_with("service-tokens/");
+}
+
+bool is_view_for_operators(std::string_view name) {
+  return std::ranges::any_of(nodes::installed_application().views, [name](const auto& source) {
+    return source->of.name == name && is_for_operators(source->kind + '/');
+  });
 }
 
 std::string entity_of(const nodes::StoreQuery& x) {
@@ -128,6 +140,9 @@ std::string describe(const Request& x) {
              + admin.order().address();
     case AdminRequest::kInspect:
       return "inspect " + admin.inspect().address();
+    case AdminRequest::kView:
+      // Without the keys, which can be personal data.
+      return "view " + admin.view().name();
     case AdminRequest::kLogLevel:
       return "log level of node " + std::to_string(admin.log_level().node()) + ": "
              + admin.log_level().level();

@@ -39,6 +39,9 @@ bool is_for_nodes(std::string_view address);
 /// accounts.
 bool is_for_operators(std::string_view address);
 
+/// The same for a view that is filled from any such entities.
+bool is_view_for_operators(std::string_view name);
+
 /// The entity that a question about the store reads; empty for one that lists.
 std::string entity_of(const nodes::StoreQuery& x);
 

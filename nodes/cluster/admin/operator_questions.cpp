@@ -5,6 +5,7 @@
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/cluster/replicas/log_reach.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "storage/layout.hpp"
 #include "touchline/options.pb.h"
@@ -193,9 +194,9 @@ public:
     for (auto& cursor : query_.cursor())
       if (cursor.partition() == partition)
         seen = cursor.index();
-    if (auto bounds = from_.log_bounds(group); bounds && *bounds && (*bounds)->first > seen + 1) {
-      out_.set_lost_entries(out_.lost_entries() + (*bounds)->first - seen - 1);
-      seen = (*bounds)->first - 1;
+    if (const auto kept = kept_entries(from_, partition); kept && kept->first > seen + 1) {
+      out_.set_lost_entries(out_.lost_entries() + kept->first - seen - 1);
+      seen = kept->first - 1;
     }
     auto last = std::min(committed, seen + max_tail_entries);
     size_t bytes = 0;
@@ -404,6 +405,12 @@ Reply merge_replies(const AdminRequest& question, std::vector<Reply>& replies) {
         answer.mutable_statuses()->MergeFrom(reply.admin().statuses());
       std::ranges::sort(*answer.mutable_statuses()->mutable_node(), {},
                         [](auto& x) { return x.node().id(); });
+      break;
+    case AdminRequest::kGateways:
+      for (auto& reply : replies)
+        answer.mutable_gateways()->MergeFrom(reply.admin().gateways());
+      std::ranges::sort(*answer.mutable_gateways()->mutable_gateway(), {},
+                        [](auto& x) { return x.actor().node(); });
       break;
     case AdminRequest::kSupervisors:
       for (auto& reply : replies)

@@ -61,6 +61,7 @@ caf::behavior node_actor::make_behavior() {
               start_replica(x.partition);
           },
           [this](const serve_request& x) { return serve(x); },
+          [this](const peer_request& x) { return gateways_.serve(x.body, map_); },
           [this](drain_leadership) { return drain(); },
           [this](map_query) { return map_; },
           [this](node_tick) { tick(); }};

@@ -3,6 +3,7 @@
 // is the controller as well: the only one who changes the map.
 #pragma once
 
+#include "nodes/cluster/admin/gateway_relay.hpp"
 #include "nodes/cluster/health/handler_watch.hpp"
 #include "nodes/cluster/health/node_watch.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
@@ -163,6 +164,7 @@ private:
   /// Read the store for others; see store_reader.
   caf::actor reader_;
   caf::actor background_reader_;
+  gateway_relay gateways_{this, environment_};
   directory_watch directory_;
   known_peers former_peers_;
   split_watch split_;

@@ -48,6 +48,8 @@ caf::result<Reply> node_actor::serve(const serve_request& x) {
       return serve_partition(x.body.partition());
     case Request::kStatus:
       return serve_status();
+    case Request::kGateway:
+      return gateways_.serve(x.body, map_);
     case Request::kMap: {
       Reply reply;
       *reply.mutable_map() = map_;

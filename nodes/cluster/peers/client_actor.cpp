@@ -43,7 +43,10 @@ caf::behavior client_actor::make_behavior() {
             return reply;
           },
           [this](const ask_leader& x) { return ask(way_to(x.partition), x.question); },
+          [this](const peer_request& x) { return ask_gateways(x.body); },
           [this](const ask_node& x) {
+            if (x.node == 0 && (x.question.admin().has_view() || x.question.admin().has_gateways()))
+              return ask_gateways(x.question);
             if (x.node == 0)
               return ask(connected_.empty() ? caf::actor{} : connected_.front().second, x.question);
             return ask(peers_->at(x.node), x.question);
@@ -184,6 +187,35 @@ caf::result<Reply> client_actor::ask(const caf::actor& peer, const Request& ques
     });
   });
   return promise;
+}
+
+caf::result<Reply> client_actor::ask_gateways(const Request& question) {
+  auto promise = make_response_promise();
+  ask_in_turn(question, gateway_turn_, connected_.size(), promise);
+  return promise;
+}
+
+/// Skips nodes that are too old to know the question. A node that reaches no gateway may be cut
+/// off, so the caller's retry goes to the next one.
+void client_actor::ask_in_turn(const Request& question, size_t turn, size_t left,
+                               caf::response_promise promise) {
+  if (connected_.empty())
+    return promise.deliver(failed(UNAVAILABLE, "Not connected to any node of the cluster."));
+  const auto node = connected_[turn % connected_.size()].first;
+  request(caf::actor{this}, caf::infinite, ask_node{node, question})
+    .then(
+      [this, question, turn, left, promise](Reply& reply) mutable {
+        const auto code = static_cast<ErrorCode>(reply.code());
+        if (code == UNSUPPORTED || code == UNAVAILABLE)
+          gateway_turn_ = turn + 1;
+        if (code == UNSUPPORTED && left > 1)
+          ask_in_turn(question, turn + 1, left - 1, std::move(promise));
+        else
+          promise.deliver(std::move(reply));
+      },
+      [promise](const caf::error&) mutable {
+        promise.deliver(failed(UNAVAILABLE, "The node did not respond in time."));
+      });
 }
 
 void client_actor::ask_then(const caf::actor& peer, const Request& question,

@@ -78,6 +78,9 @@ private:
   void note_leaders();
   caf::actor way_to(uint32_t partition) const;
   caf::result<Reply> ask(const caf::actor& peer, const Request& question);
+  caf::result<Reply> ask_gateways(const Request& question);
+  void ask_in_turn(const Request& question, size_t turn, size_t left,
+                   caf::response_promise promise);
 
   using reply_callback = std::function<void(Reply)>;
   void ask_then(const caf::actor& peer, const Request& question, const reply_callback& then);
@@ -104,6 +107,8 @@ private:
   /// By node: the partitions that have a leader as far as it sees.
   std::map<uint32_t, std::set<uint32_t>> led_for_;
   uint64_t map_version_ = 0;
+  /// Selects the connected node that is asked first for a gateway.
+  size_t gateway_turn_ = 0;
 };
 
 } // namespace touchline::cluster

@@ -566,6 +566,10 @@ void peer_actor::take_request(wire_call& x) {
       respond(x.number, failed(wrong->code, wrong->text));
       return;
     }
+    if (body.has_gateway()) {
+      body.mutable_gateway()->set_grant(rights_.grant().SerializeAsString());
+      body.mutable_gateway()->set_is_operator(rights_.may_do_all());
+    }
   }
   serve(x.number, std::move(question));
 }

@@ -77,7 +77,7 @@ bool program_rights::must_wait(int64_t now_ms, int64_t unguarded_ms) {
 }
 
 bool program_rights::must_wait(const Request& x, int64_t now_ms, int64_t unguarded_ms) {
-  return x.has_partition() && x.partition().about_case() == PartitionQuery::kStore
+  return (x.has_gateway() || x.partition().about_case() == PartitionQuery::kStore)
          && must_wait(now_ms, unguarded_ms);
 }
 
@@ -192,7 +192,21 @@ std::optional<refusal> program_rights::check_own_account(
   return std::nullopt;
 }
 
+/// The gateway checks the query's permissions, because it can add to a grant.
+std::optional<refusal> program_rights::check_query(const GatewayRequest& x) const {
+  if (!x.has_query())
+    return refusal{FORBIDDEN, "Clients can only send queries to a gateway."};
+  if (rights_.rejection)
+    return rights_.rejection;
+  if (rights_.all || !rights_.grant.account().empty())
+    return std::nullopt;
+  return refusal{UNAUTHENTICATED, "This cluster requires authentication. To send a query, sign in "
+                                  "or present a client certificate."};
+}
+
 std::optional<refusal> program_rights::check_question(const Request& x) const {
+  if (x.has_gateway())
+    return check_query(x.gateway());
   if (!x.has_partition())
     return std::nullopt;
   if (x.partition().about_case() == PartitionQuery::kContent)

@@ -115,6 +115,7 @@ private:
 
   void want_answer(int64_t now_ms);
   void allow_everything(int64_t since_ms);
+  std::optional<refusal> check_query(const GatewayRequest& x) const;
   std::optional<refusal> check_own_account(const message_info& info,
                                            const google::protobuf::Message& body) const;
 

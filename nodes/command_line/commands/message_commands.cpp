@@ -1,7 +1,7 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/catalogue_document.hpp"
+#include "messages/runtime/queries.hpp"
 #include "messages/runtime/redact.hpp"
-#include "nodes/access/answer_review.hpp"
 #include "nodes/access/league_access.hpp"
 #include "nodes/access/league_session.hpp"
 #include "nodes/access/open_access.hpp"
@@ -9,8 +9,8 @@
 #include "nodes/command_line/commands.hpp"
 #include "nodes/records/message_fields.hpp"
 #include "nodes/records/message_json.hpp"
-#include "nodes/records/record_json.hpp"
-#include "nodes/records/state_replay.hpp"
+#include "nodes/reports/history_report.hpp"
+#include "nodes/shell/shell_extension.hpp"
 #include "text/program_name.hpp"
 
 #include <iostream>
@@ -48,11 +48,13 @@ int send_message(const common_options& options, const std::string& name,
     = (*session)->ask(info->mode == message_mode::read ? "read" : id, sent, *info, is_linearizable);
   if (!reply.ok())
     return fail(reply.text);
+  if (is_query(*info) && !reply.text.empty())
+    warnings.push_back(reply.text.text());
   // What follows is done before a node of this process ends. A cluster goes on with it by itself:
   // a moment is enough to find it done, as a rule.
   constexpr int64_t moment_ms = 500;
   (*session)->access().settle(options.connect ? moment_ms : actors::client_options{}.deadline_ms);
-  extension<answer_review>().review((*session)->access(), *info, *sent, reply.body);
+  shell::application_shell().review_answer((*session)->access(), *info, *sent, reply.body);
   auto body = body_of(reply, *info);
   if (body.is_null())
     body = {{"id", id}, {"position", reply.position}, {"repeated", reply.repeated}};
@@ -71,24 +73,13 @@ int print_history(const common_options& options, const std::string& address) {
   auto store = open_records(options);
   if (!store)
     return fail(store.error());
-  uint64_t next = 1;
-  for (;;) {
-    auto progress
-      = (*store)->read_stream(address, next, {}, [&address](uint64_t, std::string_view bytes) {
-          Record record;
-          if (record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
-            std::cout << record_json(address, record).dump() << '\n';
-          return true;
-        });
-    if (!progress)
-      return fail(progress.error().text + '.');
-    if (progress->at_end)
-      break;
-    next = progress->next_position;
-  }
-  return next == 1 && (*store)->last_position(address).value_or(0) == 0
-           ? fail(no_entity_text(**store, address))
-           : 0;
+  const auto print_line = [](const json& record, size_t) {
+    std::cout << record.dump() << '\n';
+    return true;
+  };
+  const auto read = reports::read_history(
+    {**store}, {.address = address, .from = 1, .limit = UINT64_MAX}, print_line);
+  return read ? 0 : fail(read.error().text);
 }
 
 } // namespace touchline::nodes

@@ -1,5 +1,6 @@
 #include "nodes/command_line/embedding/client_core.hpp"
 
+#include "messages/runtime/queries.hpp"
 #include "nodes/cluster/peers/program_view.hpp"
 #include "nodes/security/password.hpp"
 #include "touchline/entity.hpp"
@@ -33,7 +34,8 @@ client_core::client_core(std::chrono::milliseconds timeout, size_t max_in_flight
     session_{std::move(session)},
     callbacks_{max_in_flight} {
   if (session_)
-    attach(session_->access().system(), session_->access().routes(), actors::system_clock());
+    attach(session_->access().system(), session_->access().routes(), actors::system_clock(),
+           nodes::query_relay_of(session_->access()));
 }
 
 void client_core::close() {
@@ -42,17 +44,20 @@ void client_core::close() {
 }
 
 void client_core::attach(caf::actor_system& system, const actors::router& routes,
-                         const actors::clock& time) {
+                         const actors::clock& time, const caf::actor& query_relay) {
   const std::lock_guard guard{mutex_};
   sender_ = std::make_unique<front::async_client>(system, routes, time, limits_);
+  queries_ = std::make_unique<nodes::query_client>(query_relay, limits_.request_ms);
 }
 
 void client_core::detach(std::chrono::milliseconds grace) {
   std::unique_lock guard{mutex_};
   const auto sender = std::exchange(sender_, nullptr);
+  const auto queries = std::exchange(queries_, nullptr);
   guard.unlock();
   const auto until = std::chrono::steady_clock::now() + grace;
-  while (sender && sender->under_way() > 0 && std::chrono::steady_clock::now() < until)
+  while (sender && sender->under_way() + queries->in_flight() > 0
+         && std::chrono::steady_clock::now() < until)
     std::this_thread::sleep_for(std::chrono::milliseconds{1});
 }
 
@@ -86,6 +91,10 @@ tl::expected<void, refusal> client_core::submit(const google::protobuf::Message&
     return refuse(OVERLOADED, "The client already has " + std::to_string(limits_.under_way)
                                 + " requests in flight. Wait for a reply, or raise max_in_flight.");
   ++in_flight_;
+  if (is_query(*info)) {
+    queries_->ask(*info, message, is_linearizable, std::move(done));
+    return {};
+  }
   // For a connection, the node replaces the origin with that of the credentials.
   sender_->ask(std::move(id), *info, std::move(copy), std::move(done), {},
                {{}, session_ ? ROLE_UNSPECIFIED : OPERATOR, std::string{cluster::program_origin}},
@@ -96,6 +105,9 @@ tl::expected<void, refusal> client_core::submit(const google::protobuf::Message&
 void client_core::complete(const client_request& request, const answer& reply) {
   // First, so that the callback can send the next request.
   --in_flight_;
+  if (reply.ok() && !reply.text.empty())
+    if (const auto& info = *catalogue_data::find(request.number); is_query(info))
+      spdlog::warn("{}: {}", info.name, reply.text);
   try {
     if (reply.ok())
       request.done(std::string_view{reply.body});

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodes/access/league_session.hpp"
+#include "nodes/access/query_client.hpp"
 #include "nodes/front/client/async_client.hpp"
 #include "nodes/front/client/worker.hpp"
 #include "touchline/client.hpp"
@@ -32,7 +33,8 @@ public:
   void close();
 
   /// Sends through a node of this process. The arguments must stay valid until `detach`.
-  void attach(caf::actor_system& system, const actors::router& routes, const actors::clock& time);
+  void attach(caf::actor_system& system, const actors::router& routes, const actors::clock& time,
+              const caf::actor& query_relay);
 
   /// Refuses new requests. Those still in flight after `grace` are answered with UNAVAILABLE.
   void detach(std::chrono::milliseconds grace = {});
@@ -54,6 +56,7 @@ private:
   std::mutex mutex_;
   /// Guarded by `mutex_`.
   std::unique_ptr<front::async_client> sender_;
+  std::unique_ptr<nodes::query_client> queries_;
 };
 
 } // namespace touchline::detail

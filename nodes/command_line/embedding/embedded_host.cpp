@@ -103,7 +103,7 @@ void embedded_host::on_failure(const refusal& why) {
 
 void embedded_host::on_start(const running_server& server) {
   auto& runtime = server.node.runtime();
-  client_.attach(server.node.system(), runtime.routes(), runtime.time());
+  client_.attach(server.node.system(), runtime.routes(), runtime.time(), server.node.query_relay());
   report(why_not_ready(server));
 }
 

@@ -2,9 +2,11 @@
 
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/embedded_access.hpp"
+#include "nodes/cluster/admin/gateway_link.hpp"
 #include "nodes/command_line/serving/key_wait.hpp"
 #include "nodes/command_line/serving/node_tasks.hpp"
 #include "nodes/front/front.hpp"
+#include "nodes/front/views/view_place.hpp"
 #include "nodes/telemetry/log_exporter.hpp"
 #include "nodes/telemetry/span_exporter.hpp"
 #include "text/program_name.hpp"
@@ -35,10 +37,14 @@ tl::expected<std::unique_ptr<front::front>, refusal> start_single_gateway(
   if (!key)
     return tl::unexpected{key.error()};
   auto& node = access.node().host();
-  return front::front::start(access, *key, served,
-                             {.traces = {node.spans(), config.tracing.ratio},
-                              .jobs = &node.jobs(),
-                              .time = &node.runtime().time()});
+  node.gateway().expect();
+  return front::front::start(
+    access, *key, served,
+    {.traces = {node.spans(), config.tracing.ratio},
+     .jobs = &node.jobs(),
+     .time = &node.runtime().time(),
+     .views = std::make_shared<nodes::view_place>(node.runtime().store(), node.store_options()),
+     .link = &node.gateway()});
 }
 
 void warn_of_unfinished_upgrade(const actors::router& routes, const configuration& config) {

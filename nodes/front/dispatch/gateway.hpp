@@ -2,13 +2,13 @@
 #pragma once
 
 #include "nodes/access/league_access.hpp"
-#include "nodes/front/accounts/account_index.hpp"
 #include "nodes/front/accounts/gatekeeper.hpp"
 #include "nodes/front/client/guarded_client.hpp"
 #include "nodes/front/client/read_client.hpp"
 #include "nodes/front/dispatch/exchange.hpp"
 #include "nodes/front/front_surroundings.hpp"
-#include "nodes/front/models/model_keeper.hpp"
+#include "nodes/front/queries/query_pools.hpp"
+#include "nodes/front/views/view_keeper.hpp"
 
 #include <atomic>
 #include <functional>
@@ -36,8 +36,8 @@ struct gateway {
   /// Counts a request against the rate limit. Beyond it, refuses the request and returns false.
   bool admit(exchange& x, const std::optional<std::string>& token);
 
-  /// Answers a request from read models, or refuses it if they cannot be brought up to date.
-  void ask_models(const shared_exchange& x, model_keeper::query respond);
+  /// Visits the workers below, with their names in metrics.
+  void each_worker(const worker_visitor& visit) const;
 
   /// Finishes the jobs that read the store, and takes no more.
   void close_readers();
@@ -68,15 +68,16 @@ struct gateway {
   /// Sends reads at a consistency level.
   read_client reader;
   gatekeeper tokens;
-  model_keeper models{access};
-  /// For queries of `models` only.
-  account_index accounts{models};
+  view_keeper views{access, around.views};
+  query_pools queries;
   /// For visitors' short reads. Nothing slow belongs here.
   worker store_worker{max_waiting_short_jobs};
   /// Looks up single flows.
   worker flow_worker{max_waiting_short_jobs};
   /// For operators' questions about the cluster.
   worker operator_worker;
+  /// For the shell's reads of views, which a job of `operator_worker` may wait for.
+  worker view_worker;
   /// For jobs that derive passwords or wait for accounts.
   worker account_worker;
   /// For requests of /metrics that wait for the caller's rights.

@@ -71,6 +71,8 @@ entity_view gateway_hooks::view_of(const std::string& address) {
           }};
 }
 
+void gateway_hooks::each_worker(const worker_visitor& /*visit*/) const {}
+
 void gateway_hooks::show_metrics(caf::actor_system&) const {}
 
 void gateway_hooks::close() {}

@@ -87,6 +87,9 @@ public:
   virtual void find_named_tenants(const Grant& who, tenant_set tenants,
                                   std::function<void(tenant_set)> done);
 
+  /// Visits the application's workers, for metrics and the shell.
+  virtual void each_worker(const worker_visitor& visit) const;
+
   /// Updates the application's metrics before they are collected.
   virtual void show_metrics(caf::actor_system& system) const;
 
