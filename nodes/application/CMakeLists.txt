@@ -1,2 +1,4 @@
 # nodes/application/: the application that this process runs.
-touchline_library(application HEADERS actor LINKS touchline_actors touchline_built_in_contexts)
+touchline_protos(application_protos nodes/application/open_workflows.proto)
+
+touchline_library(application HEADERS actor LINKS touchline_application_protos touchline_actors touchline_built_in_contexts)

@@ -90,38 +90,6 @@ std::string time_text(int64_t ms) {
   return text;
 }
 
-std::string next_page_text(const flow_page& page) {
-  return page.next
-           ? "There are more flows. To list them, add --after '" + page.next->text() + "'.\n"
-           : std::string{};
-}
-
-void print_flow_list(std::ostream& out, const flow_page& page, int64_t now_ms) {
-  constexpr size_t name = 26;
-  constexpr size_t number = 12;
-  out << padded("Flow", name) << right("completed", number) << right("running", number)
-      << right("overdue", number) << right("lost a step", number) << '\n';
-  for (auto& [flow, count] : page.counts) {
-    if (std::ranges::count(count.by_state, 0U) == std::ssize(count.by_state) && count.lost == 0)
-      continue;
-    out << padded(flow, name);
-    for (auto x : count.by_state)
-      out << right(std::to_string(x), number);
-    out << right(std::to_string(count.lost), number) << '\n';
-  }
-  if (!page.flows.empty())
-    out << "\nstate      started (UTC)            flow                       id\n";
-  for (const auto& x : page.flows) {
-    out << padded(std::string{name_of(x.state_at(now_ms))}, 11) << padded(time_text(x.began_ms), 25)
-        << padded(flow_name(x.message), name) << ' ' << x.id << '\n';
-    for (auto& step : x.open)
-      out << "           " << waiting_text(step) << '\n';
-    for (auto& step : x.lost)
-      out << "           " << lost_text(step) << '\n';
-  }
-  out << next_page_text(page);
-}
-
 void print_flow_story(std::ostream& out, const flow_story& story, int64_t now_ms) {
   const auto& [summary, steps] = story;
   print_heading(out, summary, now_ms);

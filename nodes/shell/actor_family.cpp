@@ -1,9 +1,11 @@
 // actors, inspect, at, supervisors, metrics, tail, restart, passivate, log-level, snapshot.
+#include "messages/runtime/gateway_address.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/access/operator_report.hpp"
+#include "nodes/cluster/reads/log_follower.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/record_json.hpp"
-#include "nodes/records/state_replay.hpp"
+#include "nodes/reports/state_report.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/shell_extension.hpp"
@@ -55,12 +57,12 @@ std::string idle_text(const cluster::ActorRow& x) {
 std::vector<std::string> row_of(const cluster::ActorRow& x) {
   return {x.address(),
           std::to_string(x.node()),
-          std::to_string(x.partition()),
+          is_gateway_address(x.address()) ? "-" : std::to_string(x.partition()),
           x.state(),
           std::to_string(x.mailbox()),
           std::to_string(x.handled()),
           std::to_string(x.restarts()),
-          std::to_string(x.position()),
+          is_gateway_address(x.address()) ? "-" : std::to_string(x.position()),
           idle_text(x)};
 }
 
@@ -110,49 +112,9 @@ result show_actors(session& with, const invocation& how) {
   return out;
 }
 
-/// Adds the timers that ran after a record, for an entity of a kind that has timers.
-result add_timers(session& with, const std::string& address, uint64_t position, report out) {
-  const auto* kind = actors::installed_kinds().find(kind_of(address));
-  if (!kind || !kind->has_timers)
-    return out;
-  const auto replay = nodes::state_replay::begin(with.store(), address, position);
-  if (!replay)
-    return tl::unexpected{with.explain(replay.error())};
-  for (auto at_end = false; !at_end;) {
-    const auto step = (*replay)->step();
-    if (!step)
-      return tl::unexpected{with.explain(step.error())};
-    at_end = *step;
-  }
-  out.data["timers"] = json::array();
-  text_table table{{{"Timer", false, 12}, {"Due (UTC)"}}, {}};
-  for (const auto& x : (*replay)->timers()) {
-    out.data["timers"].push_back({{"name", x.name()}, {"due_ms", x.due_ms()}});
-    table.rows.push_back({x.name(), nodes::time_text(x.due_ms())});
-  }
-  if (!table.rows.empty())
-    out.after = to_text(table, with.options().style);
-  return out;
-}
-
 result show_inspection(session& with, const std::string& address, uint64_t position) {
-  auto found = with.questions().inspect(address, position);
-  if (!found)
-    return tl::unexpected{with.explain(found.error())};
-  const auto& x = found->value;
-  auto state = json::parse(x.state(), nullptr, false);
-  report out{{{"address", address},
-              {"position", x.position()},
-              {"node", x.actor().node()},
-              {"partition", x.actor().partition()},
-              {"passive", x.actor().passive()},
-              {"state", state.is_discarded() ? json(x.state()) : state}}};
-  constexpr int indent = 2;
-  out.before = address + ", record " + std::to_string(x.position()) + ", partition "
-               + std::to_string(x.actor().partition()) + ", on node "
-               + std::to_string(x.actor().node()) + (x.actor().passive() ? ", not in memory" : "")
-               + '\n' + (state.is_discarded() ? x.state() : state.dump(indent)) + '\n';
-  return add_timers(with, address, x.position(), std::move(out));
+  return with.explained(reports::state_report(with.access(), with.questions().credential(), address,
+                                              position, with.options().style));
 }
 
 result inspect(session& with, const invocation& how) {
@@ -280,22 +242,30 @@ private:
 result tail(session& with, const invocation& how) {
   constexpr std::chrono::milliseconds moment{200};
   constexpr uint32_t at_once = 200;
-  cluster::TailQuery query;
-  query.set_pattern(how.argument(0));
-  query.set_limit(at_once);
   auto most = how.number("--count", 0);
   uint64_t shown = 0;
   uint64_t dropped = 0;
   tail_gaps gaps{with};
+  const auto ask = [&](const cluster::TailQuery& query) {
+    return with.questions().tail(query).map([&gaps](auto reply) {
+      gaps.note(reply);
+      return std::move(reply.value);
+    });
+  };
+  cluster::log_follower logs{ask,
+                             {.pattern = how.argument(0), .limit = at_once, .drops_oldest = true}};
   auto is_over = [&] { return with.stopped() || (most > 0 && shown >= most); };
   while (!is_over()) {
-    auto batch = with.questions().tail(query);
-    if (!batch && with.stopped())
+    const auto step = logs.poll();
+    if (!step && with.stopped())
       break;
-    if (!batch)
-      return tl::unexpected{with.explain(batch.error())};
-    gaps.note(*batch);
-    auto& x = batch->value;
+    if (!step)
+      return tl::unexpected{with.explain(step.error())};
+    if (step->is_reset)
+      with.show(
+        sentence("… a log was restored or recovered, so records shown earlier may no longer exist",
+                 {{"reset", true}}));
+    const auto& x = step->batch;
     if (x.dropped() + x.lost_entries() > 0) {
       dropped += x.dropped();
       with.show(sentence(
@@ -309,7 +279,6 @@ result tail(session& with, const invocation& how) {
       with.show(tail_line(record));
       ++shown;
     }
-    *query.mutable_cursor() = x.cursor();
     if (static_cast<uint32_t>(x.record_size()) < at_once && !is_over())
       with.pause(moment);
   }

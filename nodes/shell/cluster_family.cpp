@@ -1,6 +1,7 @@
 // nodes, partitions, transfer, drain, undrain, join, remove, compact.
 #include "nodes/access/compaction.hpp"
 #include "nodes/access/membership_report.hpp"
+#include "nodes/reports/cluster_reports.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
 #include "text/program_name.hpp"
@@ -14,38 +15,6 @@ namespace {
 using nlohmann::json;
 using result = tl::expected<report, std::string>;
 
-/// Of one processor.
-std::string percent(uint32_t permille) {
-  return std::to_string((permille + 5) / 10) + " %";
-}
-
-std::string mebibytes(uint64_t bytes) {
-  return std::to_string(bytes >> 20) + " MiB";
-}
-
-std::string duration(uint64_t ms) {
-  auto s = ms / 1'000;
-  if (s < 120)
-    return std::to_string(s) + " s";
-  if (s < 7'200)
-    return std::to_string(s / 60) + " min";
-  return std::to_string(s / 3'600) + " h";
-}
-
-std::string joined(const auto& numbers) {
-  std::string out;
-  for (auto x : numbers)
-    out += (out.empty() ? "" : " ") + std::to_string(x);
-  return out;
-}
-
-std::string roles_of(const cluster::NodeStatus& x) {
-  std::string out;
-  for (auto& role : x.role())
-    out += (out.empty() ? "" : " ") + role;
-  return out;
-}
-
 tl::expected<std::vector<cluster::NodeStatus>, std::string> statuses(session& with) {
   auto out = nodes::read_statuses(with.access());
   if (out.empty())
@@ -53,105 +22,15 @@ tl::expected<std::vector<cluster::NodeStatus>, std::string> statuses(session& wi
   return out;
 }
 
-/// The load of a node: records that it made since it began.
-std::string records_of(const cluster::NodeStatus& x) {
-  for (auto& counter : x.counter())
-    if (counter.starts_with("records="))
-      return counter.substr(counter.find('=') + 1);
-  return "-";
-}
-
-/// What the map says of a node, for people.
-std::string state_text(const cluster::NodeStatus& x) {
-  return std::string{nodes::state_of(x)} + (x.node().hosts() ? "" : ", no partitions");
-}
-
-/// Before the last column. Each row starts with the id of its node.
-void add_zone_column(text_table& table, const cluster::ClusterMap& map) {
-  table.columns.insert(table.columns.end() - 1, text_column{"Zone"});
-  for (auto& row : table.rows) {
-    const auto zone = nodes::zone_of(map, static_cast<uint32_t>(std::stoul(row.front())));
-    row.insert(row.end() - 1, zone.empty() ? "-" : zone);
-  }
-}
-
 result show_nodes(session& with, const invocation&) {
-  auto found = statuses(with);
-  if (!found)
-    return tl::unexpected{found.error()};
-  const auto map = nodes::read_map(with.access()).value_or(cluster::ClusterMap{});
-  text_table table{{{"Node", true},
-                    {"Address", false, 12},
-                    {"State"},
-                    {"Roles", false, 6},
-                    {"Version", false, 5, "ver"},
-                    {"Leads", true},
-                    {"Replicas", true, 0, "has"},
-                    {"Records", true},
-                    {"Load", true},
-                    {"Memory", true},
-                    {"Disk", true},
-                    {"Uptime", true},
-                    {"Peers", false, 5},
-                    {"Health", false, 9}},
-                   {}};
-  for (auto& x : *found) {
-    auto health = nodes::health_of(*found, x);
-    table.rows.push_back({std::to_string(x.node().id()), nodes::address_of(x.node()), state_text(x),
-                          roles_of(x), x.node().version(), std::to_string(nodes::led_by(x)),
-                          std::to_string(x.replica_size()), records_of(x),
-                          percent(x.load_permille()), mebibytes(x.memory_bytes()),
-                          mebibytes(x.disk_bytes()), duration(x.uptime_ms()), joined(x.connected()),
-                          health.empty() ? "good" : health});
-  }
-  for (auto id : nodes::known_nodes(map))
-    if (std::ranges::none_of(*found, [&](auto& x) { return x.node().id() == id; })) {
-      std::vector<std::string> row(table.columns.size(), "-");
-      row.front() = std::to_string(id);
-      row.back() = "no answer" + nodes::troubles_text(*found, id);
-      table.rows.push_back(std::move(row));
-    }
-  if (nodes::names_zones(map))
-    add_zone_column(table, map);
-  return report{
-    nodes::nodes_json(*found, map), std::move(table), {}, nodes::zone_notes(*found, map)};
+  return statuses(with).map(
+    [&with](const auto& found) { return reports::nodes_report(with.access(), found); });
 }
 
 result show_partitions(session& with, const invocation&) {
-  auto found = statuses(with);
-  if (!found)
-    return tl::unexpected{found.error()};
-  auto partitions = nodes::replicas_of(*found);
-  auto data = nodes::partitions_json(partitions);
-  text_table table{{{"Partition", true},
-                    {"Leader", true},
-                    {"Term", true},
-                    {"Voters"},
-                    {"Committed", true},
-                    {"Lag", true},
-                    {"Last snapshot", true},
-                    {"Log", true},
-                    {"Replicas", false, 16}},
-                   {}};
-  for (uint32_t i = 0; i < with.access().routes().partitions(); ++i) {
-    const auto& replicas = partitions[i];
-    auto summary = nodes::summary_of(replicas);
-    const auto& newest = summary.newest;
-    std::string each;
-    for (auto& [node, x] : replicas)
-      each += (each.empty() ? "" : ", ") + std::to_string(node) + ' ' + x.role()
-              + (x.installing() ? " fetching" : "")
-              + (x.failure().empty() ? "" : " (" + x.failure() + ')');
-    for (auto node : summary.silent)
-      each += (each.empty() ? "" : ", ") + std::to_string(node) + " no answer";
-    table.rows.push_back({std::to_string(i),
-                          summary.leader == 0 ? "none" : std::to_string(summary.leader),
-                          std::to_string(newest.term()), joined(newest.voters()),
-                          std::to_string(newest.commit_index()), std::to_string(summary.lag),
-                          std::to_string(summary.last_snapshot),
-                          std::to_string(newest.log_bytes() >> 10) + " KiB", each});
-  }
-  return report{std::move(data), std::move(table)};
+  return statuses(with).map([&with](const auto& found) {
+    return reports::partitions_report(with.access(), nodes::replicas_of(found));
+  });
 }
 
 result change(session& with, const invocation& how, cluster::ChangeNode::Wish wish,

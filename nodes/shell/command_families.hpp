@@ -19,7 +19,7 @@ tl::expected<report, std::string> show_history(session& with, const invocation& 
 /// subscriptions.
 std::vector<command> subscription_family();
 
-/// effects, cancel.
+/// effects, workflows, cancel.
 std::vector<command> effect_family();
 
 /// send.

@@ -4,8 +4,10 @@
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/text.hpp"
 #include "messages/runtime/workflows.hpp"
+#include "nodes/access/gateway_views.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/message_json.hpp"
+#include "nodes/reports/workflow_reports.hpp"
 #include "nodes/security/password.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/session.hpp"
@@ -29,11 +31,9 @@ tl::expected<std::string, std::string> send_audited(session& with, std::string w
   constexpr size_t id_bytes = 16;
   if (!how.argument(0).empty())
     what += ' ' + how.argument(0);
-  with.questions().note(what, "begun");
-  const auto reply
-    = with.send(nodes::random_hex(id_bytes), std::make_shared<const Message>(std::move(message)),
-                *catalogue_data::find(number_of<Message>));
-  with.questions().note(what, reply.ok() ? "ok" : std::string{error_name(reply.code)});
+  const auto reply = with.send_audited(what, nodes::random_hex(id_bytes),
+                                       std::make_shared<const Message>(std::move(message)),
+                                       *catalogue_data::find(number_of<Message>));
   if (!reply.ok())
     return tl::unexpected{with.explain(refusal{reply.code, reply.text})};
   return reply.body;
@@ -68,14 +68,10 @@ text_table pending_calls(const EffectsReport& all) {
                   {"Last error", false, 16}},
                  {}};
   for (const auto& x : all.calls()) {
-    // An error can quote another service, which must not control the terminal.
-    auto error = x.error();
-    std::ranges::replace_if(
-      error, [](unsigned char c) { return c < ' '; }, ' ');
     out.rows.push_back(
       {x.id(), x.effect(), x.state(), nodes::time_text(x.called_ms()), std::to_string(x.attempts()),
        x.retry_in_ms() > 0 ? fmt::format("{} s", (x.retry_in_ms() + 999) / 1'000) : "-",
-       std::move(error)});
+       reports::single_line(x.error())});
   }
   return out;
 }
@@ -92,8 +88,7 @@ std::string effects_advice(const EffectsReport& all) {
   auto out = missing_calls_text(all);
   if (all.calls().empty() && out.empty())
     out = "There are no pending calls.\n";
-  if (!all.next().empty())
-    out += "There are more calls. To list them, add --after '" + all.next() + "'.\n";
+  out += reports::next_page_text("calls", all.next());
   const auto& each = all.effects();
   if (std::any_of(each.begin(), each.end(), [](const auto& x) { return x.paused_by_restore(); }))
     out += "The old cluster may have run calls before the restore. Use `effects fail CALL` for any "
@@ -191,6 +186,16 @@ effects_outcome fail_call(session& with, const invocation& how) {
   });
 }
 
+// -- workflows ------------------------------------------------------------------------------------
+
+effects_outcome list_workflows(session& with, const invocation& how) {
+  const auto limit
+    = std::clamp<uint64_t>(how.number("--limit", reports::default_rows), 1, max_page_rows);
+  const auto views = nodes::read_views_through(with.access(), with.questions().credential());
+  return with.explained(reports::workflows_report(*views, how.argument(0), how.value("--after"),
+                                                  static_cast<uint32_t>(limit)));
+}
+
 std::string ask_to_cancel_workflow(const invocation& how) {
   return "Cancel the workflow " + how.argument(0) + " and run its compensations?";
 }
@@ -199,9 +204,9 @@ effects_outcome cancel_workflow(session& with, const invocation& how) {
   const auto& address = how.argument(0);
   const auto* kind = actors::installed_kinds().find(kind_of(address));
   if (!kind || !kind->workflow || kind->name.size() + 1 >= address.size())
-    return tl::unexpected{
-      '"' + excerpt(address)
-      + "\" is not the address of a workflow. Write it as KIND/KEY; `actors` lists the addresses."};
+    return tl::unexpected{'"' + excerpt(address)
+                          + "\" is not the address of a workflow. Write it as KIND/KEY; "
+                            "`workflows` lists the open ones."};
   return send_audited(with, "cancel", how, addressed_to<WorkflowCancel>(address))
     .map([&address](const std::string&) {
       return sentence(
@@ -258,6 +263,16 @@ std::vector<command> effect_family() {
      "effects fail KIND/KEY#2",
      ask_to_fail_call,
      fail_call},
+    {"workflows",
+     {{"PREFIX", word_kind::address, false}},
+     {{"--after", "NEXT", word_kind::text, "continue from where the previous page ended"},
+      {"--limit", "N", word_kind::number, "maximum number of workflows, up to 1000"}},
+     "List open workflows and what they are waiting for",
+     "PREFIX is the start of an address, such as KIND/. `inspect ADDRESS` shows all steps of one\n"
+     "workflow.",
+     "workflows --limit 20",
+     nullptr,
+     list_workflows},
     {"cancel",
      {{"ADDRESS", word_kind::address}},
      {},

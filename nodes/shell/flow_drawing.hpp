@@ -2,7 +2,7 @@
 #pragma once
 
 #include "nodes/records/stored_flows.hpp"
-#include "nodes/shell/text_table.hpp"
+#include "nodes/shell/command.hpp"
 
 #include <cstdint>
 #include <string>

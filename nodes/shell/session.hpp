@@ -7,8 +7,8 @@
 #include "nodes/access/cluster_questions.hpp"
 #include "nodes/access/common_options.hpp"
 #include "nodes/access/connect_access.hpp"
+#include "nodes/reports/report.hpp"
 #include "nodes/shell/completion.hpp"
-#include "nodes/shell/report.hpp"
 
 #include <tl/expected.hpp>
 
@@ -70,6 +70,11 @@ public:
   answer send(const std::string& id, std::shared_ptr<const google::protobuf::Message> body,
               const message_info& info, bool is_linearizable = false);
 
+  /// Like `send`, and notes `what` in the audit log before and after.
+  answer send_audited(const std::string& what, const std::string& id,
+                      std::shared_ptr<const google::protobuf::Message> body,
+                      const message_info& info);
+
   /// Reads, and parses the answer.
   template <class Reply, class Message>
   tl::expected<Reply, std::string> read(Message message) {
@@ -104,6 +109,12 @@ public:
   /// A refusal as a sentence, with what to try where that is known.
   std::string explain(const refusal& why) const;
   std::string explain(const storage::storage_error& why) const;
+
+  /// The same for the refusal in a result.
+  template <class Value>
+  tl::expected<Value, std::string> explained(tl::expected<Value, refusal> found) const {
+    return std::move(found).map_error([this](const refusal& why) { return explain(why); });
+  }
 
   // -- names --------------------------------------------------------------------------------------
 

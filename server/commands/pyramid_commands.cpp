@@ -7,6 +7,7 @@
 #include "server/simulation/pyramid_player.hpp"
 
 #include "actors/runtime/time/clock.hpp"
+#include "nodes/command_line/standard_output.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -48,8 +49,7 @@ int simulate_pyramid(const season_options& options, const pyramid_configuration&
             << speed(what.seasons, played->played_now,
                      actors::system_clock().steady_ms() - began_ms);
   std::cerr << compact_after_bulk_writes(**access);
-  std::cout << format_seasons(played->seasons, options.format) << std::flush;
-  return std::cout ? 0 : fail("Cannot write to standard output.");
+  return print_result(format_seasons(played->seasons, options.format));
 }
 
 } // namespace touchline::nodes

@@ -1,6 +1,5 @@
 // leagues, table, fixtures, results, teams, team, squad, ledger: for people who run a league.
 #include "actors/league/season_rules.hpp"
-#include "league/files/season_label.hpp"
 #include "messages/league/amount_text.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/competitions/tables.hpp"
@@ -127,54 +126,13 @@ result show_ledger(session& with, const invocation& how) {
 // -- seasons --------------------------------------------------------------------------------------
 
 result show_table(session& with, const invocation& how) {
-  auto season = season_of(with, how.argument(0), how.argument(1));
-  if (!season)
-    return tl::unexpected{season.error()};
-  LeagueTableGet question;
-  question.set_league(how.argument(0));
-  question.set_season(*season);
-  auto table = with.read<LeagueTable>(question);
-  if (!table)
-    return tl::unexpected{table.error()};
-  report out{json::parse(nodes::table_json(*table).dump()), text_table{{{"Position", true},
-                                                                        {"Team", false, 8},
-                                                                        {"P", true},
-                                                                        {"W", true},
-                                                                        {"D", true},
-                                                                        {"L", true},
-                                                                        {"F", true},
-                                                                        {"A", true},
-                                                                        {"GD", true},
-                                                                        {"Points", true}},
-                                                                       {}}};
-  if (table->rows().empty()) {
-    out.table.reset();
-    out.csv = nodes::format_tables({*table}, nodes::output_format::csv);
-    out.before = table->league_name() + " has no table. Show its rounds with `cup "
-                 + how.argument(0) + "`.\n";
+  return read_season<LeagueTable, LeagueTableGet>(with, how).map([&how](const LeagueTable& table) {
+    auto out = reports::written_report(std::vector{table}, nodes::format_tables);
+    if (table.rows().empty())
+      out.before = table.league_name() + " has no table. Show its rounds with `cup "
+                   + how.argument(0) + "`.\n";
     return out;
-  }
-  for (auto& x : table->rows()) {
-    auto difference = int64_t{x.goals_for()} - x.goals_against();
-    out.table->rows.push_back(
-      {nodes::place_text(*table, x), x.name(), std::to_string(x.played()), std::to_string(x.won()),
-       std::to_string(x.drawn()), std::to_string(x.lost()), std::to_string(x.goals_for()),
-       std::to_string(x.goals_against()), (difference > 0 ? "+" : "") + std::to_string(difference),
-       std::to_string(x.points())});
-  }
-  if (std::ranges::any_of(table->rows(), [](auto& x) { return !x.group().empty(); })) {
-    out.table->columns.push_back({"Group", false, 8});
-    for (int i = 0; i < table->rows_size(); ++i)
-      out.table->rows[static_cast<size_t>(i)].push_back(table->rows(i).group());
-  }
-  out.csv = nodes::format_tables({*table}, nodes::output_format::csv);
-  out.after = nodes::table_notes(*table);
-  out.before = league::season_title(table->league_name(), table->season())
-               + (table->complete() ? ", complete"
-                                    : ", after " + std::to_string(table->results()) + " of "
-                                        + std::to_string(table->fixtures()) + " matches")
-               + "\n\n";
-  return out;
+  });
 }
 
 /// What stands between the two teams of a match.
@@ -185,13 +143,7 @@ std::string middle_of(const Fixture& x, const SeasonRules& rules) {
 
 /// The matches of a season, those that were played (results) or all (fixtures).
 result show_matches(session& with, const invocation& how, bool only_played) {
-  auto season = season_of(with, how.argument(0), how.argument(1));
-  if (!season)
-    return tl::unexpected{season.error()};
-  FixtureListGet question;
-  question.set_league(how.argument(0));
-  question.set_season(*season);
-  auto list = with.read<FixtureList>(question);
+  auto list = read_season<FixtureList, FixtureListGet>(with, how);
   if (!list)
     return tl::unexpected{list.error()};
   std::map<std::string, std::string> names;
@@ -199,8 +151,9 @@ result show_matches(session& with, const invocation& how, bool only_played) {
     names[x.team()] = x.name();
   const auto& team = how.value("--team");
   if (!team.empty() && !names.contains(team))
-    return tl::unexpected{"There is no team " + team + " in " + how.argument(0) + ' ' + *season
-                          + ". List the teams with `teams " + how.argument(0) + "`."};
+    return tl::unexpected{"There is no team " + team + " in " + how.argument(0) + ' '
+                          + list->season() + ". List the teams with `teams " + how.argument(0)
+                          + "`."};
   const std::vector<text_column> columns{{"No", true},       {"Date"},  {"Round", false, 8},
                                          {"Home", false, 8}, {"Score"}, {"Away", false, 8}};
   report out{json::array(), text_table{columns, {}}};

@@ -24,4 +24,21 @@ tl::expected<std::string, std::string> season_of(session& with, const std::strin
 std::vector<std::string> league_names(const session& with, word_kind kind,
                                       const std::string& prefix, const std::string& league);
 
+/// A message with its fields `league` and `season` set.
+template <class Message>
+Message about_season(const std::string& league, const std::string& season) {
+  Message out;
+  out.set_league(league);
+  out.set_season(season);
+  return out;
+}
+
+/// Reads the season that a command's first two arguments name.
+template <class Reply, class Message>
+tl::expected<Reply, std::string> read_season(session& with, const invocation& how) {
+  return season_of(with, how.argument(0), how.argument(1)).and_then([&](const std::string& season) {
+    return with.read<Reply>(about_season<Message>(how.argument(0), season));
+  });
+}
+
 } // namespace touchline::shell

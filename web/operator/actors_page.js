@@ -1,11 +1,13 @@
 // The entities of the cluster: where they are, and what they do.
-import { action, checkField } from '../components/controls.js';
+import { checkField } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { dataTable } from '../components/data_table.js';
-import { Component, div } from '../components/elements.js';
+import { a, Component, div } from '../components/elements.js';
 import { number } from '../components/formats.js';
 import { badge, empty, instead } from '../components/pieces.js';
 import { absent } from './absent.js';
+import { entityHref, isGateway } from './entity_link.js';
+import { pageButtons } from './paging.js';
 import { searchForm } from './search_form.js';
 import { duration } from './units.js';
 
@@ -21,16 +23,27 @@ const stateBadge = x =>
   badge(x.state, x.passive ? '' : x.state === 'running' ? 'good' : 'under-way');
 
 const columns = [
-  { title: 'Address', cell: x => x.address, cellClass: () => 'address' },
+  { title: 'Address', cell: x => a({ href: entityHref(x.address) }, x.address), cellClass: () => 'address' },
   { title: 'State', cell: stateBadge },
   { title: 'Node', class: 'n', cell: x => x.node },
-  { title: 'Partition', class: 'n', cell: x => x.partition },
+  { title: 'Partition', class: 'n', cell: x => (isGateway(x.address) ? '–' : x.partition) },
   whileActive('Queued', x => number(x.mailbox), x => x.mailbox > 0 && 'plus'),
   whileActive('Handled', x => number(x.handled)),
   whileActive('Restarts', x => x.restarts, x => x.restarts > 0 && 'minus'),
-  { title: 'Records', class: 'n', cell: x => number(x.position) },
+  { title: 'Records', class: 'n', cell: x => (isGateway(x.address) ? '–' : number(x.position)) },
   whileActive('Idle', x => duration(x.idle_ms))
 ];
+
+/** A server that is not part of a cluster cannot list its entities, but it can show one. */
+const addressForm = () =>
+  searchForm({
+    name: 'address',
+    words: 'Address',
+    placeholder: 'Address, as KIND/KEY',
+    maxlength: 400,
+    submit: 'Show entity',
+    search: address => location.assign(entityHref(address))
+  });
 
 export class ActorsPage extends Component {
   constructor(properties) {
@@ -49,7 +62,7 @@ export class ActorsPage extends Component {
   }
 
   list({ actors, next }) {
-    const { pattern, active, after } = this.state;
+    const { pattern, active } = this.state;
     if (!actors.length)
       return empty(
         'No entities found',
@@ -68,17 +81,15 @@ export class ActorsPage extends Component {
         keyOf: x => x.address,
         rowClass: x => x.passive && 'passive'
       }),
-      div(
-        { class: 'toolbar pages' },
-        after.length > 0 && action('Previous page', () => this.setState({ after: after.slice(0, -1) })),
-        next && action('Next page', () => this.setState({ after: [...after, next] }))
-      )
+      pageButtons(this, next)
     );
   }
 
   render() {
     const source = read(this.url());
-    const { data } = source;
+    const { data, problem } = source;
+    if (problem?.status === 404)
+      return div({}, addressForm(), empty('Only a cluster lists its entities', 'Enter an address to inspect one.'));
     return div(
       {},
       searchForm(

@@ -8,6 +8,9 @@ import { ActorsPage } from './actors_page.js';
 import { RestartsPage } from './restarts_page.js';
 import { DeadLettersPage } from './dead_letters_page.js';
 import { EffectsPage } from './effects_page.js';
+import { EntityPage } from './entity_page.js';
+import { ViewsPage } from './views_page.js';
+import { WorkflowsPage } from './workflows_page.js';
 
 /** @typedef {[string, string, any]} Tab Its name in the address, its label and its component. */
 
@@ -18,14 +21,21 @@ const standardTabs = [
   ['restarts', 'Restarts', RestartsPage],
   ['dead-letters', 'Dead letters', DeadLettersPage],
   ['effects', 'Effects', EffectsPage],
-  ['flows', 'Flows', FlowsPage]
+  ['flows', 'Flows', FlowsPage],
+  ['workflows', 'Workflows', WorkflowsPage],
+  ['views', 'Views', ViewsPage]
 ];
+
+/** @param {{page: string, rest: string[]}} where The page of one flow or entity; null for a list. */
+function detailPage({ page, rest: [key, position] }) {
+  if (key && page === 'flows') return el(FlowPage, { id: key, key });
+  return key && page === 'actors' ? el(EntityPage, { address: key, position, key }) : null;
+}
 
 /** @param {{where: {page: string, rest: string[]}, moreTabs?: Tab[]}} properties */
 export function ClusterPage({ where, moreTabs = [] }) {
   const all = [...standardTabs, ...moreTabs];
   const body = all.find(([name]) => name === where.page)?.[2];
-  const isFlow = where.page === 'flows' && where.rest[0];
   return div(
     { class: 'cluster-page' },
     heading('Cluster'),
@@ -33,8 +43,6 @@ export function ClusterPage({ where, moreTabs = [] }) {
       'Cluster',
       all.map(([x, words]) => ({ words, href: hashLink('cluster', x), isCurrent: x === where.page }))
     ),
-    isFlow
-      ? el(FlowPage, { id: where.rest[0], key: where.rest[0] })
-      : el(body ?? NodesPage, { key: where.page })
+    detailPage(where) ?? el(body ?? NodesPage, { key: where.page })
   );
 }

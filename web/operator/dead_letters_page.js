@@ -4,6 +4,7 @@ import { read } from '../components/data.js';
 import { hashLink } from '../components/address.js';
 import { empty, instead } from '../components/pieces.js';
 import { plural } from '../components/formats.js';
+import { entityLink } from './entity_link.js';
 
 export function DeadLettersPage() {
   const source = read('/v1/cluster/dead-letters');
@@ -35,7 +36,7 @@ export function DeadLettersPage() {
             ' from ',
             span({ class: 'address' }, x.from || 'a client'),
             ' to ',
-            span({ class: 'address' }, x.to)
+            entityLink(x.to)
           ),
           p({ class: 'bad-words' }, x.error),
           x.flow &&

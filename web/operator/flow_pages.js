@@ -1,11 +1,12 @@
 // The list of flows, and one flow with its steps.
 import { hashLink } from '../components/address.js';
-import { action } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { dataTable } from '../components/data_table.js';
 import { a, Component, div, el, h2, li, ol, p, section, span, strong } from '../components/elements.js';
 import { number, plural } from '../components/formats.js';
 import { badge, empty, instead, scroller, tile } from '../components/pieces.js';
+import { entityLink } from './entity_link.js';
+import { pageButtons } from './paging.js';
 import { searchForm } from './search_form.js';
 import { Sequence, sequenceOf } from './sequence.js';
 import { dayAndTime } from './units.js';
@@ -70,12 +71,7 @@ class FlowList extends Component {
         rows: flows,
         keyOf: x => x.id
       }),
-      (next || after.length > 0) &&
-        div(
-          { class: 'toolbar pages' },
-          after.length > 0 && action('Previous page', () => this.setState({ after: after.slice(0, -1) })),
-          next && action('Next page', () => this.setState({ after: [...after, next] }))
-        )
+      pageButtons(this, next)
     );
   }
 }
@@ -155,7 +151,7 @@ export function FlowPage({ id }) {
             strong({}, x.message),
             ' ',
             x.from === null ? '' : [span({ class: 'address' }, columns[x.from]), ' → '],
-            span({ class: 'address' }, columns[x.to]),
+            entityLink(columns[x.to]),
             span(
               { class: 'quiet' },
               x.when === null ? '' : ` after ${number(x.when)} ms${x.node ? ` on ${x.node}` : ''}`

@@ -6,24 +6,18 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/command_line/commands/printed_report.hpp"
 #include "nodes/command_line/standard_output.hpp"
+#include "nodes/reports/cluster_reports.hpp"
 #include "nodes/telemetry/program_version.hpp"
-#include "text/program_name.hpp"
 
-#include <nlohmann/json.hpp>
-
-#include <algorithm>
 #include <chrono>
-#include <iomanip>
 #include <iostream>
-#include <sstream>
 #include <thread>
 
 namespace touchline::nodes {
 
 namespace {
-
-using nlohmann::json;
 
 tl::expected<std::unique_ptr<cluster_access>, std::string> connect(const common_options& options) {
   if (!options.connect && options.config.cluster)
@@ -35,24 +29,6 @@ tl::expected<std::unique_ptr<cluster_access>, std::string> connect(const common_
   if (!access)
     return tl::unexpected{access.error().text};
   return std::move(*access);
-}
-
-int print_json(const json& out) {
-  std::cout << out.dump(2) << '\n' << std::flush;
-  return std::cout ? 0 : fail("Cannot write to standard output.");
-}
-
-/// A cell of the column Zone, which a cluster without zones does not have.
-std::string zone_cell(const cluster::ClusterMap& map, std::string text) {
-  if (!names_zones(map))
-    return {};
-  auto width = std::string_view{"Zone"}.size();
-  for (const auto& node : map.node())
-    width = std::max(width, node.zone().size());
-  if (text.empty())
-    text = "-";
-  text.resize(width + 2, ' ');
-  return text;
 }
 
 /// The reachable nodes whose data directories an older version could still open.
@@ -103,59 +79,20 @@ int print_nodes(const common_options& options) {
   auto access = connect(through);
   if (!access)
     return fail(access.error());
-  auto found = read_statuses(**access);
-  const auto map = read_map(**access).value_or(cluster::ClusterMap{});
-  if (options.format == output_format::json)
-    return print_json(nodes_json(found, map));
-  std::cout
-    << "Node  " << zone_cell(map, "Zone")
-    << "Address                State     Version    Leads  Replicas   Memory     Disk  Uptime\n";
-  for (auto& x : found) {
-    auto health = health_of(found, x);
-    std::cout << std::setw(4) << x.node().id() << "  "
-              << zone_cell(map, zone_of(map, x.node().id())) << std::left << std::setw(21)
-              << address_of(x.node()) << "  " << std::setw(8) << state_of(x) << "  " << std::setw(9)
-              << x.node().version() << std::right << std::setw(7) << led_by(x) << std::setw(10)
-              << x.replica_size() << std::setw(5) << (x.memory_bytes() >> 20) << " MiB"
-              << std::setw(5) << (x.disk_bytes() >> 20) << " MiB" << std::setw(6)
-              << x.uptime_ms() / 1'000 << " s" << (x.key_id().empty() ? "" : "  key " + x.key_id())
-              << (health.empty() ? "" : "  " + health) << '\n';
-  }
-  for (auto id : known_nodes(map))
-    if (std::ranges::none_of(found, [&](auto& x) { return x.node().id() == id; }))
-      std::cout << std::setw(4) << id << "  " << zone_cell(map, zone_of(map, id)) << "unreachable"
-                << troubles_text(found, id) << '\n';
-  std::cout << zone_notes(found, map);
-  if (const auto revision = cluster::revision_in_use(map);
-      map.version() > 0 && revision < current_revision())
-    std::cout << "The features of version " << version_of_revision(revision + 1)
-              << " are not enabled yet. Once all nodes are upgraded, run \"" << program_name()
-              << " upgrade finish\".\n";
-  std::cout << std::flush;
-  return std::cout ? 0 : fail("Cannot write to standard output.");
+  auto found = reports::nodes_report(**access, read_statuses(**access));
+  // Unlike the shell, the command line does not shorten cells to fit the window.
+  found.table = select_columns(*found.table,
+                               {"Node", "Zone", "Address", "State", "Version", "Leads", "Replicas",
+                                "Memory", "Disk", "Uptime", "Encryption", "Health"});
+  return print_report(found, options.format);
 }
 
 int print_partitions(const common_options& options) {
   auto access = connect(options);
   if (!access)
     return fail(access.error());
-  auto partitions = replicas_of(read_statuses(**access));
-  if (options.format == output_format::json)
-    return print_json(partitions_json(partitions));
-  std::cout << "Partition  Term  Replicas: node, role, applied/last index (first index)\n";
-  for (auto& [partition, replicas] : partitions) {
-    uint64_t term = 0;
-    std::ostringstream line;
-    for (auto& [node, x] : replicas) {
-      term = std::max(term, x.term());
-      line << "  " << node << ' ' << x.role() << ' ' << x.applied_index() << '/' << x.last_index()
-           << " (" << x.first_index() << ')' << (x.installing() ? " fetching snapshot" : "")
-           << (x.failure().empty() ? "" : " " + x.failure());
-    }
-    std::cout << std::setw(9) << partition << std::setw(6) << term << line.str() << '\n';
-  }
-  std::cout << std::flush;
-  return std::cout ? 0 : fail("Cannot write to standard output.");
+  return print_report(reports::partitions_report(**access, replicas_of(read_statuses(**access))),
+                      options.format);
 }
 
 int change_node(const common_options& options, cluster::ChangeNode::Wish wish, uint32_t node) {

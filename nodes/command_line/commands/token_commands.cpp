@@ -5,7 +5,7 @@
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/records/message_json.hpp"
-#include "nodes/shell/text_table.hpp"
+#include "nodes/reports/text_table.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -64,13 +64,13 @@ std::string service_token_listing(const ServiceTokens& list, output_format forma
     const auto text = time_text(ms);
     return ms == 0 ? "never" : text.substr(0, text.rfind(':')) + " UTC";
   };
-  shell::text_table table{{{"Service"}, {"ID"}, {"Created"}, {"Expires"}, {"Messages"}}, {}};
+  reports::text_table table{{{"Service"}, {"ID"}, {"Created"}, {"Expires"}, {"Messages"}}, {}};
   for (const auto& x : list.tokens())
     table.rows.push_back({x.service(), x.id(), minute(x.issued_ms()), minute(x.expires_ms()),
                           fmt::format("{}", fmt::join(x.messages(), " "))});
   if (format == output_format::csv)
-    return shell::to_csv(table);
-  return table.rows.empty() ? "There are no service tokens.\n" : shell::to_text(table, {});
+    return reports::to_csv(table);
+  return table.rows.empty() ? "There are no service tokens.\n" : reports::to_text(table, {});
 }
 
 int list_service_tokens(const common_options& options, const arguments& args,

@@ -1,20 +1,26 @@
 #include "nodes/front/operations/cluster_resource.hpp"
 
-#include "messages/runtime/record.pb.h"
 #include "messages/runtime/text.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/access/operator_report.hpp"
+#include "nodes/cluster/admin/operator_gate.hpp"
+#include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/http/json_response.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
-#include "nodes/records/flow_json.hpp"
-#include "nodes/records/record_json.hpp"
+#include "nodes/reports/cluster_reports.hpp"
+#include "nodes/reports/dead_letter_reports.hpp"
+#include "nodes/reports/flow_reports.hpp"
+#include "nodes/reports/history_report.hpp"
+#include "nodes/reports/state_report.hpp"
+#include "nodes/reports/view_reports.hpp"
+#include "nodes/reports/workflow_reports.hpp"
+#include "storage/limits.hpp"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <array>
 #include <charconv>
-#include <span>
 
 namespace touchline::front {
 
@@ -22,8 +28,9 @@ using nlohmann::json;
 
 namespace {
 
-constexpr std::string_view root = "/v1/cluster/";
-constexpr uint32_t usual_rows = 100;
+constexpr uint64_t max_operator_rows = 1'000;
+/// How the audit log names the gateway.
+constexpr const char* audited_gateway = "front";
 
 tl::unexpected<problem> wrong_question(ErrorCode code, phrase detail, std::string field = {}) {
   return tl::unexpected{wrong(code, std::move(detail), std::move(field))};
@@ -35,110 +42,116 @@ tl::unexpected<problem> no_cluster() {
                       "This server runs as a single node, so there is no cluster to inspect."));
 }
 
-/// What was stored may not be UTF-8.
-std::string text_of(const json& value) {
-  return value.dump(-1, ' ', false, json::error_handler_t::replace);
-}
-
-std::string value_or(const std::map<std::string, std::string>& how, const char* name) {
-  auto at = how.find(name);
-  return at == how.end() ? std::string{} : at->second;
-}
-
-tl::expected<uint32_t, problem> limit_of(const std::map<std::string, std::string>& how) {
-  auto text = value_or(how, "limit");
-  if (text.empty())
-    return usual_rows;
-  constexpr uint32_t most = 1'000;
-  uint32_t out = 0;
-  auto end = text.data() + text.size();
-  auto [stop, failed] = std::from_chars(text.data(), end, out);
-  if (failed != std::errc{} || stop != end || out == 0 || out > most)
-    return wrong_question(INVALID_ARGUMENT, "The limit must be a number from 1 to 1000.", "limit");
+tl::expected<uint64_t, problem> operator_number(const std::string& name, const std::string& text) {
+  uint64_t out = 0;
+  const auto* end = text.data() + text.size();
+  const auto [stop, failed] = std::from_chars(text.data(), end, out);
+  const auto is_positive = failed == std::errc{} && stop == end && out > 0;
+  if (name == "limit" && (!is_positive || out > max_operator_rows))
+    return wrong_question(INVALID_ARGUMENT, "The limit must be a number from 1 to 1000.", name);
+  if (!is_positive)
+    return wrong_question(INVALID_ARGUMENT, '`' + name + "` must be a whole number above 0.", name);
   return out;
 }
 
-} // namespace
-
-/// One of the paths.
-struct cluster_resource::view {
-  std::string_view name;
-  question ask;
-  std::span<const std::string_view> parameters;
-};
-
-const cluster_resource::view* cluster_resource::find(std::string_view path) {
-  using namespace std::string_view_literals;
-  static constexpr std::array<std::string_view, 0> none{};
-  static constexpr std::array of_actors{"pattern"sv, "after"sv, "limit"sv, "active"sv};
-  static constexpr std::array of_letters{"after"sv, "limit"sv};
-  static constexpr std::array of_flows{"state"sv, "after"sv, "limit"sv};
-  static const std::array views{
-    view{"nodes", &cluster_resource::show_nodes, none},
-    view{"partitions", &cluster_resource::show_partitions, none},
-    view{"actors", &cluster_resource::show_actors, of_actors},
-    view{"supervisors", &cluster_resource::show_supervisors, none},
-    view{"dead-letters", &cluster_resource::show_dead_letters, of_letters},
-    view{"flows", &cluster_resource::show_flows, of_flows}};
-  if (!path.starts_with(root))
-    return nullptr;
-  const auto* at = std::ranges::find(views, path.substr(root.size()), &view::name);
-  return at == views.end() ? nullptr : at;
-}
-
-cluster_resource::cluster_resource(nodes::league_access& league)
-  : league_{league},
-    cluster_{dynamic_cast<nodes::cluster_access*>(&league)} {}
-
-http_response cluster_resource::get(const http_request& request, const std::string& token,
-                                    int64_t now_ms) {
-  const auto& what = *find(request.path);
-  auto key = request.path + '?' + request.query;
-  auto* known = known_.find(key);
-  if (!known || now_ms >= known->until_ms)
-    // Asked with the token of whoever came first: the others may see the same.
-    known = &known_.put(key, {read(what, request, token, now_ms), now_ms + cluster_memory_ms});
-  return known->response;
-}
-
-http_response cluster_resource::read(const view& what, const http_request& request,
-                                     const std::string& token, int64_t now_ms) {
-  auto given = query_parameters(request.query);
+tl::expected<operator_request, problem> operator_request_of(
+  const exchange& x, std::span<const route_parameter> allowed) {
+  const auto given = query_parameters(x.request.query);
   if (!given) {
     auto why = wrong_question(INVALID_ARGUMENT, "The URL's query string cannot be decoded.");
     constexpr unsigned bad_request = 400;
     why.value().status = bad_request;
-    return response_of(why.value());
+    return why;
   }
-  for (auto& [name, value] : *given)
-    if (std::ranges::find(what.parameters, name) == what.parameters.end())
-      return response_of(
-        wrong_question(INVALID_ARGUMENT, "Unknown parameter " + excerpt(name) + '.', excerpt(name))
-          .value());
-  auto body = (this->*what.ask)({given->begin(), given->end()}, token, now_ms);
-  if (!body)
-    return response_of(body.error());
-  http_response out;
-  out.body = std::move(*body);
-  out.set("Content-Type", "application/json");
-  out.set("Cache-Control", "no-store");
+  operator_request out{*x.holder, *gatekeeper::token_of(x.request)};
+  for (const auto& [name, value] : *given) {
+    const auto known = std::ranges::find(allowed, name, &route_parameter::name);
+    if (known == allowed.end())
+      return wrong_question(INVALID_ARGUMENT, "Unknown parameter " + excerpt(name) + '.',
+                            excerpt(name));
+    if (std::string_view{known->type} != "integer" || value.empty())
+      out.texts.emplace(name, value);
+    else if (const auto number = operator_number(name, value))
+      out.numbers.emplace(name, *number);
+    else
+      return tl::unexpected{number.error()};
+  }
   return out;
+}
+
+tl::expected<std::string, problem> inspected_address(const operator_request& how) {
+  auto address = how.text("address");
+  if (address.empty() || address.size() > storage::max_address_bytes
+      || address.find('\0') != std::string::npos || !count_code_points(address))
+    return wrong_question(INVALID_ARGUMENT, "Give an entity's address as KIND/KEY.", "address");
+  // The cluster map holds the key that signs tokens.
+  if (cluster::is_for_nodes(address))
+    return wrong_question(FORBIDDEN, "Only nodes can read the cluster map.");
+  return address;
+}
+
+cluster_resource::result data_of_report(reports::report_result found) {
+  if (found)
+    return std::move(found->data);
+  if (found.error().code == STORAGE_FAILED)
+    return wrong_question(UNAVAILABLE, records_unavailable());
+  return tl::unexpected{problem_of(found.error())};
+}
+
+} // namespace
+
+std::string operator_request::text(const std::string& name) const {
+  const auto at = texts.find(name);
+  return at == texts.end() ? std::string{} : at->second;
+}
+
+std::optional<uint64_t> operator_request::number(const std::string& name) const {
+  const auto at = numbers.find(name);
+  return at == numbers.end() ? std::nullopt : std::optional{at->second};
+}
+
+uint32_t operator_request::limit() const {
+  return static_cast<uint32_t>(number("limit").value_or(reports::default_rows));
+}
+
+cluster_resource::cluster_resource(gateway& services)
+  : services_{services},
+    cluster_{dynamic_cast<nodes::cluster_access*>(&services.access)} {}
+
+http_response cluster_resource::get(const exchange& x, question ask,
+                                    std::span<const route_parameter> allowed) {
+  const auto how = operator_request_of(x, allowed);
+  if (!how)
+    return response_of(how.error());
+  const auto respond = [&] {
+    const auto body = (this->*ask)(*how);
+    return body ? json_response(*body) : response_of(body.error());
+  };
+  // The right to see one entity depends on the caller, so those answers are never shared.
+  if (how->texts.contains("address"))
+    return respond();
+  const auto now_ms = services_.time.steady_ms();
+  const auto key = x.request.path + '?' + x.request.query;
+  auto* known = known_.find(key);
+  if (!known || now_ms >= known->until_ms)
+    known = &known_.put(key, {respond(), now_ms + cluster_memory_ms});
+  return known->response;
 }
 
 tl::expected<nodes::cluster_questions, problem> cluster_resource::questions(
   const std::string& token) const {
   if (!cluster_)
     return no_cluster();
-  nodes::cluster_questions out{*cluster_, "front"};
+  nodes::cluster_questions out{*cluster_, audited_gateway};
   out.ask_with(token);
   return out;
 }
 
-/// Two of the views are of the same answers.
-tl::expected<std::vector<cluster::NodeStatus>, problem> cluster_resource::statuses(int64_t now_ms) {
+/// The lists of nodes and of partitions share these answers.
+tl::expected<std::vector<cluster::NodeStatus>, problem> cluster_resource::statuses() {
   if (!cluster_)
     return no_cluster();
-  if (now_ms >= statuses_until_ms_) {
+  if (const auto now_ms = services_.time.steady_ms(); now_ms >= statuses_until_ms_) {
     statuses_ = nodes::read_statuses(*cluster_);
     statuses_until_ms_ = now_ms + cluster_memory_ms;
   }
@@ -148,86 +161,87 @@ tl::expected<std::vector<cluster::NodeStatus>, problem> cluster_resource::status
   return statuses_;
 }
 
-cluster_resource::result cluster_resource::show_nodes(const parameters&, const std::string&,
-                                                      int64_t now_ms) {
-  return statuses(now_ms).map([this](const std::vector<cluster::NodeStatus>& found) {
-    return text_of(
-      nodes::nodes_json(found, nodes::read_map(*cluster_).value_or(cluster::ClusterMap{})));
-  });
+cluster_resource::result cluster_resource::show_nodes(const operator_request&) {
+  return statuses().map(
+    [this](const auto& found) { return reports::nodes_report(*cluster_, found).data; });
 }
 
-cluster_resource::result cluster_resource::show_partitions(const parameters&, const std::string&,
-                                                           int64_t now_ms) {
-  return statuses(now_ms).map([this](const std::vector<cluster::NodeStatus>& found) {
+cluster_resource::result cluster_resource::show_partitions(const operator_request&) {
+  return statuses().map([this](const auto& found) {
     auto replicas = nodes::replicas_of(found);
-    // One of which no node that answers has a replica is there all the same.
-    for (uint32_t i = 0; i < league_.routes().partitions(); ++i)
-      replicas[i];
-    return text_of({{"partitions", nodes::partitions_json(replicas)}});
+    // The page also shows a partition that has no reachable replica.
+    for (uint32_t i = 0; i < cluster_->routes().partitions(); ++i)
+      replicas.try_emplace(i);
+    return json{{"partitions", reports::partitions_report(*cluster_, std::move(replicas)).data}};
   });
 }
 
-cluster_resource::result cluster_resource::show_actors(const parameters& how,
-                                                       const std::string& token, int64_t) {
-  auto limit = limit_of(how);
-  auto ask = questions(token);
-  if (!limit || !ask)
-    return tl::unexpected{limit ? ask.error() : limit.error()};
+cluster_resource::result cluster_resource::show_actors(const operator_request& how) {
   cluster::ActorsQuery query;
-  query.set_pattern(value_or(how, "pattern"));
-  query.set_after(value_or(how, "after"));
-  query.set_limit(*limit);
-  query.set_active_only(value_or(how, "active") == "true");
-  auto page = ask->actors(query);
-  if (!page)
-    return tl::unexpected{problem_of(page.error())};
-  return text_of(nodes::actors_json(*page));
+  query.set_pattern(how.text("pattern"));
+  query.set_after(how.text("after"));
+  query.set_limit(how.limit());
+  query.set_active_only(how.text("active") == "true");
+  return questions(how.token).and_then([&query](nodes::cluster_questions ask) {
+    return ask.actors(query).map(nodes::actors_json).map_error(problem_of);
+  });
 }
 
-cluster_resource::result cluster_resource::show_supervisors(const parameters&,
-                                                            const std::string& token, int64_t) {
-  auto ask = questions(token);
-  if (!ask)
-    return tl::unexpected{ask.error()};
-  auto tree = ask->supervisors();
-  if (!tree)
-    return tl::unexpected{problem_of(tree.error())};
-  return text_of(nodes::supervisors_json(*tree));
+cluster_resource::result cluster_resource::show_supervisors(const operator_request& how) {
+  return questions(how.token).and_then([](nodes::cluster_questions ask) {
+    return ask.supervisors().map(nodes::supervisors_json).map_error(problem_of);
+  });
 }
 
-cluster_resource::result cluster_resource::show_dead_letters(const parameters& how,
-                                                             const std::string&, int64_t) {
-  auto limit = limit_of(how);
-  if (!limit)
-    return tl::unexpected{limit.error()};
-  auto letters = nodes::background_store_of(league_).dead_letters(value_or(how, "after"), *limit);
-  if (!letters)
-    return wrong_question(UNAVAILABLE, records_unavailable());
-  json out{{"dead_letters", json::array()}, {"next", nullptr}};
-  for (auto& x : *letters) {
-    DeadLetter letter;
-    if (letter.ParseFromString(x.bytes))
-      out["dead_letters"].push_back(nodes::dead_letter_json(letter));
-  }
-  if (letters->size() == *limit)
-    out["next"] = letters->back().id;
-  return text_of(out);
+cluster_resource::result cluster_resource::show_dead_letters(const operator_request& how) {
+  return data_of_report(reports::dead_letters_report({nodes::background_store_of(services_.access)},
+                                                     how.text("after"), how.limit()));
 }
 
-cluster_resource::result cluster_resource::show_flows(const parameters& how, const std::string&,
-                                                      int64_t now_ms) {
-  auto limit = limit_of(how);
-  if (!limit)
-    return tl::unexpected{limit.error()};
-  const auto after = value_or(how, "after");
-  const nodes::flow_request what{value_or(how, "state"), *limit, nodes::flow_cursor::parse(after)};
-  if (!after.empty() && !what.after)
+cluster_resource::result cluster_resource::show_flows(const operator_request& how) {
+  const auto what = reports::flow_request_of(how.text("state"), how.limit(), how.text("after"));
+  if (!what)
     return wrong_question(INVALID_ARGUMENT,
                           "`after` must be the value of `next` from the previous page.", "after");
-  const auto page = nodes::list_flows(nodes::background_store_of(league_), what, now_ms);
-  if (!page)
-    return wrong_question(UNAVAILABLE, records_unavailable());
-  return text_of(nodes::flows_json(*page, now_ms));
+  return data_of_report(reports::flows_report({nodes::background_store_of(services_.access)}, *what,
+                                              services_.time.now_ms()));
+}
+
+cluster_resource::result cluster_resource::show_state(const operator_request& how) {
+  const auto address = inspected_address(how);
+  if (!address)
+    return tl::unexpected{address.error()};
+  cluster::Credential who;
+  who.set_claimed(audited_gateway);
+  who.set_token(how.token);
+  return data_of_report(
+    reports::state_report(services_.access, who, *address, how.number("position").value_or(0)));
+}
+
+cluster_resource::result cluster_resource::show_history(const operator_request& how) {
+  const auto address = inspected_address(how);
+  if (!address)
+    return tl::unexpected{address.error()};
+  // The gateway reads the store with its own rights, so it applies the nodes' rule itself.
+  if (cluster::is_for_operators(*address))
+    if (const auto why
+        = cluster::check_authority(cluster::authority_of(how.caller), cluster::need::act))
+      return tl::unexpected{problem_of(*why)};
+  wait_for_all_records(services_.access);
+  return data_of_report(
+    reports::history_report({nodes::background_store_of(services_.access)},
+                            {*address, how.number("from"), how.number("to").value_or(UINT64_MAX),
+                             how.limit(), max_history_page_bytes}));
+}
+
+cluster_resource::result cluster_resource::show_workflows(const operator_request& how) {
+  const auto views = services_.views.reader({.timeout_ms = workflow_list_timeout_ms});
+  return data_of_report(
+    reports::workflows_report(*views, how.text("prefix"), how.text("after"), how.limit()));
+}
+
+cluster_resource::result cluster_resource::show_views(const operator_request&) {
+  return reports::views_report(services_.views.status()).data;
 }
 
 } // namespace touchline::front

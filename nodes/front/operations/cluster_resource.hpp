@@ -1,61 +1,70 @@
-// What operators see of the cluster, for /v1/cluster/…: what the shell shows, from the same places.
+// Answers /v1/cluster/… with the data of the reports that the shell prints.
 #pragma once
 
 #include "actors/runtime/recent_table.hpp"
-#include "messages/runtime/accounts.hpp"
 #include "nodes/access/cluster_questions.hpp"
-#include "nodes/access/league_access.hpp"
-#include "nodes/front/http/http_message.hpp"
-#include "nodes/front/http/problem.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
 
 #include <cstdint>
 #include <map>
-#include <optional>
+#include <span>
 #include <string>
-#include <string_view>
 
 namespace touchline::front {
 
-/// How long an answer is given again, in milliseconds: several pages that look at the same thing
-/// ask the cluster once.
+/// How long a shared answer is cached, so that several open pages ask the cluster once.
 inline constexpr int64_t cluster_memory_ms = 500;
+/// The stored size of the records on one page of an entity's history.
+inline constexpr size_t max_history_page_bytes = size_t{1} << 20;
+/// Other operators' requests wait while the list of workflows waits for its view.
+inline constexpr int64_t workflow_list_timeout_ms = 2'000;
 
-/// Looks into the cluster. Of one thread; waits for the cluster.
+/// The caller and the checked parameters of a request.
+struct operator_request {
+  const Grant& caller;
+  std::string token;
+  std::map<std::string, std::string> texts = {};
+  std::map<std::string, uint64_t> numbers = {};
+
+  /// Empty if it was not given.
+  std::string text(const std::string& name) const;
+  std::optional<uint64_t> number(const std::string& name) const;
+  uint32_t limit() const;
+};
+
+/// Belongs to one thread, and blocks.
 class cluster_resource {
 public:
-  explicit cluster_resource(nodes::league_access& league);
+  using result = tl::expected<nlohmann::json, problem>;
+  using question = result (cluster_resource::*)(const operator_request&);
 
-  /// The answer to a request of somebody who may look, who showed this token. Its path is
-  /// /v1/cluster/ and nodes, partitions, actors, supervisors, dead-letters or flows. `now_ms` is
-  /// since 1970.
-  http_response get(const http_request& request, const std::string& token, int64_t now_ms);
+  explicit cluster_resource(gateway& services);
+
+  /// Answers a caller who may inspect the cluster.
+  http_response get(const exchange& x, question ask, std::span<const route_parameter> allowed);
+
+  result show_nodes(const operator_request& how);
+  result show_partitions(const operator_request& how);
+  result show_actors(const operator_request& how);
+  result show_supervisors(const operator_request& how);
+  result show_dead_letters(const operator_request& how);
+  result show_flows(const operator_request& how);
+  result show_state(const operator_request& how);
+  result show_history(const operator_request& how);
+  result show_workflows(const operator_request& how);
+  result show_views(const operator_request& how);
 
 private:
   struct remembered {
     http_response response;
     int64_t until_ms = 0;
   };
-  using parameters = std::map<std::string, std::string>;
-  using result = tl::expected<std::string, problem>;
-  using question = result (cluster_resource::*)(const parameters&, const std::string&, int64_t);
 
-  struct view;
-  static const view* find(std::string_view path);
-
-  http_response read(const view& what, const http_request& request, const std::string& token,
-                     int64_t now_ms);
   tl::expected<nodes::cluster_questions, problem> questions(const std::string& token) const;
-  tl::expected<std::vector<cluster::NodeStatus>, problem> statuses(int64_t now_ms);
+  tl::expected<std::vector<cluster::NodeStatus>, problem> statuses();
 
-  result show_nodes(const parameters&, const std::string&, int64_t now_ms);
-  result show_partitions(const parameters&, const std::string&, int64_t now_ms);
-  result show_actors(const parameters& how, const std::string& token, int64_t);
-  result show_supervisors(const parameters&, const std::string& token, int64_t);
-  result show_dead_letters(const parameters& how, const std::string&, int64_t);
-  result show_flows(const parameters& how, const std::string&, int64_t now_ms);
-
-  nodes::league_access& league_;
-  /// Null when the front has a node of its own.
+  gateway& services_;
+  /// Null if the gateway has a node of its own.
   nodes::cluster_access* cluster_;
   std::vector<cluster::NodeStatus> statuses_;
   int64_t statuses_until_ms_ = 0;

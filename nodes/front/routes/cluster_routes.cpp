@@ -10,6 +10,15 @@ namespace json_schema {
 
 namespace {
 
+json next_page_schema() {
+  return or_null("string", "Pass this as `after` to get the next page. Null on the last page.");
+}
+
+json with_description(const char* description, json schema) {
+  schema["description"] = description;
+  return schema;
+}
+
 json replica_schema() {
   return object_of({{"partition", number()},
                     {"role", text("The replica's role, such as leader or follower.")},
@@ -83,12 +92,10 @@ json actors_schema() {
                           {"restarts", number()},
                           {"position", number("The position of the entity's last record.")},
                           {"idle_ms", number()}});
-  return object_of(
-    {{"actors", list_of(std::move(actor))},
-     {"next",
-      or_null("string", "Pass this as `after` to get the next page. Null on the last page.")},
-     {"unreached", list_of(number())},
-     {"missing_partitions", list_of(number())}});
+  return object_of({{"actors", list_of(std::move(actor))},
+                    {"next", next_page_schema()},
+                    {"unreached", list_of(number())},
+                    {"missing_partitions", list_of(number())}});
 }
 
 json supervisors_schema() {
@@ -120,10 +127,7 @@ json dead_letters_schema() {
                            {"deadline_ms", number()},
                            {"error", text()},
                            {"attempts", number()}});
-  return object_of(
-    {{"dead_letters", list_of(std::move(letter))},
-     {"next",
-      or_null("string", "Pass this as `after` to get the next page. Null on the last page.")}});
+  return object_of({{"dead_letters", list_of(std::move(letter))}, {"next", next_page_schema()}});
 }
 
 json flows_schema() {
@@ -150,11 +154,83 @@ json flows_schema() {
                            {"running", number()},
                            {"overdue", number()},
                            {"lost_a_step", number()}});
+  return object_of({{"counts", map_of(std::move(counts))},
+                    {"flows", list_of(std::move(flow))},
+                    {"next", next_page_schema()}});
+}
+
+json workflow_steps_schema(const char* description) {
+  auto step = object_of({{"number", number("The step's number, from 1.")},
+                         {"kind", text("One of call, send, sleep or signal.")},
+                         {"message", text("The message's name. Empty for a sleep.")},
+                         {"to", text("The receiver's address, if it is an entity.")},
+                         {"state", text("One of waiting, done, refused, timed-out or passed.")},
+                         {"began_ms", number("When it started, in milliseconds since 1970.")},
+                         {"ended_ms", number("When it ended, or 0.")},
+                         {"error", text("Why the call failed.")}});
+  return with_description(description, list_of(std::move(step)));
+}
+
+json entity_state_schema() {
+  auto timer = object_of({{"name", text("The timer's name.")},
+                          {"due_ms", number("When it is due, in milliseconds since 1970.")}});
   return object_of(
-    {{"counts", map_of(std::move(counts))},
-     {"flows", list_of(std::move(flow))},
-     {"next",
-      or_null("string", "Pass this as `after` to get the next page. Null on the last page.")}});
+    {{"address", text()},
+     {"position", number("The last record that the state includes.")},
+     {"node", number()},
+     {"partition", number()},
+     {"passive", flag()},
+     {"state", with_description("The state's fields, except empty ones.", map_of(true))},
+     {"timers", with_description("The running timers.", list_of(std::move(timer)))},
+     {"steps", workflow_steps_schema("A workflow's steps. Empty once it has ended.")}},
+    {"timers", "steps"});
+}
+
+json entity_history_schema() {
+  auto record
+    = object_of({{"position", number("The record's position, from 1.")},
+                 {"message", text()},
+                 {"from", text()},
+                 {"correlation", text("The ID of the flow.")},
+                 {"handled_ms", number()},
+                 {"events", number("The number of events.")},
+                 {"facts", with_description("The events, without secrets.", list_of(map_of(true)))},
+                 {"dead_letter", text()}},
+                {"facts", "dead_letter"});
+  record["additionalProperties"] = true;
+  return object_of(
+    {{"records", with_description("The records, as the command `history` prints them. A page of "
+                                  "large records ends before its limit.",
+                                  list_of(std::move(record)))},
+     {"first", number("The position of the entity's oldest record.")},
+     {"last", number("The position of the entity's newest record.")}});
+}
+
+json workflows_schema() {
+  auto row = object_of(
+    {{"address", text()},
+     {"stage", text("One of running, compensating, paused or finishing.")},
+     {"began_ms", number("When it started or last restarted; 0 while it is finishing.")},
+     {"steps", number("The number of steps so far; 0 while it is finishing.")},
+     {"waiting", number("The number of steps that are waiting.")},
+     {"waits_for", workflow_steps_schema("The first five waiting steps.")},
+     {"problem", text("Why it is paused or compensating.")}});
+  return object_of({{"workflows", with_description("The open workflows.", list_of(std::move(row)))},
+                    {"total", number("The number of workflows on all pages.")},
+                    {"incomplete", flag("Whether damaged or blocked workflows are missing.")},
+                    {"next", next_page_schema()}});
+}
+
+json views_schema() {
+  auto status = object_of(
+    {{"name", text("The view's name.")},
+     {"stage", text("One of ready, building, checking or unused.")},
+     {"rows", number("The number of rows.")},
+     {"entities", number("The number of entities that have been read.")},
+     {"pending", number("The number of new or changed entities still to be read.")},
+     {"unreadable", number("The number of entities whose rows are missing.")},
+     {"problems", with_description("The first ten of them, with reasons.", list_of(text()))}});
+  return object_of({{"views", with_description("The views.", list_of(std::move(status)))}});
 }
 
 } // namespace
@@ -162,36 +238,41 @@ json flows_schema() {
 } // namespace json_schema
 
 void add_cluster_routes(route_list& routes, gateway& services) {
-  const auto inspect = on_worker(
-    services.operator_worker,
-    [&services, cluster = std::make_shared<cluster_resource>(services.access)](const exchange& x) {
-      return cluster->get(x.request, *gatekeeper::token_of(x.request), services.time.now_ms());
-    });
-  auto add = [&routes, &inspect](const std::string& name, route_description description) {
-    routes.add({"GET", "/v1/cluster/" + name, "cluster." + name, permission::operators, inspect,
-                std::move(description)});
-  };
+  const auto resource = std::make_shared<cluster_resource>(services);
+  const auto add
+    = [&](const std::string& name, cluster_resource::question ask, route_description description) {
+        auto handler = on_worker(services.operator_worker,
+                                 [resource, ask, allowed = description.parameters](
+                                   const exchange& x) { return resource->get(x, ask, allowed); });
+        routes.add({"GET", "/v1/cluster/" + name, "cluster." + name, permission::operators,
+                    std::move(handler), std::move(description)});
+      };
+  const route_parameter address{"address", "query", "The entity's address, as KIND/KEY (required)"};
   const route_parameter after{"after", "query", "The value of `next` from the previous page"};
   const route_parameter limit{"limit", "query", "The maximum number of items, from 1 to 1000",
                               "integer"};
-  add("nodes", {.summary = "List the cluster's nodes, with the status that each reports",
-                .response = {"ClusterNodes", json_schema::nodes_schema()}});
-  add("partitions",
+  add("nodes", &cluster_resource::show_nodes,
+      {.summary = "List the cluster's nodes, with the status that each reports",
+       .response = {"ClusterNodes", json_schema::nodes_schema()}});
+  add("partitions", &cluster_resource::show_partitions,
       {.summary = "List the partitions, with their leaders and each replica's progress",
        .response = {"ClusterPartitions", json_schema::partitions_schema()}});
-  add("actors", {.summary = "List entities by address, one page at a time",
-                 .parameters
-                 = {{"pattern", "query", "Only addresses that match this pattern, such as KIND/*"},
+  add(
+    "actors", &cluster_resource::show_actors,
+    {.summary = "List entities by address, one page at a time",
+     .parameters = {{"pattern", "query", "Only addresses that match this pattern, such as KIND/*"},
                     {"active", "query", "Set to true to list only the entities that are in memory"},
                     after,
                     limit},
-                 .response = {"ClusterActors", json_schema::actors_schema()}});
-  add("supervisors", {.summary = "Get restart counts and recent failures",
-                      .response = {"ClusterSupervisors", json_schema::supervisors_schema()}});
-  add("dead-letters", {.summary = "List dead letters, one page at a time",
-                       .parameters = {after, limit},
-                       .response = {"ClusterDeadLetters", json_schema::dead_letters_schema()}});
-  add("flows",
+     .response = {"ClusterActors", json_schema::actors_schema()}});
+  add("supervisors", &cluster_resource::show_supervisors,
+      {.summary = "Get restart counts and recent failures",
+       .response = {"ClusterSupervisors", json_schema::supervisors_schema()}});
+  add("dead-letters", &cluster_resource::show_dead_letters,
+      {.summary = "List dead letters, one page at a time",
+       .parameters = {after, limit},
+       .response = {"ClusterDeadLetters", json_schema::dead_letters_schema()}});
+  add("flows", &cluster_resource::show_flows,
       {.summary = "Count flows by state and list them, newest first, one page at a time",
        .parameters
        = {{"state", "query",
@@ -199,6 +280,25 @@ void add_cluster_routes(route_list& routes, gateway& services) {
           after,
           limit},
        .response = {"ClusterFlows", json_schema::flows_schema()}});
+  add("state", &cluster_resource::show_state,
+      {.summary = "Get an entity's current or earlier state, without its secrets",
+       .parameters = {address, {"position", "query", "Get the state after this record", "integer"}},
+       .response = {"ClusterState", json_schema::entity_state_schema()}});
+  add("history", &cluster_resource::show_history,
+      {.summary = "List an entity's records in order; by default, the newest 100",
+       .parameters = {address,
+                      {"from", "query", "Start at this position", "integer"},
+                      {"to", "query", "End at this position", "integer"},
+                      limit},
+       .response = {"ClusterHistory", json_schema::entity_history_schema()}});
+  add(
+    "workflows", &cluster_resource::show_workflows,
+    {.summary = "List open workflows by address, one page at a time",
+     .parameters = {{"prefix", "query", "Only addresses that begin with this text"}, after, limit},
+     .response = {"ClusterWorkflows", json_schema::workflows_schema()}});
+  add("views", &cluster_resource::show_views,
+      {.summary = "List this gateway's views and their build progress",
+       .response = {"ClusterViews", json_schema::views_schema()}});
 }
 
 } // namespace touchline::front

@@ -1,5 +1,6 @@
 # The web app on a real cluster, and the operator's pages.
 touchline_browser_test(effects_page_test effects_test.mjs NEEDS effects_shop LABELS cluster)
+touchline_browser_test(inspection_page_test inspection_test.mjs NEEDS effects_shop LABELS cluster)
 touchline_browser_test(operator_page_test operator_test.mjs NEEDS bank LABELS cluster)
 touchline_browser_test(page_test page_test.mjs LABELS cluster)
 touchline_browser_test(upgrade_page_test upgrade_test.mjs LABELS cluster)

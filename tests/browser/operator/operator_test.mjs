@@ -77,7 +77,7 @@ test('events appear as they are committed', async () => {
 });
 
 test('actors, restarts, dead letters and effects are shown', async () => {
-  await openTab('Actors', '.actors th:text-is("transfer/ann/rent")');
+  await openTab('Actors', '.actors th a:text-is("transfer/ann/rent")');
   await inspect('actors');
   await openTab('Restarts', '.tree');
   await inspect('restarts');

@@ -43,7 +43,7 @@ test('the 2018 World Cup, in which fair play put Japan above Senegal', context =
   assert.match(notes, /^The file does not show what put Japan above Senegal \(Group H\)[^\n]*$/);
   assert.deepEqual([cup.winner_key, cup.runner_up, cup.third], ['france', 'Croatia', 'Belgium']);
   const { stdout } = desk.run('replay', realCup('world-cup-2018'));
-  assert.match(stdout, /Group H\nPos[^]*Spain v Russia {2}1-1 \(a\.e\.t\.\) \(3-4 on penalties\)[^]*Winner: France\n$/);
+  assert.match(stdout, /Group H\nPos[^]*Spain +1 - 1 \(a\.e\.t\.\) \(3 - 4 on penalties\) +Russia[^]*Winner: France\n$/);
 });
 
 test('the 2022 World Cup, whose final went to penalties', context => {

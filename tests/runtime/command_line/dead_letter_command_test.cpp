@@ -187,9 +187,7 @@ BOOST_AUTO_TEST_CASE(a_letter_that_is_dropped_is_gone_and_its_flow_has_lost_a_st
   for (auto& arguments :
        std::vector<std::vector<std::string>>{{"flows"}, {"flows", "--state", "lost"}}) {
     auto listed = x.run(arguments);
-    BOOST_TEST(listed.out.find("           lost team.relegate to team-manager/en: its dead letter "
-                               "team-manager/en@4 was dropped\n")
-                 != std::string::npos,
+    BOOST_TEST(listed.out.find("  lost team.relegate to team-manager/en\n") != std::string::npos,
                listed.out);
   }
   auto listed = x.run({"flows", "--state", "lost", "--format", "json"});

@@ -124,12 +124,12 @@ BOOST_AUTO_TEST_CASE(flows_counts_the_missions_flows_and_all_others_by_state) {
   BOOST_TEST(x.status == 0, x.err);
   BOOST_TEST(x.err == "");
   BOOST_TEST(x.out
-             == "Flow                         completed     running     overdue lost a step\n"
-                "Fixture list generation              1           0           0           0\n"
-                "New Sponsor Created                  1           0           0           0\n"
-                "New Team Added                       4           0           0           0\n"
-                "Result Added                        12           0           0           0\n"
-                "Season completed                     1           0           0           0\n");
+             == "Flow                     Completed  Running  Overdue  Lost a step\n"
+                "Fixture list generation          1        0        0            0\n"
+                "New Sponsor Created              1        0        0            0\n"
+                "New Team Added                   4        0        0            0\n"
+                "Result Added                    12        0        0            0\n"
+                "Season completed                 1        0        0            0\n");
   auto counts = json_on(data, {"flows"})["counts"];
   BOOST_TEST(counts["Result Added"]["completed"] == 12);
   BOOST_TEST(counts["Season completed"]["completed"] == 1);
@@ -142,9 +142,11 @@ BOOST_AUTO_TEST_CASE(flows_lists_what_is_not_completed_with_the_step_that_it_wai
   auto lines = lines_of(without_times(on(data, {"flows"}).out));
   auto at = std::ranges::find(lines, "");
   BOOST_TEST_REQUIRE(std::distance(at, lines.end()) == 4);
-  BOOST_TEST(at[1] == "state      started (UTC)            flow                       id");
-  BOOST_TEST(at[2] == "running    DATE TIME  Player transferred in      hanging");
-  BOOST_TEST(at[3] == "           waiting for transfer.release to team/en/elm");
+  BOOST_TEST(at[1]
+             == "State    Started (UTC)            Flow                   ID       Waiting for");
+  BOOST_TEST(
+    at[2] == "running  DATE TIME  Player transferred in  hanging  transfer.release to team/en/elm");
+  BOOST_TEST(at[3] == "`touchline flow ID` shows one in detail.");
   auto listed = json_on(data, {"flows"})["flows"];
   BOOST_TEST_REQUIRE(listed.size() == 1u);
   auto& hanging = listed[0];
@@ -191,7 +193,7 @@ BOOST_AUTO_TEST_CASE(flows_lists_what_is_overdue) {
   BOOST_TEST(listed["flows"][0]["waits_for"][0]["message"] == "info.teamupdated");
   BOOST_TEST(listed["counts"]["Team Updated"]["overdue"] == 1);
   auto text = on(data, {"flows"}).out;
-  BOOST_TEST(text.find("waiting for info.teamupdated to team/en/ash\n") != std::string::npos, text);
+  BOOST_TEST(text.find(", info.teamupdated to team/en/ash\n") != std::string::npos, text);
 }
 
 // -- flow -----------------------------------------------------------------------------------------

@@ -2,11 +2,11 @@
 #include <boost/test/unit_test.hpp>
 
 #include "messages/runtime/text.hpp"
-#include "nodes/shell/report.hpp"
+#include "nodes/reports/report.hpp"
 
 #include <sstream>
 
-using namespace touchline::shell;
+using namespace touchline::reports;
 
 namespace {
 

@@ -4,6 +4,7 @@
 
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/workflows.hpp"
+#include "nodes/application/open_workflows.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/simulation/kit/test_cluster.hpp"
 #include "tests/runtime/workflows/steps_application.hpp"
@@ -281,6 +282,37 @@ BOOST_AUTO_TEST_CASE(the_snapshot_of_a_called_entity_does_not_name_the_workflows
   BOOST_TEST(snapshot.position == 3U);
   BOOST_TEST(snapshot.bytes.find("first;first;first;") != std::string::npos);
   BOOST_TEST(snapshot.bytes.find("job/") == std::string::npos);
+}
+
+struct stored_job {
+  static constexpr std::string_view kind = "job";
+  using state = touchline::WorkflowState;
+};
+
+std::string listed_steps(world& x, const std::string& key) {
+  x.settle();
+  std::string out;
+  for (const auto& step : touchline::nodes::steps_of_workflow(x.state<stored_job>(key)))
+    out += fmt::format("{} {} {};", step.number(), step.kind(), step.state());
+  return out;
+}
+
+BOOST_AUTO_TEST_CASE(operators_see_steps_across_races_restarts_and_refused_compensations) {
+  world x;
+  for (const auto* script : {"race", "loop", "stubborn"})
+    start(x, script, script);
+  // Both signals arrive before their workflows wait for them.
+  nudge(x, "early", "race");
+  nudge(x, "early", "loop");
+  x.run_for(90min);
+  BOOST_TEST(listed_steps(x, "race")
+             == "1 sleep done;2 sleep passed;3 signal passed;4 signal done;"
+                "5 signal waiting;6 signal waiting;");
+  BOOST_TEST(listed_steps(x, "loop") == "3 sleep waiting;");
+  x.run_for(48h);
+  BOOST_TEST(listed_steps(x, "race") == "");
+  BOOST_TEST(listed_steps(x, "stubborn")
+             == "1 call done;2 call done;3 call done;4 signal passed;5 call refused;6 call done;");
 }
 
 BOOST_AUTO_TEST_CASE(a_journal_is_shown_by_its_fields_and_without_secrets) {

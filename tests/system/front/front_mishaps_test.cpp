@@ -30,7 +30,7 @@ BOOST_AUTO_TEST_CASE(nobody_waits_for_a_node_whose_disk_hangs_and_everybody_says
     BOOST_TEST(season.status == 0, season.err);
     BOOST_TEST(writer.gets(20), last_words(cluster, 3));
     BOOST_TEST((counts(1, "1") && counts(2, "1")), last_words(cluster, 3));
-    BOOST_TEST(cluster.shows("unreachable; stalled: node 1 was stalled"));
+    BOOST_TEST(cluster.shows("no answer; stalled: node 1 was stalled"));
     BOOST_TEST(cluster.has_said(1, "this node has stalled"));
     BOOST_TEST(ask(served.port(1), "GET", "/readyz").status == 503);
     served.require_ready(2);

@@ -116,7 +116,7 @@ test('every partition keeps serving when the zone of the leaders is killed', asy
   await Promise.all([1, 2].map(id => cluster.end(id, 'SIGKILL')));
   await everyPartitionServes();
   const text = await untilNodesPrints(/zone b would stop all partitions; bring back .* 1 and 2\./u);
-  assert.match(text, /^ {3}1 {2}a {5}unreachable/mu);
+  assert.match(text, /^ {3}1 {2}a {5}- +unreachable/mu);
 });
 
 test('leadership returns with the zone', async () => {

@@ -1,4 +1,4 @@
-#include "nodes/shell/text_table.hpp"
+#include "nodes/reports/text_table.hpp"
 
 #include "nodes/configuration/output_format.hpp"
 
@@ -9,7 +9,7 @@
 
 #include <locale.h>
 
-namespace touchline::shell {
+namespace touchline::reports {
 
 namespace {
 
@@ -93,6 +93,20 @@ std::string line_of(const std::vector<std::string>& cells, const text_table& tab
 
 } // namespace
 
+text_table select_columns(const text_table& table, const std::vector<std::string_view>& titles) {
+  text_table out;
+  out.rows.resize(table.rows.size());
+  for (const auto title : titles) {
+    const auto column = std::ranges::find(table.columns, title, &text_column::title);
+    if (column == table.columns.end())
+      continue;
+    out.columns.push_back(*column);
+    for (size_t i = 0; i < table.rows.size(); ++i)
+      out.rows[i].push_back(table.rows[i][static_cast<size_t>(column - table.columns.begin())]);
+  }
+  return out;
+}
+
 std::string cut_text(const std::string& text, size_t width) {
   if (length_of(text) <= width)
     return text;
@@ -109,6 +123,12 @@ std::string cut_text(const std::string& text, size_t width) {
     rest = next;
   }
   return text.substr(0, text.size() - rest.size()) + "…";
+}
+
+std::string single_line(std::string text) {
+  std::ranges::replace_if(
+    text, [](unsigned char c) { return c < ' '; }, ' ');
+  return text;
 }
 
 std::string bold(std::string_view text, const text_style& style) {
@@ -151,4 +171,4 @@ std::string to_csv(const text_table& table) {
   return out;
 }
 
-} // namespace touchline::shell
+} // namespace touchline::reports

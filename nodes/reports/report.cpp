@@ -1,8 +1,8 @@
-#include "nodes/shell/report.hpp"
+#include "nodes/reports/report.hpp"
 
 #include <utility>
 
-namespace touchline::shell {
+namespace touchline::reports {
 
 namespace {
 
@@ -25,6 +25,12 @@ std::string cell_text(const json& value) {
   return value.is_string() ? value.get<std::string>() : value.dump();
 }
 
+std::string next_page_text(const std::string& things, const std::string& next) {
+  return next.empty()
+           ? next
+           : "There are more " + things + ". To list them, add --after '" + next + "'.\n";
+}
+
 report sentence(std::string text, json data) {
   data["message"] = text;
   return {std::move(data), {}, text + '\n', {}};
@@ -42,4 +48,4 @@ std::string print(const report& what, nodes::output_format format, const text_st
   return what.before + (what.table ? to_text(*what.table, style) : std::string{}) + what.after;
 }
 
-} // namespace touchline::shell
+} // namespace touchline::reports

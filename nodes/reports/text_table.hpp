@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace touchline::shell {
+namespace touchline::reports {
 
 /// A column of a table.
 struct text_column {
@@ -33,8 +33,15 @@ struct text_style {
   bool colours = false;
 };
 
+/// The columns that have these titles, in this order. Titles that the table lacks are skipped.
+text_table select_columns(const text_table& table, const std::vector<std::string_view>& titles);
+
 /// At most so many characters of a text, with "…" in the place of what is left out.
 std::string cut_text(const std::string& text, size_t width);
+
+/// Replaces control characters with spaces. An error can quote another service, which must not
+/// control the terminal.
+std::string single_line(std::string text);
 
 /// The text in bold, or as it is without colours.
 std::string bold(std::string_view text, const text_style& style);
@@ -49,4 +56,4 @@ std::string to_text(const text_table& table, const text_style& style);
 /// The same as CSV (RFC 4180), uncut, with the titles in lower case and hyphens for their spaces.
 std::string to_csv(const text_table& table);
 
-} // namespace touchline::shell
+} // namespace touchline::reports

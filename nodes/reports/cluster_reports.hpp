@@ -1,0 +1,16 @@
+// The commands `nodes` and `partitions`.
+#pragma once
+
+#include "nodes/access/membership_report.hpp"
+#include "nodes/reports/report.hpp"
+
+namespace touchline::reports {
+
+/// `found` is what `read_statuses` returned. The nodes that are missing from it are listed too.
+report nodes_report(nodes::cluster_access& access, const std::vector<cluster::NodeStatus>& found);
+
+/// Its table has all partitions, and its data those in `partitions`.
+report partitions_report(const nodes::cluster_access& access,
+                         nodes::replicas_by_partition partitions);
+
+} // namespace touchline::reports

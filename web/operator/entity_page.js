@@ -1,0 +1,79 @@
+// One entity: its current or an earlier state, a workflow's steps, and its history.
+import { action } from '../components/controls.js';
+import { expire, redraw } from '../components/data.js';
+import { div, el, h2, li, p, ul } from '../components/elements.js';
+import { number } from '../components/formats.js';
+import { badge, card, linkButton } from '../components/pieces.js';
+import { EntityHistory, jsonBlock } from './entity_history.js';
+import { entityHref, isGateway } from './entity_link.js';
+import { searchForm } from './search_form.js';
+import { dayAndTime } from './units.js';
+import { Unpolled } from './unpolled.js';
+import { stepList } from './workflow_steps.js';
+
+function reload() {
+  expire('/v1/cluster/state');
+  expire('/v1/cluster/history');
+  redraw();
+}
+
+/** @param {Api.ClusterState} entity */
+function placeText({ address, position, partition, node, passive }) {
+  if (isGateway(address)) return `On node ${node}`;
+  return `After record ${number(position)} · partition ${partition} · node ${node}${passive ? ' · not in memory' : ''}`;
+}
+
+/** @param {Api.ClusterState} entity */
+function stateCards(entity) {
+  const { state, steps, timers = [] } = entity;
+  /** @param {string} name A workflow names its timers after its steps. */
+  const timerName = name => (steps && /^\d+$/u.test(name) ? `Step ${name}` : name);
+  return div(
+    {},
+    steps &&
+      card(
+        'Steps',
+        (state.paused || state.failure) && p({ class: 'bad-words' }, state.paused || state.failure),
+        steps.length
+          ? stepList(steps)
+          : p({ class: 'quiet' }, 'The workflow has ended. An earlier state shows its steps.')
+      ),
+    timers.length > 0 &&
+      card(
+        'Timers',
+        ul({}, ...timers.map(x => li({ key: x.name }, `${timerName(x.name)}: due ${dayAndTime(x.due_ms)}`)))
+      ),
+    card('State', p({ class: 'quiet' }, placeText(entity)), jsonBlock('State as JSON', state))
+  );
+}
+
+/** @param {{address: string, position?: string}} properties Without a position, it shows the current state. */
+export function EntityPage({ address, position = '' }) {
+  const hasRecords = !isGateway(address);
+  const url = `/v1/cluster/state?${new URLSearchParams({ address, position })}`;
+  return div(
+    { class: 'entity' },
+    div(
+      { class: 'node-head' },
+      h2({}, address, ' ', position && badge(`after record ${position}`, 'under-way')),
+      action('Refresh', reload, 'small')
+    ),
+    hasRecords &&
+      searchForm(
+        {
+          name: 'position',
+          words: 'Record number',
+          placeholder: 'Record number',
+          maxlength: 15,
+          submit: 'Show state',
+          search: typed => location.assign(entityHref(address, typed.replaceAll(',', '')))
+        },
+        position && linkButton('Show current state', entityHref(address))
+      ),
+    div(
+      { class: hasRecords ? 'entity-parts' : undefined },
+      el(Unpolled, { url, what: 'the state', draw: stateCards }),
+      hasRecords && el(EntityHistory, { address, position: Number(position) })
+    )
+  );
+}
