@@ -59,8 +59,20 @@ export class Server {
   /** The processor time of all its threads so far, in milliseconds. */
   processorMs() {
     const tasks = `/proc/${this.child.pid}/task`;
-    const ns = id => Number(fs.readFileSync(`${tasks}/${id}/schedstat`, 'utf8').split(' ')[0]);
+    const ns = id => {
+      try {
+        return Number(fs.readFileSync(`${tasks}/${id}/schedstat`, 'utf8').split(' ')[0]);
+      } catch {
+        return 0; // The thread has just ended.
+      }
+    };
     return fs.readdirSync(tasks).reduce((sum, id) => sum + ns(id), 0) / 1e6;
+  }
+
+  /** The memory of its own, without mapped files, in kB. */
+  memoryKb() {
+    const status = fs.readFileSync(`/proc/${this.child.pid}/status`, 'utf8');
+    return Number(/RssAnon:\s+(\d+)/u.exec(status)?.[1]) * 1.024;
   }
 
   /** Waits until it has used almost no processor time for `seconds`. */

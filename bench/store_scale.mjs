@@ -1,4 +1,4 @@
-// What a large store costs: disk, requests, the memory of a backup, and the pause of a compaction.
+// What a large store costs: disk, requests, memory, a restart, and the pause of a compaction.
 //
 //   node bench/store_scale.mjs [--program FILE]... [--keep FOLDER] STORE...
 //
@@ -143,6 +143,55 @@ async function measureCompaction(program, data, chosen, note) {
   note('slowest command without, ms', Math.max(...without));
 }
 
+async function measureLists(server, label, note) {
+  const targets = {
+    'search for a common word': '/v1/search?q=fc',
+    'search for common words that never meet': '/v1/search?q=ash+bay',
+    'search without words': '/v1/search',
+    'full page of leagues': '/v1/leagues'
+  };
+  for (const [name, target] of Object.entries(targets)) {
+    const times = [];
+    for (let i = 0; i < repeats; ++i) times.push(await timed(() => server.ask('GET', target, undefined, false)));
+    note(`${name}, ${label}, ms`, median(times));
+  }
+}
+
+/** Starts a server, and calls `job` with it and the time from its start to its first search. */
+async function afterFirstSearch(program, data, job) {
+  const start = performance.now();
+  const server = await Server.start(program, data);
+  try {
+    while (!(await fetch(`${server.base}/v1/search?q=fc`)).ok) {
+      if (performance.now() - start > 600_000) throw new Error('The search still fails after ten minutes');
+      await pause(20);
+    }
+    const elapsed = performance.now() - start;
+    await server.becomesIdle(2);
+    return await job(server, elapsed);
+  } finally {
+    await server.stop();
+  }
+}
+
+/** The lists of a restarted server. It leaves nine in ten leagues private. */
+async function measureRestart(program, data, note) {
+  run(program, `${data}-empty`, 'account', 'create', 'admin', '--role', 'operator');
+  const emptyKb = await afterFirstSearch(program, `${data}-empty`, server => server.memoryKb());
+  await afterFirstSearch(program, data, async (server, elapsed) => {
+    note('from a restart to the first search, ms', elapsed);
+    const usedKb = server.memoryKb() - emptyKb;
+    const leagues = [...(await server.ask('GET', '/sitemap.xml')).matchAll(/league=([^<]+)/gu)].map(x => x[1]);
+    note('memory per league, kB', usedKb / leagues.length);
+    await measureLists(server, 'all public', note);
+    await server.signIn();
+    for (const key of leagues.filter((_, i) => i % 10 !== 0))
+      await server.ask('PATCH', `/v1/leagues/${key}/rules`, { disclosure: { audience: 'OWN_ACCOUNTS' } });
+    await server.becomesIdle(2);
+    await measureLists(server, 'most private', note);
+  });
+}
+
 /** Builds a store in `data`, or copies it from `kept`. */
 async function provide(program, name, data, kept) {
   if (kept && fs.existsSync(`${kept}.json`)) {
@@ -180,6 +229,7 @@ async function measure(program, store, folder, note) {
   } finally {
     await server.stop();
   }
+  await measureRestart(program, data, note);
 }
 
 const { values, positionals: stores } = parseArgs({

@@ -1,16 +1,22 @@
 # server/: the league's program. league_application.cpp assembles it from the contexts and these folders. Each folder may include only
 # those before it here.
-set(layers settings history forecasts seasons imports simulation mail deletion exports pages people retention effects routes demo shell commands)
+set(layers settings views history forecasts seasons imports simulation mail deletion exports pages people retention effects routes demo shell commands)
 
 # The league's part of web/. nodes/front embeds the rest.
 file(GLOB_RECURSE page_files RELATIVE ${PROJECT_SOURCE_DIR}/web CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
 list(FILTER page_files EXCLUDE REGEX "^(components|operator|vendor)/")
 touchline_page(page_content FUNCTION league_page_files INDEX index.html PACKED FILES ${page_files})
 
+# The rows of the views.
+file(GLOB row_protos RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS views/*.proto)
+touchline_protos(view_protos ${row_protos})
+target_link_libraries(touchline_view_protos PUBLIC touchline_context_protos touchline_erasure_protos)
+
 touchline_batch(hot .)
 touchline_batch(hot routes/league_hooks routes/league_services routes/access)
 touchline_batch(hot simulation/drawn_result simulation/pyramid_model simulation/pyramid_player simulation/cup_player
   seasons/season_client seasons/season_messages simulation/simulated_seasons)
+touchline_batch(hot views/league_structure routes/site/listed_league routes/site/league_directory routes/site/league_search)
 touchline_batch(warm history/tenant_entries)
 touchline_batch(warm imports imports/reports)
 touchline_batch(warm imports/divisions imports/cups)
@@ -22,7 +28,7 @@ touchline_batch(cold mail deletion retention effects)
 touchline_batch(cold commands)
 touchline_batch(cold shell demo settings)
 touchline_library(server HEADERS league LEVEL warm EXCEPT ^main\\.cpp$ GENERATED ${page_content}
-  LINKS touchline_contexts touchline_command_line date::date-tz)
+  LINKS touchline_view_protos touchline_contexts touchline_command_line date::date-tz)
 set_property(SOURCE ${CMAKE_CURRENT_BINARY_DIR}/Unity/unity_hot_server_top_cxx.cxx
   PROPERTY COMPILE_DEFINITIONS TOUCHLINE_VERSION="${PROJECT_VERSION}")
 

@@ -21,6 +21,8 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/application_check.hpp"
+#include "nodes/application/built_in_views.hpp"
+#include "nodes/application/open_workflows.hpp"
 #include "text/program_name.hpp"
 
 #include <algorithm>
@@ -57,6 +59,8 @@ void complete(detail::application_parts& app) {
   for (auto& kind : app.kinds)
     if (kind.has_timers)
       kind.handles.push_back(number_of<DeadlinePassed>);
+  add_built_in_views(app);
+  add_open_workflows(app);
   const auto number = &detail::application_revision::number;
   if (std::ranges::find(app.revisions, first_revision, number) == app.revisions.end())
     app.revisions.push_back({first_revision, "0.0.0", touchline_0_3});

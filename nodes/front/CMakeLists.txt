@@ -13,7 +13,8 @@ touchline_batch(hot http api/kept_texts api/operation_response api/route_table f
 touchline_batch(hot dispatch accounts/gatekeeper accounts/credentials operations/front_metrics operations/request_trace)
 touchline_batch(hot client events)
 touchline_batch(warm . api)
-touchline_batch(warm accounts models operations routes)
+touchline_batch(warm accounts operations routes)
 touchline_batch(warm subscriptions webhooks)
+touchline_batch(warm queries views)
 touchline_library(front HEADERS actor GENERATED ${page_content}
-  LINKS touchline_erasure touchline_subscriptions PkgConfig::curl PkgConfig::sodium)
+  LINKS touchline_erasure touchline_reports touchline_subscriptions touchline_views PkgConfig::curl PkgConfig::sodium)

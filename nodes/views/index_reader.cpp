@@ -40,7 +40,10 @@ view_index::done index_reader::read(
     return refuse(NOT_FOUND, "The application has no view called \"" + excerpt(name) + "\".");
   const auto scope = source->of.group_of ? first_text_of_key(range.prefix.bytes()) : std::nullopt;
   std::unique_lock guard{mutex_};
-  const auto known = tickets_.find({source->of.name, scope});
+  // After the whole view has been brought up to date, its groups need not be.
+  auto known = tickets_.find({source->of.name, std::nullopt});
+  if (known == tickets_.end())
+    known = tickets_.find({source->of.name, scope});
   const bool is_new = known == tickets_.end();
   tl::expected<uint64_t, refusal> ticket = is_new ? 0 : known->second;
   guard.unlock();

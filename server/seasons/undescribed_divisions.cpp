@@ -15,8 +15,7 @@ namespace {
 
 constexpr std::string_view season_kind = "fixture-manager/";
 
-} // namespace
-
+/// The league's own tenant and those that agree that they have joined it.
 std::vector<std::string> agreed_tenants(optional_reads& reads, const League& league) {
   std::vector out{league.pyramid()};
   for (auto& key : actors::member_pyramids(league))
@@ -24,6 +23,8 @@ std::vector<std::string> agreed_tenants(optional_reads& reads, const League& lea
       out.push_back(std::move(key));
   return out;
 }
+
+} // namespace
 
 tl::expected<std::vector<std::string>, refusal> stored_competitions(league_access& access,
                                                                     const std::string& pyramid) {

@@ -1,5 +1,6 @@
 // Finds the divisions that pyramid.update has not described: those of older releases, and those
 // that an import or fixturelist.generate made. Cups are found in the same way.
+// Commands need this because they have no stored views; see server/views/league_structure.hpp.
 #pragma once
 
 #include "messages/league/administration/leagues.hpp"
@@ -9,9 +10,6 @@ namespace touchline::nodes {
 
 /// Divisions of one league that are found in the store.
 inline constexpr size_t max_stored_divisions = 4'096;
-
-/// The league's own tenant and those that agree that they have joined it. Blocks.
-std::vector<std::string> agreed_tenants(optional_reads& reads, const League& league);
 
 /// The keys under which a tenant's divisions and cups may have seasons in the store. Blocks.
 tl::expected<std::vector<std::string>, refusal> stored_competitions(league_access& access,

@@ -2,6 +2,7 @@
 
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/application/built_in_views.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/api/operation_response.hpp"
 #include "nodes/front/http/json_response.hpp"
@@ -10,7 +11,6 @@
 #include <nlohmann/json.hpp>
 
 #include <charconv>
-#include <future>
 
 namespace touchline::front {
 
@@ -22,30 +22,31 @@ tl::unexpected<problem> wrong_listing(ErrorCode code, phrase detail, std::string
   return tl::unexpected{wrong(code, std::move(detail), std::move(field))};
 }
 
-/// Nothing if the index is not ready for it.
-std::optional<json> account_page(account_index& index, const account_query& query,
-                                 const std::function<bool(AccountDetails&)>& show) {
-  const auto prefix = query.tenant.empty() ? std::string{} : query.tenant + '/';
-  std::vector<AccountDetails> page;
-  json out{{"accounts", json::array()}, {"next", nullptr}};
-  for (auto after = query.after; out["next"].is_null();) {
-    AccountDetails account;
-    if (!(query.is_global ? index.find_next_global(after, account)
-                          : index.find_next(prefix, after, account)))
-      return std::nullopt;
-    after = account.account();
-    if (after.empty())
-      break;
-    if (show && !show(account))
-      continue;
+view_range account_range(const account_query& query) {
+  if (query.is_global)
+    return {.from = query.after};
+  if (query.tenant.empty())
+    return {.from = {nodes::account_group(query.after), query.after}};
+  return {.prefix = query.tenant + '/', .from = query.after};
+}
+
+http_response account_page(view_reader& views, const account_query& query,
+                           const std::function<bool(AccountDetails&)>& show) {
+  auto page = json::array();
+  json next;
+  const auto add = [&](AccountDetails& account) {
+    if (account.account() == query.after || (show && !show(account)))
+      return true;
     if (page.size() < query.limit)
-      page.push_back(std::move(account));
+      page.push_back(json::parse(answer_json(account)));
     else
-      out["next"] = page.back().account();
-  }
-  for (const auto& account : page)
-    out["accounts"].push_back(json::parse(answer_json(account)));
-  return out;
+      next = page.back().at("account");
+    return next.is_null();
+  };
+  const auto read = views.each(query.is_global ? nodes::global_account_view : nodes::account_view,
+                               account_range(query), add);
+  return read ? json_response({{"accounts", std::move(page)}, {"next", std::move(next)}})
+              : response_of(problem_of(read.error()));
 }
 
 } // namespace
@@ -93,12 +94,10 @@ tl::expected<account_query, problem> read_account_query(const http_request& requ
 
 void list_accounts(gateway& services, const shared_exchange& x, const account_query& query,
                    const std::function<bool(AccountDetails&)>& show) {
-  services.ask_models(x, [&services, x, query, show] {
-    const auto page = account_page(services.accounts, query, show);
-    if (page)
-      x->respond(json_response(*page));
-    return page.has_value();
-  });
+  run_on(services.queries.worker_of(query_pool{}.name), x,
+         [&services, query, show](const exchange&) {
+           return account_page(*services.views.reader(), query, show);
+         });
 }
 
 route_description describe_account_list(std::string summary) {
@@ -119,17 +118,14 @@ route_description describe_account_list(std::string summary) {
 }
 
 tl::expected<bool, problem> has_active_account(gateway& services) {
-  const auto result = std::make_shared<std::promise<tl::expected<bool, problem>>>();
-  auto found = result->get_future();
-  services.models.ask(
-    [&services, result] {
-      const auto has_active = services.accounts.has_active();
-      if (has_active)
-        result->set_value(*has_active);
-      return has_active.has_value();
-    },
-    [result](const problem& why) { result->set_value(tl::unexpected{why}); });
-  return found.get();
+  bool is_found = false;
+  const auto read = services.views.reader()->each(nodes::account_view, {}, [&](const auto& x) {
+    is_found = x.active();
+    return !is_found;
+  });
+  if (!read)
+    return tl::unexpected{problem_of(read.error())};
+  return is_found;
 }
 
 } // namespace touchline::front

@@ -22,7 +22,7 @@ bool has_finished(const std::future<Result>& job) {
 webhook_sender::webhook_sender(gateway& services, gateway_hooks& hooks) : shared_{services, hooks} {
   if (services.config.webhooks.hosts.entries().empty())
     return;
-  watch_.emplace(services.models);
+  watch_.emplace(services.access, services.views);
   thread_.emplace(webhook_poll_interval, [this] { start_batches(); });
 }
 
@@ -31,7 +31,7 @@ void webhook_sender::start_batches() {
   if (!watch_ || shared_.base.around.is_held_back())
     return;
   auto& watch = *watch_;
-  watch.hasten();
+  watch.refresh();
   const auto now_ms = shared_.base.time.steady_ms();
   auto due = watch.due(shared_.base.time.now_ms());
   size_t running = 0;

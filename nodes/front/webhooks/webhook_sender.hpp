@@ -27,7 +27,7 @@ inline constexpr size_t max_webhook_tests = 16;
 /// Thread safe. While no host is allowed, it has no thread and follows nothing.
 class webhook_sender {
 public:
-  /// Construct it before the gateway's models start. The arguments must outlive it.
+  /// Construct it before the gateway's views start. The arguments must outlive it.
   webhook_sender(gateway& services, gateway_hooks& hooks);
   webhook_sender(const webhook_sender&) = delete;
   webhook_sender& operator=(const webhook_sender&) = delete;
@@ -40,7 +40,7 @@ public:
 
   void show_metrics(caf::actor_system& system) const;
 
-  /// Abandons the calls in progress and releases their leases. Call it after the models have
+  /// Abandons the calls in progress and releases their leases. Call it after the views have
   /// closed.
   void close();
 

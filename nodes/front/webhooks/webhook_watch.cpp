@@ -3,6 +3,8 @@
 #include "actors/runtime/subscriptions/feed.hpp"
 #include "actors/runtime/subscriptions/subscription_list.hpp"
 #include "actors/runtime/subscriptions/webhook_rules.hpp"
+#include "nodes/application/built_in_views.hpp"
+#include "nodes/records/stored_state.hpp"
 #include "nodes/subscriptions/stored_feed.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 
@@ -10,15 +12,30 @@
 
 namespace touchline::front {
 
-webhook_watch::webhook_watch(model_keeper& keeper)
-  : read_model{keeper,
-               {std::string{actors::feed::kind}, std::string{actors::subscription_list::kind}}},
-    models_{keeper} {}
+webhook_watch::webhook_watch(nodes::league_access& access, view_keeper& views)
+  : access_{access},
+    views_{views} {
+  views.watch({std::string{actors::feed::kind}, std::string{actors::subscription_list::kind}},
+              [this](const std::string& address, const auto*) {
+                const std::lock_guard guard{mutex_};
+                changed_.insert(address.substr(address.find('/') + 1));
+              });
+}
 
-void webhook_watch::hasten() {
-  // If the query fails, the keeper still reads the changes in the background.
-  if (has_news_.exchange(false))
-    models_.ask([this] { return refresh_all(); }, [](const problem&) {});
+void webhook_watch::refresh() {
+  constexpr int64_t timeout_ms = 1'000;
+  std::unique_lock guard{mutex_};
+  auto left = std::exchange(changed_, {});
+  guard.unlock();
+  const auto reader = views_.reader({.timeout_ms = timeout_ms});
+  // The first read makes sure that the keeper follows the logs before the store is listed.
+  if (!left.empty() && reader->count(nodes::webhook_view)
+      && access_.wait_until_readable(timeout_ms))
+    while (!left.empty()
+           && (left.begin()->empty() ? mark_all_feeds() : read_webhooks(*reader, *left.begin())))
+      left.erase(left.begin());
+  guard.lock();
+  changed_.merge(left);
 }
 
 std::vector<webhook_id> webhook_watch::due(int64_t time_ms) const {
@@ -57,58 +74,40 @@ void webhook_watch::show_metrics(caf::actor_system& system) const {
                     "Webhooks of the cluster that were paused automatically.", stopped);
 }
 
-std::string webhook_watch::key_of(const std::string& address) const {
-  return address.substr(address.find('/') + 1);
-}
-
-bool webhook_watch::is_affected_by(std::string_view kind, const Record& record) const {
-  has_news_ = true;
-  return read_model::is_affected_by(kind, record);
-}
-
-bool webhook_watch::update(const std::string& address) {
-  const auto key = key_of(address);
-  if (address == nodes::feed_address(key))
-    return update_length(key);
-  Subscriptions all;
-  if (!load(address, all))
+bool webhook_watch::mark_all_feeds() {
+  const auto prefix = std::string{actors::subscription_list::kind} + '/';
+  const auto addresses = nodes::addresses_with(access_.store(), prefix);
+  if (!addresses)
     return false;
-  std::map<std::string, watched_webhook> webhooks;
-  for (const auto& x : all.subscriptions())
-    if (x.has_webhook())
-      webhooks[x.name()] = {x.position(), x.webhook().status()};
-  {
-    const std::lock_guard guard{mutex_};
-    if (webhooks.empty())
-      feeds_.erase(key);
-    else
-      feeds_[key].webhooks = std::move(webhooks);
-  }
-  return update_length(key);
-}
-
-bool webhook_watch::update_length(const std::string& feed) {
-  const auto found = feeds_.find(feed);
-  if (found == feeds_.end())
-    return true;
-  const auto end = nodes::read_feed_end(store(), feed);
-  if (!end)
-    return tolerates(end.error());
   const std::lock_guard guard{mutex_};
-  found->second.length = end->length;
+  for (const auto& address : *addresses)
+    changed_.insert(address.substr(prefix.size()));
+  for (const auto& [key, feed] : feeds_)
+    changed_.insert(key);
   return true;
 }
 
-void webhook_watch::clear() {
+bool webhook_watch::read_webhooks(view_reader& reader, const std::string& feed) {
+  watched_feed found;
+  const auto add = [&found](const Subscription& x) {
+    found.webhooks[x.name()] = {x.position(), x.webhook().status()};
+    return true;
+  };
+  if (!reader.each(nodes::webhook_view, {.prefix = feed}, add))
+    return false;
+  if (!found.webhooks.empty()) {
+    const auto end = nodes::read_feed_end(access_.store(), feed);
+    // One damaged feed must not stop the webhooks of all others.
+    if (!end && end.error().code != storage::error_code::damaged)
+      return false;
+    found.length = end ? end->length : 0;
+  }
   const std::lock_guard guard{mutex_};
-  feeds_.clear();
-}
-
-size_t webhook_watch::size() const {
-  size_t out = 0;
-  for (const auto& [key, feed] : feeds_)
-    out += feed.webhooks.size();
-  return out;
+  if (found.webhooks.empty())
+    feeds_.erase(feed);
+  else
+    feeds_[feed] = std::move(found);
+  return true;
 }
 
 } // namespace touchline::front

@@ -2,13 +2,13 @@
 #pragma once
 
 #include "messages/runtime/subscriptions.hpp"
-#include "nodes/front/models/model_keeper.hpp"
+#include "nodes/front/views/view_keeper.hpp"
 
-#include <atomic>
 #include <compare>
 #include <cstdint>
 #include <map>
 #include <mutex>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -23,12 +23,13 @@ struct webhook_id {
 
 /// Follows the feeds and their subscriptions. It can be a moment behind. Its public functions are
 /// thread safe.
-class webhook_watch final : public read_model {
+class webhook_watch {
 public:
-  explicit webhook_watch(model_keeper& keeper);
+  /// Construct it before `views` starts, and destroy it after that has closed.
+  webhook_watch(nodes::league_access& access, view_keeper& views);
 
-  /// Has changes read now, instead of after the usual delay of read models.
-  void hasten();
+  /// Reads the feeds that have changed. The next call tries a failed one again. Blocks.
+  void refresh();
 
   /// The webhooks that are behind their feeds, and that a gateway may claim at this time.
   std::vector<webhook_id> due(int64_t time_ms) const;
@@ -50,18 +51,15 @@ private:
     std::map<std::string, watched_webhook> webhooks;
   };
 
-  std::string key_of(const std::string& address) const override;
-  bool is_affected_by(std::string_view kind, const Record& record) const override;
-  bool update(const std::string& address) override;
-  void clear() override;
-  size_t size() const override;
+  bool mark_all_feeds();
+  bool read_webhooks(view_reader& reader, const std::string& feed);
 
-  bool update_length(const std::string& feed);
-
-  model_keeper& models_;
-  mutable std::atomic<bool> has_news_ = false;
+  nodes::league_access& access_;
+  view_keeper& views_;
   mutable std::mutex mutex_;
-  /// The feeds that have webhooks. Written on the keeper's thread only.
+  /// The keys of the feeds to read. An empty key stands for all of them.
+  std::set<std::string> changed_{""};
+  /// The feeds that have webhooks.
   std::map<std::string, watched_feed> feeds_;
 };
 

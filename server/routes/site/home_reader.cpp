@@ -11,11 +11,9 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/league/site/notices.hpp"
 #include "messages/league/site/site.hpp"
-#include "nodes/front/client/written_records.hpp"
-#include "nodes/front/http/common_phrases.hpp"
-#include "server/history/known_seasons.hpp"
+#include "server/seasons/optional_reads.hpp"
 #include "server/seasons/planned_league.hpp"
-#include "server/seasons/undescribed_divisions.hpp"
+#include "server/views/league_structure.hpp"
 
 #include <algorithm>
 #include <map>
@@ -24,65 +22,6 @@
 namespace touchline::front {
 
 namespace {
-
-std::string fixture_manager_address(const std::string& league, const std::string& season) {
-  return std::string{"fixture-manager/"}.append(league).append("/").append(season);
-}
-
-/// A competition's key and its newest season.
-struct newest_competition {
-  std::string league;
-  std::string season;
-  bool is_described = false;
-};
-
-/// Seasons of one competition among which the newest is looked for.
-constexpr std::size_t max_home_seasons = 512;
-
-/// Empty if the competition has none.
-storage::result<std::string> newest_season_of(const storage::store& from,
-                                              const std::string& league) {
-  const auto prefix = fixture_manager_address(league, {});
-  const auto addresses = from.addresses(prefix, {}, max_home_seasons);
-  if (!addresses)
-    return tl::unexpected{addresses.error()};
-  for (auto address = addresses->rbegin(); address != addresses->rend(); ++address) {
-    const auto exists = nodes::has_season(from, *address);
-    if (!exists)
-      return tl::unexpected{exists.error()};
-    if (*exists)
-      return address->substr(prefix.size());
-  }
-  return std::string{};
-}
-
-/// The league's competitions that have a season, those that matter most first.
-tl::expected<std::vector<newest_competition>, refusal> find_newest_competitions(
-  nodes::league_access& access, nodes::optional_reads& reads, const League& league) {
-  std::vector<newest_competition> out;
-  for (const auto& tenant : nodes::agreed_tenants(reads, league)) {
-    wait_for_records_of_kind(access, "fixture-manager/" + tenant + '*');
-    const auto keys = nodes::stored_competitions(access, tenant);
-    if (!keys)
-      return tl::unexpected{keys.error()};
-    for (const auto& key : *keys) {
-      const bool is_described = actors::find_division(league, key) != nullptr;
-      // A former key has only earlier seasons.
-      if (!is_described && actors::lists_key(league, key))
-        continue;
-      auto season = newest_season_of(access.store(), key);
-      if (!season)
-        return tl::unexpected{refusal{UNAVAILABLE, records_unavailable()}};
-      if (!season->empty())
-        out.push_back({key, std::move(*season), is_described});
-    }
-  }
-  std::ranges::stable_sort(out, [](const auto& x, const auto& y) {
-    return std::tuple{x.is_described, x.season, actors::tier_in_key(y.league)}
-           > std::tuple{y.is_described, y.season, actors::tier_in_key(x.league)};
-  });
-  return out;
-}
 
 void add_home_matches(const FixtureList& list, const std::string& today, LeagueHome& part) {
   for (const auto& match : list.fixtures()) {
@@ -147,17 +86,14 @@ void add_cup_progress(nodes::optional_reads& reads, HomeCompetition& competition
 /// Reads the home page of one league.
 class home_reading {
 public:
-  home_reading(nodes::league_access& access, nodes::optional_reads::source from)
-    : access_{access},
-      reads_{access, std::move(from)} {}
+  home_reading(const nodes::league_structure& structure, nodes::optional_reads& reads)
+    : structure_{structure},
+      league_{structure.league},
+      reads_{reads} {}
 
-  tl::expected<home_material, refusal> read(const std::string& pyramid) {
-    describe(pyramid);
-    const auto found = find_newest_competitions(access_, reads_, league_);
-    if (!found)
-      return tl::unexpected{found.error()};
-    read_lists(*found);
-    out_.exists = !league_.settings().name().empty() || !lists_.empty();
+  tl::expected<home_material, refusal> read() {
+    choose_competitions();
+    out_.exists = !league_.settings().name().empty() || !chosen_.empty();
     if (out_.exists) {
       add_league();
       for (const auto* competitions : {&league_.divisions(), &league_.cups()})
@@ -170,42 +106,29 @@ public:
   }
 
 private:
-  /// Two leagues are joined only if both say so.
-  void describe(const std::string& pyramid) {
-    league_ = reads_.of_league<League, PyramidDescribe>(pyramid);
-    league_.set_pyramid(pyramid);
-    if (!league_.joined_to().empty()) {
-      auto joined = reads_.of_league<League, PyramidDescribe>(league_.joined_to());
-      if (std::ranges::count(actors::member_pyramids(joined), pyramid) > 0)
-        league_ = std::move(joined);
-    }
-    described_ = league_;
-  }
-
-  /// Reads each competition's newest season, and adds those that the league does not describe.
-  void read_lists(const std::vector<newest_competition>& found) {
-    std::vector<actors::undescribed_division> undescribed;
+  /// Described divisions matter most, then newer seasons, and then higher tiers.
+  void choose_competitions() {
+    std::vector<const nodes::SeasonRow*> newest;
+    for (const auto* competitions : {&league_.divisions(), &league_.cups()})
+      for (const auto& x : *competitions)
+        if (const auto* stored = structure_.find(x.league()))
+          newest.push_back(&stored->newest);
+    std::ranges::stable_sort(newest, std::greater{}, [this](const nodes::SeasonRow* x) {
+      return std::tuple{described_.contains(x->league()), x->season(),
+                        -int64_t{actors::tier_in_key(x->league())}};
+    });
     std::string cup_season;
-    for (const auto& x : found) {
-      if (lists_.size() == max_home_competitions) {
-        if (x.season >= season_)
-          out_.league.set_more_competitions(out_.league.more_competitions() + 1);
-        continue;
+    for (const auto* x : newest) {
+      if (chosen_.size() < max_home_competitions) {
+        auto& season = x->rules().cup() ? cup_season : season_;
+        season = std::max(season, x->season());
+        chosen_.emplace(x->league(), x);
+      } else if (x->season() >= season_) {
+        out_.league.set_more_competitions(out_.league.more_competitions() + 1);
       }
-      auto list = reads_.of_season<FixtureList, FixtureListGet>(x.league, x.season);
-      const bool is_cup = list.rules().cup();
-      const bool is_own = pyramid_of(x.league) == league_.pyramid();
-      if (list.league().empty() || !(x.is_described || is_own || is_cup))
-        continue;
-      if (!x.is_described)
-        undescribed.push_back({x.league, list.league_name(), list.rules()});
-      auto& newest = is_cup ? cup_season : season_;
-      newest = std::max(newest, x.season);
-      lists_.emplace(x.league, std::move(list));
     }
     if (season_.empty())
       season_ = cup_season;
-    actors::add_undescribed(league_, std::move(undescribed));
   }
 
   void add_league() {
@@ -214,8 +137,8 @@ private:
     home.set_name(league_.settings().name());
     home.set_season(season_);
     home.set_time_zone(league_.settings().time_zone());
-    if (home.time_zone().empty() && !lists_.empty())
-      home.set_time_zone(std::string{actors::time_zone_of(lists_.begin()->second.rules())});
+    if (home.time_zone().empty() && !chosen_.empty())
+      home.set_time_zone(std::string{actors::time_zone_of(chosen_.begin()->second->rules())});
     today_ = actors::to_text(std::chrono::year_month_day{nodes::today_in(home.time_zone())});
     SiteGet site;
     site.set_league(league_.pyramid());
@@ -223,28 +146,21 @@ private:
     *home.mutable_notices() = reads_.of_league<Notices, NoticeList>(league_.pyramid()).notices();
   }
 
-  /// A cup may already have next season's edition while this one is being played.
-  void prefer_current_edition(FixtureList& cup) {
-    if (cup.season() <= season_
-        || !nodes::has_season(access_.store(), fixture_manager_address(cup.league(), season_))
-              .value_or(false))
-      return;
-    cup = reads_.of_season<FixtureList, FixtureListGet>(cup.league(), season_);
-  }
-
   void add_part(const Division& division) {
-    const auto found = lists_.find(division.league());
-    if (found == lists_.end())
+    if (!chosen_.contains(division.league()))
       return;
-    auto& list = found->second;
-    if (division.cup())
-      prefer_current_edition(list);
+    // A cup may already have next season's edition while this one is being played.
+    const auto& seasons = structure_.find(division.league())->seasons;
+    const bool is_current_cup = division.cup() && std::ranges::binary_search(seasons, season_);
+    const auto list = reads_.of_season<FixtureList, FixtureListGet>(
+      division.league(), is_current_cup ? season_ : seasons.back());
+    if (list.league().empty())
+      return;
     LeagueHome part;
     add_home_matches(list, today_, part);
     // The divisions of a league without a description start their seasons one by one.
     const bool is_standing_division
-      = !division.cup()
-        && (described_.divisions().empty() || actors::lists_key(described_, division.league()));
+      = !division.cup() && (described_.empty() || described_.contains(division.league()));
     if (list.season() < season_ && part.fixtures().empty() && !is_standing_division)
       return;
     auto& competition = *part.add_competitions();
@@ -262,13 +178,12 @@ private:
     out_.parts.push_back(std::move(part));
   }
 
-  nodes::league_access& access_;
-  nodes::optional_reads reads_;
-  /// As pyramid.update left it, and with all competitions that were found.
-  League described_;
-  League league_;
-  /// By the competition's key.
-  std::map<std::string, FixtureList> lists_;
+  const nodes::league_structure& structure_;
+  const League& league_;
+  nodes::optional_reads& reads_;
+  const std::set<std::string> described_ = actors::listed_keys(structure_.own().described);
+  /// The newest season of each competition on the page, by the competition's key.
+  std::map<std::string, const nodes::SeasonRow*> chosen_;
   /// The newest season of any division.
   std::string season_;
   std::string today_;
@@ -292,16 +207,23 @@ void keep_nearest_matches(LeagueHome& home) {
   });
 }
 
-tl::expected<home_material, refusal> read_home_material(nodes::league_access& access,
-                                                        read_client& reader, consistency level,
+tl::expected<home_material, refusal> read_home_material(gateway& runtime, view_reader& views,
+                                                        consistency level,
                                                         const std::string& pyramid) {
   int64_t changed_ms = 0;
   const auto ask = [&](uint32_t number, read_client::shared_message question) {
-    auto result = reader.wait_for(*catalogue_data::find(number), std::move(question), level);
+    auto result
+      = runtime.reader.wait_for(*catalogue_data::find(number), std::move(question), level);
     changed_ms = std::max(changed_ms, result.changed_ms);
     return std::move(result.reply);
   };
-  auto out = home_reading{access, ask}.read(pyramid);
+  nodes::optional_reads reads{runtime.access, ask};
+  auto out = nodes::read_joined_structure(views, pyramid).and_then([&](const auto& structure) {
+    // Rows do not say when they changed, which decides whether stale rules cover them.
+    if (level == consistency::replica)
+      reads.of_league<League, PyramidDescribe>(structure.league.pyramid());
+    return home_reading{structure, reads}.read();
+  });
   if (out)
     out->changed_ms = changed_ms;
   return out;

@@ -3,8 +3,7 @@
 
 #include "messages/league/site/home.pb.h"
 #include "messages/runtime/error.hpp"
-#include "nodes/access/league_access.hpp"
-#include "nodes/front/client/read_client.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
 
 #include <tl/expected.hpp>
 
@@ -33,8 +32,8 @@ struct home_material {
 
 /// Reads the league that `pyramid` is or has joined. It reads one season of each competition, and
 /// nothing of other leagues. Blocks.
-tl::expected<home_material, refusal> read_home_material(nodes::league_access& access,
-                                                        read_client& reader, consistency level,
+tl::expected<home_material, refusal> read_home_material(gateway& runtime, view_reader& views,
+                                                        consistency level,
                                                         const std::string& pyramid);
 
 /// Keeps the latest `results` and the earliest `fixtures`, in that order.

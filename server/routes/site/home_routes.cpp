@@ -2,9 +2,9 @@
 #include "server/routes/route_groups.hpp"
 
 #include "messages/league/field_names.hpp"
+#include "messages/league/site/home.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/front/api/field_texts.hpp"
-#include "nodes/front/api/message_body.hpp"
+#include "server/routes/league_query.hpp"
 #include "server/routes/site/league_search.hpp"
 #include "server/routes/site/legal_texts.hpp"
 
@@ -39,12 +39,13 @@ void serve_league_home(league_services& services, const shared_exchange& x) {
                                       responder_for<LeagueHome>(services, x));
 }
 
-void serve_search(league_services& services, const shared_exchange& x) {
-  SearchRequest request;
-  if (const auto read = read_fields(x->path, x->request, false, request); !read)
-    return x->refuse(read.error());
-  search_leagues(services.sources_for(*x), x->config.public_reads, request, *x->holder,
-                 responder_for<SearchResults>(services, x));
+query_result<SearchRequest> answer_search(const SearchRequest& asked, const league_query& query) {
+  const auto from = query.services.sources_for(query.current.request());
+  auto found = search_leagues(query.services.directory, from.level, asked, query.who);
+  if (!found)
+    return query.current.reject(found.error());
+  query.services.note_staleness(query.current.request(), from);
+  return std::move(*found);
 }
 
 void serve_legal_texts(league_services& services, const shared_exchange& x) {
@@ -57,24 +58,17 @@ void serve_legal_texts(league_services& services, const shared_exchange& x) {
 
 } // namespace
 
+void add_search_query(application& app) {
+  add_league_query<SearchRequest>(app, answer_search, search_pool);
+}
+
 void add_home_routes(route_list& routes, league_services& services) {
-  const auto search_text = [](const char* field) {
-    return text_of_field(*SearchRequest::descriptor()->FindFieldByName(field));
-  };
   routes
     .add({"GET", "/v1/pyramids/{pyramid}/home", "home.get", permission::reader,
           std::bind_front(serve_league_home, std::ref(services)),
           describe_read<LeagueHome>("Get a league's notices, latest results, next fixtures, "
                                     "tables, cups and teams",
                                     {home_pyramid_in_path})})
-    .reads_replicas
-    = true;
-  routes
-    .add({"GET", "/v1/search", "league.search", permission::reader,
-          std::bind_front(serve_search, std::ref(services)),
-          describe_read<SearchResults>(
-            "Find leagues and teams by name, or list the leagues",
-            {{"q", "query", search_text("q")}, {"after", "query", search_text("after")}})})
     .reads_replicas
     = true;
   routes

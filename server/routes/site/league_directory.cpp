@@ -1,205 +1,230 @@
 #include "server/routes/site/league_directory.hpp"
 
-#include "actors/league/club_manager/club_manager.pb.h"
-#include "actors/league/team_manager/team_manager.pb.h"
-#include "league/names/team_names.hpp"
+#include "messages/league/administration/joining.hpp"
+#include "messages/league/privacy/account_rights.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/pyramid.hpp"
-#include "messages/runtime/record.pb.h"
-
-#include <spdlog/fmt/fmt.h>
+#include "nodes/front/client/replica_access.hpp"
+#include "nodes/front/http/common_phrases.hpp"
+#include "nodes/records/stored_state.hpp"
+#include "nodes/views/stored_views.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace touchline::front {
 
+/// Changes are numbered, so that a slow reader cannot cache what has changed in the meantime.
+struct directory_cache {
+  struct entry {
+    directory_reader::shared_league league;
+    uint64_t changed = 0;
+    uint64_t read = 0;
+  };
+
+  /// An empty key stands for all leagues.
+  void note_change(std::string_view pyramid) {
+    const std::lock_guard guard{mutex};
+    ++version;
+    if (!pyramid.empty()) {
+      entries[std::string{pyramid}] = {nullptr, version};
+      return;
+    }
+    reset = version;
+    for (auto& [key, x] : entries)
+      x = {};
+  }
+
+  bool is_current(const entry& x) const {
+    return x.league && std::ranges::none_of(x.league->related, [&](const std::string& key) {
+             const auto other = entries.find(key);
+             return other != entries.end() && other->second.changed > x.read;
+           });
+  }
+
+  std::mutex mutex;
+  /// Keys are never erased, so iterators stay valid while the mutex is released.
+  std::map<std::string, entry, std::less<>> entries;
+  uint64_t version = 1;
+  /// The versions at which all leagues last changed, and at which their keys were last listed.
+  uint64_t reset = 1;
+  uint64_t listed = 0;
+  /// Set only in a cache of the replicas.
+  std::shared_ptr<view_reader> views;
+  int64_t expires_ms = 0;
+};
+
 namespace {
 
-std::string searchable_words(std::string_view name) {
-  std::string out;
-  for (const auto& word : league::name_words(name))
-    out.append(" ").append(word);
-  return out;
-}
+constexpr std::string_view key_of_no_league = "?";
 
-/// A comma sorts before a hyphen, and both sort before every letter and digit.
-std::string directory_order_of(const directory_league& league, const directory_entry& x) {
-  auto out = x.team.empty()
-               ? fmt::format("league{},{}", x.words, league.pyramid)
-               : fmt::format("team{},{},{},{}", x.words, league.self.words, league.pyramid, x.team);
-  std::ranges::replace(out, ' ', '-');
-  return out;
-}
-
-bool changes_listed_teams(const std::string& bytes) {
-  actors::TeamManagerEvent x;
-  return !x.ParseFromString(bytes)
-         || !(x.has_resized() || x.has_reserved() || x.has_cup_entered() || x.has_cup_removed());
-}
-
-/// Calls `visit(words, word, value)` with every place where an index holds a part of a league.
-template <class Visit>
-void visit_postings(word_index& index, const directory_league& league, Visit visit) {
-  const auto each_word = [&visit](auto& map, const std::string& words, const auto* value) {
-    for (std::size_t begin = 0; begin < words.size();) {
-      const auto end = std::min(words.find(' ', begin + 1), words.size());
-      visit(map, words.substr(begin + 1, end - begin - 1), value);
-      begin = end;
-    }
-  };
-  each_word(index.names, league.self.words, &league.self);
-  for (const auto& team : league.teams)
-    each_word(index.names, team.words + team.club_words, &team);
-  each_word(index.contexts, league.self.words + league.joined_words, &league);
-  for (const auto& x : league.competitions)
-    each_word(index.contexts, x.words, &league);
-}
+/// A visitor waits this long for the leaders before the replicas are read.
+constexpr int64_t directory_leader_timeout_ms = 1'000;
 
 } // namespace
 
-league_directory::league_directory(model_keeper& keeper, league_index& index)
-  : read_model{keeper, {"team-manager", "club-manager"}},
-    index_{index} {
-  index.observe([this](const std::string& key) {
-    if (!key.empty())
-      mark_stale(key);
+league_directory::league_directory(gateway& runtime)
+  : runtime_{runtime},
+    current_{std::make_shared<directory_cache>()},
+    replicas_{runtime.replicas ? access_through_replicas(runtime.access, *runtime.replicas)
+                               : nullptr} {
+  runtime.views.observe([cache = current_](std::string_view name, std::string_view group) {
+    if (name == nodes::league_view.name)
+      cache->note_change(group);
   });
 }
 
-bool league_directory::refresh_league(const std::string& pyramid) {
-  return index_.listing_of(pyramid) && refresh(pyramid);
-}
-
-const directory_league* league_directory::find(const std::string& pyramid,
-                                               const league_rights& rights) const {
-  const auto found = leagues_.find(pyramid);
-  return found != leagues_.end() && rights.may_read(pyramid, found->second.audience)
-           ? &found->second
-           : nullptr;
-}
-
-std::string league_directory::key_of(const std::string& address) const {
-  return pyramid_of_address(address);
-}
-
-bool league_directory::is_affected_by(std::string_view kind, const Record& record) const {
-  return kind == "team-manager" ? std::ranges::any_of(record.event(), changes_listed_teams)
-                                : !record.event().empty();
-}
-
-/// A league also keeps the clubs of the leagues that have joined it.
-bool league_directory::update(const std::string& address) {
-  if (kind_of(address) == "club-manager")
-    for (const auto& member : index_.members_of(key_of(address)))
-      mark_stale(member);
-  return true;
-}
-
-bool league_directory::complete(const std::string& key) {
-  const auto own = index_.listing_of(key);
-  if (!own)
-    return false;
-  const auto joined_to = index_.joined_to(key);
-  const auto joined = index_.listing_of(joined_to);
-  if (!joined)
-    return false;
-  directory_league league;
-  league.pyramid = key;
-  league.audience = index_.audience_of(key);
-  const auto add_competitions = [&](const league_listing& from) {
-    for (const auto& x : from.divisions)
-      if (pyramid_of(x.key) == key)
-        league.competitions.push_back(
-          {x.key, x.newest_season, x.name, searchable_words(x.name), x.choice});
-  };
-  add_competitions(*joined);
-  league.self.name = league.competitions.empty() ? own->name : league.competitions.front().name;
-  league.self.words = searchable_words(league.self.name);
-  league.self.order = directory_order_of(league, league.self);
-  if (!league.competitions.empty()) {
-    league.joined_to = joined_to;
-    league.joined_words = searchable_words(joined->name);
+std::shared_ptr<directory_cache> league_directory::replica_cache(bool is_needed) {
+  const std::lock_guard guard{mutex_};
+  const auto now_ms = runtime_.time.steady_ms();
+  if (from_replicas_ && (!is_needed || from_replicas_->expires_ms <= now_ms))
+    from_replicas_.reset();
+  if (is_needed && !from_replicas_) {
+    from_replicas_ = std::make_shared<directory_cache>();
+    from_replicas_->views = nodes::read_views_from(replicas_->store());
+    from_replicas_->expires_ms = now_ms + replica_lists_lifetime_ms;
   }
-  add_competitions(*own);
-  const bool is_listed = !own->divisions.empty() || !league.competitions.empty();
-  if (is_listed && !read_teams(league))
-    return false;
-  const auto before = leagues_.find(key);
-  if (before == leagues_.end() ? is_listed
-                               : !is_listed || before->second.audience != league.audience)
-    ++version_;
-  remove(key);
-  if (is_listed)
-    add(std::move(league));
-  return true;
+  return from_replicas_;
 }
 
-bool league_directory::read_teams(directory_league& league) {
-  const auto& keeper = league.joined_to.empty() ? league.pyramid : league.joined_to;
-  actors::TeamManagerState teams;
-  actors::ClubManagerState clubs;
-  if (!load("team-manager/" + league.pyramid, teams) || !load("club-manager/" + keeper, clubs))
-    return false;
-  std::map<std::string, std::string> club_names;
-  for (const auto& club : clubs.clubs())
-    for (const auto& id : club.teams())
-      club_names[id] = club.name();
-  std::map<std::string, std::size_t> competitions;
-  for (std::size_t i = 0; i < league.competitions.size(); ++i)
-    competitions.emplace(league.competitions[i].league, i);
-  for (const auto& x : teams.teams()) {
-    const auto plays_in = competitions.find(x.league());
-    if (x.relegated() || plays_in == competitions.end())
-      continue;
-    auto& entry = league.teams.emplace_back();
-    entry.team = x.team();
-    entry.name = x.name();
-    entry.words = searchable_words(x.name()).append(searchable_words(x.short_name()));
-    entry.club = club_names[team_id(keeper, x.league(), x.team())];
-    entry.club_words = searchable_words(entry.club);
-    entry.competition = plays_in->second;
-    entry.order = directory_order_of(league, entry);
+void league_directory::find_public_league(consistency level, const std::string& first,
+                                          const std::function<void(bool)>& done) {
+  runtime_.queries.post(query_pool{}.name, [this, level, first, done](const auto& refused) {
+    if (refused)
+      return done(has_public_league_);
+    directory_reader leagues{*this, level, {}};
+    bool is_found = false;
+    const auto check = [&is_found](const directory_reader::shared_league& x) {
+      is_found = x && x->audience == EVERYBODY;
+      return !is_found;
+    };
+    if (check(leagues.find(first)))
+      leagues.each({}, check);
+    if (leagues.failure())
+      return done(has_public_league_);
+    has_public_league_ = is_found;
+    done(is_found);
+  });
+}
+
+directory_reader::directory_reader(league_directory& from, consistency level, const Grant& who)
+  : cache_{from.current_},
+    access_{&from.runtime_.access},
+    is_in_every_league_{is_insider(who, key_of_no_league)} {
+  auto& runtime = from.runtime_;
+  for (std::size_t i = 0; i < audiences_.size(); ++i) {
+    Disclosure shown;
+    shown.set_audience(static_cast<Audience>(i));
+    audiences_.at(i) = may_read(who, key_of_no_league, shown, runtime.config.public_reads);
   }
-  league.teams.shrink_to_fit();
-  return true;
+  for (const auto rights = rights_of(who); const auto& x : rights.leagues())
+    own_leagues_.insert(x.pyramid());
+  const bool may_be_stale = level == consistency::replica && runtime.replicas;
+  const bool is_led
+    = may_be_stale ? runtime.replicas->are_all_led() : !runtime.access.partition_without_leader();
+  // Any read makes the keeper tell the cache about all commands so far.
+  const bool is_current
+    = is_led
+      && runtime.views
+           .reader({.timeout_ms = may_be_stale ? directory_leader_timeout_ms : view_timeout_ms})
+           ->find(nodes::league_view, key_of_no_league)
+           .has_value();
+  if (!is_current && !may_be_stale) {
+    failure_ = refusal{UNAVAILABLE, records_unavailable()};
+  } else if (auto stale = from.replica_cache(!is_current)) {
+    cache_ = std::move(stale);
+    access_ = from.replicas_.get();
+  }
+  {
+    const std::lock_guard guard{cache_->mutex};
+    version_ = cache_->version;
+  }
+  // The logs have just been read, so this reader need not ask the leaders again.
+  views_ = cache_->views ? cache_->views : runtime.views.reader({.max_age_ms = view_timeout_ms});
 }
 
-void league_directory::add(directory_league league) {
-  const auto key = league.pyramid;
-  auto& added = leagues_.emplace(key, std::move(league)).first->second;
-  added.self.league = &added;
-  for (auto& team : added.teams)
-    team.league = &added;
-  auto& index = words_.of(added.audience);
-  index.leagues.insert(&added.self);
-  visit_postings(index, added, [](auto& map, const std::string& word, const auto* value) {
-    map[word].insert(value);
+/// The keys come from the store, so that a page does not wait until the whole view is built.
+void directory_reader::list_keys() {
+  const bool is_written = access_->wait_until_readable(view_timeout_ms);
+  for (const auto* kind : {"pyramid/", "team-manager/", "fixture-manager/"}) {
+    const auto addresses = nodes::addresses_with(access_->store(), kind);
+    if (!addresses || !is_written) {
+      failure_ = refusal{UNAVAILABLE, records_unavailable()};
+      return;
+    }
+    const std::lock_guard guard{cache_->mutex};
+    for (const auto& address : *addresses)
+      cache_->entries.try_emplace(pyramid_of_address(address));
+  }
+  const std::lock_guard guard{cache_->mutex};
+  cache_->listed = std::max(cache_->listed, version_);
+}
+
+void directory_reader::visit_range(std::string_view first, std::string_view last,
+                                   const visitor& visit) {
+  std::unique_lock guard{cache_->mutex};
+  if (!failure_ && cache_->listed < std::min(cache_->reset, version_)) {
+    guard.unlock();
+    list_keys();
+    guard.lock();
+  }
+  for (auto next = cache_->entries.lower_bound(first);
+       !failure_ && next != cache_->entries.end() && next->first <= last; ++next) {
+    auto& [key, entry] = *next;
+    auto found = entry.league;
+    if (!cache_->is_current(entry)) {
+      guard.unlock();
+      auto read = actors::system_clock().steady_ms() < deadline_ms_
+                    ? read_listed_league(*views_, access_->store(), key)
+                    : refuse(UNAVAILABLE, records_unavailable());
+      if (!read) {
+        failure_ = std::move(read.error());
+        return;
+      }
+      found = std::make_shared<const listed_league>(std::move(*read));
+      guard.lock();
+      if (std::max(entry.changed, cache_->reset) <= version_)
+        entry = {found, entry.changed, version_};
+    }
+    guard.unlock();
+    if (!visit(found))
+      return;
+    guard.lock();
+  }
+}
+
+directory_reader::shared_league directory_reader::find_any(std::string_view pyramid) {
+  shared_league out;
+  visit_range(pyramid, pyramid, [&out](const shared_league& x) {
+    out = x;
+    return false;
   });
-  entries_ += 1 + added.teams.size();
+  return out;
 }
 
-void league_directory::remove(const std::string& pyramid) {
-  const auto found = leagues_.find(pyramid);
-  if (found == leagues_.end())
-    return;
-  const auto& league = found->second;
-  auto& index = words_.of(league.audience);
-  index.leagues.erase(&league.self);
-  visit_postings(index, league, [](auto& map, const std::string& word, const auto* value) {
-    auto& values = map[word];
-    values.erase(value);
-    if (values.empty())
-      map.erase(word);
-  });
-  entries_ -= 1 + league.teams.size();
-  leagues_.erase(found);
+directory_reader::shared_league directory_reader::find(std::string_view pyramid) {
+  const auto found = find_any(pyramid);
+  return found && is_readable(*found) ? found : nullptr;
 }
 
-void league_directory::clear() {
-  words_ = {};
-  leagues_.clear();
-  entries_ = 0;
-  ++version_;
+std::string directory_reader::joined_to(std::string_view pyramid) {
+  const auto found = find_any(pyramid);
+  return found ? found->joined_to : std::string{};
+}
+
+void directory_reader::each(const std::string& first, const visitor& visit) {
+  visit_range(first, "\xff", [&](const shared_league& x) { return !is_readable(*x) || visit(x); });
+}
+
+bool directory_reader::is_readable(const listed_league& x) const {
+  return x.exists
+         && (audiences_.at(static_cast<std::size_t>(x.audience))
+             || own_leagues_.contains(x.pyramid));
+}
+
+bool directory_reader::may_list(const listed_division& x) const {
+  return x.choice != NOT_PUBLISHED || is_in_every_league_
+         || own_leagues_.contains(pyramid_of(x.key));
 }
 
 } // namespace touchline::front

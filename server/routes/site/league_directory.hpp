@@ -1,114 +1,99 @@
-// The read model of the names of leagues, clubs and teams, for searching and for the sitemap.
+// Caches a `listed_league` for each league until its rows in the view change. Lists filter and sort
+// by fields of several entities, which no single key of a view can do.
 #pragma once
 
-#include "server/routes/site/league_index.hpp"
+#include "nodes/front/dispatch/gateway.hpp"
+#include "server/routes/site/listed_league.hpp"
+#include "touchline/application.hpp"
 
-#include <cstddef>
-#include <cstdint>
-#include <map>
+#include <array>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
 #include <set>
 #include <string>
-#include <vector>
 
 namespace touchline::front {
 
-struct directory_league;
+/// While a partition has no leader, what was read from replicas is used for this long.
+inline constexpr int64_t replica_lists_lifetime_ms = 2'000;
 
-/// A league or a team that a search can find. Its `words` are in lower case and without accents,
-/// each after a space: " ash rovers".
-struct directory_entry {
-  /// Unique, and sorts leagues before teams, and both by name. It is also the search's cursor.
-  std::string order;
-  /// Empty for a league.
-  std::string team;
-  std::string name;
-  /// Including those of a team's short name.
-  std::string words;
-  /// Empty if the team belongs to no club.
-  std::string club;
-  std::string club_words;
-  const directory_league* league = nullptr;
-  /// The index of a team's division in its league's `competitions`.
-  std::size_t competition = 0;
-};
+/// For requests that need every league. After a start they wait, and must not delay the others.
+inline constexpr query_pool search_pool{"search", 2};
 
-struct directory_competition {
-  std::string league;
-  /// Its newest season.
-  std::string season;
-  std::string name;
-  std::string words;
-  Published choice = NOT_CHOSEN;
-};
+struct directory_cache;
 
-/// What is stored under the key of a league that has a season.
-struct directory_league {
-  std::string pyramid;
-  /// The league that it has joined, and the words of that league's name; empty for none.
-  std::string joined_to;
-  std::string joined_words;
-  Audience audience = BY_FRONT;
-  directory_entry self;
-  std::vector<directory_competition> competitions;
-  /// Its present teams.
-  std::vector<directory_entry> teams;
-};
-
-struct directory_order {
-  using is_transparent = void;
-  bool operator()(const directory_entry* x, const directory_entry* y) const {
-    return x->order < y->order;
-  }
-  bool operator()(const directory_entry* x, const std::string& y) const { return x->order < y; }
-  bool operator()(const std::string& x, const directory_entry* y) const { return x < y->order; }
-};
-
-/// The words of the leagues of one audience.
-struct word_index {
-  using entries = std::set<const directory_entry*, directory_order>;
-  /// The entries that have a word in their name or their club's.
-  std::map<std::string, entries> names;
-  /// The leagues that have a word in their name or a division's, which can narrow a search.
-  std::map<std::string, std::set<const directory_league*>> contexts;
-  /// The entries of the leagues themselves.
-  entries leagues;
-};
-
-/// Its keys are those of leagues.
-class league_directory final : public read_model {
+/// Thread safe.
+class league_directory {
 public:
-  /// `index` must outlive it.
-  league_directory(model_keeper& keeper, league_index& index);
+  /// Construct it before the gateway's views start. `runtime` must outlive it.
+  explicit league_directory(gateway& runtime);
 
-  /// Refreshes one league, or all of them, in the league index too.
-  [[nodiscard]] bool refresh_league(const std::string& pyramid);
-  [[nodiscard]] bool refresh_leagues() { return index_.refresh_all() && refresh_all(); }
-
-  /// Null if there is no such league, or if the caller may not read it.
-  const directory_league* find(const std::string& pyramid, const league_rights& rights) const;
-
-  const by_audience<word_index>& words() const { return words_; }
-
-  /// Changes when a league is added or removed, or gets another audience.
-  uint64_t version() const { return version_; }
+  /// Calls `done` with whether any league's audience is EVERYBODY, or with the last answer if that
+  /// is unknown. The league `first` is tried before the others, which may still have to be read.
+  void find_public_league(consistency level, const std::string& first,
+                          const std::function<void(bool)>& done);
 
 private:
-  std::string key_of(const std::string& address) const override;
-  bool is_affected_by(std::string_view kind, const Record& record) const override;
-  bool update(const std::string& address) override;
-  bool complete(const std::string& key) override;
-  void clear() override;
-  std::size_t size() const override { return entries_; }
+  friend class directory_reader;
 
-  bool read_teams(directory_league& league);
-  void add(directory_league league);
-  void remove(const std::string& pyramid);
+  /// Returns null, and frees the cache, unless it is needed.
+  std::shared_ptr<directory_cache> replica_cache(bool is_needed);
 
-  league_index& index_;
-  std::map<std::string, directory_league> leagues_;
-  by_audience<word_index> words_;
-  std::size_t entries_ = 0;
+  gateway& runtime_;
+  const std::shared_ptr<directory_cache> current_;
+  /// Null on a single server.
+  const std::unique_ptr<nodes::league_access> replicas_;
+  std::mutex mutex_;
+  std::shared_ptr<directory_cache> from_replicas_;
+  std::atomic<bool> has_public_league_ = false;
+};
+
+/// The leagues that one caller may read, for one request. It sees every command that was
+/// acknowledged before it was created. Blocks, and finds nothing after its first failure.
+class directory_reader {
+public:
+  using shared_league = std::shared_ptr<const listed_league>;
+  using visitor = std::function<bool(const shared_league&)>;
+
+  /// `Grant{}` is a visitor. At the level `replica`, it reads from replicas if leaders are missing.
+  directory_reader(league_directory& from, consistency level, const Grant& who);
+
+  /// Null if there is no such league, or if the caller may not read it.
+  shared_league find(std::string_view pyramid);
+
+  /// The league that this one has joined, whether or not the caller may read either. Empty for
+  /// none.
+  std::string joined_to(std::string_view pyramid);
+
+  /// Visits the leagues in the order of their keys, from `first` on, until `visit` returns false.
+  void each(const std::string& first, const visitor& visit);
+
+  /// Whether a competition of a readable league is listed for the caller, with its teams.
+  bool may_list(const listed_division& x) const;
+
+  /// Not filtered for the caller.
+  view_reader& views() const { return *views_; }
+
+  const std::optional<refusal>& failure() const noexcept { return failure_; }
+
+private:
+  bool is_readable(const listed_league& x) const;
+  shared_league find_any(std::string_view pyramid);
+  void list_keys();
+  void visit_range(std::string_view first, std::string_view last, const visitor& visit);
+
+  std::shared_ptr<directory_cache> cache_;
+  std::shared_ptr<view_reader> views_;
+  nodes::league_access* access_;
+  /// `views_` has the cache's changes up to this one.
   uint64_t version_ = 0;
+  const int64_t deadline_ms_ = actors::system_clock().steady_ms() + view_timeout_ms;
+  std::optional<refusal> failure_;
+  std::array<bool, Audience_ARRAYSIZE> audiences_{};
+  bool is_in_every_league_;
+  std::set<std::string, std::less<>> own_leagues_;
 };
 
 } // namespace touchline::front

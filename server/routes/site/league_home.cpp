@@ -4,7 +4,6 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "server/routes/access/league_problems.hpp"
-#include "server/routes/access/readable_leagues.hpp"
 #include "server/routes/site/home_reader.hpp"
 
 #include <algorithm>
@@ -14,6 +13,9 @@
 namespace touchline::front {
 
 namespace {
+
+/// The rules of the leagues that a caller may read, by key.
+using readable_leagues = std::map<std::string, publication, std::less<>>;
 
 /// Cuts between words, so that no link or character is left incomplete.
 void shorten_notice(Notice& notice) {
@@ -97,60 +99,61 @@ LeagueHome compose_home(const home_material& material, const std::string& asked,
 
 } // namespace
 
-league_homes::league_homes(gateway& runtime, nodes::league_access& access, consistency level,
-                           publications& published)
-  : runtime_{runtime},
-    published_{published},
-    materials_{
-      thread_, runtime.time, 0,
-      [&runtime, &access, level](const std::string& pyramid) -> std::optional<shared_material> {
-        auto material = read_home_material(access, runtime.reader, level, pyramid);
-        if (!material)
-          return std::nullopt;
-        return std::make_shared<const home_material>(std::move(*material));
-      }} {}
-
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void league_homes::find(const std::string& pyramid, const Grant& who, callback done) {
   if (check_key("", pyramid) || pyramid_of(pyramid) != pyramid)
     return done(tl::unexpected{removed_league()});
-  published_.find_access(
-    whole_league_address(pyramid),
-    [this, pyramid, who, done = std::move(done)](const tl::expected<publication, problem>& rules) {
-      if (!rules)
-        return done(tl::unexpected{rules.error()});
-      if (!may_read(who, pyramid, rules->disclosure, runtime_.config.public_reads))
-        return done(tl::unexpected{private_league(who)});
-      materials_.ask(pyramid,
-                     [this, pyramid, who, done](const std::optional<shared_material>& material) {
-                       if (!material)
-                         return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
-                       filter(pyramid, who, *material, done);
-                     });
-    });
-}
-
-void league_homes::filter(const std::string& pyramid, const Grant& who, shared_material material,
-                          callback done) {
-  if (!material->exists)
-    return done(tl::unexpected{removed_league()});
-  std::set<std::string> tenants{pyramid, material->league.pyramid()};
-  for (const auto& part : material->parts)
-    tenants.emplace(pyramid_of(part.competitions(0).league()));
-  find_readable_leagues(
-    published_, tenants, who, runtime_.config.public_reads,
-    [pyramid, who, material = std::move(material),
-     done = std::move(done)](const tl::expected<readable_leagues, problem>& readable) {
-      if (!readable)
-        return done(tl::unexpected{readable.error()});
-      if (!readable->contains(pyramid))
-        return done(tl::unexpected{removed_league()});
-      for (const auto& [key, rules] : *readable)
-        if (material->changed_ms > rules.covers_until_ms)
-          return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
-      done(compose_home(*material, pyramid, who, *readable));
-    });
+  published_.find_access("site/" + pyramid, [this, pyramid, who, done = std::move(done)](
+                                              const tl::expected<publication, problem>& rules) {
+    if (!rules)
+      return done(tl::unexpected{rules.error()});
+    if (!may_read(who, pyramid, rules->disclosure, runtime_.config.public_reads))
+      return done(tl::unexpected{private_league(who)});
+    std::unique_lock guard{mutex_};
+    if (thread_.post([this, pyramid] { answer_callers(pyramid); }))
+      return waiting_[pyramid].push_back({who, done});
+    guard.unlock();
+    done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
+  });
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
+
+void league_homes::answer_callers(const std::string& pyramid) {
+  std::unique_lock guard{mutex_};
+  const auto callers = waiting_.extract(pyramid);
+  guard.unlock();
+  if (!callers)
+    return;
+  const directory_reader leagues{directory_, level_, {}};
+  const auto& failure = leagues.failure();
+  const auto material = failure ? tl::unexpected{*failure}
+                                : read_home_material(runtime_, leagues.views(), level_, pyramid);
+  for (const auto& [who, done] : callers.mapped())
+    done(material ? filter(pyramid, who, *material)
+                  : tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
+}
+
+tl::expected<LeagueHome, problem> league_homes::filter(const std::string& pyramid, const Grant& who,
+                                                       const home_material& material) {
+  if (!material.exists)
+    return tl::unexpected{removed_league()};
+  std::set<std::string> tenants{pyramid, material.league.pyramid()};
+  for (const auto& part : material.parts)
+    tenants.emplace(pyramid_of(part.competitions(0).league()));
+  readable_leagues readable;
+  for (const auto& key : tenants) {
+    auto rules = published_.wait_for_access("site/" + key);
+    if (!rules)
+      return tl::unexpected{rules.error()};
+    if (!may_read_entity(who, key, *rules, runtime_.config.public_reads))
+      continue;
+    if (material.changed_ms > rules->covers_until_ms)
+      return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
+    readable.emplace(key, std::move(*rules));
+  }
+  if (!readable.contains(pyramid))
+    return tl::unexpected{removed_league()};
+  return compose_home(material, pyramid, who, readable);
+}
 
 } // namespace touchline::front

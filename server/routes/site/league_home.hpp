@@ -4,11 +4,11 @@
 #include "messages/league/site/home.pb.h"
 #include "nodes/front/dispatch/gateway.hpp"
 #include "server/routes/access/publications.hpp"
-#include "server/routes/access/store_lookup.hpp"
+#include "server/routes/site/league_directory.hpp"
 
 #include <cstddef>
 #include <functional>
-#include <memory>
+#include <map>
 #include <string>
 
 namespace touchline::front {
@@ -20,6 +20,9 @@ inline constexpr std::size_t max_home_notice_bytes = 280;
 inline constexpr int max_whole_home_tables = 2;
 inline constexpr int top_home_rows = 3;
 
+/// Callers who may wait for home pages. One more is refused with UNAVAILABLE.
+inline constexpr std::size_t max_waiting_homes = 4'096;
+
 struct home_material;
 
 /// Callers who wait for the same league share one read. Thread safe.
@@ -27,15 +30,18 @@ class league_homes {
 public:
   using callback = std::function<void(tl::expected<LeagueHome, problem>)>;
 
-  /// The arguments must outlive it. Entities are read at `level`, and the store through `access`.
-  league_homes(gateway& runtime, nodes::league_access& access, consistency level,
-               publications& published);
-  league_homes(const league_homes&) = delete;
-  league_homes& operator=(const league_homes&) = delete;
-  ~league_homes() { close(); }
+  /// The arguments must outlive it. Entities are read at `level`.
+  league_homes(gateway& runtime, league_directory& directory, consistency level,
+               publications& published)
+    : runtime_{runtime},
+      directory_{directory},
+      level_{level},
+      published_{published} {}
 
   /// Finishes the reads that wait. Later ones fail at once.
-  void close() { thread_.jobs.close(); }
+  void close() { thread_.close(); }
+
+  const worker& queue() const noexcept { return thread_; }
 
   /// Calls `done` at once or later, on any thread, with what `who` may see; `Grant{}` is a visitor.
   /// The problem is NOT_FOUND for a league that does not exist or was removed, and for a key that
@@ -44,15 +50,23 @@ public:
   void find(const std::string& pyramid, const Grant& who, callback done);
 
 private:
-  using shared_material = std::shared_ptr<const home_material>;
+  struct caller {
+    Grant who;
+    callback done;
+  };
 
-  void filter(const std::string& pyramid, const Grant& who, shared_material material,
-              callback done);
+  void answer_callers(const std::string& pyramid);
+  tl::expected<LeagueHome, problem> filter(const std::string& pyramid, const Grant& who,
+                                           const home_material& material);
 
   gateway& runtime_;
+  league_directory& directory_;
+  const consistency level_;
   publications& published_;
-  lookup_thread thread_;
-  store_lookup<shared_material> materials_;
+  std::mutex mutex_;
+  /// By league, until its read begins.
+  std::map<std::string, std::vector<caller>> waiting_;
+  worker thread_{max_waiting_homes};
 };
 
 } // namespace touchline::front

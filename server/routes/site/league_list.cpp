@@ -1,8 +1,10 @@
-#include "server/routes/site/league_list.hpp"
+// GET /v1/leagues: the divisions and cups, with their seasons.
+#include "server/routes/route_groups.hpp"
 
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 
 #include <nlohmann/json.hpp>
@@ -15,17 +17,46 @@ namespace touchline::front {
 
 namespace {
 
-/// The entry of a division whose league has joined one that the caller may not know about.
-listed_division as_separate_league(listed_division x) {
-  auto entry = nlohmann::json::parse(x.json);
-  entry["pyramid"] = pyramid_of(x.key);
-  entry["pyramid_name"] = entry["name"];
-  x.json = entry.dump();
-  return x;
+/// Divisions and cups on one page, by default and at most.
+constexpr std::size_t max_listed_leagues = 512;
+
+struct league_list_query {
+  /// Empty for all leagues.
+  std::string pyramid;
+  /// The league and the division of the entry before the page; empty for the first page.
+  std::string after_pyramid;
+  std::string after_division;
+  std::size_t limit = max_listed_leagues;
+};
+
+nlohmann::json leagues_schema() {
+  using namespace json_schema;
+  auto former_keys = list_of(text());
+  former_keys["description"] = "The keys that the division had as part of a separate league. Its "
+                               "earlier seasons are listed under them.";
+  auto entry
+    = object_of({{"league", text("The key of the division or cup.")},
+                 {"seasons", list_of(text())},
+                 {"name", text("The name of the division or cup.")},
+                 {"cup", flag("True for a cup. A league's cups follow its divisions.")},
+                 {"tier", number("The division's tier, where 1 is the highest. 0 for a cup.")},
+                 {"age_group", text("The age group, or empty for open age.")},
+                 {"former_keys", std::move(former_keys)},
+                 {"pyramid", text("The key of the league that the division now belongs to.")},
+                 {"pyramid_name", text("That league's name.")},
+                 {"time_zone", text("That league's time zone. Absent if it has none.")},
+                 {"published", text("What visitors get: FIXTURES_AND_RESULTS, FIXTURES_ONLY or "
+                                    "NOT_PUBLISHED. Absent if the league has not chosen.")}},
+                {"time_zone", "published"});
+  return object_of(
+    {{"leagues", list_of(std::move(entry))},
+     {"next",
+      or_null("string", "Pass this as `after` to get the next page. Null on the last page.")},
+     {"truncated", flag("True if there is a next page.")}},
+    {"truncated"});
 }
 
-} // namespace
-
+/// Unlike a query in the catalogue, this route ignores unknown parameters.
 tl::expected<league_list_query, problem> read_league_list_query(std::string query) {
   league_list_query out;
   out.pyramid = take_parameter(query, "pyramid");
@@ -50,106 +81,80 @@ tl::expected<league_list_query, problem> read_league_list_query(std::string quer
   return out;
 }
 
-league_list::league_list(league_index& index) : index_{index} {
-  index.observe([this](const std::string& key) {
-    pages_.erase_if([&key](const cached_page& x) {
-      return key.empty() || (x.first <= key && (x.last.empty() || key <= x.last));
-    });
-  });
-}
-
-std::shared_ptr<const packed_text> league_list::page(const league_list_query& query,
-                                                     const league_rights& rights) {
-  if (!query.pyramid.empty()) {
-    if (!index_.listing_of(query.pyramid))
-      return nullptr;
-    const auto written = write(query, rights, {query.pyramid, index_.joined_to(query.pyramid)});
-    return written ? written->text : nullptr;
+/// The entries that a caller gets under one league's key.
+std::vector<const listed_division*> listed_entries(directory_reader& leagues,
+                                                   const listed_league& league) {
+  std::vector<const listed_division*> out;
+  for (const auto& x : league.divisions) {
+    const auto tenant = pyramid_of(x.key);
+    const bool is_here = x.has_moved ? !leagues.find(league.joined_to)
+                                     : tenant == league.pyramid || leagues.find(tenant);
+    if (is_here && leagues.may_list(x))
+      out.push_back(&x);
   }
-  // While the index is being built, only the leagues of this page are read, and nothing is cached.
-  const bool is_cached = index_.is_built();
-  if (is_cached && !index_.refresh_all())
-    return nullptr;
-  auto id = fmt::format("{}/{}/{}/", query.after_pyramid, query.after_division, query.limit);
-  for (const bool is_readable : rights.audiences)
-    id += is_readable ? '1' : '0';
-  id += rights.is_in_every_league ? '1' : '0';
-  for (const auto& key : rights.own)
-    if (!rights.audiences.of(index_.audience_of(key)) || index_.has_choices(key))
-      id.append("/").append(key);
-  if (const auto* known = pages_.find(id))
-    return known->text;
-  const auto written = write(query, rights, {});
-  if (written && is_cached)
-    pages_.put(id, *written);
-  return written ? written->text : nullptr;
+  return out;
 }
 
-/// `only` has the keys of the leagues to list, or is empty for all.
-std::optional<league_list::cached_page> league_list::write(const league_list_query& query,
-                                                           const league_rights& rights,
-                                                           const std::set<std::string>& only) {
-  const auto next_key = [&](const std::string& after) {
-    if (only.empty())
-      return index_.next_key(after, rights);
-    const auto next = only.upper_bound(after);
-    return next == only.end() ? std::string{} : *next;
-  };
-  const auto& first = query.after_pyramid;
-  const auto finish = [&first](std::string text, const std::string& last) {
-    return cached_page{std::make_shared<const packed_text>(std::move(text), "application/json"),
-                       first, last};
-  };
-  std::string text = R"({"leagues":[)";
+std::string write_league_list(directory_reader& leagues, const league_list_query& query) {
+  std::string text;
   std::string cursor;
   std::size_t count = 0;
-  const bool continues = !first.empty() && (only.empty() || only.contains(first));
-  for (auto key = continues ? first : next_key(first); !key.empty(); key = next_key(key)) {
-    auto entries = entries_of(key, rights);
-    if (!entries)
-      return std::nullopt;
+  const auto add = [&](const directory_reader::shared_league& league) {
+    auto entries = listed_entries(leagues, *league);
     // If the division has gone, its league is listed again, so that nothing is left out.
-    if (const auto seen = std::ranges::find(*entries, query.after_division, &listed_division::key);
-        key == first && seen != entries->end())
-      entries->erase(entries->begin(), seen + 1);
-    for (const auto& x : *entries) {
-      if (count == query.limit)
-        return finish(fmt::format(R"({}],"next":"{}","truncated":true}})", text, cursor), key);
-      text.append(count++ == 0 ? "" : ",").append(x.json);
-      cursor.assign(key).append("/").append(x.key);
+    if (const auto seen = std::ranges::find(entries, query.after_division, &listed_division::key);
+        league->pyramid == query.after_pyramid && seen != entries.end())
+      entries.erase(entries.begin(), seen + 1);
+    for (const auto* x : entries) {
+      if (++count > query.limit)
+        return false;
+      text.append(text.empty() ? "" : ",").append(x->json);
+      cursor.assign(league->pyramid).append("/").append(x->key);
     }
-  }
-  return finish(text + R"(],"next":null})", {});
+    return true;
+  };
+  if (query.pyramid.empty())
+    leagues.each(query.after_pyramid, add);
+  else
+    for (const auto& key : std::set{query.pyramid, leagues.joined_to(query.pyramid)})
+      if (const auto league = leagues.find(key); league && key >= query.after_pyramid)
+        add(league);
+  return fmt::format(R"({{"leagues":[{}],"next":{}}})", text,
+                     count > query.limit ? '"' + cursor + R"(","truncated":true)" : "null");
 }
 
-/// The entries that a caller gets under one league's key.
-std::optional<std::vector<listed_division>> league_list::entries_of(const std::string& pyramid,
-                                                                    const league_rights& rights) {
-  const auto is_readable
-    = [&](const std::string& key) { return rights.may_read(key, index_.audience_of(key)); };
-  std::vector<listed_division> out;
-  if (!index_.refresh(pyramid))
-    return std::nullopt;
-  if (!is_readable(pyramid))
-    return out;
-  const auto own = index_.listing_of(pyramid);
-  if (!own)
-    return std::nullopt;
-  if (const auto joined = index_.joined_to(pyramid); !joined.empty() && !is_readable(joined)) {
-    const auto hidden = index_.listing_of(joined);
-    if (!hidden)
-      return std::nullopt;
-    for (const auto& x : hidden->divisions)
-      if (pyramid_of(x.key) == pyramid)
-        out.push_back(as_separate_league(x));
-  }
-  for (const auto& x : own->divisions)
-    if (is_readable(std::string{pyramid_of(x.key)}))
-      out.push_back(x);
-  std::erase_if(out, [&rights](const listed_division& x) {
-    return !rights.may_list(std::string{pyramid_of(x.key)}, x.choice);
-  });
-  return out;
+http_response serve_league_list(league_services& services, exchange& x) {
+  const auto query = read_league_list_query(x.request.query);
+  if (!query)
+    return response_of(query.error());
+  const auto from = services.sources_for(x);
+  directory_reader leagues{services.directory, from.level, *x.holder};
+  auto text = write_league_list(leagues, *query);
+  if (const auto& failure = leagues.failure())
+    return response_of(problem_of(*failure));
+  services.note_staleness(x, from);
+  return read_response({std::move(text), "application/json"}, x.request, x.is_for_everybody);
+}
+
+} // namespace
+
+void add_league_list_route(route_list& routes, league_services& services) {
+  routes
+    .add(
+      {"GET", "/v1/leagues", "league.list", permission::reader,
+       on_worker(services.base.queries.worker_of(query_pool{}.name),
+                 std::bind_front(serve_league_list, std::ref(services))),
+       route_description{
+         .summary
+         = "List the divisions and cups that have a season, grouped by league, one page at a time",
+         .parameters = {{"pyramid", "query", "Only this league, and the league that it has joined"},
+                        {"after", "query", "The value of `next` from the previous page"},
+                        {"limit", "query",
+                         "The maximum number of divisions and cups, from 1 to 512", "integer"},
+                        if_none_match},
+         .response = {"Leagues", leagues_schema()}}})
+    .reads_replicas
+    = true;
 }
 
 } // namespace touchline::front

@@ -2,11 +2,9 @@
 #pragma once
 
 #include "messages/league/site/home.pb.h"
-#include "nodes/front/dispatch/gateway.hpp"
-#include "server/routes/access/league_sources.hpp"
+#include "server/routes/site/league_directory.hpp"
 
 #include <cstddef>
-#include <functional>
 
 namespace touchline::front {
 
@@ -15,10 +13,8 @@ inline constexpr std::size_t search_page_size = 25;
 /// The longest search, in Unicode code points.
 inline constexpr std::size_t max_search_code_points = 100;
 
-/// Finds one page of what `who` may read; `Grant{}` is a visitor. Thread safe. Calls `done` at once
-/// or later, on any thread.
-void search_leagues(const league_sources& from, bool has_public_reads, const SearchRequest& request,
-                    const Grant& who,
-                    const std::function<void(tl::expected<SearchResults, problem>)>& done);
+/// Finds one page of what `who` may read; `Grant{}` is a visitor. Blocks.
+tl::expected<SearchResults, problem> search_leagues(league_directory& directory, consistency level,
+                                                    const SearchRequest& request, const Grant& who);
 
 } // namespace touchline::front

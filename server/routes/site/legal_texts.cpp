@@ -1,7 +1,6 @@
 #include "server/routes/site/legal_texts.hpp"
 
 #include "messages/runtime/seen_revision.hpp"
-#include "server/routes/access/readable_leagues.hpp"
 
 namespace touchline::front {
 
@@ -30,7 +29,7 @@ void find_legal_texts(league_services& services, const league_sources& from,
     services.base.reader.ask(*catalogue_data::find(number_of<LegalGet>), std::move(get), {level},
                              parse);
   };
-  from.published.find_access(whole_league_address(pyramid), ask);
+  from.published.find_access("site/" + pyramid, ask);
 }
 
 } // namespace touchline::front

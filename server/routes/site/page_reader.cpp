@@ -69,8 +69,13 @@ private:
   tl::expected<SearchResults, problem> search_for(const SearchRequest& request) const {
     return reads_
       .start<SearchResults>([&](const auto& done) {
-        search_leagues(reads_.sources(), reads_.services().base.config.public_reads, request, {},
-                       done);
+        auto& services = reads_.services();
+        const auto run = [&services, level = reads_.sources().level, request,
+                          done](const std::optional<problem>& refused) {
+          done(refused ? tl::unexpected{*refused}
+                       : search_leagues(services.directory, level, request, {}));
+        };
+        services.base.queries.post(search_pool.name, run);
       })
       .get();
   }

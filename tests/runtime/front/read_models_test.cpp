@@ -1,8 +1,9 @@
-// What the gateway's read models read from the store, and how they recover.
+// What the gateway's lists read from the store, and how they recover.
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
 #include "nodes/access/remote_store.hpp"
+#include "nodes/access/tenant_deletion.hpp"
 #include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/cluster/cluster.pb.h"
 #include "tests/support/front/served_node.hpp"
@@ -168,7 +169,7 @@ BOOST_FIXTURE_TEST_CASE(a_league_is_served_before_the_others_have_been_read, two
     BOOST_TEST(shows(list, "broken"));
 }
 
-BOOST_FIXTURE_TEST_CASE(the_models_are_built_again_after_a_gap_in_the_log, two_gateways) {
+BOOST_FIXTURE_TEST_CASE(the_lists_are_complete_after_a_gap_in_the_log, two_gateways) {
   add_league("ash");
   start_observed();
   BOOST_TEST(shows("/v1/leagues", "District ash"));
@@ -177,4 +178,19 @@ BOOST_FIXTURE_TEST_CASE(the_models_are_built_again_after_a_gap_in_the_log, two_g
   for (const auto* list : {"/v1/leagues", "/v1/search", "/v1/accounts"})
     for (const auto* key : {"ash", "bay"})
       BOOST_TEST(shows(list, key), list << " lacks " << key);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_league_that_has_lost_its_rules_is_private, two_gateways) {
+  add_league("ash");
+  add_league("bay");
+  settle();
+  BOOST_TEST_REQUIRE(
+    nodes::delete_entities(node.league(), {"team-manager/ash"}, [] { return false; }).has_value());
+  start_observed();
+  for (const auto* list : {"/v1/leagues", "/v1/search", "/sitemap.xml"}) {
+    const auto body = http_client{observed->port()}.ask("GET", list, {}, {}).body;
+    BOOST_TEST(body.find("bay") != std::string::npos, body);
+    BOOST_TEST(body.find("ash") == std::string::npos, body);
+  }
+  BOOST_TEST(shows("/v1/leagues", "District ash"));
 }
