@@ -138,3 +138,26 @@ export async function districts(program, data, count) {
   const league = `district-${number(Math.ceil(count / 2))}-league`;
   return { matches: count * clubs.length * (clubs.length - 1), pyramid: league, league };
 }
+
+/** The same leagues before their first result, which is much quicker to build. */
+export async function newDistricts(program, data, count) {
+  await fill(program, data, async server => {
+    let next = 0;
+    const create = async () => {
+      for (let i = ++next; i <= count; i = ++next) {
+        const number = String(i).padStart(5, '0');
+        const at = `/v1/leagues/district-${number}-league`;
+        const teams = clubs.map((x, k) => ({ team: `team-${k}`, name: `${x} ${i} FC` }));
+        await Promise.all(teams.map(team => server.ask('POST', `${at}/teams`, team)));
+        await server.ask('POST', `${at}/seasons/2025-26/fixtures`, {
+          league_name: `District ${number} League`,
+          teams,
+          start: '2025-08-01',
+          end: '2026-05-31'
+        });
+      }
+    };
+    await Promise.all(Array.from({ length: 4 }, create));
+  });
+  return { matches: 0 };
+}

@@ -42,14 +42,20 @@ tl::expected<void, refusal> advance_erasures(actors::client& client,
 
 tl::expected<void, refusal> rewrite_records(league_access& access, actors::client& client,
                                             std::span<const Erasure> erasures,
-                                            const std::function<bool()>& stop) {
+                                            const std::function<bool()>& stop,
+                                            const storage::store* leaders_store) {
   const auto redact = [&](EntityRedact request) {
     const auto& routes = access.routes();
     request.set_loader(actors::loader_key(routes.index_of(request.address()), routes.partitions()));
     return send_erasure_command(client, std::move(request));
   };
-  // Another tenant's flows may be stuck, so a timeout is no reason to give up.
-  const erasure_site site{access.store(), [&access] { access.settle(erasure_settle_ms); }, redact,
+  const auto catch_up = [&access] {
+    // Another tenant's flows may be stuck, so a timeout is no reason to give up.
+    access.settle(erasure_settle_ms);
+    // A leader answers a listing only when its store has all that it has committed.
+    return access.store().addresses({}, {}, 1).map([](const auto&) {});
+  };
+  const erasure_site site{leaders_store ? *leaders_store : access.store(), catch_up, redact,
                           [&](const auto& x) { return delete_entities(access, x, stop); }, stop};
   return run_erasure_steps(site, {erasures.begin(), erasures.end()}).and_then([&] {
     return advance_erasures(client, erasures, ERASURE_REWRITTEN);
@@ -93,7 +99,8 @@ tl::expected<Erasures, refusal> pending_erasures(league_access& access) {
 
 /// A tenant that cannot be rewritten does not hold up the others.
 tl::expected<purge_report, refusal> finish_erasures(league_access& access,
-                                                    const std::function<bool()>& stop) {
+                                                    const std::function<bool()>& stop,
+                                                    const storage::store* leaders_store) {
   const auto queue = pending_erasures(access);
   if (!queue)
     return tl::unexpected{queue.error()};
@@ -109,7 +116,7 @@ tl::expected<purge_report, refusal> finish_erasures(league_access& access,
     for (std::span left{erasures}; !left.empty();) {
       const auto part = left.first(std::min(left.size(), max_people_per_pass));
       left = left.subspan(part.size());
-      if (auto done = rewrite_records(access, client, part, stop); !done)
+      if (auto done = rewrite_records(access, client, part, stop, leaders_store); !done)
         failure = std::move(done.error());
       else
         rewritten.insert(rewritten.end(), part.begin(), part.end());

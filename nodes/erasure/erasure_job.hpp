@@ -26,7 +26,10 @@ tl::expected<void, refusal> order_erasure(league_access& access, const Erasure& 
 tl::expected<Erasures, refusal> pending_erasures(league_access& access);
 
 /// Completes all erasures that are queued now. Ends early with UNAVAILABLE if `stop` says so.
+/// `leaders_store` is the store of a node that leads all partitions, which is several times faster
+/// to read than a connection. `stop` must return true as soon as that node does not.
 tl::expected<purge_report, refusal> finish_erasures(league_access& access,
-                                                    const std::function<bool()>& stop = {});
+                                                    const std::function<bool()>& stop = {},
+                                                    const storage::store* leaders_store = nullptr);
 
 } // namespace touchline::nodes

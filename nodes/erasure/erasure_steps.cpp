@@ -4,7 +4,7 @@
 #include "actors/runtime/entities/redaction_editor.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
 #include "nodes/erasure/erased_accounts.hpp"
-#include "nodes/erasure/subject.hpp"
+#include "nodes/erasure/erasure_search.hpp"
 
 #include <algorithm>
 #include <map>
@@ -20,10 +20,16 @@ using entity_list = std::function<storage::result<tenant_entities>()>;
 /// One request, applied to all entities that it would change until there are none.
 class rewrite_phase {
 public:
-  rewrite_phase(const erasure_site& site, EntityRedact request)
+  rewrite_phase(const erasure_site& site, erasure_search found)
     : site_{site},
-      request_{std::move(request)},
-      redactor_{std::make_shared<const person_redactor>(request_)} {}
+      request_{std::move(found.request)},
+      redactor_{std::make_shared<const person_redactor>(request_)},
+      clean_positions_{std::move(found.clean_positions)},
+      scanned_positions_{std::move(found.scanned_positions)},
+      matches_{std::move(found.matches)} {
+    for (const auto& x : request_.renames())
+      matches_.insert(x.account());
+  }
 
   tl::expected<void, refusal> run(const entity_list& list) {
     for (int round = 0; round < max_rewrite_rounds; ++round) {
@@ -38,8 +44,7 @@ public:
 private:
   /// True if it found nothing.
   tl::expected<bool, refusal> run_round(const entity_list& list) {
-    site_.catch_up();
-    const auto entities = list();
+    const auto entities = site_.catch_up().and_then(list);
     if (!entities)
       return tl::unexpected{actors::to_refusal(entities.error())};
     auto is_clean = true;
@@ -62,28 +67,51 @@ private:
   storage::result<bool> has_people(const std::string& address, const entity_remains& remains) {
     const auto& store = site_.store;
     actors::redaction_editor editor{address, redactor_};
-    auto is_found = editor.edit_tombstone(remains.tombstone).has_value()
-                    || std::ranges::any_of(remains.dead_letters, [&editor](const auto& bytes) {
-                         return editor.edit_dead_letter(bytes).has_value();
-                       });
+    const auto is_found
+      = editor.edit_tombstone(remains.tombstone).has_value()
+        || std::ranges::any_of(remains.dead_letters, [&editor](const auto& bytes) {
+             return editor.edit_dead_letter(bytes).has_value();
+           });
     const auto last = store.last_position(address);
     if (!last)
       return tl::unexpected{last.error()};
     if (is_found || *last == clean_positions_[address])
       return is_found;
-    const auto read = read_whole_stream(store, address, [&](uint64_t at, std::string_view bytes) {
-      is_found = editor.edit_record(at, bytes).has_value();
-      return !is_found;
-    });
-    if (!read || is_found)
-      return read.map([] { return true; });
+    if (auto in_records = is_in_records(address, editor); !in_records || *in_records)
+      return in_records;
     clean_positions_[address] = *last;
     // A snapshot of clean records is outdated only after an interrupted rewrite. Rebuilding it once
     // is enough, whatever it then contains.
     if (!checked_snapshots_.insert(address).second)
       return false;
-    return store.read_snapshot(address).map(
-      [&editor](const auto& stored) { return stored && editor.is_in_snapshot(stored->bytes); });
+    return store.read_snapshot(address).map([&](const auto& stored) {
+      return stored && (!is_renaming() || has_match(stored->bytes))
+             && editor.is_in_snapshot(stored->bytes);
+    });
+  }
+
+  storage::result<bool> is_in_records(const std::string& address,
+                                      actors::redaction_editor& editor) {
+    const auto scanned = is_renaming() ? UINT64_MAX : scanned_positions_[address];
+    auto is_found = false;
+    Record record;
+    const auto visit = [&](uint64_t at, std::string_view bytes) {
+      // The editor needs a deferred command's record to read its answer.
+      if (at > scanned || has_match(bytes)
+          || (record.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))
+              && record.deferred()))
+        is_found = editor.edit_record(at, bytes).has_value();
+      return !is_found;
+    };
+    return read_whole_stream(site_.store, address, visit).map([&is_found] { return is_found; });
+  }
+
+  /// A request that only renames accounts changes nothing that lacks their user names.
+  bool is_renaming() const { return request_.subjects().empty(); }
+
+  bool has_match(std::string_view bytes) const {
+    return std::ranges::any_of(
+      matches_, [bytes](const auto& x) { return bytes.find(x) != std::string_view::npos; });
   }
 
   const erasure_site& site_;
@@ -91,6 +119,9 @@ private:
   std::shared_ptr<const person_redactor> redactor_;
   /// The last position of each stream that had none of the people.
   std::map<std::string, uint64_t> clean_positions_;
+  /// See `erasure_search`.
+  std::map<std::string, uint64_t> scanned_positions_;
+  std::set<std::string> matches_;
   std::set<std::string> checked_snapshots_;
 };
 
@@ -99,15 +130,12 @@ private:
 tl::expected<void, refusal> remove_people(const erasure_site& site,
                                           std::span<const Erasure> erasures) {
   const auto& tenant = erasures.front().tenant();
-  const auto people = read_sightings(site.store, tenant);
-  if (!people)
-    return tl::unexpected{actors::to_refusal(people.error())};
-  EntityRedact request;
-  for (const auto& erasure : erasures)
-    complete_subject(*request.add_subjects() = erasure.subject(), *people);
+  auto found = search_tenant(site.store, erasures, site.stop);
+  if (!found)
+    return tl::unexpected{actors::to_refusal(found.error())};
   const auto run = [&](bool keeps_identified) {
-    request.set_keeps_identified(keeps_identified);
-    return rewrite_phase{site, request}.run([&] { return entities_of_tenant(site.store, tenant); });
+    found->request.set_keeps_identified(keeps_identified);
+    return rewrite_phase{site, *found}.run([&] { return entities_of_tenant(site.store, tenant); });
   };
   return run(true).and_then([&run] { return run(false); });
 }
@@ -122,7 +150,7 @@ tl::expected<void, refusal> redact_each(const erasure_site& site,
 
 tl::expected<void, refusal> rename_accounts(const erasure_site& site,
                                             std::span<const Erasure> erasures) {
-  const auto plan = plan_renaming(site.store, erasures);
+  const auto plan = site.catch_up().and_then([&] { return plan_renaming(site.store, erasures); });
   if (!plan)
     return tl::unexpected{actors::to_refusal(plan.error())};
   if (plan->renames.renames().empty())
@@ -132,7 +160,7 @@ tl::expected<void, refusal> rename_accounts(const erasure_site& site,
   const auto list = [&] { return entities_with_accounts(site.store, erasures.front().tenant()); };
   return redact_each(site, plan->first)
     .and_then([&] {
-      return rewrite_phase{site, plan->renames}.run(list);
+      return rewrite_phase{site, {plan->renames, {}, {}, {}}}.run(list);
     })
     .and_then([&] { return redact_each(site, plan->last); })
     .and_then([&] { return site.redact(in_ledger); });
@@ -143,8 +171,8 @@ tl::expected<void, refusal> rename_accounts(const erasure_site& site,
 /// Entities are deleted after the rewrite, because they hold the names and details to look for.
 tl::expected<void, refusal> run_erasure_steps(const erasure_site& site,
                                               std::vector<Erasure> erasures) {
-  site.catch_up();
-  if (auto added = add_user_names(site.store, erasures); !added)
+  if (auto added = site.catch_up().and_then([&] { return add_user_names(site.store, erasures); });
+      !added)
     return tl::unexpected{actors::to_refusal(added.error())};
   std::vector<std::string> entities;
   for (const auto& erasure : erasures)

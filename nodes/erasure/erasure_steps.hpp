@@ -18,7 +18,7 @@ inline constexpr int max_rewrite_rounds = 20;
 struct erasure_site {
   const storage::store& store;
   /// Makes committed records readable in `store`.
-  std::function<void()> catch_up;
+  std::function<storage::result<void>()> catch_up;
   std::function<tl::expected<void, refusal>(const EntityRedact& request)> redact;
   std::function<tl::expected<void, refusal>(const std::vector<std::string>& addresses)> remove;
   /// May be empty.

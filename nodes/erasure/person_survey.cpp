@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/person_matcher.hpp"
+#include "nodes/erasure/text_scanner.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/security/password.hpp"
 #include "text/words.hpp"
@@ -15,6 +16,9 @@ namespace touchline::nodes {
 namespace {
 
 constexpr size_t erasure_id_bytes = 16;
+
+/// A survey remembers up to this many texts that have nothing to do with the person.
+constexpr size_t unrelated_text_slots = 65'536;
 
 /// Nested messages and lists are left out, because they may describe other people. So is the text
 /// of a message that has only the person's id, because they are its author or its recipient.
@@ -52,6 +56,14 @@ public:
       add(finding_kind::action, cause.by().from(), here_.message, {});
   }
 
+  /// In an account's own records, a name or a detail needs no id beside it.
+  bool wants(const google::protobuf::Descriptor& type, std::string_view bytes) {
+    return here_.address.starts_with(accounts_)
+           || scan_texts(type, bytes, [this](Personal kind, auto text) {
+                return is_related(kind, text);
+              }).needs_parsing;
+  }
+
   void visit(const message_part& part) {
     const auto& type = part.message().GetDescriptor()->name();
     const auto is_own = identifies(subject_, part.person());
@@ -60,8 +72,8 @@ public:
     part.edit([&](const classified_field& field, const std::string& value) {
       const auto what = [&] { return std::string{type}.append(".").append(field.field->name()); };
       if (is_own && field.personal == PERSON_DETAIL)
-        out_.details.insert(value);
-      else if (field.personal == FREE_TEXT || field.personal == DOCUMENT_TEXT)
+        return false;
+      if (field.personal == FREE_TEXT || field.personal == DOCUMENT_TEXT)
         visit_text(what(), value, part.group());
       else if (field.personal == PERSON_ID && value != part.id() && is_own_id(value))
         add(finding_kind::record, type, nlohmann::json{{field.field->name(), value}}.dump(),
@@ -88,6 +100,17 @@ public:
   }
 
 private:
+  /// Whether a value can lead to a finding.
+  bool is_related(Personal kind, std::string_view text) {
+    if (is_struck_class(kind))
+      return true;
+    const auto hash = std::hash<std::string_view>{}(text);
+    auto& slot = unrelated_[hash % unrelated_text_slots];
+    if (slot != hash && !has_person_id(subject_, text) && !mentions(subject_, hashed_words{text}))
+      slot = hash;
+    return slot != hash;
+  }
+
   /// A namesake's name is not a trace of this person.
   bool is_kept(Personal kind, const message_part& part, bool is_own) const {
     if (kind != PERSON_NAME && kind != PERSON_DETAIL)
@@ -127,6 +150,8 @@ private:
   ErasureSubject subject_;
   person_survey& out_;
   std::vector<Fingerprint> name_parts_;
+  const std::string accounts_ = account_address({});
+  std::vector<size_t> unrelated_ = std::vector<size_t>(unrelated_text_slots);
   /// The record that is being visited.
   person_finding here_;
   std::map<std::tuple<finding_kind, std::string, std::string>, person_finding> found_;
@@ -143,11 +168,22 @@ Erasure erasure_of(const person_query& query, std::span<const person_sighting> p
 
 storage::result<person_survey> survey_person(const storage::store& from, const person_query& query,
                                              std::span<const person_sighting> people) {
+  return entities_of_tenant(from, query.tenant).and_then([&](const tenant_entities& entities) {
+    return survey_person(from, query, people, entities);
+  });
+}
+
+storage::result<person_survey> survey_person(const storage::store& from, const person_query& query,
+                                             std::span<const person_sighting> people,
+                                             const tenant_entities& entities) {
   person_survey out;
   out.erasure = erasure_of(query, people);
   out.names = names_of(query, people);
   auto subject = out.erasure.subject();
   complete_subject(subject, people);
+  for (const auto& x : people)
+    if (!x.details.empty() && identifies(subject, {x.id, x.name, x.group}))
+      out.details.insert(x.details.begin(), x.details.end());
   finding_collector findings{std::move(subject), out};
   const auto visit_part = [&findings](const message_part& part) {
     findings.visit(part);
@@ -158,10 +194,10 @@ storage::result<person_survey> survey_person(const storage::store& from, const p
       findings.visit_text("error", text, {});
     return false;
   };
-  const auto done = visit_tenant(
-    from, query.tenant,
+  const auto done = visit_entities(
+    from, entities,
     [&findings](const std::string& address, const Cause& cause) { findings.begin(address, cause); },
-    {visit_part, visit_text});
+    {visit_part, visit_text, std::bind_front(&finding_collector::wants, &findings)});
   if (!done)
     return tl::unexpected{done.error()};
   findings.finish();

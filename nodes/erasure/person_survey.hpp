@@ -65,6 +65,11 @@ struct person_survey {
 storage::result<person_survey> survey_person(const storage::store& from, const person_query& query,
                                              std::span<const person_sighting> people);
 
+/// The same with the findings of only these entities. Names and details are complete.
+storage::result<person_survey> survey_person(const storage::store& from, const person_query& query,
+                                             std::span<const person_sighting> people,
+                                             const tenant_entities& entities);
+
 /// The erasure alone, which reads nothing.
 Erasure erasure_of(const person_query& query, std::span<const person_sighting> people);
 

@@ -86,8 +86,11 @@ storage::result<uint64_t> erase_in_store(storage::store& from, std::span<const E
       return actors::to_refusal(error);
     });
   };
-  const erasure_site site{
-    from, [] {}, redact, [](const auto&) { return tl::expected<void, refusal>{}; }, {}};
+  const erasure_site site{from,
+                          [] { return storage::result<void>{}; },
+                          redact,
+                          [](const auto&) { return tl::expected<void, refusal>{}; },
+                          {}};
   for (auto& group : groups_in_order(erasures))
     if (auto done = run_erasure_steps(site, std::move(group)); !done)
       return tl::unexpected{

@@ -1,6 +1,7 @@
 #include "nodes/erasure/stored_tenant.hpp"
 
 #include "messages/runtime/access_policy.hpp"
+#include "nodes/erasure/text_scanner.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 
 #include <set>
@@ -106,16 +107,13 @@ storage::result<void> read_whole_stream(const storage::store& from, const std::s
   return {};
 }
 
-storage::result<void> visit_tenant(
-  const storage::store& from, const std::string& tenant,
+storage::result<void> visit_entities(
+  const storage::store& from, const tenant_entities& entities,
   const std::function<void(const std::string& address, const Cause& cause)>& begin,
   const actors::stored_visitor& visitor) {
-  const auto entities = entities_of_tenant(from, tenant);
-  if (!entities)
-    return tl::unexpected{entities.error()};
   Record record;
   DeadLetter letter;
-  for (const auto& entity : *entities) {
+  for (const auto& entity : entities) {
     actors::record_parts parts{entity.first, visitor};
     const auto visit = [&](auto& value, std::string_view bytes) {
       if (!bytes.empty() && value.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()))) {
@@ -145,16 +143,26 @@ person_sighting sighting_of(const message_part& part) {
   return sighting;
 }
 
+storage::result<void> add_sightings(const storage::store& from, const tenant_entities& entities,
+                                    std::set<person_sighting>& out) {
+  const auto note = [&out](const message_part& part) {
+    if (!part.id().empty() || !part.name().empty())
+      out.insert(sighting_of(part));
+    return false;
+  };
+  const auto wants = [](const auto& type, std::string_view bytes) {
+    return scan_texts(type, bytes, [](Personal kind, auto) { return may_be_personal(kind); })
+      .needs_parsing;
+  };
+  return visit_entities(from, entities, [](const auto&, const auto&) {},
+                        {note, [](Personal, std::string&) { return false; }, wants});
+}
+
 storage::result<std::vector<person_sighting>> read_sightings(const storage::store& from,
                                                              const std::string& tenant) {
   std::set<person_sighting> found;
-  const auto note = [&found](const message_part& part) {
-    if (!part.id().empty() || !part.name().empty())
-      found.insert(sighting_of(part));
-    return false;
-  };
-  return visit_tenant(from, tenant, [](const auto&, const auto&) {},
-                      {note, [](Personal, std::string&) { return false; }})
+  return entities_of_tenant(from, tenant)
+    .and_then([&](const auto& entities) { return add_sightings(from, entities, found); })
     .map([&found] { return std::vector(found.begin(), found.end()); });
 }
 

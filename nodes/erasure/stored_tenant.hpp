@@ -7,6 +7,7 @@
 #include <compare>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -31,10 +32,10 @@ storage::result<tenant_entities> entities_of_tenant(const storage::store& from,
 storage::result<void> read_whole_stream(const storage::store& from, const std::string& address,
                                         const storage::record_visitor& visit);
 
-/// Visits the messages and texts of a tenant's records, tombstones and dead letters. `begin` is
+/// Visits the messages and texts of entities' records, tombstones and dead letters. `begin` is
 /// called before each of those.
-storage::result<void> visit_tenant(
-  const storage::store& from, const std::string& tenant,
+storage::result<void> visit_entities(
+  const storage::store& from, const tenant_entities& entities,
   const std::function<void(const std::string& address, const Cause& cause)>& begin,
   const actors::stored_visitor& visitor);
 
@@ -49,6 +50,10 @@ struct person_sighting {
 };
 
 person_sighting sighting_of(const message_part& part);
+
+/// Adds the sightings in these entities.
+storage::result<void> add_sightings(const storage::store& from, const tenant_entities& entities,
+                                    std::set<person_sighting>& out);
 
 /// All different sightings in a tenant, sorted. It reads all of the tenant's records.
 storage::result<std::vector<person_sighting>> read_sightings(const storage::store& from,

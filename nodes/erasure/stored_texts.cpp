@@ -2,116 +2,107 @@
 
 #include "messages/runtime/catalogue.hpp"
 
-#include <google/protobuf/descriptor.h>
-
 #include <algorithm>
+#include <map>
+#include <tuple>
 #include <utility>
 
 namespace touchline::nodes {
 
 namespace {
 
-uint32_t number_field_of(const google::protobuf::Message& message) {
-  const auto* field = message.GetDescriptor()->FindFieldByName("number");
-  return field && !field->is_repeated()
-             && field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_UINT32
-           ? message.GetReflection()->GetUInt32(message, field)
-           : 0;
+text_source source_of_value(const indexed_trace& trace, const PersonTrace::Value& value) {
+  const auto& first = trace.first();
+  const auto& type = trace.what.type();
+  const auto* info = catalogue_data::find(first.message);
+  return {{*first.address, trace.what.group(), first.number},
+          type,
+          type.empty() ? "error" : type + '.' + value.field(),
+          info ? info->name : std::string{},
+          *first.account,
+          first.first_ms};
 }
+
+/// Takes traces in the order of their first occurrences.
+class text_collector {
+public:
+  void add(const indexed_trace& trace) {
+    const auto& x = trace.what;
+    std::vector<stored_text*> free_texts;
+    for (const auto& value : x.values()) {
+      if (value.kind() == DERIVED_TEXT)
+        continue;
+      auto& text = add(trace, value);
+      const auto is_free = is_struck_class(value.kind());
+      if (is_free)
+        free_texts.push_back(&text);
+      // An id without a name is a free text's author or recipient.
+      if (!is_free || (!x.name().empty() && !value.is_repeated()))
+        text.about.insert({x.id(), x.name(), x.group(), {}});
+    }
+    for (const auto& value : x.values()) {
+      if (value.kind() != DERIVED_TEXT)
+        continue;
+      for (auto* text : free_texts)
+        text->forms.insert(value.text());
+      if (free_texts.empty())
+        add(trace, value);
+    }
+  }
+
+  std::vector<stored_text> take() {
+    std::vector<stored_text> out;
+    out.reserve(found_.size());
+    for (auto& [key, text] : found_)
+      out.push_back(std::move(text));
+    return out;
+  }
+
+private:
+  stored_text& add(const indexed_trace& trace, const PersonTrace::Value& value) {
+    const auto is_free = is_struck_class(value.kind());
+    const auto holder = is_free ? std::string_view{} : trace.what.id();
+    const auto [at, is_new] = found_.try_emplace(
+      {value.kind() == DOCUMENT_TEXT ? FREE_TEXT : value.kind(), holder, value.text()});
+    auto& text = at->second;
+    auto source = source_of_value(trace, value);
+    if (is_new) {
+      text.holder = holder;
+      text.text = value.text();
+      text.words = hashed_words{value.text()};
+      text.places.insert(source.place);
+    }
+    if (is_new || value.kind() == DOCUMENT_TEXT)
+      text.kind = value.kind();
+    // A flow copies a text into several messages. The one with a number says most about its place.
+    const auto order = [](const text_source& x) {
+      return std::tuple{x.time_ms, x.type.empty(), x.place.number == 0};
+    };
+    if (is_new || (is_free && order(source) < order(text.source)))
+      text.source = std::move(source);
+    for (const auto& use : trace.uses) {
+      text.last_ms = std::max(text.last_ms, use.last_ms);
+      text.count += use.count;
+      if (is_free)
+        text.places.insert({*use.address, trace.what.group(), use.number});
+    }
+    return text;
+  }
+
+  std::map<std::tuple<Personal, std::string_view, std::string_view>, stored_text> found_;
+};
 
 } // namespace
 
-void text_collector::begin(const std::string& address, const Cause& cause) {
-  const auto* info = catalogue_data::find(cause.message());
-  here_.place.address = address;
-  here_.field = "error";
-  here_.message = info ? info->name : std::string{};
-  here_.account = cause.by().account();
-  here_.time_ms = cause.time_ms();
-  error_ = nullptr;
-}
-
-void text_collector::visit(const message_part& part) {
-  const auto source = [&](const classified_field& field) {
-    auto out = here_;
-    out.place.group = part.group();
-    out.place.number = number_field_of(part.message());
-    out.type = part.message().GetDescriptor()->name();
-    out.field = out.type + '.' + field.field->name();
-    return out;
-  };
-  std::vector<stored_text*> texts;
-  std::vector<std::pair<classified_field, std::string>> forms;
-  part.edit([&](const classified_field& field, const std::string& value) {
-    if (field.personal == PERSON_NAME || field.personal == PERSON_DETAIL) {
-      // A name is repeated in every line-up, so only its first source is worked out.
-      const auto known = found_.find({field.personal, part.id(), value});
-      auto& text = known != found_.end() && known->second.source.time_ms <= here_.time_ms
-                     ? known->second
-                     : add({field.personal, part.id(), value}, source(field));
-      text.about.insert({part.id(), part.name(), part.group(), {}});
-      note_occurrence(text);
-    } else if (field.personal == DERIVED_TEXT) {
-      forms.emplace_back(field, value);
-    } else if (is_struck_class(field.personal)) {
-      texts.push_back(&note_occurrence(add({field.personal, {}, value}, source(field))));
-      // An id without a name is the text's author or recipient.
-      if (!part.name().empty() && !field.field->is_repeated())
-        texts.back()->about.insert({part.id(), part.name(), part.group(), {}});
-    }
-    return false;
-  });
-  for (const auto& [field, form] : forms) {
-    for (auto* text : texts)
-      text->forms.insert(form);
-    if (texts.empty())
-      note_occurrence(add({DERIVED_TEXT, {}, form}, source(field)));
-  }
-}
-
-void text_collector::visit(Personal kind, const std::string& text) {
-  if (text.empty())
-    return;
-  if (kind == FREE_TEXT)
-    error_ = &note_occurrence(add({kind, {}, text}, here_));
-  else if (error_)
-    error_->forms.insert(text);
-}
-
-std::vector<stored_text> text_collector::take() {
-  std::vector<stored_text> out;
-  for (auto& [key, text] : std::exchange(found_, {}))
-    out.push_back(std::move(text));
-  error_ = nullptr;
-  return out;
-}
-
-stored_text& text_collector::note_occurrence(stored_text& text) const {
-  text.last_ms = std::max(text.last_ms, here_.time_ms);
-  ++text.count;
-  return text;
-}
-
-/// A flow copies a text into several messages. The one with a number says most about its place.
-stored_text& text_collector::add(const held_text& value, const text_source& source) {
-  const auto kind = value.kind == DOCUMENT_TEXT ? FREE_TEXT : value.kind;
-  const auto [at, is_new]
-    = found_.try_emplace({kind, std::string{value.holder}, std::string{value.text}});
-  auto& text = at->second;
-  if (is_new) {
-    text.holder = value.holder;
-    text.text = value.text;
-    text.words = hashed_words{value.text};
-  }
-  if (is_new || value.kind == DOCUMENT_TEXT)
-    text.kind = value.kind;
-  const auto order = [](const text_source& x) {
-    return std::tuple{x.time_ms, x.type.empty(), x.place.number == 0};
-  };
-  if (is_new || order(source) < order(text.source))
-    text.source = source;
-  text.places.insert(source.place);
-  return text;
+std::vector<stored_text> texts_of(std::span<const indexed_trace* const> traces) {
+  std::vector<std::pair<const trace_use*, const indexed_trace*>> sorted;
+  for (const auto* trace : traces)
+    sorted.emplace_back(&trace->first(), trace);
+  std::ranges::sort(sorted, {}, [](const auto& x) { return x.first->order(); });
+  text_collector texts;
+  for (const auto& [first, trace] : sorted)
+    texts.add(*trace);
+  return texts.take();
 }
 
 } // namespace touchline::nodes

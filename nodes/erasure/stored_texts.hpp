@@ -2,14 +2,12 @@
 #pragma once
 
 #include "messages/runtime/person_matcher.hpp"
-#include "messages/runtime/record.pb.h"
-#include "nodes/erasure/stored_tenant.hpp"
+#include "nodes/erasure/trace_index.hpp"
 
 #include <cstdint>
-#include <map>
 #include <set>
+#include <span>
 #include <string>
-#include <tuple>
 #include <vector>
 
 namespace touchline::nodes {
@@ -48,7 +46,7 @@ struct stored_text {
   std::string text;
   hashed_words words{{}};
   text_source source;
-  /// When it was last written, how often, and where.
+  /// When it was last written, how often, and where. A name or detail has only its first place.
   int64_t last_ms = 0;
   uint64_t count = 0;
   std::set<text_place> places;
@@ -60,25 +58,7 @@ struct stored_text {
   held_text value() const { return {kind, holder, text}; }
 };
 
-/// Collects free texts, names and details from what `visit_tenant` gives it.
-class text_collector {
-public:
-  void begin(const std::string& address, const Cause& cause);
-  void visit(const message_part& part);
-
-  /// For an error, and for the derived text that follows it.
-  void visit(Personal kind, const std::string& text);
-
-  std::vector<stored_text> take();
-
-private:
-  stored_text& add(const held_text& value, const text_source& source);
-  stored_text& note_occurrence(stored_text& text) const;
-
-  text_source here_;
-  /// The error that the current record has, if any.
-  stored_text* error_ = nullptr;
-  std::map<std::tuple<Personal, std::string, std::string>, stored_text> found_;
-};
+/// The free texts, names and details of some traces.
+std::vector<stored_text> texts_of(std::span<const indexed_trace* const> traces);
 
 } // namespace touchline::nodes

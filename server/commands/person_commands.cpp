@@ -3,7 +3,7 @@
 #include "actors/runtime/time/clock.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/configuration/whole_file.hpp"
-#include "nodes/shell/text_table.hpp"
+#include "nodes/reports/text_table.hpp"
 #include "server/commands/mention_lines.hpp"
 #include "server/people/mentions.hpp"
 #include "server/people/person_export.hpp"
@@ -21,17 +21,19 @@ namespace touchline::nodes {
 
 namespace {
 
-std::string people_table(const std::vector<people::person>& all) {
-  shell::text_table table{{{"ID"}, {"Name"}, {"Born"}, {"Roles"}, {"Teams"}, {"Left"}}, {}};
+std::string people_table(const people::people_directory& directory,
+                         const std::vector<people::person>& all) {
+  reports::text_table table{{{"ID"}, {"Name"}, {"Born"}, {"Roles"}, {"Teams"}, {"Left"}}, {}};
   for (const auto& who : all) {
     std::set<std::string> teams;
     for (const auto& team : who.teams)
       teams.insert(team.name);
-    table.rows.push_back(
-      {who.id, who.name, who.date_of_birth, fmt::format("{}", fmt::join(who.roles, ", ")),
-       fmt::format("{}", fmt::join(teams, ", ")), people::person_json(who).value("left", "")});
+    table.rows.push_back({who.id, who.name, who.date_of_birth,
+                          fmt::format("{}", fmt::join(who.roles, ", ")),
+                          fmt::format("{}", fmt::join(teams, ", ")),
+                          people::day_text(who.left_ms, directory.time_zone)});
   }
-  return shell::to_text(table, {});
+  return reports::to_text(table, {});
 }
 
 std::string person_json_text(const nlohmann::json& value) {
@@ -47,18 +49,19 @@ int list_people(const common_options& options, const person_arguments& args) {
   const auto store = open_records(options);
   if (!store)
     return fail(store.error());
-  auto directory = people::read_directory(**store, args.league);
+  const auto directory = people::read_directory(**store, args.league);
   if (!directory)
     return fail(directory.error().text);
-  std::erase_if(directory->people, [&args](const people::person& x) {
-    return !people::matches_search(x, args.name) || (args.only_duplicates && x.duplicates.empty());
-  });
+  std::vector<people::person> found;
+  for (const auto* who : people::search_by_name(*directory, args.name))
+    if (!args.only_duplicates || !who->duplicates.empty())
+      found.push_back(*who);
   if (options.format != output_format::json)
-    return print_person_text(directory->people.empty() ? "Nobody was found.\n"
-                                                       : people_table(directory->people));
+    return print_person_text(found.empty() ? "Nobody was found.\n"
+                                           : people_table(*directory, found));
   auto list = nlohmann::json::array();
-  for (const auto& who : directory->people) {
-    list.push_back(people::person_json(who));
+  for (const auto& who : found) {
+    list.push_back(people::fields_json(people::listed_person(*directory, who)));
     list.back()["duplicates"] = who.duplicates;
   }
   return print_person_text(person_json_text({{"people", std::move(list)}}));
@@ -82,21 +85,22 @@ int show_person(const common_options& options, const person_arguments& args) {
     auto found = people::describe_person(store, directory, who, actors::system_clock().now_ms());
     if (!found)
       return fail(found.error().text);
+    auto shown = people::details_json(*found);
     if (options.format == output_format::json)
-      return print_person_text(person_json_text(*found));
-    (*found)["summary"]["texts"].clear();
-    auto out = people::export_text(*found) + '\n' + namesake_lines(directory, who);
+      return print_person_text(person_json_text(shown));
+    shown["summary"]["texts"].clear();
+    auto out = people::export_text(shown) + '\n' + namesake_lines(directory, who);
     for (const auto is_linked : {true, false}) {
       std::string lines;
-      for (const auto& x : (*found)["mentions"])
-        lines += x["linked"] == is_linked ? mention_lines(x) : "";
+      for (const auto& x : found->mentions())
+        lines += x.linked() == is_linked ? mention_lines(x) : "";
       if (!lines.empty())
         out += (is_linked ? "Texts in their own records, which every export has:\n"
                           : "Texts that may be about them, exported only with --include ID:\n")
                + lines;
     }
-    if (const auto& omitted = (*found)["omitted_mentions"]; omitted != 0)
-      out += "Further texts that are not listed: " + omitted.dump() + '\n';
+    if (const auto omitted = found->omitted_mentions(); omitted != 0)
+      out += "Further texts that are not listed: " + std::to_string(omitted) + '\n';
     return print_person_text(out);
   });
 }
@@ -170,7 +174,7 @@ tl::expected<people::person, refusal> choose_person(const people::people_directo
     return refuse(CONFLICT,
                   fmt::format("{} people have this name, and nothing was changed.\n{}Choose one "
                               "of them with --id.",
-                              found.size(), terminal_text(people_table(found))));
+                              found.size(), terminal_text(people_table(directory, found))));
   return std::move(found.front());
 }
 

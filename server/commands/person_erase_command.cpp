@@ -37,15 +37,15 @@ void print_erasure_list(std::string_view heading, const Texts& texts,
   }
 }
 
-void print_omitted_findings(const people::erasure_preview& x) {
-  if (x.omitted > 0)
-    std::cout << "Further occurrences that are not listed: " << x.omitted << '\n';
+void print_omitted_findings(const PersonErasurePreview& x) {
+  if (x.omitted() > 0)
+    std::cout << "Further occurrences that are not listed: " << x.omitted() << '\n';
 }
 
-void print_mentions(const people::erasure_preview& x, const char* action, const char* heading) {
+void print_mentions(const PersonErasurePreview& x, const char* action, const char* heading) {
   std::string lines;
-  for (const auto& mention : x.mentions)
-    lines += mention["action"] == action ? mention_lines(mention) : "";
+  for (const auto& mention : x.mentions())
+    lines += mention.action() == action ? mention_lines(mention) : "";
   if (!lines.empty())
     std::cout << heading << ":\n" << terminal_text(lines);
 }
@@ -95,21 +95,21 @@ int print_erasure_preview(const common_options& options, const person_arguments&
     return fail(preview.error().text);
   std::cout << "Erasing " << fmt::format("{}", fmt::join(who->ids, ", "))
             << " would change the league " << directory->tenants.front() << " as follows.\n";
-  print_erasure_list("Names that become \"" + preview->replacement + '"', preview->names);
-  print_erasure_list("Details that are cleared", preview->details);
-  print_erasure_list("Squads that release the player", preview->squads);
-  print_erasure_list("Accounts that are deleted", preview->deleted_accounts);
-  print_erasure_list("Shared accounts that are kept, without the name", preview->shared_accounts);
+  print_erasure_list("Names that become \"" + preview->replacement() + '"', preview->names());
+  print_erasure_list("Details that are cleared", preview->details());
+  print_erasure_list("Squads that release the player", preview->squads());
+  print_erasure_list("Accounts that are deleted", preview->deleted_accounts());
+  print_erasure_list("Shared accounts that are kept, without the name", preview->shared_accounts());
   print_mentions(*preview, "REMOVE", "Texts that are struck");
   print_mentions(*preview, "REMOVE_NAME", "Texts that lose only the name");
   print_mentions(*preview, "KEEP", "Texts that are kept");
-  if (!preview->mentions.empty())
+  if (!preview->mentions().empty())
     std::cout << (*can_edit ? "To change what happens to a text, add --keep ID, --remove-name ID "
                               "or --remove ID.\n"
                             : "To choose what happens to each text, finish the upgrade first.\n");
   std::vector<std::string> kept;
-  for (const auto& x : preview->kept_names)
-    kept.push_back(x.value("text", "") + " (" + x.value("place", "") + ')');
+  for (const auto& x : preview->kept_names())
+    kept.push_back(x.text() + " (" + x.place() + ')');
   print_erasure_list("Keys and other names that contain the name, and are kept", kept);
   std::cout << terminal_text(namesake_lines(*directory, *who));
   print_erasure_list("Likely duplicates that are kept", who->duplicates);
@@ -141,23 +141,24 @@ tl::expected<void, refusal> finish_upgrade_for_erasure(league_access& access) {
 }
 
 /// The terminal may be logged, so the name is left out of the texts.
-void print_erased(const people::erasure_preview& x, const people::ordered_erasure& ordered,
+void print_erased(const PersonErasurePreview& x, const people::ordered_erasure& ordered,
                   const std::vector<std::string>& also) {
   people::word_mask hidden;
-  for (const auto& name : x.names)
+  for (const auto& name : x.names())
     for (const auto& word : folded_words(name))
       hidden.add(word);
-  for (const auto& detail : x.details)
+  for (const auto& detail : x.details())
     hidden.add(detail);
   for (const auto& words : also)
     hidden.add(words);
-  print_erasure_list("Struck or shortened texts", x.texts, hidden);
-  print_erasure_list("Kept texts", x.possible_texts, hidden);
-  print_erasure_list("Kept keys and other names that contain the name", x.kept, hidden);
-  print_erasure_list("Deleted accounts", x.deleted_accounts, hidden);
+  print_erasure_list("Struck or shortened texts", x.texts(), hidden);
+  print_erasure_list("Kept texts", x.possible_texts(), hidden);
+  print_erasure_list("Kept keys and other names that contain the name", x.kept(), hidden);
+  print_erasure_list("Deleted accounts", x.deleted_accounts(), hidden);
   print_erasure_list("Kept shared accounts; rename them and invite their new holders",
-                     x.shared_accounts, hidden);
-  print_erasure_list("Squads that could not release \"" + x.replacement + '"', ordered.unreleased);
+                     x.shared_accounts(), hidden);
+  print_erasure_list("Squads that could not release \"" + x.replacement() + '"',
+                     ordered.unreleased);
   print_omitted_findings(x);
   std::cout << std::flush;
 }

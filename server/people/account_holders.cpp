@@ -1,10 +1,8 @@
 #include "server/people/account_holders.hpp"
 
 #include "actors/league/league_accounts/league_accounts.hpp"
-#include "actors/runtime/identity/identity.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/runtime/account_name.hpp"
-#include "server/people/entity_replay.hpp"
 #include "text/words.hpp"
 
 #include <spdlog/fmt/fmt.h>
@@ -98,10 +96,10 @@ std::string maker_of_link(const std::string& link) {
   return link.substr(0, link.rfind(actors::link_account_part));
 }
 
-storage::result<void> read_account(const storage::store& from, const std::string& address,
-                                   account_trace& out) {
+void add_account_history(const nodes::EntityPeople& entity, account_trace& out) {
   auto had_password = false;
-  return replay_entity<actors::identity>(from, address, [&](const auto& state, int64_t time_ms) {
+  for (const auto& state : entity.account()) {
+    const auto time_ms = state.time_ms();
     const auto& rights = state.rights();
     const auto has_lost_password
       = std::exchange(had_password, state.has_password()) && !state.has_password();
@@ -113,13 +111,13 @@ storage::result<void> read_account(const storage::store& from, const std::string
     else if (out.closed_ms == 0)
       out.closed_ms = time_ms;
     if (rights.name().empty() || is_removed_name(rights.name()))
-      return;
+      continue;
     auto& use = out.names[rights.name()];
     use.given_ms = use.given_ms == 0 ? time_ms : use.given_ms;
     use.rights = rights;
     if (has_lost_password && time_ms - use.given_ms <= max_handover_ms)
       use.is_after_handover = true;
-  });
+  }
 }
 
 std::vector<person> holders_of(const std::string& account, const account_trace& trace,

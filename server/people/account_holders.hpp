@@ -1,9 +1,8 @@
 // Who has held an account. A club's account can pass from one person to the next.
 #pragma once
 
-#include "actors/runtime/identity/identity.pb.h"
 #include "server/people/person.hpp"
-#include "storage/store.hpp"
+#include "server/views/people_rows.pb.h"
 
 #include <map>
 #include <set>
@@ -37,9 +36,7 @@ struct account_trace {
   int64_t closed_ms = 0;
 };
 
-/// Adds the history of the account at an address.
-storage::result<void> read_account(const storage::store& from, const std::string& address,
-                                   account_trace& out);
+void add_account_history(const nodes::EntityPeople& entity, account_trace& out);
 
 /// Names that share a word are taken as spellings of one holder's name, unless the account was
 /// handed over between them. The name of a team, which `teams_ever_named` has as its

@@ -2,7 +2,6 @@
 
 #include "messages/runtime/text.hpp"
 #include "server/people/account_holders.hpp"
-#include "server/people/mention_json.hpp"
 
 #include <algorithm>
 
@@ -19,47 +18,49 @@ phrase place_of_kept(const nodes::person_finding& x) {
 }
 
 /// Names and details are among the mentions. A deleted account gets a pseudonym, as do its links.
-void add_kept(erasure_preview& out, const person& who, const nodes::person_survey& found) {
+void add_kept(PersonErasurePreview& out, const person& who, const nodes::person_survey& found) {
   for (const auto& x : found.findings) {
     if (x.kind != nodes::finding_kind::kept || x.personal == PERSON_NAME
         || x.personal == PERSON_DETAIL || has_key(who, key_kind::account, maker_of_link(x.value)))
       continue;
-    out.kept.push_back(x.value);
-    out.kept_names.push_back(place_json(place_of_kept(x)));
-    out.kept_names.back()["text"] = x.value;
+    out.add_kept(x.value);
+    auto& name = *out.add_kept_names();
+    name.set_text(x.value);
+    name.set_place(place_of_kept(x).text());
+    name.set_place_phrase(place_of_kept(x).json());
   }
 }
 
 } // namespace
 
-tl::expected<erasure_preview, refusal> preview_erasure(const storage::store& from,
-                                                       const people_directory& directory,
-                                                       const person& who,
-                                                       const erasure_request& request,
-                                                       bool can_edit) {
+tl::expected<PersonErasurePreview, refusal> preview_erasure(const storage::store& from,
+                                                            const people_directory& directory,
+                                                            const person& who,
+                                                            const erasure_request& request,
+                                                            bool can_edit) {
   const auto list = planned_mentions(from, directory, who, request, can_edit);
   auto found = list.and_then([&](auto&) { return survey(from, directory, who, request.also); });
   if (!found)
     return tl::unexpected{std::move(found.error())};
-  erasure_preview out;
-  out.replacement = replacement_for(who);
-  out.names = std::move(found->names);
-  out.details = std::move(found->details);
-  out.omitted = found->omitted + unlisted_mentions(*list);
+  PersonErasurePreview out;
+  out.set_replacement(replacement_for(who));
+  out.set_takes_choices(can_edit);
+  add_texts(out.mutable_names(), found->names);
+  add_texts(out.mutable_details(), found->details);
+  add_texts(out.mutable_duplicates(), who.duplicates);
   place_reader places{from, directory};
-  out.mentions = mentions_json(places, *list);
-  for (size_t i = 0; i < out.mentions.size(); ++i) {
-    const auto& x = list->mentions[i];
-    (x.action == mention_action::keep ? out.possible_texts : out.texts).push_back(x.stored->text);
-  }
+  out.set_omitted(static_cast<uint32_t>(found->omitted)
+                  + list_mentions(places, *list, *out.mutable_mentions()));
+  for (const auto& x : out.mentions())
+    *(x.action() == "KEEP" ? out.add_possible_texts() : out.add_texts()) = x.text();
   add_kept(out, who, *found);
   for (const auto& key : who.keys)
     if (key.kind != key_kind::player)
-      (key.kind == key_kind::account ? out.deleted_accounts : out.shared_accounts)
-        .push_back(key.id);
+      *(key.kind == key_kind::account ? out.add_deleted_accounts() : out.add_shared_accounts())
+        = key.id;
   for (const auto& team : who.teams)
     if (team.from_ms != 0 && team.until_ms == 0)
-      out.squads.push_back(team.name);
+      out.add_squads(team.name);
   return out;
 }
 

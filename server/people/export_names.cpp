@@ -4,7 +4,7 @@
 #include "actors/league/pyramid/league_description.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/pyramid.hpp"
-#include "server/people/league_states.hpp"
+#include "nodes/records/stored_state.hpp"
 
 #include <map>
 
@@ -20,19 +20,20 @@ bool is_account_message(const std::string& field) {
 
 class key_names {
 public:
-  explicit key_names(const people_directory& directory) : directory_{directory} {}
-
-  /// `key` is "COMPETITION/SEASON". Later seasons must come later, because their name prevails.
-  void add_season(const std::string& key, const actors::FixtureManagerState& season) {
-    if (!season.league_name().empty())
-      competitions_[key.substr(0, key.find('/'))] = season.league_name();
-    for (const auto& match : season.fixtures())
-      matches_[{key, match.number()}] = {match.home(), match.away()};
+  explicit key_names(place_reader& places) : places_{places} {
+    constexpr std::string_view prefix = "fixture-manager/";
+    for (const auto& [tenant, records] : places.directory().records)
+      for (const auto& [address, entity] : records.entities)
+        if (address.starts_with(prefix))
+          seasons_[address.substr(prefix.size(), address.rfind('/') - prefix.size())].insert(
+            address);
   }
 
-  /// A league that was never described goes by the name of its first competition.
   std::string first_competition() const {
-    return competitions_.empty() ? std::string{} : competitions_.begin()->second;
+    for (const auto& [key, addresses] : seasons_)
+      if (auto name = competition_name(key); !name.empty())
+        return name;
+    return {};
   }
 
   json names_in(const json& record) const {
@@ -50,8 +51,7 @@ public:
     add("team", team_name(tenant, record.value("team", "")));
     for (const auto* key : {"team", "from_team", "to_team", "other_team", "with"})
       add(key, team_name(tenant, text(key)));
-    if (const auto found = competitions_.find(text("league")); found != competitions_.end())
-      add("league", found->second);
+    add("league", competition_name(text("league")));
     if (auto written = json::parse(text("phrase"), nullptr, false);
         written.contains("parameters")) {
       if (auto& parameters = written["parameters"]; parameters.contains("team"))
@@ -65,10 +65,10 @@ public:
       = (text("league").empty() ? own_season.substr(0, slash) : text("league"))
         + (text("season").empty() ? own_season.substr(slash) : '/' + text("season"));
     if (const auto number = fields.value("number", json{}); number.is_number())
-      if (const auto match = matches_.find({season, number.get<uint32_t>()});
-          match != matches_.end())
-        out["number"] = {{"home", team_name(tenant, match->second.first)},
-                         {"away", team_name(tenant, match->second.second)}};
+      if (const auto* match
+          = places_.match_of({"fixture-manager/" + season, {}, number.get<uint32_t>()}))
+        out["number"] = {{"home", team_name(tenant, match->home())},
+                         {"away", team_name(tenant, match->away())}};
     return out;
   }
 
@@ -81,48 +81,50 @@ public:
       = team_name(std::string{pyramid_of(key)}, message.substr(last, message.size() - last - 1));
     if (!team.empty())
       message.replace(last, std::string::npos, team + '.');
-    if (const auto found = competitions_.find(key); found != competitions_.end())
-      message.replace(0, key.size(), found->second);
+    if (const auto name = competition_name(key); !name.empty())
+      message.replace(0, key.size(), name);
     return message;
   }
 
 private:
   std::string team_name(const std::string& tenant, const std::string& team) const {
-    const auto found = directory_.team_names.find({tenant, team});
-    return found == directory_.team_names.end() ? std::string{} : found->second;
+    const auto found = places_.directory().team_names.find({tenant, team});
+    return found == places_.directory().team_names.end() ? std::string{} : found->second;
   }
 
-  const people_directory& directory_;
-  std::map<std::string, std::string> competitions_;
-  /// The keys of the home and away teams, by season and match number.
-  std::map<std::pair<std::string, uint32_t>, std::pair<std::string, std::string>> matches_;
+  /// The latest season's name prevails.
+  std::string competition_name(const std::string& key) const {
+    if (const auto at = seasons_.find(key); at != seasons_.end())
+      for (const auto& address : at->second)
+        if (const auto& name = places_.season_of({address, {}})->league_name(); !name.empty())
+          return name;
+    return {};
+  }
+
+  place_reader& places_;
+  /// The addresses of each competition's seasons, the latest first.
+  std::map<std::string, std::set<std::string, std::greater<>>> seasons_;
 };
 
 } // namespace
 
-tl::expected<void, refusal> add_export_names(const storage::store& from,
-                                             const people_directory& directory, json& exported) {
-  constexpr std::string_view prefix = "fixture-manager/";
-  key_names names{directory};
-  auto done = visit_states<actors::FixtureManagerState>(
-    from, directory.tenants, prefix, [&](auto&, const std::string& address, const auto& season) {
-      names.add_season(address.substr(prefix.size()), season);
-    });
-  if (!done)
-    return done;
-  const auto& pyramid = directory.tenants.front();
+std::string league_name(const storage::store& from, place_reader& places) {
+  const auto& pyramid = places.directory().tenants.front();
   const auto league
     = actors::league_of(nodes::read_state_of<actors::PyramidState>(from, "pyramid/" + pyramid)
                           .value_or(actors::PyramidState{}),
                         pyramid);
   const auto& name = league.settings().name();
-  exported["league_name"] = name.empty() ? names.first_competition() : name;
-  for (auto& record : exported["records"])
+  return name.empty() ? key_names{places}.first_competition() : name;
+}
+
+void add_export_names(place_reader& places, nlohmann::json& records) {
+  const key_names names{places};
+  for (auto& record : records)
     if (record.contains("fields"))
       record["names"] = names.names_in(record);
     else if (is_account_message(record.value("type", "")))
       record["names"] = {{"text", names.with_names(record.value("text", ""))}};
-  return {};
 }
 
 } // namespace touchline::people

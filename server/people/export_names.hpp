@@ -1,17 +1,18 @@
 // The names that the keys in a person's export stand for.
 #pragma once
 
-#include "server/people/people_directory.hpp"
+#include "server/people/mention_places.hpp"
 
 #include <nlohmann/json.hpp>
 
 namespace touchline::people {
 
-/// Adds `league_name` to an export, and `names` to its records that contain keys. By field, `names`
+/// A league that was never described goes by the name of its first competition.
+std::string league_name(const storage::store& from, place_reader& places);
+
+/// Adds `names` to those of an export's records that contain keys. By field, `names`
 /// has the name of a team or competition, the `home` and `away` teams of a match, or a text that
 /// the server wrote with names in place of its keys.
-tl::expected<void, refusal> add_export_names(const storage::store& from,
-                                             const people_directory& directory,
-                                             nlohmann::json& exported);
+void add_export_names(place_reader& places, nlohmann::json& records);
 
 } // namespace touchline::people

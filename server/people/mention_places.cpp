@@ -3,6 +3,7 @@
 #include "messages/runtime/text.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/people/account_holders.hpp"
+#include "server/views/people_view.hpp"
 
 #include <algorithm>
 #include <array>
@@ -114,9 +115,8 @@ const actors::FixtureManagerState* place_reader::season_of(const nodes::text_pla
     return nullptr;
   const auto address = "fixture-manager" + place.address.substr(place.address.find('/'));
   const auto [at, is_new] = seasons_.try_emplace(address);
-  if (is_new)
-    at->second = nodes::read_state_of<actors::FixtureManagerState>(from_, address)
-                   .value_or(actors::FixtureManagerState{});
+  if (is_new && !nodes::read_outline(from_, directory_.views.get(), address, at->second))
+    at->second.Clear();
   return &at->second;
 }
 
@@ -129,10 +129,7 @@ const Fixture* place_reader::match_of(const nodes::text_place& place) {
 }
 
 phrase place_reader::subject_of(const std::string& tenant, const nodes::text_place& place) {
-  const auto name_of = [&](const std::string& team) {
-    const auto at = directory_.team_names.find({tenant, team});
-    return at == directory_.team_names.end() || at->second.empty() ? team : at->second;
-  };
+  const auto name_of = [&](const std::string& team) { return directory_.team_name(tenant, team); };
   if (const auto* match = match_of(place))
     return phrase("place.versus", "{home} v {away}",
                   {{"home", name_of(match->home())}, {"away", name_of(match->away())}});

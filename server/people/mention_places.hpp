@@ -3,6 +3,7 @@
 
 #include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/runtime/identity/identity.pb.h"
+#include "nodes/erasure/stored_texts.hpp"
 #include "server/people/people_directory.hpp"
 
 #include <map>
@@ -26,14 +27,15 @@ public:
   /// An account's present name; empty if it has none.
   std::string name_of_account(const std::string& account);
 
-  const std::string& time_zone() const { return directory_.time_zone; }
-
-private:
   const actors::AccountRights& rights_of(const std::string& account);
 
-  /// Null unless the place is in a season.
+  /// Null unless the place is in a season, or in one of its matches.
   const actors::FixtureManagerState* season_of(const nodes::text_place& place);
   const Fixture* match_of(const nodes::text_place& place);
+
+  const people_directory& directory() const { return directory_; }
+
+private:
   phrase subject_of(const std::string& tenant, const nodes::text_place& place);
 
   const storage::store& from_;

@@ -41,19 +41,21 @@ bool was_in_any(const person& who, const std::string& tenant, const std::set<std
 class mention_reader {
 public:
   mention_reader(place_reader& places, const people_directory& directory, const person& who,
-                 const std::string& tenant, const ErasureSubject& subject)
+                 const std::string& tenant, const nodes::person_traces& traces)
     : places_{places},
       directory_{directory},
       who_{who},
       tenant_{tenant},
-      subject_{subject},
+      subject_{traces.subject},
+      sightings_{traces.sightings},
       namesakes_{namesakes_of(directory, who)} {}
 
-  void read(const std::vector<std::string>& also, std::vector<mention>& out) {
+  void read(const std::vector<nodes::stored_text>& texts, const std::vector<std::string>& also,
+            std::vector<mention>& out) {
     add_own_words(also);
     add_other_people();
     std::vector<mention> unkeyed;
-    for (const auto& text : directory_.texts.at(tenant_))
+    for (const auto& text : texts)
       if (auto found = is_candidate(text) ? judge(text) : std::nullopt)
         (is_struck_class(text.kind) || !text.holder.empty() ? out : unkeyed)
           .push_back(std::move(*found));
@@ -85,24 +87,27 @@ private:
     }
     for (const auto& words : also)
       finder_.add(words, word_match::further_words);
-    const auto& sightings = directory_.sightings.at(tenant_);
-    for (const auto& x : sightings)
+    for (const auto& x : sightings_)
       for (const auto& detail : x.details)
         if (detail.size() >= nodes::min_searched_detail_bytes
             && identifies(subject_, {x.id, x.name, x.group})) {
           finder_.add(detail, word_match::detail);
           sharers_.try_emplace(comparable_name(detail));
         }
-    for (const auto& x : sightings)
+    for (const auto& x : sightings_)
       for (const auto& detail : x.details)
         if (const auto at = sharers_.find(comparable_name(detail)); at != sharers_.end())
-          if (const auto* other = holder_of(x.id); other && !has_key_id(who_, tenant_, x.id))
+          if (const auto* other = has_key_id(who_, tenant_, x.id) ? nullptr : holder_of(x.id))
             at->second.push_back(other);
   }
 
   /// An account that is called "Al, father of Jo Lee" does not have a name of its own.
   void add_other_people() {
-    for (const auto& other : directory_.people) {
+    std::set<std::string> similar;
+    for (const auto& x : sightings_)
+      similar.insert(x.name);
+    for (const auto* bearer : bearers_of(directory_, similar)) {
+      const auto& other = *bearer;
       if (std::ranges::count(who_.ids, other.id) > 0)
         continue;
       for (const auto& name : all_names(other)) {
@@ -243,6 +248,7 @@ private:
   const person& who_;
   const std::string& tenant_;
   const ErasureSubject& subject_;
+  const std::vector<nodes::person_sighting>& sightings_;
   std::vector<const person*> namesakes_;
   name_finder finder_;
   /// The single words of the person's names.
@@ -255,15 +261,8 @@ private:
 } // namespace
 
 std::vector<const person*> namesakes_of(const people_directory& directory, const person& who) {
-  std::set<std::string> names;
-  for (const auto& name : all_names(who))
-    names.insert(comparable_name(name));
-  const auto is_own_name = [&names](const auto& x) { return names.contains(comparable_name(x)); };
-  std::vector<const person*> out;
-  for (const auto& other : directory.people)
-    if (std::ranges::count(who.ids, other.id) == 0
-        && std::ranges::any_of(all_names(other), is_own_name))
-      out.push_back(&other);
+  auto out = bearers_of(directory, all_names(who));
+  std::erase_if(out, [&who](const person* x) { return std::ranges::count(who.ids, x->id) > 0; });
   return out;
 }
 
@@ -271,12 +270,13 @@ mention_list find_mentions(const storage::store& from, const people_directory& d
                            const person& who, const std::vector<std::string>& also) {
   mention_list out;
   place_reader places{from, directory};
-  for (const auto& [tenant, sightings] : directory.sightings) {
-    auto& subject = out.subjects[tenant];
-    subject = nodes::make_subject("mentions", query_for(tenant, who, also), sightings);
-    nodes::complete_subject(subject, sightings);
-    subject.set_searches_accounts(true);
-    mention_reader{places, directory, who, tenant, subject}.read(also, out.mentions);
+  for (const auto& tenant : directory.tenants) {
+    auto traces = traces_of(directory, tenant, who, also);
+    traces.subject.set_searches_accounts(true);
+    out.subjects[tenant] = traces.subject;
+    out.texts.push_back(std::make_shared<std::vector<nodes::stored_text>>(texts_of(traces.traces)));
+    mention_reader{places, directory, who, tenant, traces}.read(*out.texts.back(), also,
+                                                                out.mentions);
   }
   std::ranges::sort(out.mentions, {}, [](const mention& x) {
     return std::tuple{x.action == mention_action::keep, x.match == word_match::part_of_name,

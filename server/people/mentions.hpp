@@ -2,11 +2,13 @@
 // list.
 #pragma once
 
+#include "nodes/erasure/stored_texts.hpp"
 #include "server/people/name_finder.hpp"
 #include "server/people/people_directory.hpp"
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -17,7 +19,7 @@ inline constexpr size_t max_listed_mentions = 2'000;
 
 enum class mention_action : uint8_t { keep, remove_name, remove };
 
-/// It refers to the directory that it was found in.
+/// It refers to its list, and to the directory that it was found in.
 struct mention {
   /// Stays the same for as long as the text does.
   std::string id;
@@ -42,6 +44,8 @@ struct mention_list {
   std::vector<mention> mentions;
   /// By tenant: how the runtime recognises the person, with all of their details.
   std::map<std::string, ErasureSubject> subjects;
+  /// What the mentions point to.
+  std::vector<std::shared_ptr<const std::vector<nodes::stored_text>>> texts;
 };
 
 /// Everybody else who has or had one of the person's names.

@@ -6,11 +6,11 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/records/tenant_addresses.hpp"
 #include "nodes/tenants/tenant_locks.hpp"
-#include "nodes/tenants/tenant_rules.hpp"
-#include "server/people/recorded_links.hpp"
+#include "server/people/known_people.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>
@@ -61,12 +61,18 @@ private:
   std::map<tenant_key, size_t> places_;
 };
 
-/// A name without a key belongs to whoever has a key and that name, as it does for erasure.
-void add_unkeyed(std::vector<person>& people, std::vector<person> unkeyed) {
-  std::map<std::string, std::set<size_t>> bearers;
+name_index index_names(const std::vector<person>& people) {
+  name_index out(people.size());
   for (size_t i = 0; i < people.size(); ++i)
     for (const auto& name : all_names(people[i]))
-      bearers[comparable_name(name)].insert(i);
+      if (auto& bearers = out[comparable_name(name)]; bearers.empty() || bearers.back() != i)
+        bearers.push_back(i);
+  return out;
+}
+
+/// A name without a key belongs to whoever has a key and that name, as it does for erasure.
+void add_unkeyed(std::vector<person>& people, std::vector<person> unkeyed) {
+  const auto bearers = index_names(people);
   for (auto& named : unkeyed) {
     const auto found = bearers.find(comparable_name(named.name));
     if (found == bearers.end()) {
@@ -83,16 +89,51 @@ void add_unkeyed(std::vector<person>& people, std::vector<person> unkeyed) {
   }
 }
 
-void flag_duplicates(std::vector<person>& people, const recorded_links& links) {
-  std::map<std::pair<std::string, std::string>, std::vector<person*>> alike;
+bool are_likely_duplicates(const known_people& known, const person& a, const person& b) {
+  if (&a == &b || a.date_of_birth.empty() || a.date_of_birth != b.date_of_birth
+      || comparable_name(a.name) != comparable_name(b.name))
+    return false;
+  for (const auto& x : a.keys)
+    for (const auto& y : b.keys)
+      if (known.different.contains({{x.tenant, x.id}, {y.tenant, y.id}})
+          || known.different.contains({{y.tenant, y.id}, {x.tenant, x.id}}))
+        return false;
+  return true;
+}
+
+void assemble_people(people_directory& directory) {
+  auto known = people_in_records(directory);
+  record_sets sets{std::move(known.keyed)};
+  for (const auto* links : {&known.carried, &known.merged})
+    for (const auto& [former, present] : *links)
+      sets.join(former, present);
+  auto& people = directory.people = sets.take_people();
+  add_unkeyed(people, std::move(known.unkeyed));
+  std::ranges::sort(people, {}, [](const person& x) { return std::tie(x.name, x.id); });
+  directory.names = index_names(people);
+  directory.team_names = std::move(known.team_names);
   for (auto& who : people)
-    if (!who.date_of_birth.empty())
-      alike[{comparable_name(who.name), who.date_of_birth}].push_back(&who);
-  for (const auto& [key, group] : alike)
-    for (auto* a : group)
-      for (const auto* b : group)
-        if (a != b && !are_recorded_as_different(links, *a, *b))
-          a->duplicates.push_back(b->id);
+    for (const auto other : directory.names.at(comparable_name(who.name)))
+      if (are_likely_duplicates(known, who, people[other]))
+        who.duplicates.push_back(people[other].id);
+}
+
+/// Each of the people once, in the directory's order.
+std::vector<const person*> people_at(const people_directory& directory,
+                                     std::vector<size_t> places) {
+  std::ranges::sort(places);
+  std::vector<const person*> out;
+  for (const auto place : places)
+    if (out.empty() || out.back() != &directory.people[place])
+      out.push_back(&directory.people[place]);
+  return out;
+}
+
+/// Most leagues have a team manager, which saves listing their entities.
+storage::result<bool> has_entities(const storage::store& from, const std::string& tenant) {
+  if (from.last_position("team-manager/" + tenant).value_or(0) > 0)
+    return true;
+  return nodes::addresses_of_tenant(from, tenant).map([](const auto& x) { return !x.empty(); });
 }
 
 /// Empty if the league has none, or has no teams.
@@ -103,17 +144,22 @@ std::string stored_time_zone(const storage::store& from, const std::string& leag
 
 } // namespace
 
+std::string people_directory::team_name(const std::string& tenant, const std::string& team) const {
+  const auto at = team_names.find({tenant, team});
+  return at == team_names.end() || at->second.empty() ? team : at->second;
+}
+
 tl::expected<std::vector<std::string>, refusal> tenants_of_league(const storage::store& from,
                                                                   const std::string& league) {
   if (auto wrong = check_key(field_names::league_key, league))
     return refuse(INVALID_ARGUMENT, *wrong);
   const std::string tenant{pyramid_of(league)};
-  const auto addresses = nodes::addresses_of_tenant(from, tenant);
-  if (!addresses)
-    return tl::unexpected{actors::to_refusal(addresses.error())};
+  const auto exists = has_entities(from, tenant);
+  if (!exists)
+    return tl::unexpected{actors::to_refusal(exists.error())};
   if (auto whole = nodes::check_not_loading(from, tenant); !whole)
     return tl::unexpected{std::move(whole.error())};
-  if (addresses->empty())
+  if (!*exists)
     return refuse(
       NOT_FOUND,
       phrase("people.no-league", "There is no league with the key \"{key}\".", {{"key", tenant}}));
@@ -125,32 +171,34 @@ tl::expected<people_directory, refusal> read_directory(const storage::store& fro
   auto tenants = tenants_of_league(from, league);
   if (!tenants)
     return tl::unexpected{std::move(tenants.error())};
-  auto traces = read_traces(from, *tenants);
-  if (!traces)
-    return tl::unexpected{actors::to_refusal(traces.error())};
-  const auto links = read_links(from, *tenants);
-  if (!links)
-    return tl::unexpected{links.error()};
+  people_directory out;
+  out.tenants = std::move(*tenants);
+  return update_directory(out, from).map([&out] { return std::move(out); });
+}
+
+tl::expected<void, refusal> update_directory(people_directory& directory,
+                                             const storage::store& from) {
+  auto has_changed = false;
+  for (const auto& tenant : directory.tenants) {
+    const auto changed = directory.records[tenant].update(tenant, from, directory.views.get());
+    if (!changed)
+      return tl::unexpected{changed.error()};
+    has_changed = has_changed || *changed;
+  }
+  if (has_changed)
+    assemble_people(directory);
+  directory.time_zone = stored_time_zone(from, directory.tenants.front());
   // A load may have begun since.
-  if (auto whole = nodes::check_not_loading(from, tenants->front()); !whole)
-    return tl::unexpected{std::move(whole.error())};
-  record_sets sets{std::move(traces->keyed)};
-  for (const auto& [former, present] : traces->carried)
-    sets.join(former, present);
-  for (const auto& [merged, kept] : links->merged)
-    sets.join(merged, kept);
-  auto people = sets.take_people();
-  add_unkeyed(people, std::move(traces->unkeyed));
-  std::ranges::sort(people, [](const person& a, const person& b) {
-    return std::tie(a.name, a.id) < std::tie(b.name, b.id);
-  });
-  flag_duplicates(people, *links);
-  auto time_zone = stored_time_zone(from, tenants->front());
-  for (auto& who : people)
-    who.time_zone = time_zone;
-  return people_directory{std::move(*tenants),           std::move(people),
-                          std::move(traces->team_names), std::move(traces->sightings),
-                          std::move(traces->texts),      std::move(time_zone)};
+  return nodes::check_not_loading(from, directory.tenants.front());
+}
+
+std::vector<const person*> bearers_of(const people_directory& directory,
+                                      const std::set<std::string>& names) {
+  std::vector<size_t> found;
+  for (const auto& name : names)
+    if (const auto at = directory.names.find(comparable_name(name)); at != directory.names.end())
+      found.insert(found.end(), at->second.begin(), at->second.end());
+  return people_at(directory, std::move(found));
 }
 
 const person* find_by_id(const people_directory& directory, const std::string& id) {
@@ -162,14 +210,8 @@ const person* find_by_id(const people_directory& directory, const std::string& i
 
 /// Someone who may be either of two different people is joined to neither.
 std::vector<person> find_by_name(const people_directory& directory, std::string_view name) {
-  const auto wanted = comparable_name(name);
-  std::vector<const person*> bearers;
-  for (const auto& who : directory.people)
-    if (std::ranges::any_of(all_names(who),
-                            [&wanted](const auto& x) { return comparable_name(x) == wanted; }))
-      bearers.push_back(&who);
   std::vector<person> out;
-  for (const auto* who : bearers) {
+  for (const auto* who : bearers_of(directory, {std::string{name}})) {
     const auto same = std::ranges::find_if(out, [who](const person& x) {
       return std::ranges::count(x.duplicates, who->id) > 0
              && x.duplicates.size() == who->duplicates.size();
@@ -204,14 +246,16 @@ person with_records(const people_directory& directory, person who,
   return who;
 }
 
-bool matches_search(const person& who, std::string_view search) {
+std::vector<const person*> search_by_name(const people_directory& directory,
+                                          std::string_view search) {
   const auto starts = folded_words(search);
-  return std::ranges::any_of(all_names(who), [&starts](const std::string& name) {
-    const auto words = folded_words(name);
-    return std::ranges::all_of(starts, [&words](const std::string& start) {
-      return std::ranges::any_of(words, [&start](const auto& x) { return x.starts_with(start); });
-    });
-  });
+  std::vector<size_t> found;
+  for (const auto& entry : directory.names)
+    if (std::ranges::all_of(starts, [&name = entry.first](const std::string& x) {
+          return name.starts_with(x) || name.find(' ' + x) != std::string::npos;
+        }))
+      found.insert(found.end(), entry.second.begin(), entry.second.end());
+  return people_at(directory, std::move(found));
 }
 
 } // namespace touchline::people

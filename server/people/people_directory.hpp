@@ -3,27 +3,37 @@
 #pragma once
 
 #include "messages/runtime/error.hpp"
-#include "server/people/league_traces.hpp"
+#include "server/people/person.hpp"
+#include "server/people/tenant_records.hpp"
 
 #include <map>
+#include <memory>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 namespace touchline::people {
 
+/// For each `comparable_name`, the positions of the people who have or had it.
+using name_index = std::unordered_map<std::string, std::vector<size_t>>;
+
 struct people_directory {
+  /// A team's name, or its key if it has none.
+  std::string team_name(const std::string& tenant, const std::string& team) const;
+
   /// The league's key, followed by those of the leagues that have joined it.
   std::vector<std::string> tenants;
   /// Sorted by name, then by id.
   std::vector<person> people;
   std::map<tenant_key, std::string> team_names;
-  /// By tenant, as from `read_sightings`.
-  std::map<std::string, std::vector<nodes::person_sighting>> sightings;
+  name_index names;
   /// By tenant.
-  std::map<std::string, std::vector<nodes::stored_text>> texts;
+  std::map<std::string, tenant_records> records;
   /// The league's time zone. Empty if it has none.
   std::string time_zone{};
+  /// Null outside a gateway, where everything is read from the store.
+  std::shared_ptr<view_reader> views{};
 };
 
 /// The directory's `tenants` alone, which reads no records.
@@ -35,6 +45,14 @@ tl::expected<std::vector<std::string>, refusal> tenants_of_league(const storage:
 /// there is no such league.
 tl::expected<people_directory, refusal> read_directory(const storage::store& from,
                                                        const std::string& league);
+
+/// Brings a directory up to date for its `tenants`; see `tenant_records::update`.
+tl::expected<void, refusal> update_directory(people_directory& directory,
+                                             const storage::store& from);
+
+/// Everyone who has or had one of these names, in the directory's order.
+std::vector<const person*> bearers_of(const people_directory& directory,
+                                      const std::set<std::string>& names);
 
 /// Takes any of a person's ids, or the name of their own account. Null if there is nobody.
 const person* find_by_id(const people_directory& directory, const std::string& id);
@@ -50,7 +68,8 @@ std::vector<std::string> duplicates_listed_with(const people_directory& director
 person with_records(const people_directory& directory, person who,
                     const std::vector<std::string>& ids);
 
-/// Whether each word of `search` begins a word of one of the person's names.
-bool matches_search(const person& who, std::string_view search);
+/// The people with a name in which each word of `search` begins a word.
+std::vector<const person*> search_by_name(const people_directory& directory,
+                                          std::string_view search);
 
 } // namespace touchline::people

@@ -62,8 +62,6 @@ struct person {
   int64_t left_ms = 0;
   /// The ids of other people with the same name and date of birth, unless recorded as different.
   std::vector<std::string> duplicates;
-  /// Their league's time zone, in which times are shown as dates. Empty for UTC.
-  std::string time_zone{};
 };
 
 /// Equal for names that differ only in case, accents, punctuation or the order of words.

@@ -84,7 +84,8 @@ tl::expected<std::vector<Erasure>, refusal> erasures_to_order(nodes::league_acce
   for (const auto& tenant : tenants) {
     auto query = query_for(tenant, who, request.also);
     query.shared_ids.insert(query.shared_ids.end(), links->begin(), links->end());
-    auto& erasure = out.emplace_back(nodes::erasure_of(query, directory.sightings.at(tenant)));
+    auto& erasure = out.emplace_back(
+      nodes::erasure_of(query, directory.records.at(tenant).traces.about(query).sightings));
     erasure.set_ordered_by(request.by.account);
     for (const auto& key : who.keys)
       if (key.kind == key_kind::account && key.tenant == tenant)
@@ -101,10 +102,15 @@ tl::expected<std::vector<Erasure>, refusal> erasures_to_order(nodes::league_acce
 tl::expected<nodes::person_survey, refusal> survey(const storage::store& from,
                                                    const people_directory& directory,
                                                    const person& who,
-                                                   const std::vector<std::string>& also) {
+                                                   const std::vector<std::string>& also,
+                                                   std::string_view type) {
   nodes::person_survey out;
-  for (const auto& [tenant, sightings] : directory.sightings) {
-    auto found = nodes::survey_person(from, query_for(tenant, who, also), sightings);
+  for (const auto& [tenant, records] : directory.records) {
+    const auto query = query_for(tenant, who, also);
+    const auto traces = records.traces.about(query);
+    auto found = type.empty()
+                   ? nodes::survey_person(from, query, traces.sightings)
+                   : nodes::survey_person(from, query, traces.sightings, traces.entities(type));
     if (!found)
       return tl::unexpected{actors::to_refusal(found.error())};
     out.names.merge(found->names);

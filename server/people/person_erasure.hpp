@@ -14,11 +14,12 @@ namespace touchline::people {
 
 /// Everything that is stored about a person in all of the league's tenants, as one survey without
 /// its `erasure`. `also` has further words for which free text is struck. It reads all of the
-/// league's records.
+/// league's records, or with a `type` only the entities that have such a message about the person.
 tl::expected<nodes::person_survey, refusal> survey(const storage::store& from,
                                                    const people_directory& directory,
                                                    const person& who,
-                                                   const std::vector<std::string>& also = {});
+                                                   const std::vector<std::string>& also = {},
+                                                   std::string_view type = {});
 
 struct erasure_request {
   /// Further words for which free text is struck, such as a nickname.

@@ -1,9 +1,6 @@
 // A copy of everything that a league stores about one person.
 #pragma once
 
-#include "server/people/people_directory.hpp"
-#include "server/people/person_json.hpp"
-
 #include <nlohmann/json.hpp>
 
 #include <set>
@@ -24,10 +21,13 @@ tl::expected<nlohmann::json, refusal> export_person(const storage::store& from,
                                                     const std::set<std::string>& included = {});
 
 /// For an administrator: an export without `records`, but with `mentions` and `namesakes`. Its
-/// texts are all that are probably about the person.
-tl::expected<nlohmann::json, refusal> describe_person(const storage::store& from,
-                                                      const people_directory& directory,
-                                                      const person& who, int64_t now_ms);
+/// texts are all that are probably about the person. It reads only the entities that have them.
+tl::expected<PersonDetails, refusal> describe_person(const storage::store& from,
+                                                     const people_directory& directory,
+                                                     const person& who, int64_t now_ms);
+
+/// In the form of an export.
+nlohmann::json details_json(const PersonDetails& details);
 
 /// An export as one HTML page that needs no other file. `language` is a tag such as "de".
 std::string export_html(const nlohmann::json& exported, std::string_view language);
@@ -36,3 +36,4 @@ std::string export_html(const nlohmann::json& exported, std::string_view languag
 std::string export_text(const nlohmann::json& exported);
 
 } // namespace touchline::people
+#include "server/people/person_messages.hpp"

@@ -24,6 +24,11 @@ nodes::person_query query_for(const std::string& tenant, const person& who,
   return query;
 }
 
+nodes::person_traces traces_of(const people_directory& directory, const std::string& tenant,
+                               const person& who, const std::vector<std::string>& also) {
+  return directory.records.at(tenant).traces.about(query_for(tenant, who, also));
+}
+
 std::string replacement_for(const person& who) {
   return std::string{who.roles.contains("player") ? removed_player : removed_person};
 }

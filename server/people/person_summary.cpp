@@ -1,17 +1,12 @@
 #include "server/people/person_summary.hpp"
 
-#include "actors/league/fixture_manager/fixture_manager.pb.h"
 #include "actors/league/match_desk/suspensions.hpp"
 #include "actors/league/referee_manager/referee_manager.pb.h"
 #include "actors/league/site/site.pb.h"
 #include "actors/league/stats_manager/stats_manager.pb.h"
-#include "actors/league/transfer_manager/transfer_manager.hpp"
-#include "actors/runtime/identity/identity.pb.h"
 #include "messages/runtime/person_matcher.hpp"
-#include "messages/runtime/pseudonym.hpp"
-#include "server/people/entity_replay.hpp"
-#include "server/people/league_states.hpp"
-#include "server/people/person_erasure.hpp"
+#include "server/people/person_query.hpp"
+#include "server/views/people_view.hpp"
 
 #include <algorithm>
 
@@ -24,17 +19,14 @@ using nlohmann::json;
 /// Reads one tenant's part of a summary.
 class summary_reader {
 public:
-  summary_reader(const storage::store& from, const people_directory& directory, const person& who,
+  summary_reader(const storage::store& from, place_reader& places, const person& who,
                  const std::string& tenant, json& out)
     : from_{from},
-      directory_{directory},
+      places_{places},
       who_{who},
       tenant_{tenant},
-      out_{out} {
-    const auto& sightings = directory.sightings.at(tenant);
-    subject_ = nodes::make_subject("summary", query_for(tenant, who, {}), sightings);
-    nodes::complete_subject(subject_, sightings);
-  }
+      out_{out},
+      traces_{traces_of(places.directory(), tenant, who)} {}
 
   tl::expected<void, refusal> read() {
     add_accounts();
@@ -42,43 +34,44 @@ public:
       .and_then([this] { return each("stats-manager/", &summary_reader::add_goals); })
       .and_then([this] { return each("site/", &summary_reader::add_privacy); })
       .and_then([this] { return each("referee-manager/", &summary_reader::add_unavailable); })
-      .and_then([this] { return add_transfers().map_error(actors::to_refusal); });
+      .and_then([this] { return add_transfers(); });
   }
 
 private:
   template <class State>
   tl::expected<void, refusal> each(std::string_view prefix,
                                    void (summary_reader::*add)(const State&)) {
-    return visit_states<State>(from_, {tenant_}, prefix,
-                               [&](auto&, const std::string& address, const State& state) {
-                                 season_key_ = address.substr(prefix.size());
-                                 (this->*add)(state);
-                               });
+    for (const auto& [address, remains] : entities_) {
+      // A deleted entity can still have the person in its tombstone.
+      if (!address.starts_with(prefix) || from_.last_position(address) == 0U)
+        continue;
+      State state;
+      if (auto done = nodes::read_outline(from_, places_.directory().views.get(), address, state);
+          !done)
+        return done;
+      season_key_ = address.substr(prefix.size());
+      (this->*add)(state);
+    }
+    return {};
   }
 
   bool is_meant(const std::string& id, const std::string& name, const std::string& team) const {
-    return identifies(subject_, {id, name, team});
+    return identifies(traces_.subject, {id, name, team});
   }
 
   std::string team_name(const std::string& team) const {
-    const auto found = directory_.team_names.find({tenant_, team});
-    return found == directory_.team_names.end() || found->second.empty() ? team : found->second;
+    return places_.directory().team_name(tenant_, team);
   }
 
   /// Adds a row about the season that is being read, and about one of its matches unless `number`
   /// is 0.
   void add_row(const char* list, uint32_t number, const json& fields) {
-    if (const auto address = "fixture-manager/" + season_key_; address != season_address_) {
-      season_ = nodes::read_state_of<actors::FixtureManagerState>(from_, address)
-                  .value_or(actors::FixtureManagerState{});
-      season_address_ = address;
-    }
+    const nodes::text_place place{"fixture-manager/" + season_key_, {}, number};
+    const auto& name = places_.season_of(place)->league_name();
     const auto slash = season_key_.find('/');
-    json row{{"competition",
-              season_.league_name().empty() ? season_key_.substr(0, slash) : season_.league_name()},
+    json row{{"competition", name.empty() ? season_key_.substr(0, slash) : name},
              {"season", season_key_.substr(slash + 1)}};
-    const auto match = std::ranges::find(season_.fixtures(), number, &Fixture::number);
-    if (match != season_.fixtures().end())
+    if (const auto* match = places_.match_of(place))
       row.update({{"date", match->date()},
                   {"home", team_name(match->home())},
                   {"away", team_name(match->away())}});
@@ -161,10 +154,7 @@ private:
     for (const auto& key : who_.keys) {
       if (key.kind == key_kind::player || key.tenant != tenant_)
         continue;
-      const auto rights
-        = nodes::read_state_of<actors::IdentityState>(from_, account_address(key.id))
-            .value_or(actors::IdentityState{})
-            .rights();
+      const auto& rights = places_.rights_of(key.id);
       json row{{"account", key.id}, {"status", "FORMER"}};
       if (!rights.name().empty() && is_meant(key.id, rights.name(), {})) {
         row.update({{"status", rights.suspended() ? "SUSPENDED" : "ACTIVE"},
@@ -177,53 +167,46 @@ private:
     }
   }
 
-  /// The state keeps only the latest transfers.
-  storage::result<void> add_transfers() {
-    std::map<std::string, size_t> rows;
-    const auto note = [&](const TransferDetails& x) {
-      if (!is_meant(x.player().player(), x.player().name(), {}))
-        return;
-      auto& list = out_["transfers"];
-      const auto has_ended = x.state() == COMPLETED || x.state() == CANCELLED;
-      list[rows.try_emplace(x.transfer(), list.size()).first->second]
-        = {{"date", x.date()},
-           {"from_team", team_name(x.from_team())},
-           {"to_team", team_name(x.to_team())},
-           {"status", has_ended ? TransferState_Name(x.state()) : "PENDING"}};
-    };
-    uint64_t ended = 0;
-    return replay_entity<actors::transfer_manager>(
-      from_, "transfer-manager/" + tenant_, [&](const auto& state, int64_t) {
-        for (const auto& x : state.open())
-          note(x.details());
-        const auto before = std::exchange(ended, state.completed() + state.cancelled());
-        const auto added = std::min(static_cast<int>(ended - before), state.closed_size());
-        std::for_each(state.closed().end() - added, state.closed().end(), note);
-      });
+  tl::expected<void, refusal> add_transfers() {
+    for (const auto& [address, remains] : entities_)
+      for (const auto& x :
+           places_.directory().records.at(tenant_).entities.at(address).transfers()) {
+        if (!x.has_player())
+          return refuse(DAMAGED,
+                        "The records of " + address
+                          + " cannot be replayed. Ask the server's operator to check its log.");
+        const auto has_ended = x.state() == COMPLETED || x.state() == CANCELLED;
+        if (is_meant(x.player().player(), x.player().name(), {}))
+          out_["transfers"].push_back(
+            {{"date", x.date()},
+             {"from_team", team_name(x.from_team())},
+             {"to_team", team_name(x.to_team())},
+             {"status", has_ended ? TransferState_Name(x.state()) : "PENDING"}});
+      }
+    return {};
   }
 
   const storage::store& from_;
-  const people_directory& directory_;
+  place_reader& places_;
   const person& who_;
   const std::string& tenant_;
   json& out_;
-  ErasureSubject subject_;
+  const nodes::person_traces traces_;
+  const nodes::tenant_entities entities_ = traces_.entities();
   /// "DIVISION/SEASON" of the entity that is being read.
   std::string season_key_;
-  std::string season_address_;
-  actors::FixtureManagerState season_;
 };
 
 } // namespace
 
-tl::expected<json, refusal> summary_of(const storage::store& from,
-                                       const people_directory& directory, const person& who) {
+tl::expected<json, refusal> summary_of(const storage::store& from, place_reader& places,
+                                       const person& who) {
   json out;
   for (const auto* list : {"transfers", "registrations", "line_ups", "goals", "cards",
                            "suspensions", "appointments", "unavailable", "accounts", "privacy"})
     out[list] = json::array();
-  for (const auto& tenant : directory.tenants)
-    if (auto done = summary_reader{from, directory, who, tenant, out}.read(); !done)
+  for (const auto& tenant : places.directory().tenants)
+    if (auto done = summary_reader{from, places, who, tenant, out}.read(); !done)
       return tl::unexpected{std::move(done.error())};
   return out;
 }

@@ -6,8 +6,8 @@
 #include "messages/runtime/accounts.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/records/stored_state.hpp"
-#include "nodes/tenants/tenant_rules.hpp"
 
 #include <set>
 

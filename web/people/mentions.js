@@ -65,7 +65,7 @@ export const copyChoices = (mentions, ticked, tick) =>
               value: ticked[x.id],
               change: value => tick(x.id, value)
             }),
-        (x.linked || ticked[x.id]) && x.in_copy !== x.text && p({}, texts.inCopy(x.in_copy))
+        (x.linked || ticked[x.id]) && x.in_copy !== x.text && p({}, texts.inCopy(x.in_copy ?? ''))
       ),
     x => x.id
   );

@@ -5,6 +5,7 @@
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/payload.hpp"
 #include "messages/runtime/pseudonym.hpp"
+#include "messages/runtime/queries.hpp"
 
 #include <google/protobuf/message.h>
 
@@ -30,6 +31,8 @@ record_parts::record_parts(const std::string& address, stored_visitor visitor)
   const auto kind = kind_of(address);
   if (const auto* found = installed_kinds().find(kind))
     prototype_ = found->create();
+  if (const auto event = prototype_ ? prototype_->event_message({}) : nullptr)
+    event_type_ = event->GetDescriptor();
   if (address.starts_with(account_address({})))
     owner_ = address.substr(kind.size() + 1);
 }
@@ -37,9 +40,12 @@ record_parts::record_parts(const std::string& address, stored_visitor visitor)
 bool record_parts::visit(Record& record) {
   auto is_changed = false;
   for (auto& event : *record.mutable_event())
-    is_changed |= visit_body(prototype_ ? prototype_->event_message(event) : nullptr, event);
+    if (is_wanted(event_type_, event))
+      is_changed |= visit_body(prototype_ ? prototype_->event_message(event) : nullptr, event);
   for (auto& sent : *record.mutable_outgoing())
-    is_changed |= visit_body(parse_message(sent.message(), sent.body()), *sent.mutable_body());
+    if (const auto* info = catalogue_data::find(sent.message());
+        !info || is_wanted(info->descriptor, sent.body()))
+      is_changed |= visit_body(parse_message(sent.message(), sent.body()), *sent.mutable_body());
   is_changed |= record.has_calls() && visit(*record.mutable_calls());
   if (record.deferred())
     deferred_[record.cause().id()] = record.cause().message();
@@ -68,10 +74,15 @@ bool record_parts::visit(DeadLetter& letter) {
 }
 
 bool record_parts::visit_state(const std::string& state) {
-  if (!prototype_)
+  if (!prototype_ || !is_wanted(prototype_->state_message().GetDescriptor(), state))
     return false;
   const std::unique_ptr<google::protobuf::Message> copy{prototype_->state_message().New()};
   return copy->ParseFromString(state) && visit_parts(*copy, owner_, visitor_.part);
+}
+
+bool record_parts::is_wanted(const google::protobuf::Descriptor* type,
+                             std::string_view bytes) const {
+  return !type || !visitor_.wants || visitor_.wants(*type, bytes);
 }
 
 bool record_parts::visit_body(std::unique_ptr<google::protobuf::Message> message,
@@ -87,7 +98,8 @@ bool record_parts::visit_body(std::unique_ptr<google::protobuf::Message> message
 bool record_parts::visit_answer(uint32_t number, StoredAnswer& answer) {
   const auto is_changed
     = !answer.text().empty() && visitor_.text(FREE_TEXT, *answer.mutable_text());
-  if (answer.body().empty())
+  const auto* info = answer.code() == OK ? catalogue_data::find(number) : nullptr;
+  if (answer.body().empty() || (info && !is_wanted(info->reply_descriptor, answer.body())))
     return is_changed;
   // The body of a refusal is its text as a phrase.
   auto reply = answer.code() == OK ? parse_reply(number, answer.body()) : nullptr;
@@ -103,7 +115,7 @@ std::set<std::string> unclassified_stored_fields() {
       add_unclassified_fields(*event->GetDescriptor(), out);
   }
   for (const auto& info : catalogue_data::messages()) {
-    if (info.mode == message_mode::read && !is_stored_read(info))
+    if (is_query(info) || (info.mode == message_mode::read && !is_stored_read(info)))
       continue;
     add_unclassified_fields(*info.descriptor, out);
     if (info.reply_descriptor)

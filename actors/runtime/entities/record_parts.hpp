@@ -14,11 +14,13 @@
 
 namespace touchline::actors {
 
-/// Both functions return whether they changed what they were given.
+/// `part` and `text` return whether they changed what they were given.
 struct stored_visitor {
   part_visitor part;
   /// Gets error texts as FREE_TEXT, and bodies of unknown type as DERIVED_TEXT.
   std::function<bool(Personal kind, std::string& text)> text;
+  /// If it is set, it gets a message's bytes first, and can save parsing them by returning false.
+  std::function<bool(const google::protobuf::Descriptor& type, std::string_view bytes)> wants = {};
 };
 
 /// Visits one entity's stored values. Each `visit` returns whether the value was changed.
@@ -35,11 +37,14 @@ public:
   bool visit_state(const std::string& state);
 
 private:
+  /// `type` is null if it is not known.
+  bool is_wanted(const google::protobuf::Descriptor* type, std::string_view bytes) const;
   bool visit_body(std::unique_ptr<google::protobuf::Message> message, std::string& bytes);
   bool visit_answer(uint32_t number, StoredAnswer& answer);
 
   /// Null for a kind that this application does not have.
   std::unique_ptr<entity> prototype_;
+  const google::protobuf::Descriptor* event_type_ = nullptr;
   /// The account whose entity this is, if it is one.
   std::string owner_;
   stored_visitor visitor_;

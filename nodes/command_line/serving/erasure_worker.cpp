@@ -16,6 +16,13 @@ namespace {
 
 constexpr std::chrono::milliseconds erasure_look_interval{250};
 
+bool leads_all_partitions(const actors::router& routes) {
+  for (uint32_t i = 0; i < routes.partitions(); ++i)
+    if (!routes.here(i))
+      return false;
+  return true;
+}
+
 } // namespace
 
 erasure_worker::erasure_worker(task_host host)
@@ -49,11 +56,13 @@ void erasure_worker::look() {
     retries_.clear();
     return;
   }
-  const auto stop = [this] { return thread_.is_ending(); };
-  const auto done
-    = host_.connect(stop).and_then([&stop](const std::shared_ptr<league_access>& access) {
-        return finish_erasures(*access, stop);
-      });
+  const auto* own = leads_all_partitions(routes) ? &store : nullptr;
+  const auto stop = [this, own, &routes] {
+    return thread_.is_ending() || (own && !leads_all_partitions(routes));
+  };
+  const auto done = host_.connect(stop).and_then([&](const std::shared_ptr<league_access>& access) {
+    return finish_erasures(*access, stop, own);
+  });
   if (!thread_.is_ending())
     retries_.record({}, "an erasure", done);
 }

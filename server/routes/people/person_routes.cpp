@@ -1,292 +1,330 @@
-// Finding, exporting and erasing a league's people. Names travel only in bodies, never in URLs.
-#include "actors/runtime/time/clock.hpp"
-#include "messages/league/field_names.hpp"
+// Finding, exporting and erasing a league's people.
+#include "messages/runtime/text.hpp"
 #include "nodes/access/connect_access.hpp"
-#include "nodes/erasure/erasure_job.hpp"
+#include "nodes/front/api/message_body.hpp"
 #include "nodes/front/http/json_response.hpp"
 #include "server/people/erasure_preview.hpp"
-#include "server/people/mention_json.hpp"
-#include "server/people/person_erasure.hpp"
 #include "server/people/person_export.hpp"
-#include "server/routes/people/person_fields.hpp"
-#include "server/routes/people/person_schemas.hpp"
+#include "server/routes/league_query.hpp"
 #include "server/routes/route_groups.hpp"
 
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
 #include <charconv>
+#include <sstream>
 
 namespace touchline::front {
 
 namespace {
 
-using nlohmann::json;
+using people::people_directory;
 using people_response = tl::expected<http_response, refusal>;
 
 /// People on one page of the list.
-constexpr size_t people_per_page = 50;
+constexpr int people_per_page = 50;
 
-/// How long a request waits for recent commands to reach the store.
+/// How long a request waits for what follows from recent commands.
 constexpr int64_t people_settle_ms = 2'000;
 
-/// One request, with the parameters of its query or the fields of its body.
+/// One request of an administrator of all the tenants.
 struct people_request {
   league_services& services;
   const exchange& x;
   const storage::store& store;
   std::vector<std::string> tenants;
-  json fields;
 
-  tl::expected<people::people_directory, refusal> directory() const {
+  tl::expected<const people_directory*, refusal> directory() const {
     services.base.access.settle(people_settle_ms);
-    return people::read_directory(store, tenants.front());
+    return services.people.current(tenants);
   }
-  std::string id() const { return x.path.field("person"); }
-};
 
-using people_handler = std::function<people_response(const people_request&)>;
-using person_handler = std::function<people_response(
-  const people_request&, const people::people_directory&, const people::person&)>;
-
-people_handler for_person(person_handler handle) {
-  return [handle = std::move(handle)](const people_request& request) {
-    return request.directory().and_then([&](const auto& directory) -> people_response {
-      if (const auto* who = people::find_by_id(directory, request.id()))
-        return handle(request, directory, *who);
+  /// Returns `use(directory, person)`.
+  template <class Use>
+  auto with_person(const std::string& id, const Use& use) const {
+    return directory().and_then([&](const people_directory* all) -> decltype(use(
+                                                                   *all, all->people.front())) {
+      if (const auto* who = people::find_by_id(*all, id))
+        return use(*all, *who);
       return refuse(NOT_FOUND, phrase("people.not-found", "This person is not in the league. They "
                                                           "may have been erased."));
     });
-  };
+  }
+};
+
+/// Protobuf's parser takes null or a single text for a list, which is too lenient for an erasure.
+std::optional<problem> check_text_lists(const google::protobuf::Descriptor& type,
+                                        const std::string& body) {
+  const auto fields = nlohmann::json::parse(body, nullptr, false);
+  for (int i = 0; i < type.field_count(); ++i)
+    if (const auto at = fields.find(type.field(i)->name());
+        type.field(i)->is_repeated() && at != fields.end()
+        && !(at->is_array()
+             && std::all_of(at->begin(), at->end(), [](auto& x) { return x.is_string(); })))
+      return wrong(INVALID_ARGUMENT, "This field must be a list of texts.", at.key());
+  return std::nullopt;
 }
 
-json listed_person_json(const people::people_directory& directory, const people::person& who) {
-  auto out = people::person_json(who);
-  const auto& tenant = who.keys.empty() ? directory.tenants.front() : who.keys.front().tenant;
-  out["pyramid"] = tenant;
-  out["keys"] = json::array();
-  for (const auto& key : who.keys)
-    if (key.tenant == tenant && key.kind != people::key_kind::shared_account)
-      out["keys"].push_back(key.id);
-  return out;
+template <class Message, class Reply>
+using people_handler = tl::expected<Reply, refusal> (*)(const Message&, const people_request&);
+
+template <class Message, class Reply>
+tl::expected<Reply, problem> run_people_request(people_handler<Message, Reply> handle,
+                                                const Message& asked, league_services& services,
+                                                const exchange& x) {
+  if (auto why = check_text_lists(*Message::descriptor(), x.request.body))
+    return tl::unexpected{std::move(*why)};
+  if constexpr (requires { asked.also(); })
+    if (auto why = people::check_further_words({asked.also().begin(), asked.also().end()}))
+      return tl::unexpected{wrong(why->code, why->text, "also")};
+  const auto& store = nodes::background_store_of(services.base.access);
+  auto tenants = people::tenants_of_league(store, asked.pyramid());
+  if (!tenants)
+    return tl::unexpected{problem_of(tenants.error())};
+  if (!std::ranges::all_of(*tenants, [&x](const auto& key) { return sees_all(*x.holder, key); }))
+    return tl::unexpected{administrators_only()};
+  return handle(asked, {services, x, store, std::move(*tenants)}).map_error([](const refusal& why) {
+    return problem_of(why);
+  });
 }
 
-people_response list_people_page(const people_request& request) {
-  const auto after = request.fields.value("after", "");
+query_result<PeopleSearch> search_people(const PeopleSearch& asked, const people_request& request) {
+  const auto& after = asked.after();
   size_t skipped = 0;
   if (const auto* end = after.data() + after.size();
       std::from_chars(after.data(), end, skipped).ptr != end)
     return refuse(INVALID_ARGUMENT,
                   "\"after\" must be the value of \"next\" from the previous page.");
-  const auto name = request.fields.value("name", "");
-  const auto ids = request.fields.value("ids", std::set<std::string>{});
-  const auto is_wanted = [&](const people::person& who) {
-    return people::matches_search(who, name)
-           && (ids.empty()
-               || std::ranges::any_of(who.ids, [&ids](const auto& x) { return ids.contains(x); }));
-  };
-  return request.directory().map([&](const people::people_directory& directory) {
-    auto page = json::array();
-    size_t total = 0;
-    for (const auto& who : directory.people)
-      if (is_wanted(who) && ++total > skipped && page.size() < people_per_page)
-        page.push_back(listed_person_json(directory, who));
-    const auto listed = skipped + page.size();
-    return json_response({{"people", std::move(page)},
-                          {"total", total},
-                          {"next", listed < total ? std::to_string(listed) : ""}});
+  const std::set ids(asked.ids().begin(), asked.ids().end());
+  return request.directory().map([&](const people_directory* directory) {
+    PeopleList out;
+    for (const auto* who : people::search_by_name(*directory, asked.name())) {
+      if (!ids.empty()
+          && std::ranges::none_of(who->ids, [&ids](auto& x) { return ids.contains(x); }))
+        continue;
+      if (out.total() >= skipped && out.people_size() < people_per_page)
+        *out.add_people() = people::listed_person(*directory, *who);
+      else if (out.total() >= skipped && out.next().empty())
+        out.set_next(std::to_string(out.total()));
+      out.set_total(out.total() + 1);
+    }
+    return out;
   });
 }
 
-people_response person_details(const people_request& request,
-                               const people::people_directory& directory,
-                               const people::person& who) {
-  return people::describe_person(request.store, directory, who, actors::system_clock().now_ms())
-    .map([&](json out) {
-      out["person"] = listed_person_json(directory, who);
-      out["duplicates"] = json::array();
-      for (const auto& other : directory.people)
-        if (std::ranges::count(who.duplicates, other.id) > 0)
-          out["duplicates"].push_back(listed_person_json(directory, other));
-      return json_response(out);
-    });
+query_result<PeopleListGet> list_people_page(const PeopleListGet& asked,
+                                             const people_request& request) {
+  PeopleSearch everybody;
+  everybody.set_after(asked.after());
+  return search_people(everybody, request);
 }
 
-people_response download_person(bool as_html, const people_request& request,
-                                const people::people_directory& directory,
-                                const people::person& who) {
-  return included_texts(request.fields)
-    .and_then([&](const std::set<std::string>& included) {
-      return people::export_person(request.store, directory, who, actors::system_clock().now_ms(),
-                                   included);
+query_result<PersonGet> person_details(const PersonGet& asked, const people_request& request) {
+  return request.with_person(asked.person(), [&](const auto& directory, const auto& who) {
+    return people::describe_person(request.store, directory, who, actors::system_clock().now_ms());
+  });
+}
+
+template <bool AsHtml>
+people_response download_person(const PersonDownload& asked, const people_request& request) {
+  if (!AsHtml && !asked.language().empty())
+    return refuse(INVALID_ARGUMENT, "Only the HTML page has a language. Omit \"language\".");
+  std::set<std::string> included;
+  std::istringstream list{asked.include()};
+  for (std::string id; std::getline(list, id, ',');)
+    included.insert(id);
+  included.erase("");
+  if (included.size() > people::max_included_texts)
+    return refuse(INVALID_ARGUMENT,
+                  phrase("people.too-many-included",
+                         "A download can have at most {most} ticked texts. Untick some, and put "
+                         "them into a second download.",
+                         {{"most", people::max_included_texts}}));
+  const auto copy = [&](const auto& directory, const auto& who) {
+    return people::export_person(request.store, directory, who, actors::system_clock().now_ms(),
+                                 included);
+  };
+  return request.with_person(asked.person(), copy).map([&](const nlohmann::json& exported) {
+    const auto id = exported["person"].value("id", "");
+    spdlog::info("account {} exported the person {} of {}", request.x.holder->account(), id,
+                 request.tenants.front());
+    auto out = AsHtml ? http_response{} : json_response(exported);
+    if (AsHtml) {
+      out.body = people::export_html(exported, asked.language());
+      out.set("Content-Type", "text/html; charset=utf-8");
+      out.set("Cache-Control", "no-store");
+    }
+    out.is_large = true;
+    out.set("Content-Disposition",
+            "attachment; filename=\"person-" + id + (AsHtml ? ".html\"" : ".json\""));
+    return out;
+  });
+}
+
+struct wanted_erasure {
+  const people_directory& directory;
+  /// The person in the path, and the same together with the duplicates in `with`.
+  const people::person& named;
+  people::person who;
+  people::erasure_request request;
+};
+
+tl::expected<wanted_erasure, refusal> find_wanted_erasure(const PersonErasureRequest& asked,
+                                                          const people_request& request) {
+  const auto list = [](const auto& field) { return std::vector(field.begin(), field.end()); };
+  const auto find = [&](const people_directory& directory,
+                        const people::person& who) -> tl::expected<wanted_erasure, refusal> {
+    for (const auto& id : asked.with())
+      if (std::ranges::count(who.duplicates, id) == 0 && std::ranges::count(who.ids, id) == 0)
+        return refuse(CONFLICT, phrase("people.not-a-duplicate",
+                                       "The record {id} is not a likely duplicate of this person. "
+                                       "Load the preview again, or merge the two first.",
+                                       {{"id", excerpt(id)}}));
+    return people::choices_of(list(asked.keep()), list(asked.remove_name()), list(asked.remove()))
+      .map([&](people::mention_choices choices) {
+        return wanted_erasure{directory,
+                              who,
+                              people::with_records(directory, who, list(asked.with())),
+                              {list(asked.also()), request.x.sender(), std::move(choices)}};
+      });
+  };
+  return request.with_person(asked.person(), find);
+}
+
+query_result<PersonErasureRequest> preview_person_erasure(const PersonErasureRequest& asked,
+                                                          const people_request& request) {
+  const auto wanted = find_wanted_erasure(asked, request);
+  return wanted
+    .and_then([&](auto&) { return people::can_edit_texts(request.services.base.access); })
+    .and_then([&](bool can_edit) {
+      return people::preview_erasure(request.store, wanted->directory, wanted->who, wanted->request,
+                                     can_edit);
     })
-    .map([&](const json& exported) {
-      spdlog::info("account {} exported the person {} of {}", request.x.holder->account(), who.id,
-                   request.tenants.front());
-      auto out = json_response(exported);
-      if (as_html) {
-        out = {};
-        out.body = people::export_html(exported, request.fields.value("language", ""));
-        out.set("Content-Type", "text/html; charset=utf-8");
-        out.set("Cache-Control", "no-store");
-      }
-      out.is_large = true;
-      out.set("Content-Disposition",
-              "attachment; filename=\"person-" + who.id + (as_html ? ".html\"" : ".json\""));
+    .map([&wanted](PersonErasurePreview out) {
+      for (const auto* other : people::namesakes_of(wanted->directory, wanted->named))
+        *out.add_namesakes() = people::listed_person(wanted->directory, *other);
+      people::add_texts(out.mutable_listed_as_one(),
+                        people::duplicates_listed_with(wanted->directory, wanted->named));
       return out;
     });
 }
 
-people_response preview_person_erasure(const people_request& request,
-                                       const people::people_directory& directory,
-                                       const people::person& found) {
-  const auto wanted = read_erasure_fields(request.fields, directory, found);
-  const auto can_edit
-    = wanted.and_then([&](auto&) { return people::can_edit_texts(request.services.base.access); });
-  if (!can_edit)
-    return tl::unexpected{can_edit.error()};
-  const auto& who = wanted->who;
-  return people::preview_erasure(request.store, directory, who, wanted->request, *can_edit)
-    .map([&](const people::erasure_preview& x) {
-      return json_response({{"replacement", x.replacement},
-                            {"names", x.names},
-                            {"details", x.details},
-                            {"mentions", x.mentions},
-                            {"takes_choices", *can_edit},
-                            {"texts", x.texts},
-                            {"possible_texts", x.possible_texts},
-                            {"kept", x.kept},
-                            {"kept_names", x.kept_names},
-                            {"deleted_accounts", x.deleted_accounts},
-                            {"shared_accounts", x.shared_accounts},
-                            {"squads", x.squads},
-                            {"namesakes", people::namesakes_json(directory, found)},
-                            {"duplicates", who.duplicates},
-                            {"listed_as_one", people::duplicates_listed_with(directory, found)},
-                            {"omitted", x.omitted}});
-    });
-}
-
-people_response person_erasure_progress(const people_request& request) {
-  return people::erasure_stage(request.services.base.access, request.tenants, request.id())
+template <class Message>
+query_result<PersonErasureGet> person_erasure_progress(const Message& asked,
+                                                       const people_request& request) {
+  return people::erasure_stage(request.services.base.access, request.tenants, asked.person())
     .map([](ErasureStage stage) {
-      return json_response({{"stage", ErasureStage_Name(stage)}});
+      PersonErasure out;
+      out.set_stage(ErasureStage_Name(stage));
+      return out;
     });
 }
 
-people_response order_person_erasure(const people_request& request,
-                                     const people::people_directory& directory,
-                                     const people::person& found) {
-  auto wanted = read_erasure_fields(request.fields, directory, found);
-  if (!wanted)
-    return tl::unexpected{std::move(wanted.error())};
-  const auto& who = wanted->who;
-  wanted->request.by = request.x.sender();
+query_result<PersonErasureGet> order_person_erasure(const people_request& request,
+                                                    const wanted_erasure& wanted) {
+  const auto& who = wanted.who;
   if (people::has_key(who, people::key_kind::account, request.x.holder->account()))
     return refuse(CONFLICT, phrase("people.own-account", "You cannot erase yourself. Ask another "
                                                          "administrator to do it."));
   auto& base = request.services.base;
-  return people::erase_person(base.access, directory, who, wanted->request)
+  return people::erase_person(base.access, wanted.directory, who, wanted.request)
     .map([&](const people::ordered_erasure& ordered) {
       spdlog::info("account {} ordered the erasure of the person {} of {}",
                    request.x.holder->account(), who.id, request.tenants.front());
       for (const auto& key : who.keys)
         base.tokens.forget(key.id);
-      return json_response(
-        {{"stage", ErasureStage_Name(ERASURE_ORDERED)}, {"unreleased", ordered.unreleased}});
+      PersonErasure out;
+      out.set_stage(ErasureStage_Name(ERASURE_ORDERED));
+      people::add_texts(out.mutable_unreleased(), ordered.unreleased);
+      return out;
     });
 }
 
 /// A repeated request gets the progress of the first one.
-people_response start_person_erasure(const people_request& request) {
-  if (request.fields.value("confirm", "") != request.id())
+people_response start_person_erasure(const PersonErasureRequest& asked,
+                                     const people_request& request) {
+  if (asked.confirm() != asked.person())
     return refuse(INVALID_ARGUMENT, "To erase this person, repeat their ID in \"confirm\". An "
                                     "erasure cannot be undone.");
-  auto out = for_person(order_person_erasure)(request);
-  if (!out && out.error().code == NOT_FOUND)
-    if (auto progress = person_erasure_progress(request))
-      out = std::move(progress);
-  constexpr unsigned accepted_status = 202;
-  if (out)
-    out->status = accepted_status;
-  return out;
+  auto started
+    = find_wanted_erasure(asked, request).and_then(std::bind_front(order_person_erasure, request));
+  if (!started && started.error().code == NOT_FOUND)
+    if (auto progress = person_erasure_progress(asked, request))
+      started = std::move(progress);
+  return started.map([](const PersonErasure& progress) {
+    constexpr unsigned accepted_status = 202;
+    auto out = json_response(people::fields_json(progress));
+    out.status = accepted_status;
+    return out;
+  });
 }
 
-http_response run_people_route(league_services& services, const people_handler& handle,
-                               const json& fields, const exchange& x) {
-  const auto& store = nodes::background_store_of(services.base.access);
-  auto tenants = people::tenants_of_league(store, x.path.field("pyramid"));
-  if (!tenants)
-    return response_of(problem_of(tenants.error()));
-  if (!std::ranges::all_of(*tenants, [&x](const auto& key) { return sees_all(*x.holder, key); }))
-    return response_of(administrators_only());
-  auto out = handle({services, x, store, std::move(*tenants), fields});
-  return out ? std::move(*out) : response_of(problem_of(out.error()));
+template <class Message, class Reply>
+void add_people_query(application& app, people_handler<Message, Reply> handle,
+                      const query_pool& pool = people_pool) {
+  const auto run = [handle](const Message& asked, const league_query& query) {
+    return run_people_request(handle, asked, query.services, query.current.request())
+      .map_error([&query](const problem& why) { return query.current.reject(why).value(); });
+  };
+  add_league_query<Message>(app, run, pool);
 }
 
-void add_people_route(route_list& routes, league_services& services, worker& queue,
-                      const char* method, const std::string& rest, const char* operation,
-                      const people_handler& handle, route_description described) {
+template <class Message>
+custom_route person_route(league_services& services, const std::string& rest, const char* operation,
+                          people_handler<Message, http_response> handle,
+                          route_description described) {
+  const auto has_body = !described.request.name.empty();
   described.parameters.push_back({"pyramid", "path", "The league's key"});
-  if (rest.starts_with("/{person}"))
-    described.parameters.push_back({"person", "path", "Any of the person's IDs"});
-  const auto serve = [&services, &queue, handle, described](const shared_exchange& x) {
+  described.parameters.push_back({"person", "path", "Any of the person's IDs"});
+  const auto serve = [&services, handle, has_body](const shared_exchange& x) {
     if (!sees_all(*x->holder, x->path.field("pyramid")))
       return x->refuse(administrators_only());
-    auto fields = read_people_fields(x->request, described);
-    if (!fields)
-      return x->refuse(fields.error());
-    run_on(queue, x,
-           std::bind_front(run_people_route, std::ref(services), handle, std::move(*fields)));
+    Message asked;
+    if (auto read = read_fields(x->path, x->request, has_body, asked); !read)
+      return x->refuse(read.error());
+    run_on(services.base.queries.worker_of(people_pool.name), x,
+           [&services, handle, asked](const exchange& running) {
+             auto out = run_people_request(handle, asked, services, running);
+             return out ? std::move(*out) : response_of(out.error());
+           });
   };
-  routes.add({method, "/v1/pyramids/{pyramid}/people" + rest, operation, permission::signed_in,
-              serve, std::move(described)});
+  return {has_body ? "POST" : "GET",
+          "/v1/pyramids/{pyramid}/people/{person}/" + rest,
+          operation,
+          permission::signed_in,
+          serve,
+          std::move(described)};
 }
 
 } // namespace
 
+void add_person_queries(application& app) {
+  add_people_query(app, list_people_page);
+  add_people_query(app, search_people);
+  add_people_query(app, person_details);
+  add_people_query(app, preview_person_erasure);
+  add_people_query(app, person_erasure_progress<PersonErasureGet>, league_pool);
+}
+
 void add_person_routes(route_list& routes, league_services& services) {
-  namespace schemas = person_schemas;
-  const auto add = std::bind_front(add_people_route, std::ref(routes), std::ref(services),
-                                   std::ref(services.people_reader));
-  const auto* included = "The IDs of mentions to add to the copy, separated by commas";
-  add("GET", "", "person.list", list_people_page,
-      route_description{
-        .summary = "List a league's people, including those who have left, one page at a time",
-        .parameters = {{"after", "query", "The value of `next` from the previous page"}},
-        .response = schemas::list()});
-  add("POST", "/search", "person.search", list_people_page,
-      route_description{.summary = "Find a league's people by name. This changes nothing",
-                        .request = schemas::search(),
-                        .response = schemas::list()});
-  add("GET", "/{person}", "person.get", for_person(person_details),
-      route_description{.summary = "Get a person, with their teams, matches and accounts",
-                        .response = schemas::details()});
-  add("GET", "/{person}/export.json", "person.export",
-      for_person(std::bind_front(download_person, false)),
-      route_description{.summary = "Download everything that is stored about a person",
-                        .parameters = {{"include", "query", included}},
-                        .response = schemas::exported()});
-  add("GET", "/{person}/export.html", "person.export.html",
-      for_person(std::bind_front(download_person, true)),
-      route_description{.summary = "Download everything about a person as one readable page",
-                        .parameters = {{"language", "query", "en (the default) or de"},
-                                       {"include", "query", included}},
-                        .content_type = "text/html"});
-  add("POST", "/{person}/erasure-preview", "person.erasure.preview",
-      for_person(preview_person_erasure),
-      route_description{.summary = "List what erasing a person would remove. This changes nothing",
-                        .request = schemas::erasure_request(),
-                        .response = schemas::erasure_preview()});
-  add("POST", "/{person}/erasure", "person.erase", start_person_erasure,
-      route_description{.summary = "Permanently erase a person's names, details and own accounts",
-                        .request = schemas::erasure_request(),
-                        .status = "202",
-                        .response = schemas::erasure_progress()});
-  add_people_route(
-    routes, services, services.league_reader, "GET", "/{person}/erasure", "person.erasure",
-    person_erasure_progress,
-    {.summary = "Get the progress of a person's erasure", .response = schemas::erasure_progress()});
+  const route_parameter included{"include", "query",
+                                 "The IDs of mentions to add to the copy, separated by commas"};
+  routes.add(person_route(services, "export.json", "person.export", download_person<false>,
+                          {.summary = "Download everything that is stored about a person",
+                           .parameters = {included},
+                           .response = {"PersonExport"},
+                           .messages = {PersonExport::descriptor()}}));
+  routes.add(
+    person_route(services, "export.html", "person.export.html", download_person<true>,
+                 {.summary = "Download everything about a person as one readable page",
+                  .parameters = {{"language", "query", "en (the default) or de"}, included},
+                  .content_type = "text/html"}));
+  routes.add(
+    person_route(services, "erasure", "person.erase", start_person_erasure,
+                 {.summary = "Permanently erase a person's names, details and own accounts",
+                  .request = {"PersonErasureRequest"},
+                  .status = "202",
+                  .response = {"PersonErasure"}}));
 }
 
 } // namespace touchline::front

@@ -198,6 +198,20 @@ test('the list has every person once, across its pages', async () => {
   assert.deepEqual([ids.length, new Set(ids).size], [page.total, page.total]);
 });
 
+test('after these changes, the view has the same people as the records', async () => {
+  const { key, shirt } = await add('ash', 'Tam Quill', '2012-09-09');
+  assert.equal((await search('quill')).length, 1);
+  await must('PATCH', `/v1/leagues/u14/teams/ash/players/${shirt}`, { player: { name: 'Tam Rowan' } });
+  await must('DELETE', `/v1/leagues/u14/teams/ash/players/${shirt}`);
+  const [former] = await search('quill');
+  assert.deepEqual([former.id, former.name, former.left !== ''], [key, 'Tam Rowan', true]);
+
+  const stored = JSON.parse((await command('list', '--format', 'json')).output).people;
+  for (const person of stored) delete person.duplicates;
+  const page = await must('GET', people);
+  assert.deepEqual([page.total, page.people], [stored.length, stored.slice(0, 50)]);
+});
+
 test('a player who came with a joined league is erased in both', async () => {
   const { key } = await add('ash', 'Nils Overby', '2010-10-11', 'op', 'u16');
   const divisions = [{ league: 'u16', name: 'Under 16', tier: 1, age_group: 'U16' }];

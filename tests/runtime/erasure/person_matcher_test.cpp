@@ -9,6 +9,7 @@
 #include "messages/league/site/notices.hpp"
 #include "messages/runtime/person_matcher.hpp"
 #include "nodes/erasure/subject.hpp"
+#include "nodes/erasure/text_scanner.hpp"
 
 #include <google/protobuf/text_format.h>
 
@@ -139,4 +140,30 @@ BOOST_AUTO_TEST_CASE(a_message_that_is_stored_as_bytes_is_searched) {
   BOOST_TEST(redact_message(waiting));
   BOOST_TEST_REQUIRE(report.ParseFromString(waiting.body()));
   BOOST_TEST(report.players(0).name() == "Removed person");
+}
+
+BOOST_AUTO_TEST_CASE(a_scan_sees_every_text_or_asks_for_the_message_to_be_parsed) {
+  std::vector<std::string> names;
+  const auto scan = [&names](const auto* type, const std::string& bytes) {
+    return nodes::scan_texts(*type, bytes, [&names](Personal kind, std::string_view text) {
+      if (kind == PERSON_NAME)
+        names.emplace_back(text);
+      return false;
+    });
+  };
+  LineUpReport report;
+  report.set_number(300);
+  report.add_players()->set_name("Zoë Müller");
+  report.add_players()->set_name("Al Fox");
+  const auto bytes = report.SerializeAsString();
+  const auto whole = scan(LineUpReport::descriptor(), bytes);
+  BOOST_TEST(!whole.needs_parsing);
+  BOOST_TEST(whole.parts == 3U);
+  BOOST_TEST(names == (std::vector<std::string>{"Zoë Müller", "Al Fox"}));
+  for (size_t size = 0; size < bytes.size(); ++size)
+    BOOST_TEST(scan(LineUpReport::descriptor(), bytes.substr(0, size)).needs_parsing
+               == !report.ParseFromString(bytes.substr(0, size)));
+  actors::WaitingCommand waiting;
+  waiting.set_body(bytes);
+  BOOST_TEST(scan(actors::WaitingCommand::descriptor(), waiting.SerializeAsString()).needs_parsing);
 }

@@ -10,6 +10,7 @@
 #include "messages/runtime/operations.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/erasure/erasure_job.hpp"
+#include "nodes/erasure/erasure_search.hpp"
 #include "nodes/erasure/person_survey.hpp"
 #include "nodes/erasure/stored_erasures.hpp"
 #include "nodes/records/state_replay.hpp"
@@ -165,6 +166,34 @@ BOOST_FIXTURE_TEST_CASE(a_survey_lists_spellings_details_and_texts, youth_league
   BOOST_TEST(values[finding_kind::text] == "Wren Larkspur's father shouted");
   BOOST_TEST(values[finding_kind::possible_text] == "Wren was late");
   BOOST_TEST(values[finding_kind::record].find("Stays") == std::string::npos);
+}
+
+BOOST_FIXTURE_TEST_CASE(an_erasure_skips_only_entities_that_it_would_not_change, youth_league) {
+  const auto fine_elm = [this](const std::string& reason) {
+    ask<TeamFine>("league: 'u12' team: 'elm' amount { minor_units: 5 currency: 'GBP' } reason: '"
+                  + reason + "'");
+  };
+  const auto skips = [this](const Erasure& x, const std::string& team) {
+    return search_tenant(store(), {&x, 1}, {}).value().clean_positions.contains("team/u12/" + team);
+  };
+  fine_elm("Wren was late");
+  ask<PlayerAdd>("league: 'u12' team: 'elm' player { name: 'Al Larkspur' }");
+  const auto erasure = survey().erasure;
+  BOOST_TEST(skips(erasure, "elm"));
+  BOOST_TEST(!skips(erasure, "oak"));
+  for (const auto& text : {held_text{FREE_TEXT, {}, "Wren was late"},
+                           held_text{PERSON_NAME, "elm.1", "Al Larkspur"}}) {
+    auto with_choice = erasure;
+    auto& edit = *with_choice.mutable_subject()->add_edits();
+    edit.set_hash(edit_hash(erasure.subject(), text));
+    edit.add_cuts(0);
+    edit.add_cuts(2);
+    BOOST_TEST(!skips(with_choice, "elm"));
+  }
+  // The erasure does not store the date, which only the other team's records connect with her.
+  fine_elm("Fouled a player born on 2015-03-04");
+  erase(erasure);
+  BOOST_TEST(traces_of(store(), "2015-03-04") == 0U);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_league_cannot_search_or_strike_the_operators_audit_log, youth_league) {

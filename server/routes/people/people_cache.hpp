@@ -1,0 +1,58 @@
+// Keeps the directories of the leagues whose people were asked for most recently. A page of people
+// is sorted and counted across all entities, which is too slow to repeat for every request.
+#pragma once
+
+#include "nodes/front/dispatch/gateway.hpp"
+
+#include <array>
+#include <atomic>
+#include <list>
+#include <memory>
+
+namespace touchline::people {
+struct people_directory;
+} // namespace touchline::people
+
+namespace touchline::front {
+
+/// One more replaces the one that was used longest ago.
+inline constexpr std::size_t max_cached_directories = 4;
+
+/// How long a request waits for a league's records to be read for the first time.
+inline constexpr int64_t people_view_timeout_ms = 120'000;
+
+class people_cache {
+public:
+  explicit people_cache(gateway& runtime);
+
+  /// For one thread, and valid until its next call. `tenants` are from `tenants_of_league`. Blocks.
+  tl::expected<const people::people_directory*, refusal> current(
+    const std::vector<std::string>& tenants);
+
+  /// How often a directory was not in the cache. Thread safe.
+  uint64_t misses() const { return misses_; }
+
+private:
+  /// Changes to the view, by a hash of the league's key. The empty key stands for all leagues.
+  static constexpr std::size_t counter_slots = 1'024;
+  using change_counters = std::array<std::atomic<uint64_t>, counter_slots>;
+  /// The sum of a league's counters, and the position of the ledger of erasures.
+  using version = std::pair<uint64_t, uint64_t>;
+
+  struct entry {
+    std::vector<std::string> tenants;
+    std::optional<version> as_of;
+    std::shared_ptr<people::people_directory> directory;
+  };
+
+  static std::size_t slot_of(std::string_view league);
+  tl::expected<version, refusal> version_of(const std::vector<std::string>& tenants);
+
+  gateway& runtime_;
+  const std::shared_ptr<change_counters> changes_ = std::make_shared<change_counters>();
+  std::atomic<uint64_t> misses_ = 0;
+  /// The most recently used first.
+  std::list<entry> entries_;
+};
+
+} // namespace touchline::front
