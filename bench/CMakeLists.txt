@@ -27,4 +27,5 @@ foreach(name commit_path season_replay pyramid idle_memory)
 endforeach()
 
 add_subdirectory(cluster)
+add_subdirectory(views)
 add_subdirectory(workflows)

@@ -4,7 +4,7 @@
 //
 // A STORE is "100s" for 100 seasons of England, or "1000l" for 1,000 leagues. Each program builds
 // and measures each store, and gets a column for it. --keep saves the stores as they were built, and
-// uses them again in later runs.
+// uses them again in later runs. "1000n" is 1,000 leagues without results, for the restart only.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -13,7 +13,7 @@ import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { Server, districts, england, run } from './scale_stores.mjs';
+import { Server, districts, england, newDistricts, run } from './scale_stores.mjs';
 
 const repeats = 21;
 const median = all => [...all].sort((a, b) => a - b)[all.length >> 1];
@@ -198,7 +198,7 @@ async function provide(program, name, data, kept) {
     fs.cpSync(kept, data, { recursive: true });
     return JSON.parse(fs.readFileSync(`${kept}.json`, 'utf8'));
   }
-  const store = await (name.endsWith('s') ? england : districts)(program, data, parseInt(name));
+  const store = await { s: england, l: districts, n: newDistricts }[name.at(-1)](program, data, parseInt(name));
   if (kept) {
     fs.cpSync(data, kept, { recursive: true });
     fs.writeFileSync(`${kept}.json`, JSON.stringify(store));
@@ -208,6 +208,7 @@ async function provide(program, name, data, kept) {
 
 async function measure(program, store, folder, note) {
   const data = path.join(folder, 'data');
+  if (store.matches === 0) return measureRestart(program, data, note);
   const bytes = fs.statSync(`${data}/data.mdb`).size;
   note('data.mdb, MB', bytes / 1e6);
   note('data.mdb per played match, kB', bytes / 1e3 / store.matches);
@@ -236,7 +237,7 @@ const { values, positionals: stores } = parseArgs({
   options: { program: { type: 'string', multiple: true }, keep: { type: 'string' } },
   allowPositionals: true
 });
-if (stores.length === 0 || stores.some(x => !/^[1-9]\d*[sl]$/u.test(x)))
+if (stores.length === 0 || stores.some(x => !/^[1-9]\d*[sln]$/u.test(x)))
   throw new Error('Name the stores to measure, such as: 100s 1000l');
 const programs = values.program ?? [fileURLToPath(new URL('../build/touchline', import.meta.url))];
 const figures = {};

@@ -5,8 +5,10 @@ add_subdirectory(configuration)   # what a file or an option can set
 add_subdirectory(security)        # accounts, passwords, tokens, certificates
 add_subdirectory(telemetry)       # metrics, traces
 add_subdirectory(records)         # what is stored, read back
+add_subdirectory(views)           # rows that are derived from states
 add_subdirectory(cluster)         # one node among others
 add_subdirectory(access)          # how a program reaches its entities
+add_subdirectory(reports)         # the results of operators' commands
 add_subdirectory(erasure)         # finding and erasing people
 add_subdirectory(subscriptions)   # feeds for durable subscriptions
 add_subdirectory(backup)          # backups and restores

@@ -2,10 +2,6 @@
 
 namespace touchline::nodes {
 
-namespace {
-
-constexpr std::size_t stream_end_page = 1'000;
-
 storage::result<std::vector<stream_end>> page_of_stream_ends(const storage::store& from,
                                                              std::string_view prefix,
                                                              std::string_view after) {
@@ -19,8 +15,6 @@ storage::result<std::vector<stream_end>> page_of_stream_ends(const storage::stor
     out.push_back({std::move(address)});
   return out;
 }
-
-} // namespace
 
 storage::result<std::vector<stream_end>> stream_ends(const storage::store& from,
                                                      std::string_view prefix) {

@@ -27,6 +27,13 @@ public:
                                                                     std::size_t limit) const = 0;
 };
 
+inline constexpr std::size_t stream_end_page = 1'000;
+
+/// Up to `stream_end_page` of the streams after an address. A position is 0 if it is not known.
+storage::result<std::vector<stream_end>> page_of_stream_ends(const storage::store& from,
+                                                             std::string_view prefix,
+                                                             std::string_view after);
+
 /// All streams whose address begins with `prefix`, in order.
 storage::result<std::vector<stream_end>> stream_ends(const storage::store& from,
                                                      std::string_view prefix);

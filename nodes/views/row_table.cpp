@@ -82,7 +82,7 @@ void row_table::set(const std::string& key, std::optional<std::string> value) {
 std::size_t row_table::times_full() const noexcept {
   // A save of scattered keys rewrites most blocks, so a large table saves less often.
   return recent_bytes_
-         / std::clamp(blocks_.size() * row_block_bytes / 8, min_unsaved_row_bytes,
+         / std::clamp(blocks_.size() * row_block_bytes / 2, min_unsaved_row_bytes,
                       max_unsaved_row_bytes);
 }
 

@@ -187,12 +187,6 @@ void view_index::activate(std::string_view name) {
   begin_scan(x, scan_need::required);
 }
 
-int64_t view_index::due_time(const kept_view& x, const stale_mark& changed) {
-  return x.stored.is_on_demand() && !changed.is_deleted
-           ? no_view_deadline
-           : actors::system_clock().steady_ms() + view_refresh_ms;
-}
-
 void view_index::mark(kept_view& x, const std::string& address, const stale_mark& with) {
   table_->set(x.stored.mark_key(address), with.bytes());
   x.has_due_marks = x.has_due_marks || with.due_ms != no_view_deadline;
@@ -215,7 +209,12 @@ bool view_index::note_record(const std::string& address, uint64_t position, cons
       continue;
     const auto earlier = stale_mark::parse(saved.value_or(""));
     stale_mark later{epoch_, position, record && record->ends_entity()};
-    later.due_ms = due_time(x, later);
+    // Deleted and erased data must not wait for a reader.
+    const bool can_wait
+      = x.stored.is_on_demand() && !later.is_deleted
+        && !(record && actors::is_redaction(*record) && x.stored.contains(*table_, address));
+    later.due_ms
+      = can_wait ? no_view_deadline : actors::system_clock().steady_ms() + view_refresh_ms;
     if (earlier.epoch == epoch_)
       later.due_ms = std::min(later.due_ms, earlier.due_ms);
     mark(x, address, later);
@@ -229,6 +228,13 @@ void view_index::note_gap() {
   begin_epoch();
   for (auto* x : order_)
     begin_scan(*x, scan_need::required);
+}
+
+void view_index::recheck() {
+  const lock guard{mutex_};
+  begin_epoch();
+  for (auto* x : order_)
+    begin_scan(*x, std::max(x->scan, scan_need::precaution));
 }
 
 void view_index::note_cursors(cursors reached) {
@@ -284,6 +290,11 @@ std::vector<view_status> view_index::status_of_all() {
     if (find_view(name))
       out.push_back(status_of(x));
   return out;
+}
+
+uint64_t view_index::uncompressed_bytes() {
+  const lock guard{mutex_};
+  return table_->blocks().size() * row_block_bytes;
 }
 
 // -- saving ---------------------------------------------------------------------------------------

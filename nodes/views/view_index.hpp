@@ -76,6 +76,9 @@ public:
   /// Records were not noted, but the store has them. Its positions are compared with the views'.
   void note_gap();
 
+  /// The same as a precaution, for which readers of a whole view do not wait.
+  void recheck();
+
   /// They are saved with the rows.
   void note_cursors(cursors reached);
   cursors noted_cursors();
@@ -93,6 +96,8 @@ public:
   std::vector<view_status> status();
   /// Nothing if that would have to wait for the lock.
   std::optional<std::vector<view_status>> status_if_idle();
+  /// An estimate for the saved rows.
+  uint64_t uncompressed_bytes();
   uint64_t entities_read() const noexcept { return entities_read_; }
   uint64_t scans_begun() const noexcept { return scans_begun_; }
 
@@ -154,7 +159,6 @@ private:
   void begin_scan(kept_view& x, scan_need need);
   void store_view(const kept_view& x);
   void end_build(kept_view& x);
-  static int64_t due_time(const kept_view& x, const stale_mark& changed);
   void mark(kept_view& x, const std::string& address, const stale_mark& with);
   std::optional<std::string> first_mark(const key_range& range, int64_t due_ms);
   done wait_for_turn(lock& guard, const std::string& task, int64_t deadline_ms);

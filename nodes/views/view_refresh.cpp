@@ -124,6 +124,10 @@ tl::expected<std::string, refusal> view_index::scan_page(lock& guard, kept_view&
     for (const auto& [address, position] : list) {
       if (!last.empty() && address > last)
         break;
+      // The prefix of a group also matches the groups with longer names.
+      if (&list != &known && !prefix.empty()
+          && x.stored.group_of(address) != prefix.substr(prefix.find('/') + 1))
+        continue;
       const auto at = std::ranges::lower_bound(other, address, {}, &stream_end::address);
       const bool is_same = at != other.end() && at->address == address && at->position == position;
       if ((!is_same || position == 0) && !table_->find(x.stored.mark_key(address)))
@@ -238,10 +242,11 @@ view_index::done view_index::update(lock& guard, kept_view& x, const std::string
 tl::expected<viewed_entity, refusal> view_index::derive(const std::string& address,
                                                         const stale_mark& newest,
                                                         std::vector<marked_view>& marked) {
-  if (newest.is_deleted || std::ranges::none_of(marked, &marked_view::source))
-    return viewed_entity{};
+  // Also for a deletion, or a scan could find the entity and bring its rows back.
   if (newest.position > 0 && setup_.wait_for && !setup_.wait_for(address, newest.position))
     return tl::unexpected{views_unavailable()};
+  if (newest.is_deleted || std::ranges::none_of(marked, &marked_view::source))
+    return viewed_entity{};
   ++entities_read_;
   auto entity
     = viewed_entity::read(setup_.entities, address, !marked.front().kept->stored.is_on_demand());
@@ -265,7 +270,7 @@ void view_index::store_rows(const std::string& address, uint64_t position, marke
   const auto key = stored.mark_key(address);
   const auto bytes = table_->find(key).value_or("");
   auto later = stale_mark::parse(bytes);
-  later.due_ms = due_time(*x.kept, later);
+  later.due_ms = std::max(later.due_ms, view_time_ms() + view_refresh_ms);
   // An entity that has changed again stays marked.
   table_->set(key, bytes == x.mark ? std::nullopt : std::optional{later.bytes()});
 }

@@ -26,7 +26,7 @@ std::optional<refusal> league_query::check_whole_league() const {
   nodes::optional_reads reads{access};
   const auto own = reads.of_league<League, PyramidDescribe>(
     subject_of(*x.where.found->info, *x.message).pyramid);
-  if (own.joined_to().empty() || sees_all(who, own.joined_to()) || is_service(who.account()))
+  if (own.joined_to().empty() || sees_all(who, own.joined_to()))
     return reads.failure();
   return refusal{FORBIDDEN, for_administrators_only()};
 }
@@ -35,6 +35,10 @@ std::optional<refusal> league_query::check_whole_league() const {
 void admit_query(league_services& services, const shared_exchange& x,
                  const std::function<void()>& then) {
   const auto& info = *x->where.found->info;
+  if (is_service(x->holder->account()) && !is_open_to_viewers(info))
+    return x->refuse(wrong(FORBIDDEN, info.name
+                                        + " can show personal data, so service tokens cannot use "
+                                          "it. Sign in as an administrator."));
   // minutes.get was released with 400 instead of 422, and with 403 instead of 401.
   const bool is_minutes = info.number == number_of<MinutesGet>;
   constexpr unsigned bad_request = 400;

@@ -3,7 +3,7 @@
 // - A query is about the {pyramid} or {league} in its route (see query_subject.hpp). OWN_LEAGUE
 //   refers to that league, including rights from joined leagues. Other fields are not checked.
 // - Visitors and link keys get only the queries that any VIEWER may send, and a service token only
-//   those that it was created for.
+//   those of them that it was created for.
 // - A query is refused if its league's key is not valid, if the league is being loaded, or if the
 //   league is private, removed or not published for the caller.
 // - The reply is filtered like an entity's, unless the query has the option `filters_itself`. One

@@ -1,5 +1,6 @@
 #include "server/routes/league_routes.hpp"
 
+#include "messages/league/competitions/rollover_preview.hpp"
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/privacy/privacy_options.pb.h"
@@ -58,6 +59,15 @@ public:
         "names, `pyramid` is a league (such as `en`) and `league` is one of its divisions (such as "
         "`en.1`). Field names are the same as in the .proto files in messages/.";
     const route_table routes;
+    // Generated clients use the released names of these two schemas.
+    auto& schemas = document["components"]["schemas"];
+    schemas["MadeLink"] = schemas["Link"];
+    schemas["MadeLink"]["required"].push_back("key");
+    schemas["RolloverRequest"] = std::move(schemas["RolloverPreview"]);
+    schemas.erase("RolloverPreview");
+    auto& preview = document["paths"][routes.find(number_of<RolloverPreview>)->path]["post"];
+    preview["requestBody"]["content"]["application/json"]["schema"]["$ref"]
+      = "#/components/schemas/RolloverRequest";
     for (const auto& x : routes.routes())
       if (is_query(*x.info) && is_open_to_viewers(*x.info) && x.method == "GET")
         document["paths"][x.path]["get"]["parameters"].push_back(

@@ -2,18 +2,14 @@
 #pragma once
 
 #include "nodes/front/dispatch/gateway.hpp"
-#include "server/routes/access/edition_index.hpp"
 #include "server/routes/access/joined_leagues.hpp"
 #include "server/routes/access/league_problems.hpp"
-#include "server/routes/access/league_sources.hpp"
-#include "server/routes/access/public_leagues.hpp"
 #include "server/routes/access/publications.hpp"
-#include "server/routes/access/shown_leagues.hpp"
 #include "server/routes/history/history_services.hpp"
-#include "server/routes/people/duplicate_index.hpp"
+#include "server/routes/people/people_cache.hpp"
 #include "server/routes/site/league_directory.hpp"
 #include "server/routes/site/league_home.hpp"
-#include "server/routes/site/league_list.hpp"
+#include "touchline/application.hpp"
 
 #include <atomic>
 #include <functional>
@@ -30,12 +26,19 @@ inline constexpr std::size_t max_waiting_league_moves = 4;
 
 /// Requests about people that may wait. One more is refused with OVERLOADED.
 inline constexpr std::size_t max_waiting_people_reads = 16;
+inline constexpr query_pool people_pool{"people", 1, max_waiting_people_reads};
 
 /// Pages that may wait to be written. One more is sent without content.
 inline constexpr std::size_t max_waiting_pages = 256;
 
-/// Thread safe, except `index`, `leagues`, `directory`, `duplicates` and `editions`, which belong
-/// to the model keeper.
+/// Where a request about a league is read: at the leaders, or for a visitor at any replica.
+struct league_sources {
+  consistency level;
+  publications& published;
+  league_homes& homes;
+};
+
+/// Thread safe.
 class league_services {
 public:
   /// `runtime` must outlive it.
@@ -56,38 +59,23 @@ public:
   /// Marks a response as stale if anything that was read for it may be.
   void note_staleness(exchange& x, const league_sources& used) const;
 
-  /// The next request gets the league's rules as they are now.
-  void forget_rules(const std::string& pyramid);
-
-  /// See publications::note_command.
-  void note_command(const message_info& info, const google::protobuf::Message& body);
-
   gateway& base;
-  league_index index;
-  league_list leagues;
-  league_directory directory;
-  duplicate_index duplicates{base.models};
-  edition_index editions{base.models};
-  shown_leagues shown;
-  publications published;
-  joined_leagues joined;
-  public_leagues open_to_all;
-  league_homes homes;
-  /// Null on a single server.
-  const std::unique_ptr<replica_services> from_replicas;
+  league_directory directory{base};
+  lookup_cache rules{base, rule_cache_options()};
+  publications published{rules};
+  /// For visitors only, because its rules can be stale.
+  publications published_by_replicas{rules, base.replicas.get()};
+  league_homes homes{base, directory, consistency::leader, published};
+  league_homes homes_by_replicas{base, directory, consistency::replica, published_by_replicas};
   worker importer;
   /// Ends a load that is under way.
   std::atomic<bool> is_closing = false;
   /// Downloads and loads whole leagues.
   worker mover{max_waiting_league_moves};
-  /// Drafts fixture lists.
-  worker planner;
-  /// Reads whole leagues, for their administrators and for warnings.
+  /// For commands that read a whole league or its accounts, and for their warnings.
   worker league_reader{max_waiting_league_reads};
-  /// Reads the matches of club officials and referees, so that they do not delay administrators.
-  worker account_match_reader{max_waiting_league_reads};
-  /// Reads all records of a league, to find, export or erase a person.
-  worker people_reader{max_waiting_people_reads};
+  /// Only for the thread of `people_pool`.
+  people_cache people{base};
   history_services histories;
   /// Counts the pages that were sent without content, because of a limit or a failure.
   std::atomic<uint64_t> pages_without_content = 0;

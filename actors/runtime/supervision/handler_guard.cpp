@@ -33,13 +33,20 @@ uint64_t hash_of_text(std::string_view text) {
   return XXH3_64bits(text.data(), text.size());
 }
 
+/// Stands for the functions of views. No message has this number.
+constexpr uint32_t view_call_number = 0xffff;
+
 std::string name_of_call(const handler_call& call) {
+  if (call.key.message_number() == view_call_number)
+    return "view";
   const auto* info = catalogue_data::find(call.key.message_number());
   return info ? info->name : "load";
 }
 
 /// "the handler of seat.hold in show/hamlet", or "`apply` on record 7 of show/hamlet".
 std::string describe_call(const handler_call& call, uint64_t position) {
+  if (call.key.message_number() == view_call_number)
+    return fmt::format("a view's function for {}", call.address);
   if (call.head)
     return fmt::format("the handler of {} in {}", name_of_call(call), call.address);
   return position == 0 ? fmt::format("`apply` on a record of {}", call.address)
@@ -90,6 +97,11 @@ newest_guard& guards_of_process() {
 call_key load_key(std::string_view address) {
   constexpr unsigned number_bits = 16;
   return {hash_of_text(address), hash_of_text(kind_of(address)) << number_bits, 0};
+}
+
+call_key view_call_key(std::string_view address, std::string_view view_name) {
+  const auto load = load_key(address);
+  return {load.entity, load.handler | view_call_number, hash_of_text(view_name) | 1U};
 }
 
 call_key message_key(call_key load, const header& head, uint32_t number) {

@@ -40,6 +40,9 @@ public:
 /// The key of the call that loads an entity.
 call_key load_key(std::string_view address);
 
+/// The key of the call that makes an entity's rows in a view.
+call_key view_call_key(std::string_view address, std::string_view view_name);
+
 /// The key of the call that handles a message, from the `load_key` of its receiver.
 call_key message_key(call_key load, const header& head, uint32_t number);
 

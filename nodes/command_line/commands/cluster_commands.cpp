@@ -1,6 +1,6 @@
 #include "nodes/command_line/commands/cluster_commands.hpp"
 
-#include "nodes/command_line/application_commands.hpp"
+#include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/serving/described_cluster.hpp"
 #include "nodes/command_line/serving/launcher.hpp"
@@ -8,6 +8,7 @@
 #include "nodes/command_line/serving/service_notice.hpp"
 #include "nodes/command_line/setup/config_check.hpp"
 #include "nodes/command_line/setup/installed_file.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "nodes/security/certificates.hpp"
 #include "text/program_name.hpp"
 

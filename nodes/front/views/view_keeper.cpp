@@ -61,6 +61,7 @@ private:
 
   std::unique_ptr<storage::store> open_store() const;
   bool wait_for_record(const std::string& address, uint64_t position) const;
+  void wait_for_store() const;
   void notify(std::string_view name, std::string_view group) const;
 
   void tell_watchers(const std::string& address, const Record* record) const;
@@ -84,6 +85,7 @@ private:
   std::atomic<uint64_t> waiting_ = 0;
   std::atomic<uint64_t> refused_ = 0;
   std::atomic<uint64_t> failed_saves_ = 0;
+  std::atomic<uint64_t> rebuilds_ = 0;
 
   std::mutex mutex_;
   std::condition_variable demanded_;
@@ -102,6 +104,7 @@ private:
   /// Used by `following_` only.
   std::optional<cluster::log_follower> follower_;
   bool has_checked_history_ = false;
+  bool has_missed_partition_ = false;
   std::thread following_;
   std::thread maintaining_;
 };
@@ -144,6 +147,12 @@ bool view_keeper::implementation::wait_for_record(const std::string& address,
   return wait_for_position(access_, address, position)
          || (access_.wait_until_readable(max_wait_for_records_ms)
              && access_.store().last_position(address).value_or(1) == 0);
+}
+
+/// A scan of a store that lags behind the logs would miss changes for good.
+void view_keeper::implementation::wait_for_store() const {
+  while (!is_closed_ && !access_.wait_until_readable(max_wait_for_records_ms))
+    std::this_thread::sleep_for(view_retry_pause);
 }
 
 void view_keeper::implementation::notify(std::string_view name, std::string_view group) const {
@@ -202,7 +211,7 @@ void view_keeper::implementation::follow() {
       if (is_active)
         continue;
       guard.unlock();
-      wait_for_all_records(access_);
+      wait_for_store();
       index_.activate(name);
       start_following(follower_->cursors());
       guard.lock();
@@ -239,7 +248,7 @@ std::set<uint32_t> view_keeper::implementation::read_logs() {
   if (const auto failure = index_.failure())
     rebuild(failure->text);
   if (!has_checked_history_) {
-    wait_for_all_records(access_);
+    wait_for_store();
     const auto is_same = index_.has_same_history();
     if (!is_same)
       return {};
@@ -263,9 +272,18 @@ std::set<uint32_t> view_keeper::implementation::read_logs() {
                                        [this] { rebuild("a partition's log has been replaced"); },
                                        [this] { return is_closed_.load(); }});
   if (has_gap && !follower_->cursors().empty()) {
-    wait_for_all_records(access_);
+    wait_for_store();
     index_.note_gap();
     tell_watchers({}, nullptr);
+  }
+  // A partition that returns may have been recovered from an older copy, whose log has grown since.
+  if (progress && std::exchange(has_missed_partition_, !progress->behind.empty())
+      && !has_missed_partition_) {
+    wait_for_store();
+    if (index_.has_same_history().value_or(true))
+      index_.recheck();
+    else
+      rebuild("a partition has lost records");
   }
   index_.note_cursors(follower_->cursors());
   return progress ? std::move(progress->caught_up) : std::set<uint32_t>{};
@@ -273,8 +291,9 @@ std::set<uint32_t> view_keeper::implementation::read_logs() {
 
 void view_keeper::implementation::rebuild(std::string_view reason) {
   spdlog::warn("rebuilding the views: {}", reason);
-  wait_for_all_records(access_);
+  wait_for_store();
   index_.reset([this] {
+    ++rebuilds_;
     if (place_)
       place_->remove();
     return open_store();
@@ -310,13 +329,17 @@ void view_keeper::implementation::maintain() {
 nodes::view_index::done view_keeper::implementation::replace_file() {
   if (!place_ || place_->has_file() || !place_->may_keep() || access_.partition_without_leader())
     return {};
+  if (place_->free_bytes() < index_.uncompressed_bytes() + storage::archiving_room_bytes)
+    return refuse(UNAVAILABLE, "The disk has no room for a copy of the views.");
+  const uint64_t rebuilds = rebuilds_;
   auto empty = place_->open();
   if (!empty)
     return refuse(UNAVAILABLE, empty.error().text);
   auto moved = wait_for_logs({round_}, {}, view_keeper_ms() + view_timeout_ms)
                  ? index_.move_to(std::move(*empty))
                  : tl::unexpected{nodes::views_unavailable()};
-  if (!moved)
+  // After a rebuild meanwhile, the file with the name is not the one in use.
+  if (!moved || rebuilds != rebuilds_)
     place_->remove();
   return moved;
 }

@@ -27,6 +27,11 @@ bool view_place::has_file() const {
   return std::filesystem::exists(options_.path / "data.mdb", ignored);
 }
 
+uint64_t view_place::free_bytes() const {
+  std::error_code ignored;
+  return std::filesystem::space(options_.path.parent_path(), ignored).available;
+}
+
 void view_place::remove() const {
   std::error_code ignored;
   std::filesystem::remove_all(options_.path, ignored);

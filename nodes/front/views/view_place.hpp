@@ -20,6 +20,8 @@ struct view_place {
 
   void remove() const;
 
+  uint64_t free_bytes() const;
+
   /// Opens the stored views. They are replaced by an empty store if that fails, or if they are not
   /// under the node's current key.
   storage::result<std::unique_ptr<storage::store>> open() const;

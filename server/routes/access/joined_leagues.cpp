@@ -3,6 +3,7 @@
 #include "actors/league/pyramid/league_description.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "nodes/front/http/common_phrases.hpp"
 #include "server/views/rules_view.hpp"
 
 #include <algorithm>
@@ -17,14 +18,17 @@ struct organisation {
   carried_places carried;
   /// The teams whose officials have lost their rights, as "PYRAMID/TEAM".
   std::set<std::string> left;
+  bool has_unknown_rules = false;
 };
 
 /// Empty if they cannot be read.
-nodes::RulesRow rules_for_rights(lookup_source& from, const std::string& key) {
+nodes::RulesRow rules_for_rights(lookup_source& from, const std::string& key, organisation& out) {
   auto found = from.read_views({"pyramid/" + key, "team-manager/" + key},
                                [&key](view_reader& x) { return nodes::read_league_rules(x, key); });
-  if (!found)
+  if (!found) {
     from.mark_provisional();
+    out.has_unknown_rules = true;
+  }
   return std::move(found).value_or(nodes::RulesRow{});
 }
 
@@ -33,12 +37,12 @@ nodes::RulesRow rules_for_rights(lookup_source& from, const std::string& key) {
 tl::expected<organisation, problem> read_organisation(lookup_source& from,
                                                       const std::string& address) {
   const auto own = pyramid_of_address(address);
-  auto head = rules_for_rights(from, own);
+  organisation out;
+  auto head = rules_for_rights(from, own, out);
   if (!head.league().joined_to().empty())
-    head = rules_for_rights(from, head.league().joined_to());
+    head = rules_for_rights(from, head.league().joined_to(), out);
   const auto& league = head.league();
   const auto members = actors::member_pyramids(league);
-  organisation out;
   if (league.pyramid() != own && std::ranges::count(members, own) == 0)
     return out;
   const auto add = [&](const std::string& key, const nodes::RulesRow& rules) {
@@ -52,7 +56,7 @@ tl::expected<organisation, problem> read_organisation(lookup_source& from,
   };
   add(league.pyramid(), head);
   for (const auto& key : members) {
-    const auto member = rules_for_rights(from, key);
+    const auto member = rules_for_rights(from, key, out);
     if (member.league().joined_to() != league.pyramid())
       continue;
     add(key, member);
@@ -66,6 +70,9 @@ tl::expected<organisation, problem> read_organisation(lookup_source& from,
 constexpr lookup<organisation> organisation_lookup{"organisation", read_organisation};
 
 tl::expected<Grant, problem> grant_in(const organisation& x, Grant grant) {
+  // Their teams may have left the league.
+  if (grant.role() == TEAM_OWNER && x.has_unknown_rules)
+    return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
   const auto teams = present_teams(grant, x.joined, x.carried);
   const auto has_left
     = [&x](const team_place& y) { return x.left.contains(y.pyramid + '/' + y.team); };

@@ -6,8 +6,9 @@ namespace touchline::front {
 
 bool visitor_reads::shows_results(const std::string& competition) const {
   const std::string pyramid{pyramid_of(competition)};
-  const auto rules
-    = start<publication>([&](const auto& done) { sources_.shown.ask(pyramid, done); }).get();
+  const auto rules = start<publication>([&](const auto& done) {
+                       sources_.published.find_league(pyramid, done);
+                     }).get();
   return rules
          && published_to({}, pyramid, choice_for(rules->disclosure, competition))
               == FIXTURES_AND_RESULTS;

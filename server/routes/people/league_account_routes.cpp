@@ -93,7 +93,7 @@ void add_league_account_routes(route_list& routes, league_services& services) {
        .summary = "Create a read-only link for a calendar, a spreadsheet or a team's parents",
        .request = {"NewLink", json_schema::new_link_schema()},
        .status = "201",
-       .response = {"Link"},
+       .response = {"MadeLink"},
        .messages = {Link::descriptor()}}});
   routes.add(
     {"DELETE", "/v1/links/{link}", "link.revoke", permission::signed_in, links,

@@ -424,7 +424,7 @@ http_response serve_joined_leagues(league_services& services, const exchange& x)
     if (auto read = read_fields(path_match{}, x.request, true, request); !read)
       return response_of(read.error());
   const auto league = run_join_request(services.base, x, request);
-  services.joined.forget();
+  services.rules.forget();
   return league ? read_response({answer_json(*league), "application/json"}, x.request, false)
                 : response_of(problem_of(league.error()));
 }

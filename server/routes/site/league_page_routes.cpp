@@ -107,19 +107,6 @@ void serve_crest(league_services& services, const shared_exchange& x) {
 
 } // namespace
 
-std::string origin_of(const exchange& x) {
-  const auto host = x.request.header("host");
-  const auto is_of_hosts = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')
-           || std::string_view{".-:[]"}.find(c) != std::string_view::npos;
-  };
-  if (host.empty() || !std::ranges::all_of(host, is_of_hosts))
-    return {};
-  const bool is_secure
-    = !x.config.server.certificate.empty() || x.request.header("x-forwarded-proto") == "https";
-  return (is_secure ? "https://" : "http://") + std::string{host};
-}
-
 void serve_league_page(league_services& services, const shared_exchange& x) {
   auto& base = services.base;
   // The page is sent without content rather than wait for a leader or refuse the visitor.

@@ -64,9 +64,10 @@ void serve_team_link(league_services& services, shared_fixtures_format format,
   const auto with_link = [&services, format, x](const tl::expected<checked_link, problem>& found) {
     if (!found || found->link.teams().empty())
       return x->refuse(found ? revoked_link() : found.error());
-    services.joined.extend(
-      grant_of_maker(found->maker), [&services, format, x, place = team_of_link(found->link)](
-                                      const tl::expected<Grant, problem>& maker) {
+    extend_grant(
+      services.rules, grant_of_maker(found->maker),
+      [&services, format, x,
+       place = team_of_link(found->link)](const tl::expected<Grant, problem>& maker) {
         // The refusal would name the maker.
         if (!maker)
           return x->refuse(revoked_link());

@@ -213,9 +213,10 @@ struct two_gateways {
       BOOST_TEST(
         eventually([&] { return outcome_of(dora.ask(about<EditionGet>("en"))) == expected; }));
     }
-    auto shop
-      = connect_as(printed_by(command({"token", "create", "shop", "--allow", "edition.get"})));
+    auto shop = connect_as(
+      printed_by(command({"token", "create", "shop", "--allow", "edition.get,person.duplicates"})));
     value_of(shop.ask(about<EditionGet>("de")));
+    BOOST_TEST(outcome_of(shop.ask(about<DuplicatesGet>("de"))) == FORBIDDEN);
     BOOST_TEST(outcome_of(shop.ask(about<PeopleListGet>("de"))) == FORBIDDEN);
     check_contains(printed_by(command({"send", "person.list", "pyramid=de"})), "Somebody");
     check_contains(servers.ask({"send", "person.list", "pyramid=de"}).err,
