@@ -1,6 +1,9 @@
 // A copy of everything that a league stores about one person.
 #pragma once
 
+#include "messages/league/privacy/person_queries.hpp"
+#include "server/people/people_directory.hpp"
+
 #include <nlohmann/json.hpp>
 
 #include <set>

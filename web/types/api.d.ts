@@ -251,6 +251,22 @@ declare namespace Api {
         }[];
         next: string | null;
     };
+    type ClusterHistory = {
+        first: number;
+        last: number;
+        records: {
+            correlation: string;
+            dead_letter: string;
+            events: number;
+            facts: {
+                [key: string]: any;
+            }[];
+            from: string;
+            handled_ms: number;
+            message: string;
+            position: number;
+        }[];
+    };
     type ClusterNodes = {
         known: number[];
         leader_zone: string;
@@ -330,6 +346,30 @@ declare namespace Api {
             silent: number[];
         }[];
     };
+    type ClusterState = {
+        address: string;
+        node: number;
+        partition: number;
+        passive: boolean;
+        position: number;
+        state: {
+            [key: string]: any;
+        };
+        steps: {
+            began_ms: number;
+            ended_ms: number;
+            error: string;
+            kind: string;
+            message: string;
+            number: number;
+            state: string;
+            to: string;
+        }[];
+        timers: {
+            due_ms: number;
+            name: string;
+        }[];
+    };
     type ClusterSupervisors = {
         nodes: {
             failures: number;
@@ -354,6 +394,40 @@ declare namespace Api {
             }[];
         }[];
         unreached: number[];
+    };
+    type ClusterViews = {
+        views: {
+            entities: number;
+            name: string;
+            pending: number;
+            problems: string[];
+            rows: number;
+            stage: string;
+            unreadable: number;
+        }[];
+    };
+    type ClusterWorkflows = {
+        incomplete: boolean;
+        next: string | null;
+        total: number;
+        workflows: {
+            address: string;
+            began_ms: number;
+            problem: string;
+            stage: string;
+            steps: number;
+            waiting: number;
+            waits_for: {
+                began_ms: number;
+                ended_ms: number;
+                error: string;
+                kind: string;
+                message: string;
+                number: number;
+                state: string;
+                to: string;
+            }[];
+        }[];
     };
     type Committed = {
         id: string;
@@ -613,25 +687,23 @@ declare namespace Api {
         meetings: number;
     };
     type Draft = {
-        contradiction: {
-            line: number;
-            must: boolean;
-            wish: string;
-        }[];
+        contradiction: Draft_Rule[];
         list: FixtureListGenerate;
         playable: boolean;
         report: string;
-        unmet: {
-            instead: {
-                line: number;
-                must: boolean;
-                wish: string;
-            }[];
-            line: number;
-            matches: number[];
-            must: boolean;
-            wish: string;
-        }[];
+        unmet: Draft_UnmetRule[];
+    };
+    type Draft_Rule = {
+        line: number;
+        must: boolean;
+        wish: string;
+    };
+    type Draft_UnmetRule = {
+        instead: Draft_Rule[];
+        line: number;
+        matches: number[];
+        must: boolean;
+        wish: string;
     };
     type DraftRequest = {
         calendar: Calendar;
@@ -651,24 +723,21 @@ declare namespace Api {
         };
         teams: TeamRef[];
     };
+    type DuplicatePair = {
+        first: DuplicatePlayer;
+        second: DuplicatePlayer;
+    };
+    type DuplicatePlayer = {
+        date_of_birth: string;
+        has_left: boolean;
+        name: string;
+        player: string;
+        team: string;
+        team_name: string;
+    };
     type Duplicates = {
         has_more: boolean;
-        pairs: {
-            first: {
-                date_of_birth: string;
-                has_left: boolean;
-                name: string;
-                player: string;
-                team_name: string;
-            };
-            second: {
-                date_of_birth: string;
-                has_left: boolean;
-                name: string;
-                player: string;
-                team_name: string;
-            };
-        }[];
+        pairs: DuplicatePair[];
     };
     type DurableSubscription = {
         acknowledged_ms: number;
@@ -1023,34 +1092,38 @@ declare namespace Api {
         team: string;
     };
     type History = {
-        entries: {
-            account: string;
-            adjustment: Adjustment;
-            at_ms: number;
-            changed: number;
-            duplicate: string;
-            ended: {
-                how: string;
-                reason: string;
-            };
-            fixtures: {
-                after: Fixture;
-                before: Fixture | null;
-            }[];
-            former_goals: Goal[];
-            from: string;
-            import: {
-                file: string;
-                id: string;
-                undone: boolean;
-            };
-            message: string;
-            position: number;
-            reason: string;
-            rules_changed: boolean;
-            withdrawal: Withdrawal;
-        }[];
+        entries: History_Entry[];
         next: number | null;
+    };
+    type History_End = {
+        how: string;
+        reason: string;
+    };
+    type History_Entry = {
+        account: string;
+        adjustment: Adjustment;
+        at_ms: number;
+        changed: number;
+        duplicate: string;
+        ended: History_End;
+        fixtures: History_Match[];
+        former_goals: Goal[];
+        from: string;
+        import: History_File;
+        message: string;
+        position: number;
+        reason: string;
+        rules_changed: boolean;
+        withdrawal: Withdrawal;
+    };
+    type History_File = {
+        file: string;
+        id: string;
+        undone: boolean;
+    };
+    type History_Match = {
+        after: Fixture | null;
+        before: Fixture | null;
     };
     type HistoryEntry = {
         account: string;
@@ -1257,6 +1330,11 @@ declare namespace Api {
         name: string;
         separate_club_teams: boolean;
     };
+    type KeptName = {
+        place: string;
+        place_phrase: string;
+        text: string;
+    };
     type League = {
         automatic_rollover: boolean;
         cups: Division[];
@@ -1267,21 +1345,22 @@ declare namespace Api {
         settings: LeagueSettings;
     };
     type LeagueChanges = {
-        changes: {
-            account: string;
-            after: Record<string, any> | null;
-            at_ms: number;
-            before: Record<string, any> | null;
-            from: string;
-            id: string;
-            key: string;
-            kind: string;
-            latest: boolean;
-            replaced: Record<string, any> | null;
-            team: string;
-        }[];
+        changes: LeagueChanges_Entry[];
         complete: boolean;
         next: string | null;
+    };
+    type LeagueChanges_Entry = {
+        account: string;
+        after: Record<string, any> | null;
+        at_ms: number;
+        before: Record<string, any> | null;
+        from: string;
+        id: string;
+        key: string;
+        kind: string;
+        latest: boolean;
+        replaced: Record<string, any> | null;
+        team: string;
     };
     type LeagueDeletion = {
         due_ms: string | number;
@@ -1434,6 +1513,18 @@ declare namespace Api {
     type Links = {
         links: Link[];
     };
+    type ListedPerson = {
+        date_of_birth: string;
+        earlier_names: string[];
+        id: string;
+        ids: string[];
+        keys: string[];
+        left: string;
+        name: string;
+        pyramid: string;
+        roles: string[];
+        teams: PersonTeam[];
+    };
     type LoadedLeague = {
         entities: number;
         keys: string[];
@@ -1560,17 +1651,18 @@ declare namespace Api {
     };
     type Minutes = {
         league: string;
-        minutes: {
-            by: string;
-            match: number;
-            position: number;
-            reason: string;
-            teams: string[];
-            text: string;
-            time_ms: number;
-        }[];
+        minutes: Minutes_Entry[];
         next: string | null;
         season: string;
+    };
+    type Minutes_Entry = {
+        by: string;
+        match: number;
+        position: number;
+        reason: string;
+        teams: string[];
+        text: string;
+        time_ms: number;
     };
     type Money = {
         currency: string;
@@ -1643,22 +1735,7 @@ declare namespace Api {
     };
     type PeopleList = {
         next: string;
-        people: {
-            date_of_birth: string;
-            earlier_names: string[];
-            id: string;
-            ids: string[];
-            keys: string[];
-            left: string;
-            name: string;
-            pyramid: string;
-            roles: string[];
-            teams: {
-                joined: string;
-                left: string;
-                team: string;
-            }[];
-        }[];
+        people: ListedPerson[];
         total: number;
     };
     type PeopleRules = {
@@ -1671,95 +1748,23 @@ declare namespace Api {
         after: string;
         ids: string[];
         name: string;
+        pyramid: string;
     };
     type PersonDetails = {
         details: string[];
-        duplicates: {
-            date_of_birth: string;
-            earlier_names: string[];
-            id: string;
-            ids: string[];
-            keys: string[];
-            left: string;
-            name: string;
-            pyramid: string;
-            roles: string[];
-            teams: {
-                joined: string;
-                left: string;
-                team: string;
-            }[];
-        }[];
+        duplicates: ListedPerson[];
         exported: string;
         league: string;
         league_name: string;
-        mentions: {
-            account: string;
-            action: string;
-            author: string;
-            author_name: string;
-            date: string;
-            id: string;
-            in_copy: string;
-            linked: boolean;
-            match: string;
-            other_person: {
-                date_of_birth: string;
-                earlier_names: string[];
-                id: string;
-                ids: string[];
-                left: string;
-                name: string;
-                roles: string[];
-                teams: {
-                    joined: string;
-                    left: string;
-                    team: string;
-                }[];
-            };
-            place: string;
-            place_phrase: string;
-            removed: string;
-            text: string;
-            without_name: string;
-        }[];
-        namesakes: {
-            date_of_birth: string;
-            earlier_names: string[];
-            id: string;
-            ids: string[];
-            left: string;
-            name: string;
-            roles: string[];
-            teams: {
-                joined: string;
-                left: string;
-                team: string;
-            }[];
-        }[];
+        mentions: PersonMention[];
+        namesakes: ListedPerson[];
         omitted: number;
         omitted_mentions: number;
-        person: {
-            date_of_birth: string;
-            earlier_names: string[];
-            id: string;
-            ids: string[];
-            keys: string[];
-            left: string;
-            name: string;
-            pyramid: string;
-            roles: string[];
-            teams: {
-                joined: string;
-                left: string;
-                team: string;
-            }[];
-        };
+        person: ListedPerson;
         summary: {
-            [key: string]: {
-                [key: string]: any;
-            }[];
+            [key: string]: any;
         };
+        time_zone: string;
     };
     type PersonErasure = {
         stage: string;
@@ -1770,56 +1775,11 @@ declare namespace Api {
         details: string[];
         duplicates: string[];
         kept: string[];
-        kept_names: {
-            place: string;
-            place_phrase: string;
-            text: string;
-        }[];
+        kept_names: KeptName[];
         listed_as_one: string[];
-        mentions: {
-            account: string;
-            action: string;
-            author: string;
-            author_name: string;
-            date: string;
-            id: string;
-            linked: boolean;
-            match: string;
-            other_person: {
-                date_of_birth: string;
-                earlier_names: string[];
-                id: string;
-                ids: string[];
-                left: string;
-                name: string;
-                roles: string[];
-                teams: {
-                    joined: string;
-                    left: string;
-                    team: string;
-                }[];
-            };
-            place: string;
-            place_phrase: string;
-            removed: string;
-            text: string;
-            without_name: string;
-        }[];
+        mentions: PersonMention[];
         names: string[];
-        namesakes: {
-            date_of_birth: string;
-            earlier_names: string[];
-            id: string;
-            ids: string[];
-            left: string;
-            name: string;
-            roles: string[];
-            teams: {
-                joined: string;
-                left: string;
-                team: string;
-            }[];
-        }[];
+        namesakes: ListedPerson[];
         omitted: number;
         possible_texts: string[];
         replacement: string;
@@ -1832,6 +1792,8 @@ declare namespace Api {
         also: string[];
         confirm: string;
         keep: string[];
+        person: string;
+        pyramid: string;
         remove: string[];
         remove_name: string[];
         with: string[];
@@ -1842,28 +1804,36 @@ declare namespace Api {
         league: string;
         league_name: string;
         omitted: number;
-        person: {
-            date_of_birth: string;
-            earlier_names: string[];
-            id: string;
-            ids: string[];
-            left: string;
-            name: string;
-            roles: string[];
-            teams: {
-                joined: string;
-                left: string;
-                team: string;
-            }[];
-        };
+        person: ListedPerson;
         records: {
             [key: string]: any;
         }[];
         summary: {
-            [key: string]: {
-                [key: string]: any;
-            }[];
+            [key: string]: any;
         };
+        time_zone: string;
+    };
+    type PersonMention = {
+        account: string;
+        action: string;
+        author: string;
+        author_name: string;
+        date: string;
+        id: string;
+        in_copy: string;
+        linked: boolean;
+        match: string;
+        other_person: ListedPerson;
+        place: string;
+        place_phrase: string;
+        removed: string;
+        text: string;
+        without_name: string;
+    };
+    type PersonTeam = {
+        joined: string;
+        left: string;
+        team: string;
     };
     type PitchClosure = {
         dates: DateRange;
@@ -2606,8 +2576,10 @@ declare namespace Api {
         url: string;
     };
     type Wishes = {
+        league: string;
+        season: string;
         seconds: number;
-        seed: number;
+        seed: string | number;
         teams: string[];
         wishes: string;
     };
@@ -2804,6 +2776,10 @@ declare namespace Api {
             request: Record<string, any>;
             reply: ClusterFlows;
         };
+        "GET /v1/cluster/history": {
+            request: Record<string, any>;
+            reply: ClusterHistory;
+        };
         "GET /v1/cluster/nodes": {
             request: Record<string, any>;
             reply: ClusterNodes;
@@ -2816,9 +2792,21 @@ declare namespace Api {
             request: Record<string, any>;
             reply: CronReport;
         };
+        "GET /v1/cluster/state": {
+            request: Record<string, any>;
+            reply: ClusterState;
+        };
         "GET /v1/cluster/supervisors": {
             request: Record<string, any>;
             reply: ClusterSupervisors;
+        };
+        "GET /v1/cluster/views": {
+            request: Record<string, any>;
+            reply: ClusterViews;
+        };
+        "GET /v1/cluster/workflows": {
+            request: Record<string, any>;
+            reply: ClusterWorkflows;
         };
         "GET /v1/events": {
             request: Record<string, any>;
