@@ -288,7 +288,8 @@ export class ImportBox extends Component {
     const { plan, choices, questions, answers, busy, wrong, wasRefused, dropped } = this.state;
     const dialog = { where: this.props.where, choices, answers: byKey(answers), answer: this.answer };
     const isDone = plan?.preview === false;
-    const taken = this.takenKey();
+    // The list of leagues can show the new league before its own import has been answered.
+    const taken = busy !== 'importing' && this.takenKey();
     const keyed = (key, content) => content && div({ key }, content);
     return div(
       {

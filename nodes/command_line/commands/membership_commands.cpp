@@ -11,8 +11,11 @@
 #include "nodes/reports/cluster_reports.hpp"
 #include "nodes/telemetry/program_version.hpp"
 
+#include <algorithm>
 #include <chrono>
+#include <iomanip>
 #include <iostream>
+#include <sstream>
 #include <thread>
 
 namespace touchline::nodes {
@@ -91,8 +94,23 @@ int print_partitions(const common_options& options) {
   auto access = connect(options);
   if (!access)
     return fail(access.error());
-  return print_report(reports::partitions_report(**access, replicas_of(read_statuses(**access))),
-                      options.format);
+  const auto partitions = replicas_of(read_statuses(**access));
+  if (options.format != output_format::text)
+    return print_report(reports::partitions_report(**access, partitions), options.format);
+  // Scripts read this released layout, which has each replica's indexes.
+  std::cout << "Partition  Term  Replicas: node, role, applied/last index (first index)\n";
+  for (auto& [partition, replicas] : partitions) {
+    uint64_t term = 0;
+    std::ostringstream line;
+    for (auto& [node, x] : replicas) {
+      term = std::max(term, x.term());
+      line << "  " << node << ' ' << x.role() << ' ' << x.applied_index() << '/' << x.last_index()
+           << " (" << x.first_index() << ')' << (x.installing() ? " fetching snapshot" : "")
+           << (x.failure().empty() ? "" : " " + x.failure());
+    }
+    std::cout << std::setw(9) << partition << std::setw(6) << term << line.str() << '\n';
+  }
+  return print_result({});
 }
 
 int change_node(const common_options& options, cluster::ChangeNode::Wish wish, uint32_t node) {

@@ -184,7 +184,7 @@ for (const Kind of [RealFront, RealNode])
       const allowed = [];
       for (const [, name, cells] of rows) {
         const [, , ...roles] = cells.split('|').map(x => x.trim());
-        const isRead = new RegExp(`^\\| \`${name}\` \\|[^|]*\\| R \\|`, 'm').test(output);
+        const isRead = new RegExp(`^\\| \`${name}\` \\|[^|]*\\| [RQ] \\|`, 'm').test(output);
         if (!isRead && roles.slice(0, 3).some(Boolean)) allowed.push(name);
       }
       assert.ok(allowed.length > 20);

@@ -33,7 +33,7 @@ const otherTexts = words(`
   invitation keep key kick_offs kind kinds language league_name legal_notice letter listed locale
   mail mask meetings message minor_units name names new_password next_season parameter password
   pattern phrase pitch pitches plan points_halved points_per_game position posted_ms postponed_from
-  present_ids preview privacy_notice q reads reason remove remove_name replace round rule_set rules
+  prefix present_ids preview privacy_notice q reads reason remove remove_name replace round rule_set rules
   season second_colour seed sender_address sender_name sheet short_name stadium stage start state
   subject team1 team2 text time time_zone times title to undo url user value wage_minor_units wishes`);
 
