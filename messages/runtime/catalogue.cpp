@@ -2,7 +2,6 @@
 
 #include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/operations.hpp"
-#include "messages/runtime/queries.hpp"
 #include "messages/runtime/runtime_messages.hpp"
 #include "touchline/options.pb.h"
 
@@ -166,7 +165,7 @@ bool append_key(const google::protobuf::Message& body, std::string_view key, std
 /// The kind is a placeholder too in entity.delete, which goes to entities of any kind.
 bool append_address(const google::protobuf::Message& body, const message_receiver& receiver,
                     std::string& out) {
-  if (!append_key(body, receiver.kind, out))
+  if (receiver.key_template.empty() || !append_key(body, receiver.kind, out))
     return false;
   out += '/';
   return append_key(body, receiver.key_template, out);
@@ -232,8 +231,6 @@ const message_info* find(std::string_view name) {
 std::vector<std::string> addresses_of(const message_info& info,
                                       const google::protobuf::Message& body) {
   std::vector<std::string> result;
-  if (is_query(info))
-    return result;
   for (auto& receiver : info.receivers) {
     std::string address;
     if (append_address(body, receiver, address))
@@ -247,12 +244,12 @@ tl::expected<std::string, refusal> first_address_of(const message_info& info,
   if (info.is_effect)
     return tl::unexpected<refusal>{
       {UNSUPPORTED, info.name + " is an effect, which only entities can call."}};
-  if (is_query(info))
-    return tl::unexpected<refusal>{
-      {UNSUPPORTED, info.name + " is a query, which a gateway answers instead of an entity."}};
   if (info.receivers.empty())
     return tl::unexpected<refusal>{{INVALID_ARGUMENT, info.name + " has no receiver."}};
   const auto& receiver = info.receivers.front();
+  if (receiver.key_template.empty())
+    return tl::unexpected<refusal>{
+      {UNSUPPORTED, info.name + " is a query, which a gateway answers instead of an entity."}};
   std::string address;
   if (!append_address(body, receiver, address))
     return tl::unexpected<refusal>{
@@ -265,7 +262,7 @@ tl::expected<std::string, refusal> first_address_of(const message_info& info,
 } // namespace catalogue_data
 
 bool is_for_built_in(const message_info& info) {
-  return !info.receivers.empty() && !is_query(info)
+  return !info.receivers.empty() && !info.receivers.front().key_template.empty()
          && catalogue_data::context_of_kind(info.receivers.front().kind)->is_built_in;
 }
 

@@ -22,6 +22,7 @@
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/application_check.hpp"
 #include "nodes/application/built_in_views.hpp"
+#include "nodes/application/installation.hpp"
 #include "nodes/application/open_workflows.hpp"
 #include "text/program_name.hpp"
 
@@ -30,16 +31,6 @@
 namespace touchline::nodes {
 
 namespace {
-
-struct installation {
-  detail::application_parts parts;
-  std::optional<std::string> mistake;
-};
-
-installation& installed() {
-  static installation of_process;
-  return of_process;
-}
 
 /// Adds what the application has left to the defaults.
 void complete(detail::application_parts& app) {

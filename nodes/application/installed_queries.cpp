@@ -2,7 +2,7 @@
 
 #include "messages/runtime/queries.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/application/installed_application.hpp"
+#include "nodes/application/installation.hpp"
 #include "nodes/application/view_lists.hpp"
 #include "touchline/route.hpp"
 
@@ -54,7 +54,7 @@ std::optional<std::string> check_query_definition(const detail::application_part
 } // namespace
 
 const detail::query_definition* find_query(uint32_t number) {
-  const auto& all = installed_application().queries;
+  const auto& all = installed().parts.queries;
   const auto found = std::ranges::find(all, number, &detail::query_definition::number);
   return found == all.end() ? nullptr : found->get();
 }

@@ -2,7 +2,7 @@
 
 #include "actors/runtime/entities/entity.hpp"
 #include "messages/runtime/text.hpp"
-#include "nodes/application/installed_application.hpp"
+#include "nodes/application/installation.hpp"
 #include "touchline/detail/workflow_context.hpp"
 
 #include <fmt/format.h>
@@ -47,14 +47,14 @@ std::optional<std::string> check_view_source(const detail::view_source& source) 
 } // namespace
 
 const detail::view_source* find_view(std::string_view name, std::string_view kind) {
-  for (const auto& source : installed_application().views)
+  for (const auto& source : installed().parts.views)
     if (source->of.name == name && (kind.empty() || source->kind == kind))
       return source.get();
   return nullptr;
 }
 
 std::optional<std::string> check_views() {
-  for (const auto& source : installed_application().views)
+  for (const auto& source : installed().parts.views)
     if (auto wrong = check_view_source(*source))
       return wrong;
   return std::nullopt;

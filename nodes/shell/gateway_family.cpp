@@ -9,6 +9,7 @@
 #include "nodes/configuration/nearest_name.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/reports/view_reports.hpp"
+#include "nodes/shell/gateway_names.hpp"
 #include "nodes/shell/session.hpp"
 #include "text/counted.hpp"
 
@@ -23,12 +24,6 @@ using nlohmann::json;
 using result = tl::expected<report, std::string>;
 
 // -- views ----------------------------------------------------------------------------------------
-
-tl::expected<cluster::Reply, refusal> find_gateways(session& with) {
-  cluster::Request request;
-  request.mutable_admin()->set_gateways(true);
-  return with.access().ask(request);
-}
 
 void add_gateway_views(report& out, const cluster::GatewayStatus& gateway) {
   const auto& address = gateway.actor().address();
@@ -49,7 +44,7 @@ void add_gateway_views(report& out, const cluster::GatewayStatus& gateway) {
 }
 
 result list_views(session& with, const invocation&) {
-  const auto found = find_gateways(with);
+  const auto found = find_gateways(with.access());
   if (!found)
     return tl::unexpected{with.explain(found.error())};
   auto out = reports::views_report({});
@@ -203,21 +198,6 @@ std::optional<std::string> check_gateway_use(const parsed_command& typed) {
   if (kind == word_kind::address || kind == word_kind::pattern)
     return gateway_has_no_records(address);
   return std::nullopt;
-}
-
-std::vector<std::string> gateway_addresses(session& with) {
-  std::vector<std::string> out;
-  if (const auto found = find_gateways(with))
-    for (const auto& x : found->admin().gateways().gateway())
-      out.push_back(x.actor().address());
-  return out;
-}
-
-std::vector<std::string> view_names() {
-  std::set<std::string> names;
-  for (const auto& source : nodes::installed_application().views)
-    names.emplace(source->of.name);
-  return {names.begin(), names.end()};
 }
 
 } // namespace touchline::shell

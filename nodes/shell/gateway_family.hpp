@@ -15,8 +15,4 @@ std::vector<command> gateway_family();
 /// Why a command for entities cannot be used on the gateway that it names, if so.
 std::optional<std::string> check_gateway_use(const parsed_command& typed);
 
-/// For completion.
-std::vector<std::string> gateway_addresses(session& with);
-std::vector<std::string> view_names();
-
 } // namespace touchline::shell

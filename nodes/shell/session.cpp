@@ -9,7 +9,7 @@
 #include "nodes/access/query_client.hpp"
 #include "nodes/reports/record_source.hpp"
 #include "nodes/security/authentication.hpp"
-#include "nodes/shell/gateway_family.hpp"
+#include "nodes/shell/gateway_names.hpp"
 #include "nodes/shell/shell_extension.hpp"
 #include "nodes/shell/terminal.hpp"
 #include "text/program_name.hpp"
@@ -240,7 +240,7 @@ std::vector<std::string> session::look_up(word_kind kind, const std::string& pre
     case word_kind::address:
     case word_kind::pattern:
       if (is_gateway_address(prefix))
-        return gateway_addresses(*this);
+        return gateway_addresses(access());
       return prefix.find('/') == std::string::npos ? kinds()
                                                    : addresses(prefix, {}, max_names).value_or(out);
     case word_kind::view_name:

@@ -143,10 +143,11 @@ private:
 
 } // namespace
 
-known_people people_in_records(const people_directory& directory) {
-  people_collector found{directory.tenants};
-  for (const auto& tenant : directory.tenants) {
-    const auto& records = directory.records.at(tenant);
+known_people people_in_records(const std::vector<std::string>& tenants,
+                               const std::map<std::string, tenant_records>& by_tenant) {
+  people_collector found{tenants};
+  for (const auto& tenant : tenants) {
+    const auto& records = by_tenant.at(tenant);
     for (const auto& [bytes, trace] : records.traces.all())
       found.add_trace(tenant, trace);
     for (const auto& [address, entity] : records.entities)

@@ -2,7 +2,8 @@
 // them are the same person.
 #pragma once
 
-#include "server/people/people_directory.hpp"
+#include "server/people/person.hpp"
+#include "server/people/tenant_records.hpp"
 
 namespace touchline::people {
 
@@ -20,7 +21,7 @@ struct known_people {
   std::map<tenant_key, std::string> team_names;
 };
 
-/// Uses only the directory's `tenants` and `records`.
-known_people people_in_records(const people_directory& directory);
+known_people people_in_records(const std::vector<std::string>& tenants,
+                               const std::map<std::string, tenant_records>& by_tenant);
 
 } // namespace touchline::people

@@ -102,7 +102,7 @@ bool are_likely_duplicates(const known_people& known, const person& a, const per
 }
 
 void assemble_people(people_directory& directory) {
-  auto known = people_in_records(directory);
+  auto known = people_in_records(directory.tenants, directory.records);
   record_sets sets{std::move(known.keyed)};
   for (const auto* links : {&known.carried, &known.merged})
     for (const auto& [former, present] : *links)

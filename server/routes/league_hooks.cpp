@@ -6,6 +6,7 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/league/site/site.hpp"
 #include "messages/runtime/queries.hpp"
+#include "messages/runtime/text.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
@@ -97,6 +98,10 @@ problem hidden_in_part(const refusal& why) {
 }
 
 } // namespace
+
+league_services& services_of(query_context& current) {
+  return static_cast<league_hooks&>(dynamic_cast<gateway_query&>(current).hooks()).services();
+}
 
 void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_league_list_route(routes, services_);

@@ -6,14 +6,10 @@
 #include "messages/league/privacy/query_subject.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/permissions.hpp"
-#include "server/routes/league_hooks.hpp"
+#include "messages/runtime/text.hpp"
 #include "server/seasons/optional_reads.hpp"
 
 namespace touchline::front {
-
-league_services& services_of(query_context& current) {
-  return static_cast<league_hooks&>(dynamic_cast<gateway_query&>(current).hooks()).services();
-}
 
 league_query::league_query(gateway_query& running)
   : current{running},

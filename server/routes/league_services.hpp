@@ -24,10 +24,6 @@ inline constexpr std::size_t max_waiting_league_reads = 256;
 /// Downloads and loads that may wait. One more is refused with OVERLOADED.
 inline constexpr std::size_t max_waiting_league_moves = 4;
 
-/// Requests about people that may wait. One more is refused with OVERLOADED.
-inline constexpr std::size_t max_waiting_people_reads = 16;
-inline constexpr query_pool people_pool{"people", 1, max_waiting_people_reads};
-
 /// Pages that may wait to be written. One more is sent without content.
 inline constexpr std::size_t max_waiting_pages = 256;
 

@@ -128,7 +128,8 @@ http_response cluster_resource::get(const exchange& x, question ask,
     return body ? json_response(*body) : response_of(body.error());
   };
   // The right to see one entity depends on the caller, so those answers are never shared.
-  if (how->texts.contains("address"))
+  // The progress of views needs no other node.
+  if (how->texts.contains("address") || ask == &cluster_resource::show_views)
     return respond();
   const auto now_ms = services_.time.steady_ms();
   const auto key = x.request.path + '?' + x.request.query;

@@ -70,7 +70,7 @@ private:
   bool wait_for_logs(const demand& wanted, std::string_view lazy_view, int64_t deadline_ms);
   void follow();
   std::set<uint32_t> read_logs();
-  void start_following(cluster::log_cursors from);
+  void start_following(const cluster::log_cursors& from);
   void rebuild(std::string_view reason);
 
   void maintain();
@@ -235,12 +235,12 @@ void view_keeper::implementation::follow() {
   }
 }
 
-void view_keeper::implementation::start_following(cluster::log_cursors from) {
+void view_keeper::implementation::start_following(const cluster::log_cursors& from) {
   auto kinds = index_.kinds();
   for (const auto& x : watchers_)
     kinds.insert(x.first.begin(), x.first.end());
   follower_.emplace([this](const cluster::TailQuery& query) { return access_.tail(query); },
-                    cluster::log_filter{.kinds = {kinds.begin(), kinds.end()}}, std::move(from));
+                    cluster::log_filter{.kinds = {kinds.begin(), kinds.end()}}, from);
 }
 
 /// Returns the partitions whose records have all been noted.

@@ -5,7 +5,6 @@
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "server/people/people_directory.hpp"
-#include "server/routes/league_services.hpp"
 #include "server/views/people_view.hpp"
 
 namespace touchline::front {

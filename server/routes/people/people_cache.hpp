@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodes/front/dispatch/gateway.hpp"
+#include "touchline/application.hpp"
 
 #include <array>
 #include <atomic>
@@ -14,6 +15,10 @@ struct people_directory;
 } // namespace touchline::people
 
 namespace touchline::front {
+
+/// Requests about people that may wait. One more is refused with OVERLOADED.
+inline constexpr std::size_t max_waiting_people_reads = 16;
+inline constexpr query_pool people_pool{"people", 1, max_waiting_people_reads};
 
 /// One more replaces the one that was used longest ago.
 inline constexpr std::size_t max_cached_directories = 4;

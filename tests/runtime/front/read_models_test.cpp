@@ -6,6 +6,7 @@
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/cluster/cluster.pb.h"
+#include "tests/support/eventually.hpp"
 #include "tests/support/front/served_node.hpp"
 
 #include <atomic>
@@ -112,11 +113,22 @@ struct two_gateways {
     return reply.body.find(text) != std::string::npos;
   }
 
+  /// Views that no request has needed are updated in the background, which reads the store too.
+  void wait_for_all_views() const {
+    BOOST_TEST_REQUIRE(eventually([this] {
+      const auto all = json::parse(get("/v1/cluster/views").body).at("views");
+      return std::all_of(all.begin(), all.end(), [](const json& x) {
+        return x.at("pending") == 0 && (x.at("stage") == "ready" || x.at("stage") == "unused");
+      });
+    }));
+  }
+
   /// The reads for a new league and for the first look at each list afterwards.
   std::size_t reads_after_adding(const std::string& key) {
     settle();
     BOOST_TEST(shows("/v1/search", "District"));
     BOOST_TEST(shows("/v1/accounts?global=true", "op"));
+    wait_for_all_views();
     const std::size_t before = access.reads;
     add_league(key);
     settle();
@@ -125,6 +137,7 @@ struct two_gateways {
     BOOST_TEST(shows("/v1/leagues?pyramid=" + key, key));
     BOOST_TEST(shows("/v1/first-account", "false"));
     BOOST_TEST(shows("/v1/pyramids/" + key + "/home", "Ash"));
+    wait_for_all_views();
     return access.reads - before;
   }
 

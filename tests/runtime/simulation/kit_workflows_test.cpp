@@ -46,8 +46,10 @@ result_of_call<Message> real_effect(const Message&, const effect_attempt&) {
 }
 
 touchline::application flawed_application() {
-  return touchline::application{"flawed-booking", booking_messages()}
-    .entity<show>()
+  touchline::application app{"flawed-booking", booking_messages()};
+  add_lists(app);
+  return app.entity<show>()
+    .query<GetSpending>(add_up_spending)
     .workflow<flawed_book>("booking", {.expire_after = 240h, .cancelled_by = number_of<Cancel>})
     .effect<Charge>(real_effect<Charge>, {.longest_delay = 6h})
     .effect<Refund>(real_effect<Refund>)

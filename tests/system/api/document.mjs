@@ -58,7 +58,9 @@ export class Described {
     const described = said[response.status] ?? (response.ok ? undefined : said.default);
     if (!described) return [`${operation} was answered with ${response.status}`];
     const missing = Object.keys(described.headers ?? {}).filter(
-      x => !['Idempotency-Replayed', 'Touchline-Warning', 'Touchline-Stale', 'Touchline-Incomplete'].includes(x) && !response.headers.has(x)
+      x =>
+        !['Idempotency-Replayed', 'Touchline-Warning', 'Touchline-Stale', 'Touchline-Incomplete'].includes(x) &&
+        !response.headers.has(x)
     );
     const problems = missing.map(x => `${operation} was answered without ${x}`);
     if (!described.content) return problems;

@@ -287,7 +287,7 @@ describe('faulty handlers', { skip }, () => {
       { 'idempotency-key': 'pay' }
     );
     const isListed = async () =>
-      /waiting for booking\/ann\/y to answer booking.confirm/.test(await cluster.run('', 'flows'));
+      /the answer to booking.confirm to booking\/ann\/y/.test(await cluster.run('', 'flows'));
     await eventually(isListed, 'the flow is listed');
     await cluster.run('', 'compact');
     assert.ok(await isListed(), 'after archiving');
