@@ -50,6 +50,7 @@ double seconds_of(const Function& run) {
 }
 
 void place_orders(touchline::client& client, unsigned long count) {
+  // NOLINTNEXTLINE(bugprone-random-generator-seed): every run must get the same keys
   std::mt19937 random{1};
   std::deque<std::future<touchline::client_result<Order>>> replies;
   for (unsigned long i = 1; i <= count; ++i) {
@@ -97,6 +98,7 @@ int main(int argc, char** argv) {
   });
   std::cout << count << " rows; first page after " << until_first_page << " s\n";
   std::cout << "1,000 pages of random products: " << seconds_of([&node] {
+    // NOLINTNEXTLINE(bugprone-random-generator-seed): every run must get the same keys
     std::mt19937 random{2};
     ListOrders list;
     for (int i = 0; i < 1'000; ++i) {

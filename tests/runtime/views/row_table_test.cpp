@@ -32,6 +32,7 @@ bool has_rows(nodes::row_table& table, const row_map& all,
 } // namespace
 
 BOOST_AUTO_TEST_CASE(a_crash_leaves_the_table_as_it_was_when_a_save_began) {
+  // NOLINTNEXTLINE(bugprone-random-generator-seed): every run must get the same keys
   std::mt19937 random{1};
   auto owned = std::make_unique<storage::memory_store>();
   auto* disk = owned.get();
