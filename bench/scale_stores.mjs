@@ -145,6 +145,7 @@ export async function newDistricts(program, data, count) {
     let next = 0;
     const create = async () => {
       for (let i = ++next; i <= count; i = ++next) {
+        if (i % 500 === 0) await server.signIn();
         const number = String(i).padStart(5, '0');
         const at = `/v1/leagues/district-${number}-league`;
         const teams = clubs.map((x, k) => ({ team: `team-${k}`, name: `${x} ${i} FC` }));

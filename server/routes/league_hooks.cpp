@@ -134,6 +134,7 @@ bool league_hooks::serve_unknown_path(const shared_exchange& x) {
   return true;
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bool)> done) {
   const auto from = services_.sources_for(*x);
   for (const auto& [name, value] : x->where.found ? x->where.fields : x->path.fields)
@@ -148,6 +149,7 @@ void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bo
   auto query = x->request.query;
   services_.directory.find_public_league(from.level, take_parameter(query, "pyramid"), done);
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 void league_hooks::complete_grant(Grant stored, grant_callback done) {
   extend_grant(services_.rules, std::move(stored), std::move(done));
