@@ -167,15 +167,24 @@ def take_step(database, server):
         time.sleep(FIRST_RETRY_S)
 
 
+def install_views(database):
+    """Replacing a view locks out its readers, so it is done only when the file has changed."""
+    text = Path(__file__).with_name("queries.sql").read_text()
+    if database.execute("UPDATE progress SET queries = %s WHERE queries <> %s", [text, text]).rowcount:
+        # Give up and retry before PostgreSQL, after a second, cancels somebody's query as a deadlock.
+        database.execute("SET LOCAL lock_timeout = '100ms'")
+        database.execute(text)
+
+
 def prepare(database, league):
     # A second consumer waits here, and takes over when the first one stops.
     database.execute("SELECT pg_advisory_lock(%s)", [CONSUMER_LOCK])
     with database.transaction():
-        for name in ("schema.sql", "queries.sql"):
-            database.execute(Path(__file__).with_name(name).read_text())
+        database.execute(Path(__file__).with_name("schema.sql").read_text())
         database.execute("INSERT INTO progress (league) VALUES (%s) ON CONFLICT DO NOTHING", [league])
         # A mistyped league can be corrected for as long as nothing has been stored.
         database.execute("UPDATE progress SET league = %s, loaded_at = NULL WHERE position = 0", [league])
+        install_views(database)
     (stored,) = database.execute("SELECT league FROM progress").fetchone()
     if stored != league:
         sys.exit(f"This database holds the league {stored}. Use another database for {league}.")

@@ -19,5 +19,7 @@ CREATE TABLE IF NOT EXISTS progress (
   league text NOT NULL,
   position bigint NOT NULL DEFAULT 0,
   -- When all events were last read from the beginning. Set it to NULL to have that done again.
-  loaded_at timestamptz
+  loaded_at timestamptz,
+  -- The text of queries.sql when it was last run.
+  queries text NOT NULL DEFAULT ''
 );

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { appendFileSync, cpSync } from 'node:fs';
+import path from 'node:path';
 import { after, afterEach, before, beforeEach, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
@@ -19,7 +21,7 @@ let leagues = 0;
 let league;
 let season;
 
-function startConsumer(changes = {}, secret = password) {
+function startConsumer(changes = {}, secret = password, file = program) {
   const options = {
     server: node.cluster.base(1),
     league,
@@ -28,7 +30,7 @@ function startConsumer(changes = {}, secret = password) {
     ...changes
   };
   const words = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
-  const child = spawn(program, words, { env: { ANALYSIS_PASSWORD: secret } });
+  const child = spawn(file, words, { env: { ANALYSIS_PASSWORD: secret } });
   child.log = '';
   child.stderr.on('data', x => (child.log += x));
   child.ended = once(child, 'close');
@@ -44,7 +46,9 @@ async function killConsumer() {
 async function expectRows(sql, rows) {
   const expected = async () => (Array.isArray(rows) ? rows : rows());
   const isOver = async () => consumer.exitCode !== null || isDeepStrictEqual(postgres.rows(sql), await expected());
-  await eventually(isOver, sql).catch(async () => assert.deepEqual(postgres.rows(sql), await expected()));
+  await eventually(isOver, sql).catch(async error => {
+    assert.deepEqual({ rows: postgres.rows(sql), error: error.message }, { rows: await expected() });
+  });
   assert.equal(consumer.exitCode, null, consumer.log);
 }
 
@@ -143,6 +147,31 @@ for (const table of ['events', 'progress'])
     await expectEachEventOnce();
     assert.doesNotMatch(consumer.log, /Loaded/);
   });
+
+const duringLongQuery = action => postgres.whileLocked('goals_per_week', action, 'ACCESS SHARE');
+
+test('a consumer that starts does not wait for a running query', async () => {
+  await killConsumer();
+  await addResult(2, 1, 1);
+  await duringLongQuery(async () => {
+    startConsumer();
+    await expectEachEventOnce();
+    await expectGoals('2024-09-02|2|5');
+  });
+});
+
+test('changed views give way to running queries, and are installed afterwards', async () => {
+  await killConsumer();
+  const copy = path.join(postgres.folder, 'edited');
+  cpSync(path.dirname(program), copy, { recursive: true });
+  appendFileSync(path.join(copy, 'queries.sql'), 'CREATE OR REPLACE VIEW hosts AS SELECT home FROM matches;');
+  await duringLongQuery(async () => {
+    startConsumer({}, password, path.join(copy, 'consumer.py'));
+    await eventually(() => consumer.log.includes('lock timeout'), 'the consumer gives way');
+    await expectGoals('2024-09-02|1|3');
+  });
+  await expectRows("SELECT to_regclass('hosts')", ['hosts']);
+});
 
 test('it continues after the server is killed and the database connection is cut', async () => {
   const loaded = postgres.rows('SELECT loaded_at FROM progress');

@@ -29,14 +29,14 @@ export class RealPostgres {
 
   /** Runs a statement, and returns a line for each row with `|` between its columns. */
   rows(sql) {
-    const output = execFileSync(program('psql'), ['-c', sql, ...this.#client], { encoding: 'utf8' });
+    const output = execFileSync(program('psql'), ['-c', sql, ...this.#client], { encoding: 'utf8', timeout: 60_000 });
     return output.split('\n').filter(Boolean);
   }
 
-  /** Holds up all writes to a table while `action` runs. */
-  async whileLocked(table, action) {
+  /** Holds a lock while `action` runs. SHARE holds up writes, and ACCESS SHARE is the lock of a query. */
+  async whileLocked(table, action, mode = 'SHARE') {
     const session = spawn(program('psql'), this.#client);
-    session.stdin.write(`BEGIN; LOCK ${table} IN SHARE MODE; SELECT 1;\n`);
+    session.stdin.write(`BEGIN; LOCK ${table} IN ${mode} MODE; SELECT 1;\n`);
     await once(session.stdout, 'data');
     try {
       await action();
