@@ -1,6 +1,7 @@
 #include "nodes/erasure/erasure_search.hpp"
 
 #include "messages/runtime/person_matcher.hpp"
+#include "nodes/erasure/parallel_scan.hpp"
 #include "nodes/erasure/subject.hpp"
 #include "nodes/erasure/text_scanner.hpp"
 
@@ -38,6 +39,16 @@ public:
     else
       out_.scanned_positions[address] = *last;
     return note_stored(address);
+  }
+
+  /// Takes over what another searcher has found in other entities.
+  void merge(tenant_searcher other) {
+    out_.clean_positions.merge(other.out_.clean_positions);
+    out_.scanned_positions.merge(other.out_.scanned_positions);
+    unread_.merge(other.unread_);
+    holders_.merge(other.holders_);
+    for (const auto& [value, holders] : other.holders_)
+      std::ranges::copy(holders, std::back_inserter(holders_[value]));
   }
 
   /// The suspects' records can reveal further names and details, and so further suspects.
@@ -175,16 +186,20 @@ storage::result<erasure_search> search_tenant(const storage::store& from,
   const auto entities = entities_of_tenant(from, erasures.front().tenant());
   if (!entities)
     return tl::unexpected{entities.error()};
-  tenant_searcher searcher{from};
-  for (const auto& entity : *entities) {
-    if (stop && stop())
+  std::vector searchers(max_scan_threads, tenant_searcher{from});
+  const auto scan = [&](const auto& entity, size_t thread) -> storage::result<void> {
+    if (thread == 0 && stop && stop())
       return tl::unexpected{
         storage::storage_error{storage::error_code::in_use,
                                "The erasure was interrupted. A running server continues it."}};
-    if (auto done = searcher.add_entity(entity); !done)
-      return tl::unexpected{std::move(done.error())};
-  }
-  return searcher.finish(erasures);
+    return searchers[thread].add_entity(entity);
+  };
+  return scan_in_parallel(*entities, scan).and_then([&] {
+    tenant_searcher all{from};
+    for (auto& x : searchers)
+      all.merge(std::move(x));
+    return all.finish(erasures);
+  });
 }
 
 } // namespace touchline::nodes

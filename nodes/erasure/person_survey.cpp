@@ -2,6 +2,7 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/person_matcher.hpp"
+#include "nodes/erasure/parallel_scan.hpp"
 #include "nodes/erasure/text_scanner.hpp"
 #include "nodes/records/message_json.hpp"
 #include "nodes/security/password.hpp"
@@ -38,15 +39,43 @@ std::string plain_fields(const message_part& part) {
 
 class finding_collector {
 public:
-  finding_collector(ErasureSubject subject, person_survey& out)
-    : subject_{std::move(subject)},
-      out_{out} {
-    for (const auto& name : out.names)
+  finding_collector(ErasureSubject subject, const std::set<std::string>& names)
+    : subject_{std::move(subject)} {
+    for (const auto& name : names)
       for (const auto& word : folded_words(name))
         if (word.size() >= min_name_part_bytes)
           name_parts_.push_back(hashed_words{word}.fingerprint(subject_.id()));
   }
 
+  storage::result<void> read(const storage::store& from, const tenant_entities& entities) {
+    const auto visit_part = [this](const message_part& part) {
+      visit(part);
+      return false;
+    };
+    const auto visit_error = [this](Personal kind, const std::string& text) {
+      if (kind == FREE_TEXT)
+        visit_text("error", text, {});
+      return false;
+    };
+    return visit_entities(
+      from, entities, std::bind_front(&finding_collector::begin, this),
+      {visit_part, visit_error, std::bind_front(&finding_collector::wants, this)});
+  }
+
+  /// Returns whether there were any.
+  bool discard_findings() {
+    omitted_ = 0;
+    return !std::exchange(found_, {}).empty();
+  }
+
+  void finish(person_survey& out) {
+    out.omitted = omitted_;
+    for (auto& [key, finding] : found_)
+      out.findings.push_back(std::move(finding));
+    std::ranges::stable_sort(out.findings, {}, &person_finding::first_ms);
+  }
+
+private:
   void begin(const std::string& address, const Cause& cause) {
     const auto* info = catalogue_data::find(cause.message());
     here_.address = address;
@@ -93,13 +122,6 @@ public:
       add(finding_kind::possible_text, what, text, group);
   }
 
-  void finish() {
-    for (auto& [key, finding] : found_)
-      out_.findings.push_back(std::move(finding));
-    std::ranges::stable_sort(out_.findings, {}, &person_finding::first_ms);
-  }
-
-private:
   /// Whether a value can lead to a finding.
   bool is_related(Personal kind, std::string_view text) {
     if (is_struck_class(kind))
@@ -133,7 +155,7 @@ private:
     const auto is_typed = kind == finding_kind::record || kind == finding_kind::action;
     auto key = std::tuple{kind, is_typed ? what + ' ' + group : std::string{}, value};
     if (found_.size() >= max_person_findings && !found_.contains(key)) {
-      ++out_.omitted;
+      ++omitted_;
       return;
     }
     auto& finding = found_[std::move(key)];
@@ -148,7 +170,7 @@ private:
   }
 
   ErasureSubject subject_;
-  person_survey& out_;
+  uint64_t omitted_ = 0;
   std::vector<Fingerprint> name_parts_;
   const std::string accounts_ = account_address({});
   std::vector<size_t> unrelated_ = std::vector<size_t>(unrelated_text_slots);
@@ -156,6 +178,26 @@ private:
   person_finding here_;
   std::map<std::tuple<finding_kind, std::string, std::string>, person_finding> found_;
 };
+
+/// Findings depend on the order of the entities, so threads only narrow down which ones to read.
+storage::result<tenant_entities> entities_with_findings(const storage::store& from,
+                                                        const person_query& query,
+                                                        std::span<const person_sighting> people) {
+  auto subject = erasure_of(query, people).subject();
+  complete_subject(subject, people);
+  std::vector collectors(max_scan_threads, finding_collector{subject, names_of(query, people)});
+  std::mutex mutex;
+  tenant_entities out;
+  const auto scan = [&](const tenant_entities::value_type& entity, size_t thread) {
+    auto done = collectors[thread].read(from, {entity});
+    if (const std::lock_guard guard{mutex}; collectors[thread].discard_findings())
+      out.insert(entity);
+    return done;
+  };
+  return entities_of_tenant(from, query.tenant)
+    .and_then([&scan](const tenant_entities& all) { return scan_in_parallel(all, scan); })
+    .map([&out] { return std::move(out); });
+}
 
 } // namespace
 
@@ -168,7 +210,7 @@ Erasure erasure_of(const person_query& query, std::span<const person_sighting> p
 
 storage::result<person_survey> survey_person(const storage::store& from, const person_query& query,
                                              std::span<const person_sighting> people) {
-  return entities_of_tenant(from, query.tenant).and_then([&](const tenant_entities& entities) {
+  return entities_with_findings(from, query, people).and_then([&](const tenant_entities& entities) {
     return survey_person(from, query, people, entities);
   });
 }
@@ -184,24 +226,11 @@ storage::result<person_survey> survey_person(const storage::store& from, const p
   for (const auto& x : people)
     if (!x.details.empty() && identifies(subject, {x.id, x.name, x.group}))
       out.details.insert(x.details.begin(), x.details.end());
-  finding_collector findings{std::move(subject), out};
-  const auto visit_part = [&findings](const message_part& part) {
-    findings.visit(part);
-    return false;
-  };
-  const auto visit_text = [&findings](Personal kind, const std::string& text) {
-    if (kind == FREE_TEXT)
-      findings.visit_text("error", text, {});
-    return false;
-  };
-  const auto done = visit_entities(
-    from, entities,
-    [&findings](const std::string& address, const Cause& cause) { findings.begin(address, cause); },
-    {visit_part, visit_text, std::bind_front(&finding_collector::wants, &findings)});
-  if (!done)
-    return tl::unexpected{done.error()};
-  findings.finish();
-  return out;
+  finding_collector findings{std::move(subject), out.names};
+  return findings.read(from, entities).map([&] {
+    findings.finish(out);
+    return std::move(out);
+  });
 }
 
 } // namespace touchline::nodes

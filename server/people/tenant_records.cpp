@@ -1,6 +1,7 @@
 #include "server/people/tenant_records.hpp"
 
 #include "actors/runtime/partitions/storage_refusal.hpp"
+#include "nodes/erasure/parallel_scan.hpp"
 #include "server/views/people_view.hpp"
 
 namespace touchline::people {
@@ -50,21 +51,29 @@ tl::expected<bool, refusal> tenant_records::update(const std::string& tenant,
       entities.erase(address);
     }
   traces.remove(changed);
-  for (const auto& [address, version] : versions) {
-    if (entities.contains(address))
-      continue;
+  nodes::tenant_entities unread;
+  for (const auto& [address, version] : versions)
+    if (!entities.contains(address))
+      unread[address] = std::move((*stored)[address]);
+  std::mutex mutex;
+  const auto read = [&](const auto& entity, size_t) -> tl::expected<void, refusal> {
+    const auto& [address, remains] = entity;
+    const auto& version = versions.at(address);
     // The version of an entity with remains is not that of its rows, so it is read from the store.
     auto viewed
       = views && version ? nodes::viewed_people(*views, tenant, address, *version) : std::nullopt;
-    auto found
-      = viewed ? std::move(*viewed) : nodes::read_entity_people(from, address, (*stored)[address]);
+    auto found = viewed ? std::move(*viewed) : nodes::read_entity_people(from, address, remains);
     if (!found)
       return tl::unexpected{std::move(found.error())};
+    const std::lock_guard guard{mutex};
     traces.add(address, found->traces());
     found->clear_traces();
     entities[address] = std::move(*found);
     changed.insert(address);
-  }
+    return {};
+  };
+  if (auto done = nodes::scan_in_parallel(unread, read); !done)
+    return tl::unexpected{std::move(done.error())};
   if (!changed.empty())
     traces.prune();
   return !changed.empty();

@@ -5,6 +5,8 @@
 #include "messages/runtime/deletion.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/erasure/erasure_job.hpp"
+#include "nodes/erasure/person_survey.hpp"
 #include "nodes/front/views/view_keeper.hpp"
 #include "nodes/front/views/view_place.hpp"
 #include "nodes/views/row_table.hpp"
@@ -206,6 +208,33 @@ BOOST_FIXTURE_TEST_CASE(a_purge_is_followed_by_a_file_without_the_old_rows, view
   keeper.reset();
   BOOST_TEST(stored_text().find("zacharias") == std::string::npos);
   BOOST_TEST(stored_text().find("kept") != std::string::npos);
+}
+
+BOOST_FIXTURE_TEST_CASE(an_erasure_reaches_the_rows_of_every_entity, viewed_node) {
+  // Enough entities for the erasure to share them between threads.
+  constexpr uint64_t many = 60;
+  for (uint64_t i = 0; i < many; ++i)
+    set("f." + std::to_string(i), i % 3 == 0 ? "red" : "Zacharias Quill");
+  BOOST_TEST(reader()->count(by_tag, {.prefix = "Zacharias Quill"}).value() == 40U);
+  const auto found
+    = nodes::survey_person(node->store(), {.tenant = "", .names = {"Zacharias Quill"}}, {}).value();
+  BOOST_TEST(found.findings.at(0).count == 40U);
+  BOOST_TEST(found.findings.at(0).address == "note/f.1");
+  const auto erased = nodes::order_erasure(*node, found.erasure).and_then([this] {
+    return finish_erasures(*node);
+  });
+  BOOST_TEST_REQUIRE((erased ? "" : erased.error().text.text()) == "");
+  for (const bool restarts : {false, true}) {
+    if (restarts) {
+      stop();
+      start();
+    }
+    BOOST_TEST(list(by_tag, {.starts_with = "Zach"}) == "");
+    BOOST_TEST(list(by_folder, {.prefix = "f", .starts_with = "Zach"}) == "");
+    BOOST_TEST(reader()->count(by_tag, {.prefix = "red"}).value() == 20U);
+  }
+  keeper.reset();
+  BOOST_TEST(stored_text().find("Zacharias") == std::string::npos);
 }
 
 BOOST_FIXTURE_TEST_CASE(views_that_are_damaged_or_of_other_data_are_rebuilt, viewed_node) {
