@@ -36,6 +36,26 @@ void misbehave(const std::string& how) {
       std::this_thread::sleep_for(std::chrono::milliseconds{10});
 `;
 
+const listOfLabs = `
+message ListLabs {
+  option (touchline.catalogue) = {
+    number: 1104 name: "lab.list" mode: READ receiver: { context: "front" } http: "GET /v1/labs" reply: "Labs"
+    allow: { role: OPERATOR about: ANYONE }
+  };
+  string after = 1;
+}
+message Labs { repeated GetLab labs = 1; string next = 2; }
+`;
+
+const faultyView = `
+.view(touchline::view<GetLab>{"labs"}, "lab", [](const std::string& key, const Lab& state) {
+  if (key == "crashes-view" && state.counts().notes() == 1)
+    std::abort();
+  GetLab row;
+  row.set_name(key);
+  return touchline::rows<GetLab>{{key, row}};
+}).list<ListLabs>(touchline::view<GetLab>{"labs"})`;
+
 describe('faulty handlers', { skip }, () => {
   let seats;
   let program;
@@ -89,6 +109,9 @@ describe('faulty handlers', { skip }, () => {
     );
     seats.edit('lab.cpp', 'void misbehave(const std::string& how) {', moreFaults);
     seats.edit('lab.cpp', 'if (get.name() ==', 'misbehave(get.name());\n  if (get.name() ==');
+    seats.edit('lab.proto', 'message LabCounts', `${listOfLabs}message LabCounts`);
+    seats.edit('show.cpp', '#include "entities.hpp"', '#include "entities.hpp"\n#include <touchline/query.hpp>');
+    seats.edit('show.cpp', '.entity<lab>()', `.entity<lab>()${faultyView}`);
     seats.compile();
     program = seats.release('seats-1');
     const lines = succeed(path.join(seats.build, 'seats_test'), []).trimEnd().split('\n');
@@ -151,6 +174,24 @@ describe('faulty handlers', { skip }, () => {
       assert.match((await letterOf(cluster, 'lab/x')).error, error);
       await cluster.succeed('POST', '/v1/lab/x', {});
       assert.equal(cluster.crashes.length, how === 'outside-trials' ? 2 : 1);
+    });
+
+  for (const count of [1, 3])
+    test(`a view function that crashes stops no node twice, and its list says so (nodes: ${count})`, async t => {
+      const cluster = await launch(t, '', count);
+      const list = async () => {
+        const { body, headers } = await cluster.ask('GET', '/v1/labs');
+        return [headers.get('touchline-incomplete'), ...body.labs.map(x => x.name)];
+      };
+      for (const name of ['sound', 'crashes-view']) await cluster.succeed('POST', `/v1/lab/${name}`, {});
+      assert.deepEqual(await list(), ['true', 'sound']);
+      await eventually(
+        async () => /lab\/crashes-view.*SIGABRT/.test(await cluster.shell('views').catch(String)),
+        'the shell names it'
+      );
+      await cluster.succeed('POST', '/v1/lab/crashes-view', {});
+      assert.deepEqual(await list(), [null, 'crashes-view', 'sound']);
+      assert.deepEqual(cluster.crashes, [...new Set(cluster.crashes)]);
     });
 
   test('a handler that gets its process killed stops at most three nodes, whatever the ids', async t => {
