@@ -340,6 +340,8 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
   nodes::show_total(system, "front-people-cache-misses",
                     "Requests about people whose league's directory was not in memory.",
                     services_.people.misses());
+  nodes::show_gauge(system, "front-listed-leagues", "Leagues in the cache for lists and search.",
+                    services_.directory.size());
   services_.histories.show_metrics(system);
 }
 

@@ -6,11 +6,10 @@
 #include "nodes/front/client/replica_access.hpp"
 #include "nodes/front/dispatch/gateway.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/views/change_times.hpp"
 #include "nodes/records/stream_summaries.hpp"
 #include "nodes/telemetry/shown_metrics.hpp"
 
-#include <algorithm>
-#include <array>
 #include <atomic>
 #include <future>
 #include <mutex>
@@ -62,7 +61,7 @@ public:
 
   void forget(const std::string& tenant) {
     const std::lock_guard guard{mutex_};
-    (tenant.empty() ? all_changed_ : change_of(tenant)) = clock::now();
+    changes_.note(tenant);
   }
 
   const storage::store& store(consistency level) const {
@@ -77,9 +76,6 @@ public:
   }
 
 private:
-  /// Tenants share this many times of change. A collision costs only a lookup.
-  static constexpr std::size_t change_slots = 16'384;
-
   struct entry {
     std::shared_ptr<const void> value;
     lookup_inputs inputs;
@@ -101,17 +97,6 @@ private:
     return level == consistency::replica ? at_replicas_ : at_leaders_;
   }
 
-  clock::time_point& change_of(const std::string& tenant) {
-    return changes_.at(std::hash<std::string>{}(tenant) % change_slots);
-  }
-
-  clock::time_point last_change(const lookup_inputs& inputs) {
-    auto last = all_changed_;
-    for (const auto& tenant : inputs.tenants)
-      last = std::max(last, change_of(tenant));
-    return last;
-  }
-
   /// Null if there is none. The keeper reports a change before it confirms a later time, and the
   /// mutex is held, so no change can fall between the two checks.
   std::shared_ptr<const void> usable_value(const std::string& key, lookup_reuse reuse) {
@@ -119,8 +104,7 @@ private:
     if (!known)
       return nullptr;
     const auto& inputs = known->inputs;
-    const auto changed = last_change(inputs);
-    if (changed >= inputs.began)
+    if (!changes_.is_current(inputs.tenants, inputs.began))
       return nullptr;
     const auto age = clock::now() - inputs.began;
     const auto lease
@@ -128,7 +112,7 @@ private:
     if (age < lease)
       return known->value;
     if (inputs.is_provisional || age >= milliseconds{max_lookup_age_ms}
-        || inputs.began - changed < milliseconds{lookup_settle_ms})
+        || inputs.began - changes_.last(inputs.tenants) < milliseconds{lookup_settle_ms})
       return nullptr;
     const auto lease_start_ms = actors::system_clock().steady_ms() - lease.count();
     for (const auto& [partition, address] : inputs.addresses)
@@ -164,7 +148,9 @@ private:
     }
     ++failures_;
     const auto* last = asked.reuse == lookup_reuse::also_on_failure ? entries_.find(key) : nullptr;
-    return last && last_change(last->inputs) < last->inputs.began ? outcome{last->value} : found;
+    return last && changes_.is_current(last->inputs.tenants, last->inputs.began)
+             ? outcome{last->value}
+             : found;
   }
 
   void run(const std::string& key, const request& asked) {
@@ -201,8 +187,7 @@ private:
   std::mutex mutex_;
   actors::recent_table<entry> entries_{max_cached_lookups};
   std::unordered_map<std::string, pending> pending_;
-  std::array<clock::time_point, change_slots> changes_{};
-  clock::time_point all_changed_;
+  change_times changes_;
   queue at_leaders_;
   queue at_replicas_;
 };

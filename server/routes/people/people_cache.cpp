@@ -34,7 +34,7 @@ storage::result<uint64_t> dead_letters_hash(const storage::store& from,
 people_cache::people_cache(gateway& runtime) : runtime_{runtime} {
   runtime.views.observe([changes = changes_](std::string_view name, std::string_view group) {
     if (group.empty() || name == nodes::people_view.name)
-      ++changes->at(slot_of(group));
+      changes->note(group);
   });
   // Erased people and deleted leagues must leave memory even if nobody asks about them again.
   const auto is_queued = std::make_shared<std::atomic<bool>>(false);
@@ -71,19 +71,17 @@ tl::expected<const people::people_directory*, refusal> people_cache::current(
   }
   auto& directory = *used.front().directory;
   directory.tenants = tenants;
-  // Only a new reader is sure to see every change that has been counted.
+  const auto previous = std::exchange(used.front().began, change_times::clock::now());
+  // Only a new reader is sure to see every change that has been noted.
   directory.views = runtime_.views.reader({.timeout_ms = people_view_timeout_ms});
-  if (std::exchange(used.front().as_of, *latest) != *latest)
+  if (std::exchange(used.front().as_of, *latest) != *latest
+      || !changes_->is_current(tenants, previous))
     if (auto done = update_directory(directory, nodes::background_store_of(runtime_.access)); !done)
       return tl::unexpected{std::move(done.error())};
   entries_.splice(entries_.begin(), used);
   if (entries_.size() > max_cached_directories)
     entries_.pop_back();
   return &directory;
-}
-
-std::size_t people_cache::slot_of(std::string_view league) {
-  return std::hash<std::string_view>{}(league) % counter_slots;
 }
 
 /// An erasure can change a tombstone or a dead letter, which the view does not have.
@@ -93,17 +91,15 @@ tl::expected<people_cache::version, refusal> people_cache::version_of(
   const auto letters = dead_letters_hash(runtime_.access.store(), tenants);
   if (!letters)
     return tl::unexpected{actors::to_refusal(letters.error())};
-  auto changes = *letters;
   for (const auto& tenant : tenants) {
     // A read waits until the observer knows of all acknowledged commands.
     if (auto read = views->find(nodes::people_view, {tenant, "entity"}); !read)
       return tl::unexpected{std::move(read.error())};
-    changes += changes_->at(slot_of(tenant)) + changes_->at(slot_of({}));
   }
   return runtime_.access.store()
     .last_position(actors::erasure_ledger_address)
-    .map([changes](uint64_t position) {
-      return version{changes, position};
+    .map([&letters](uint64_t position) {
+      return version{*letters, position};
     })
     .map_error(actors::to_refusal);
 }

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "nodes/front/dispatch/gateway.hpp"
+#include "nodes/front/views/change_times.hpp"
 #include "touchline/application.hpp"
 
-#include <array>
 #include <atomic>
 #include <list>
 #include <memory>
@@ -38,23 +38,20 @@ public:
   uint64_t misses() const { return misses_; }
 
 private:
-  /// Changes to the view, by a hash of the league's key. The empty key stands for all leagues.
-  static constexpr std::size_t counter_slots = 1'024;
-  using change_counters = std::array<std::atomic<uint64_t>, counter_slots>;
-  /// The sum of a league's counters, and the position of the ledger of erasures.
+  /// A hash of a league's dead letters, and the position of the ledger of erasures.
   using version = std::pair<uint64_t, uint64_t>;
 
   struct entry {
     std::vector<std::string> tenants;
     std::optional<version> as_of;
     std::shared_ptr<people::people_directory> directory;
+    change_times::clock::time_point began = {};
   };
 
-  static std::size_t slot_of(std::string_view league);
   tl::expected<version, refusal> version_of(const std::vector<std::string>& tenants);
 
   gateway& runtime_;
-  const std::shared_ptr<change_counters> changes_ = std::make_shared<change_counters>();
+  const std::shared_ptr<change_times> changes_ = std::make_shared<change_times>();
   std::atomic<uint64_t> misses_ = 0;
   /// The most recently used first.
   std::list<entry> entries_;

@@ -6,6 +6,7 @@
 #include "messages/league/pyramid.hpp"
 #include "nodes/front/client/replica_access.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/views/change_times.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "nodes/views/stored_views.hpp"
 
@@ -14,41 +15,39 @@
 
 namespace touchline::front {
 
-/// Changes are numbered, so that a slow reader cannot cache what has changed in the meantime.
 struct directory_cache {
   struct entry {
     directory_reader::shared_league league;
-    uint64_t changed = 0;
-    uint64_t read = 0;
+    change_times::clock::time_point began;
   };
 
   /// An empty key stands for all leagues.
   void note_change(std::string_view pyramid) {
     const std::lock_guard guard{mutex};
-    ++version;
-    if (!pyramid.empty()) {
-      entries[std::string{pyramid}] = {nullptr, version};
-      return;
-    }
-    reset = version;
-    for (auto& [key, x] : entries)
-      x = {};
+    changes.note(pyramid);
+    if (!pyramid.empty())
+      entries[std::string{pyramid}] = {};
+    else
+      for (auto& [key, x] : entries)
+        x = {};
   }
 
-  bool is_current(const entry& x) const {
-    return x.league && std::ranges::none_of(x.league->related, [&](const std::string& key) {
-             const auto other = entries.find(key);
-             return other != entries.end() && other->second.changed > x.read;
-           });
+  /// The mutex must be held. The key of a removed league is dropped until it changes again.
+  void keep(const std::string& pyramid, entry read) {
+    if (!changes.is_current({pyramid}, read.began))
+      return;
+    if (read.league->exists || !read.league->related.empty())
+      entries[pyramid] = std::move(read);
+    else
+      entries.erase(pyramid);
   }
 
   std::mutex mutex;
-  /// Keys are never erased, so iterators stay valid while the mutex is released.
+  /// One for each league, whether or not it has been read.
   std::map<std::string, entry, std::less<>> entries;
-  uint64_t version = 1;
-  /// The versions at which all leagues last changed, and at which their keys were last listed.
-  uint64_t reset = 1;
-  uint64_t listed = 0;
+  change_times changes;
+  /// When the last listing of the keys began.
+  change_times::clock::time_point listed;
   /// Set only in a cache of the replicas.
   std::shared_ptr<view_reader> views;
   int64_t expires_ms = 0;
@@ -85,6 +84,11 @@ std::shared_ptr<directory_cache> league_directory::replica_cache(bool is_needed)
     from_replicas_->expires_ms = now_ms + replica_lists_lifetime_ms;
   }
   return from_replicas_;
+}
+
+std::size_t league_directory::size() const {
+  const std::lock_guard guard{current_->mutex};
+  return current_->entries.size();
 }
 
 void league_directory::find_public_league(consistency level, const std::string& first,
@@ -135,10 +139,7 @@ directory_reader::directory_reader(league_directory& from, consistency level, co
     cache_ = std::move(stale);
     access_ = from.replicas_.get();
   }
-  {
-    const std::lock_guard guard{cache_->mutex};
-    version_ = cache_->version;
-  }
+  began_ = change_times::clock::now();
   // The logs have just been read, so this reader need not ask the leaders again.
   views_ = cache_->views ? cache_->views : runtime.views.reader({.max_age_ms = view_timeout_ms});
 }
@@ -157,22 +158,25 @@ void directory_reader::list_keys() {
       cache_->entries.try_emplace(pyramid_of_address(address));
   }
   const std::lock_guard guard{cache_->mutex};
-  cache_->listed = std::max(cache_->listed, version_);
+  cache_->listed = std::max(cache_->listed, began_);
 }
 
 void directory_reader::visit_range(std::string_view first, std::string_view last,
                                    const visitor& visit) {
   std::unique_lock guard{cache_->mutex};
-  if (!failure_ && cache_->listed < std::min(cache_->reset, version_)) {
+  if (!failure_ && cache_->listed < began_ && !cache_->changes.is_current({}, cache_->listed)) {
     guard.unlock();
     list_keys();
     guard.lock();
   }
+  // Any key can be dropped while the mutex is released.
+  std::string key;
   for (auto next = cache_->entries.lower_bound(first);
-       !failure_ && next != cache_->entries.end() && next->first <= last; ++next) {
-    auto& [key, entry] = *next;
-    auto found = entry.league;
-    if (!cache_->is_current(entry)) {
+       !failure_ && next != cache_->entries.end() && next->first <= last;
+       next = cache_->entries.upper_bound(key)) {
+    key = next->first;
+    auto found = next->second.league;
+    if (!found || !cache_->changes.is_current(found->related, next->second.began)) {
       guard.unlock();
       auto read = actors::system_clock().steady_ms() < deadline_ms_
                     ? read_listed_league(*views_, access_->store(), key)
@@ -183,8 +187,7 @@ void directory_reader::visit_range(std::string_view first, std::string_view last
       }
       found = std::make_shared<const listed_league>(std::move(*read));
       guard.lock();
-      if (std::max(entry.changed, cache_->reset) <= version_)
-        entry = {found, entry.changed, version_};
+      cache_->keep(key, {found, began_});
     }
     guard.unlock();
     if (!visit(found))

@@ -7,6 +7,7 @@
 #include "touchline/application.hpp"
 
 #include <array>
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -34,6 +35,9 @@ public:
   /// is unknown. The league `first` is tried before the others, which may still have to be read.
   void find_public_league(consistency level, const std::string& first,
                           const std::function<void(bool)>& done);
+
+  /// The number of leagues in the cache.
+  std::size_t size() const;
 
 private:
   friend class directory_reader;
@@ -87,8 +91,8 @@ private:
   std::shared_ptr<directory_cache> cache_;
   std::shared_ptr<view_reader> views_;
   nodes::league_access* access_;
-  /// `views_` has the cache's changes up to this one.
-  uint64_t version_ = 0;
+  /// `views_` has the cache's changes before this time.
+  std::chrono::steady_clock::time_point began_;
   const int64_t deadline_ms_ = actors::system_clock().steady_ms() + view_timeout_ms;
   std::optional<refusal> failure_;
   std::array<bool, Audience_ARRAYSIZE> audiences_{};

@@ -6,6 +6,7 @@
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/cluster/cluster.pb.h"
+#include "nodes/records/tenant_addresses.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/front/served_node.hpp"
 
@@ -94,12 +95,16 @@ struct two_gateways {
     BOOST_TEST_REQUIRE(reply.status / 100 == 2, reply.body);
   }
 
-  void add_league(const std::string& key) {
+  void add_season(const std::string& key) {
     post("/v1/leagues/" + key + "/seasons/2022-23/fixtures",
          {{"league_name", "District " + key},
           {"teams", {{{"team", "ash"}, {"name", "Ash"}}, {{"team", "bay"}, {"name", "Bay"}}}},
           {"start", "2022-08-01"},
           {"end", "2023-05-31"}});
+  }
+
+  void add_league(const std::string& key) {
+    add_season(key);
     post("/v1/accounts", {{"account", key + "/sam"}, {"name", "Sam"}, {"role", "VIEWER"}});
   }
 
@@ -206,4 +211,21 @@ BOOST_FIXTURE_TEST_CASE(a_league_that_has_lost_its_rules_is_private, two_gateway
     BOOST_TEST(body.find("ash") == std::string::npos, body);
   }
   BOOST_TEST(shows("/v1/leagues", "District ash"));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_removed_league_leaves_the_cache_and_can_return, two_gateways) {
+  add_league("ash");
+  add_league("bay");
+  start_observed();
+  BOOST_TEST(shows("/v1/leagues", "District ash"));
+  BOOST_TEST(shows("/metrics", "front_listed_leagues 2"));
+  const auto entities = nodes::addresses_of_tenant(node.league().store(), "ash").value();
+  BOOST_TEST_REQUIRE(nodes::delete_entities(node.league(), {entities.begin(), entities.end()}, [] {
+                       return false;
+                     }).has_value());
+  BOOST_TEST(eventually([this] {
+    return !shows("/v1/leagues", "District ash") && shows("/metrics", "front_listed_leagues 1");
+  }));
+  add_season("ash.2");
+  BOOST_TEST(shows("/v1/leagues", "District ash.2"));
 }
