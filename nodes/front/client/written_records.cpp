@@ -8,6 +8,7 @@
 
 #include <chrono>
 #include <limits>
+#include <optional>
 #include <thread>
 
 namespace touchline::front {
@@ -31,27 +32,31 @@ void hasten_writing(caf::scoped_actor& self, const caf::actor& partition) {
 }
 
 /// Entities that are not in memory have written everything.
-void wait_for(nodes::league_access& league, const caf::actor& partition,
+bool wait_for(nodes::league_access& league, const caf::actor& partition,
               const actors::entity_rows_query& query) {
   // Another node's, whose store is read through it.
   if (!partition)
-    return;
+    return true;
   const auto& time = actors::system_clock();
   const auto deadline = time.steady_ms() + max_wait_for_records_ms;
   caf::scoped_actor self{league.system()};
-  actors::entity_rows found;
+  std::optional<actors::entity_rows> found;
   self->request(partition, record_wait_timeout, query)
     .receive([&found](const actors::entity_rows& x) { found = x; }, [](const caf::error&) {});
-  for (auto& x : found.rows)
-    while (!is_written(league.store(), x) && time.steady_ms() < deadline)
-      hasten_writing(self, partition);
+  if (!found)
+    return false;
+  for (auto& x : found->rows)
+    for (; !is_written(league.store(), x); hasten_writing(self, partition))
+      if (time.steady_ms() >= deadline)
+        return false;
+  return true;
 }
 
 } // namespace
 
-void wait_for_records(nodes::league_access& league, const std::string& address) {
+bool wait_for_records(nodes::league_access& league, const std::string& address) {
   const auto& routes = league.routes();
-  wait_for(league, routes.here(routes.index_of(address)), {address, {}, {}, 1});
+  return wait_for(league, routes.here(routes.index_of(address)), {address, {}, {}, 1});
 }
 
 bool wait_for_position(nodes::league_access& league, const std::string& address,

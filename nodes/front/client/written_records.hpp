@@ -13,8 +13,8 @@ namespace touchline::front {
 inline constexpr int64_t max_wait_for_records_ms = 1'000;
 
 /// Waits until the store has all that the entity at `address` acknowledged. Does nothing before a
-/// cluster, whose store does so itself.
-void wait_for_records(nodes::league_access& league, const std::string& address);
+/// cluster, whose store does so itself. False if it gave up.
+bool wait_for_records(nodes::league_access& league, const std::string& address);
 
 /// Waits until the store has a committed record, or its entity has been deleted since. False if the
 /// store fails or takes too long.

@@ -62,7 +62,7 @@ public:
     return stored_views(addresses).and_then([&read](const auto& views) { return read(*views); });
   }
 
-  /// Call it before reading a stream from `store`. False if that read would only time out.
+  /// Call it before reading a stream from `store`. False if that would time out or miss records.
   bool prepare_stream(const std::string& address);
 
   const storage::store& store() const noexcept { return from_; }

@@ -144,9 +144,12 @@ std::unique_ptr<storage::store> view_keeper::implementation::open_store() const 
 /// An erased account loses even its tombstone, so its position may never be seen.
 bool view_keeper::implementation::wait_for_record(const std::string& address,
                                                   uint64_t position) const {
-  return wait_for_position(access_, address, position)
-         || (access_.wait_until_readable(max_wait_for_records_ms)
-             && access_.store().last_position(address).value_or(1) == 0);
+  if (wait_for_position(access_, address, position))
+    return true;
+  if (is_closed_ || !access_.wait_until_readable(view_timeout_ms))
+    return false;
+  const auto last = access_.store().last_position(address);
+  return last && (*last == 0 || *last >= position);
 }
 
 /// A scan of a store that lags behind the logs would miss changes for good.

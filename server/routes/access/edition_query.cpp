@@ -65,7 +65,8 @@ using erasure_hashes = std::map<std::string, std::string>;
 /// again.
 tl::expected<erasure_hashes, problem> hash_erasures(lookup_source& from,
                                                     const std::string& ledger) {
-  from.prepare_stream(ledger);
+  if (!from.prepare_stream(ledger))
+    return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};
   const auto all = nodes::read_erasures(from.store());
   if (!all && all.error().code != storage::error_code::damaged)
     return tl::unexpected{wrong(UNAVAILABLE, records_unavailable())};

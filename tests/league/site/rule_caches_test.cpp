@@ -7,6 +7,8 @@
 #include "nodes/front/dispatch/gateway.hpp"
 #include "server/routes/access/publications.hpp"
 #include "server/views/rules_view.hpp"
+#include "storage/streams/memory_store.hpp"
+#include "tests/support/front/forwarding_access.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 #include <atomic>
@@ -58,6 +60,25 @@ void let_lease_end() {
   std::this_thread::sleep_for(std::chrono::milliseconds{rules_lease_ms + 1});
 }
 
+/// A node whose store can lack what its journal has acknowledged, as on a slow disk.
+struct lagging_access final : testing::forwarding_access {
+  using forwarding_access::forwarding_access;
+
+  const storage::store& store() const noexcept override {
+    return is_behind ? empty : forwarding_access::store();
+  }
+
+  bool wait_until_readable(int64_t timeout_ms) override {
+    if (catches_up)
+      is_behind = false;
+    return !is_behind && forwarding_access::wait_until_readable(timeout_ms);
+  }
+
+  std::atomic<bool> is_behind = false;
+  std::atomic<bool> catches_up = false;
+  const storage::memory_store empty{};
+};
+
 struct cached_league {
   cached_league() {
     control().is_failing = false;
@@ -106,7 +127,8 @@ struct cached_league {
 
   testing::temporary_folder folder;
   std::unique_ptr<nodes::embedded_access> node = start_node(folder.path());
-  front::gateway runtime{*node, node->key().value(), {}, {}};
+  lagging_access access{*node};
+  front::gateway runtime{access, node->key().value(), {}, {}};
   front::lookup_cache cache{runtime, front::rule_cache_options()};
 };
 
@@ -170,6 +192,23 @@ BOOST_FIXTURE_TEST_CASE(a_blocking_caller_gets_no_rules_beyond_their_lease, cach
   BOOST_TEST(hide());
   let_lease_end();
   BOOST_TEST(published.wait_for_access("site/en").value().people.hidden_size() == 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(rules_are_never_read_from_a_store_that_is_behind, cached_league) {
+  runtime.views.close();
+  access.is_behind = true;
+  BOOST_TEST(hide());
+  BOOST_TEST(hidden_now() == -1);
+  access.is_behind = false;
+  BOOST_TEST(hidden_now() == 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_view_waits_for_a_store_that_is_slow, cached_league) {
+  access.catches_up = true;
+  access.is_behind = true;
+  BOOST_TEST(hide());
+  const auto rules = nodes::read_league_rules(*runtime.views.reader(), "en");
+  BOOST_TEST((rules && rules->people().hidden_size() == 1));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_failure_is_not_cached, cached_league) {

@@ -8,6 +8,7 @@
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/records/tenant_addresses.hpp"
 #include "tests/support/eventually.hpp"
+#include "tests/support/front/forwarding_access.hpp"
 #include "tests/support/front/served_node.hpp"
 
 #include <atomic>
@@ -19,9 +20,9 @@ using nlohmann::json;
 namespace {
 
 /// A real node, whose store is read through a channel that counts and can fail.
-class observed_access final : public nodes::league_access, nodes::read_channel {
+class observed_access final : public forwarding_access, nodes::read_channel {
 public:
-  explicit observed_access(nodes::league_access& node) : node_{node} {}
+  using forwarding_access::forwarding_access;
 
   /// Queries, and the entries of the lists that they return.
   std::atomic<std::size_t> reads = 0;
@@ -34,15 +35,16 @@ public:
                                                const nodes::StoreQuery& query) override {
     if (is_broken && query.last_position().address().find("/broken") != std::string::npos)
       return tl::unexpected{refusal{UNAVAILABLE, "The store is out of reach."}};
-    auto reply = nodes::answer_query(node_.store(), query, partition, routes().partitions());
+    auto reply
+      = nodes::answer_query(forwarding_access::store(), query, partition, routes().partitions());
     reads += 1 + static_cast<std::size_t>(reply.list().entries_size());
     return reply;
   }
 
   tl::expected<cluster::TailBatch, refusal> tail(const cluster::TailQuery& query) override {
-    auto batch = node_.tail(query);
+    auto batch = forwarding_access::tail(query);
     if (batch && loses_entries && !batch->record().empty()) {
-      node_.settle(settle_ms);
+      settle(settle_ms);
       batch->clear_record();
       batch->set_lost_entries(1);
     }
@@ -50,25 +52,11 @@ public:
   }
 
   const storage::store& store() const noexcept override { return store_; }
-  caf::actor_system& system() noexcept override { return node_.system(); }
-  const actors::router& routes() const noexcept override { return node_.routes(); }
-  std::optional<uint32_t> partition_without_leader() const override { return std::nullopt; }
-  tl::expected<std::unique_ptr<nodes::credential_signer>, refusal> signer(
-    actors::client& client) override {
-    return node_.signer(client);
-  }
-  void stop_waiting_when(std::function<bool()>) override {}
-  std::optional<refusal> failure() const override { return node_.failure(); }
-  bool settle(int64_t timeout_ms) override { return node_.settle(timeout_ms); }
-  void passivate_all() override { node_.passivate_all(); }
-  answer drop_dead_letter(const std::string& id) override { return node_.drop_dead_letter(id); }
-  std::string summary() const override { return node_.summary(); }
 
   static constexpr int64_t settle_ms = 60'000;
 
 private:
-  nodes::league_access& node_;
-  nodes::remote_store store_{*this, node_.routes().partitions()};
+  nodes::remote_store store_{*this, routes().partitions()};
 };
 
 front::front_configuration open_gateway() {
