@@ -14,23 +14,28 @@ namespace touchline::nodes {
 /// Threads of one pass, including the caller's. There is at most one for each core.
 inline constexpr std::size_t max_scan_threads = 4;
 
-/// Calls `scan(item, thread)` for each item, in no fixed order. `thread` is below
-/// `max_scan_threads`, and is 0 on the caller's thread. `scan` returns a `tl::expected<void,
-/// Error>`, and the first error ends the pass.
+/// Calls `scan(item, thread)` for each item. `thread` is below `max_scan_threads`, and is 0 on the
+/// caller's thread. `scan` returns a `tl::expected<void, Error>`. An error ends the pass, and that
+/// of the earliest item is returned.
 template <class Items, class Scan>
 auto scan_in_parallel(const Items& items, const Scan& scan) {
   constexpr std::size_t min_items_per_thread = 8;
   auto next = items.begin();
   decltype(scan(*next, 0U)) outcome;
+  std::size_t taken = 0;
+  auto failed_at = items.size();
   std::mutex mutex;
   const auto work = [&](std::size_t thread) {
     for (std::unique_lock guard{mutex}; outcome && next != items.end();) {
       const auto& item = *next++;
+      const auto index = taken++;
       guard.unlock();
       auto done = scan(item, thread);
       guard.lock();
-      if (outcome)
+      if (!done && index < failed_at) {
+        failed_at = index;
         outcome = std::move(done);
+      }
     }
   };
   const auto threads = std::min<std::size_t>(
