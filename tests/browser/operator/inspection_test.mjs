@@ -62,12 +62,17 @@ test('a workflow is listed with its steps until it ends', async () => {
   await follow('Views');
   await see(/touchline\.workflows\s*ready\s*Rows\s*20/u);
   await checkBothSizes('views');
-  assert.deepEqual(browser.watched.complaints, []);
+  // The page asks again if the list is still being built.
+  const isRetried = x => /status of 503 .*\/v1\/cluster\/workflows/u.test(x);
+  assert.deepEqual(
+    browser.watched.complaints.filter(x => !isRetried(x)),
+    []
+  );
 });
 
 test('the shell lists the same workflows and steps', async () => {
   const listed = JSON.parse(await shop.shell('workflows order/o1 --limit 3', 'json'));
-  assert.deepEqual(listed, await shop.succeed('GET', '/v1/cluster/workflows?prefix=order/o1&limit=3'));
+  assert.deepEqual(listed, await shop.until('/v1/cluster/workflows?prefix=order/o1&limit=3', Boolean));
   assert.equal(listed.total, 10);
   assert.match(
     await shop.shell(`workflows order/o1 --after '${listed.next}'`),

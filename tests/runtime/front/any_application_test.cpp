@@ -126,7 +126,8 @@ BOOST_FIXTURE_TEST_CASE(the_document_describes_this_application_only, served_dep
   const auto text = document.dump();
   std::smatch found;
   const std::regex football{"league|team|sponsor|pyramid|season|football", std::regex::icase};
-  BOOST_TEST(!std::regex_search(text, found, football), found.str());
+  const bool is_found = std::regex_search(text, found, football);
+  BOOST_TEST(!is_found, found.str());
   auto& schemas = document["components"]["schemas"];
   BOOST_TEST(schemas["AccountDetails"]["properties"]["role"]["enum"]
              == json({"ROLE_UNSPECIFIED", "VIEWER", "OPERATOR", "MEMBER"}));

@@ -181,6 +181,9 @@ test('it continues after the server is killed and the database connection is cut
   node.cluster.startNode(1);
   await eventually(() => node.cluster.isReady(1), 'the node is ready');
   await expectGoals('2024-09-02|2|5');
+  // Only an event after the restart shows that the consumer is connected again.
+  await addTeam('yew');
+  await expectEachEventOnce();
   assert.deepEqual(postgres.rows("SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory'"), ['t']);
   await addResult(3, 1, 0);
   await expectEachEventOnce();

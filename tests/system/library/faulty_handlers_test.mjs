@@ -183,7 +183,8 @@ describe('faulty handlers', { skip }, () => {
         const { body, headers } = await cluster.ask('GET', '/v1/labs');
         return [headers.get('touchline-incomplete'), ...body.labs.map(x => x.name)];
       };
-      for (const name of ['sound', 'crashes-view']) await cluster.succeed('POST', `/v1/lab/${name}`, {});
+      for (const name of ['sound', 'crashes-view'])
+        await cluster.succeed('POST', `/v1/lab/${name}`, {}, { 'idempotency-key': name });
       assert.deepEqual(await list(), ['true', 'sound']);
       await eventually(
         async () => /lab\/crashes-view.*SIGABRT/.test(await cluster.shell('views').catch(String)),
