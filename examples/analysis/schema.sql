@@ -20,6 +20,6 @@ CREATE TABLE IF NOT EXISTS progress (
   position bigint NOT NULL DEFAULT 0,
   -- When all events were last read from the beginning. Set it to NULL to have that done again.
   loaded_at timestamptz,
-  -- The text of queries.sql when it was last run.
+  -- The text of queries.sql when it was last run. Set it to '' to have it run at the next start.
   queries text NOT NULL DEFAULT ''
 );
