@@ -25,6 +25,17 @@ describe('faulty releases', { skip }, () => {
     for (const id of [1, 2, 3]) await cluster.upgradeNode(id, versions[version]);
   };
 
+  /** A restarted node can be healthy before its version is in the cluster map. */
+  const finishUpgrade = () =>
+    eventually(
+      () =>
+        cluster.run('', 'upgrade', 'finish').then(
+          () => true,
+          error => assert.match(error.message, /Node \d runs version/)
+        ),
+      'the upgrade is finished'
+    );
+
   /** What the leader and each replica answer. */
   const answers = show =>
     Promise.all(
@@ -157,7 +168,7 @@ describe('faulty releases', { skip }, () => {
     await eventually(async () => new Set((await answers('hamlet')).map(x => x[0])).size === 1, 'one answer');
     await upgradeAll('corrected');
     await assertTakings('hamlet', [360000, 3600]);
-    await cluster.run('', 'upgrade', 'finish');
+    await finishUpgrade();
     await cluster.succeed('POST', '/v1/shows/hamlet/programmes', sale);
     await assertTakings('hamlet', [360300, 3603]);
     await assertTakings('cats', [300, 3]);
@@ -220,7 +231,7 @@ describe('faulty releases', { skip }, () => {
     assert.match(await cluster.shell('rebuild show'), /Rebuilt the state of 4,?200 entities/);
     assert.match(checkRunning('corrected').text, / 4200 would change/);
     await upgradeAll('corrected');
-    await cluster.run('', 'upgrade', 'finish');
+    await finishUpgrade();
     await eventually(() => / 0 would change/.test(checkRunning('corrected').text), 'every snapshot is current');
   });
 });
