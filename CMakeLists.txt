@@ -59,6 +59,9 @@ add_library(Touchline::testing ALIAS touchline_test_kit)
 target_link_libraries(touchline_test_kit INTERFACE touchline_api $<LINK_ONLY:touchline_testing>)
 
 if(NOT TOUCHLINE_LEAGUE)
+  if(PROJECT_IS_TOP_LEVEL)
+    include(packaging/library.cmake)
+  endif()
   return()
 endif()
 

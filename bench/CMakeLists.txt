@@ -23,7 +23,7 @@ touchline_benchmark(timetabling timetabling.cpp touchline_league)
 touchline_benchmark(bench_league_schedule league_schedule.cpp touchline_league)
 touchline_benchmark(bench_storage_writer storage_writer.cpp touchline_storage)
 foreach(name commit_path season_replay pyramid idle_memory)
-  touchline_benchmark(bench_${name} ${name}.cpp touchline_installed_league PkgConfig::lmdb touchline_allocator)
+  touchline_benchmark(bench_${name} ${name}.cpp touchline_installed_league touchline_lmdb touchline_allocator)
 endforeach()
 
 add_subdirectory(cluster)

@@ -2,7 +2,15 @@
 # Headers of imported targets are system headers, so that GCC's warnings about CAF's do not stop the build.
 find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
-find_package(Protobuf REQUIRED)
+# From version 22 on Protobuf needs Abseil, which only its own CMake package knows. Debian 12 does not have that package.
+find_package(Protobuf CONFIG QUIET)
+if(Protobuf_FOUND)
+  set(touchline_protobuf_mode CONFIG)
+else()
+  set(touchline_protobuf_mode MODULE)
+  find_package(Protobuf MODULE REQUIRED)
+endif()
+get_target_property(Protobuf_PROTOC_EXECUTABLE protobuf::protoc LOCATION)
 find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(tl-expected REQUIRED)
@@ -11,11 +19,17 @@ find_package(pugixml REQUIRED)
 find_package(Boost 1.74 REQUIRED)
 include(caf)
 include(raft)
+include(backtrace)
 if(TOUCHLINE_TESTS)
   find_package(Boost 1.74 REQUIRED COMPONENTS unit_test_framework)
   find_package(rapidcheck REQUIRED)
 endif()
-pkg_check_modules(lmdb REQUIRED IMPORTED_TARGET lmdb)
+# LMDB has a pkg-config file only where a distribution adds one.
+find_library(TOUCHLINE_LMDB_LIBRARY lmdb REQUIRED)
+find_path(TOUCHLINE_LMDB_HEADERS lmdb.h REQUIRED)
+add_library(touchline_lmdb UNKNOWN IMPORTED)
+set_target_properties(touchline_lmdb PROPERTIES
+  IMPORTED_LOCATION ${TOUCHLINE_LMDB_LIBRARY} INTERFACE_INCLUDE_DIRECTORIES ${TOUCHLINE_LMDB_HEADERS})
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
 pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(edit REQUIRED IMPORTED_TARGET libedit)
@@ -28,16 +42,6 @@ if(TOUCHLINE_LEAGUE)
   pkg_check_modules(libxml2 REQUIRED IMPORTED_TARGET libxml-2.0)
   find_library(TOUCHLINE_CSV_LIBRARY csv REQUIRED)
 endif()
-
-# libbacktrace comes with GCC. Its header is copied, because the other headers in that folder are not for Clang.
-execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libbacktrace.a
-  OUTPUT_VARIABLE backtrace_library OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
-file(REAL_PATH ${backtrace_library} backtrace_library)
-cmake_path(GET backtrace_library PARENT_PATH backtrace_folder)
-configure_file(${backtrace_folder}/include/backtrace.h ${PROJECT_BINARY_DIR}/backtrace/backtrace.h COPYONLY)
-add_library(touchline_backtrace STATIC IMPORTED GLOBAL)
-set_target_properties(touchline_backtrace PROPERTIES
-  IMPORTED_LOCATION ${backtrace_library} INTERFACE_INCLUDE_DIRECTORIES ${PROJECT_BINARY_DIR}/backtrace)
 
 # Actors allocate on one thread and free on another, which jemalloc does better than the C library; the sanitizers bring
 # allocators of their own.

@@ -56,6 +56,10 @@ endif()
 function(touchline_precompiled target set)
   set(headers touchline_${set}_headers)
   if(NOT TARGET ${headers})
+    # Current versions of Protobuf no longer have this header.
+    if(Protobuf_VERSION VERSION_GREATER_EQUAL 4)
+      list(TRANSFORM ${headers} REPLACE map_field_inl map_field)
+    endif()
     add_library(${headers} OBJECT ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
     target_link_libraries(${headers} PRIVATE touchline_warnings CAF::core protobuf::libprotobuf nlohmann_json::nlohmann_json
       tl::expected ${touchline_${set}_links})

@@ -9,11 +9,13 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples DESTINATION share/doc/libtouchl
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/libtouchline-dev RENAME copyright COMPONENT library)
 
 install(FILES $<TARGET_FILE:touchline_testing> $<TARGET_FILE:touchline_hot_runtime> DESTINATION lib COMPONENT library)
-add_dependencies(touchline touchline_testing)
+if(TOUCHLINE_LEAGUE)
+  add_dependencies(touchline touchline_testing)
+endif()
 get_target_property(testing_link_options touchline_testing INTERFACE_LINK_OPTIONS)
 
 include(CMakePackageConfigHelpers)
-configure_file(TouchlineConfig.cmake.in TouchlineConfig.cmake @ONLY)
+configure_file(${CMAKE_CURRENT_LIST_DIR}/TouchlineConfig.cmake.in TouchlineConfig.cmake @ONLY)
 write_basic_package_version_file(TouchlineConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/TouchlineConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/TouchlineConfigVersion.cmake
   ${PROJECT_SOURCE_DIR}/cmake/touchline_catalogue.cmake DESTINATION ${package_folder} COMPONENT library)
@@ -22,8 +24,9 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/TouchlineConfig.cmake ${CMAKE_CURRENT_
 set(archives ${touchline_runtime_libraries})
 list(REMOVE_ITEM archives touchline_testing)
 list(TRANSFORM archives REPLACE ".+" "$<TARGET_FILE:\\0>")
+list(APPEND archives ${backtrace_library})
 install(CODE "
   set(ar [[${CMAKE_AR}]])
-  set(archives [[${archives};$<TARGET_FILE:CAF::core>;$<TARGET_FILE:CAF::io>;$<TARGET_FILE:CAF::openssl>;$<TARGET_FILE:touchline_raft>;$<TARGET_FILE:touchline_backtrace>]])"
+  set(archives [[${archives};$<TARGET_FILE:CAF::core>;$<TARGET_FILE:CAF::io>;$<TARGET_FILE:CAF::openssl>;$<TARGET_FILE:touchline_raft>]])"
   COMPONENT library)
-install(SCRIPT install_archive.cmake COMPONENT library)
+install(SCRIPT ${CMAKE_CURRENT_LIST_DIR}/install_archive.cmake COMPONENT library)

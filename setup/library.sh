@@ -3,6 +3,7 @@
 #
 #   title version package suite    what it is called; its Debian source package and the suite that has it
 #   tarball checksum archive       the source's file name and SHA-256; the library's own release archive
+#   archive_checksum               the SHA-256 of that archive, if it differs
 #   marker megabytes duration      a file of the finished prefix; the space and, in words, the time that a build takes
 #
 # and then calls library_arguments, library_prefix and, with a function `build FOLDER`, library_build_once. The prefix is
@@ -53,7 +54,6 @@ library_prefix() {
 # own apt sources and lists stay as they are.
 download_from_debian() {
   local folder=$1 mirror revision keyring=/usr/share/keyrings/debian-archive-keyring.gpg codename
-  command -v apt-get >/dev/null || return 1
   codename=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
   # shellcheck disable=SC2016  # apt-get fills these in, not the shell
   mirror=$(apt-get indextargets --format '$(RELEASE) $(REPO_URI)' 'Created-By: Packages' |
@@ -77,23 +77,28 @@ download_from_release() {
   curl --fail --silent --show-error --location --retry 3 --connect-timeout 20 --output "$1/$tarball" "$archive"
 }
 
-intact() { [ -e "$1" ] && printf '%s  %s\n' "$checksum" "$1" | sha256sum --check --status; }
+intact() {
+  local found
+  [ -e "$1" ] && found=$(sha256sum <"$1") && [[ ${found%% *} == "$checksum" || ${found%% *} == "${archive_checksum:-}" ]]
+}
 
 # fetch FOLDER: leaves the verified source archive in the cache, where builds with other options find it again.
 fetch() {
   local kept=$cache/downloads/$tarball
   intact "$kept" && return
-  say "Fetching the $title $version source package from Debian's $suite suite."
-  if ! { download_from_debian "$1" >>"$log" 2>&1 && intact "$1/$tarball"; }; then
-    say "That failed. Fetching the upstream release archive instead."
+  if command -v apt-get >/dev/null; then
+    say "Fetching the $title $version source package from Debian's $suite suite."
+    download_from_debian "$1" >>"$log" 2>&1 || say "That failed."
+  fi
+  if ! intact "$1/$tarball"; then
+    say "Fetching $title $version from $archive."
     rm -f -- "$1/$tarball"
     download_from_release "$1" >>"$log" 2>&1 ||
-      fail "$title $version could not be downloaded from Debian's $suite suite or from $archive. Check the" \
-        "network connection and see $log."
+      fail "$title $version could not be downloaded (see $log). Check the network connection, or save $archive as $kept."
   fi
   intact "$1/$tarball" ||
-    fail "the $title archive from $archive does not match the checksum $checksum. It is damaged or has been replaced, so nothing" \
-      "was built."
+    fail "the $title archive from $archive does not match the checksum ${archive_checksum:-$checksum}. It is damaged or has been" \
+      "replaced, so nothing was built."
   mkdir -p "$cache/downloads"
   mv -f -- "$1/$tarball" "$kept"
 }

@@ -5,5 +5,5 @@ touchline_batch(hot streams/ordered_store)
 touchline_batch(hot streams/overlaid_store)
 touchline_batch(hot . archive encryption journal lmdb streams)
 touchline_library(storage HEADERS standard
-  LINKS touchline_text PkgConfig::lmdb PkgConfig::xxhash PkgConfig::zstd PkgConfig::sodium OpenSSL::Crypto
+  LINKS touchline_text touchline_lmdb PkgConfig::xxhash PkgConfig::zstd PkgConfig::sodium OpenSSL::Crypto
     tl::expected Threads::Threads)

@@ -23,7 +23,7 @@ const CatalogueEntry& options_of(const Descriptor& type) {
 
 std::string place_of(const Descriptor& type) {
   google::protobuf::SourceLocation where;
-  return type.file()->name()
+  return std::string{type.file()->name()}
          + (type.GetSourceLocation(&where) ? ':' + std::to_string(where.start_line + 1) : "");
 }
 
@@ -139,7 +139,7 @@ mistake check_unique(const Descriptor& type, std::map<std::string, const Descrip
     claims.push_back("route " + shape_of(entry.http()));
   for (const auto& claim : claims)
     if (auto [at, is_new] = taken.emplace(claim, &type); !is_new)
-      return "has the same " + claim + " as " + at->second->full_name() + " ("
+      return "has the same " + claim + " as " + std::string{at->second->full_name()} + " ("
              + place_of(*at->second) + "). Choose another one.";
   return std::nullopt;
 }
@@ -151,7 +151,7 @@ const Descriptor* reply_type_of(const Descriptor& message) {
   const auto& file = *message.file();
   if (name.empty())
     return nullptr;
-  const auto* nearby = file.pool()->FindMessageTypeByName(file.package() + '.' + name);
+  const auto* nearby = file.pool()->FindMessageTypeByName(std::string{file.package()} + '.' + name);
   return nearby ? nearby : file.pool()->FindMessageTypeByName(name);
 }
 
@@ -179,7 +179,7 @@ std::optional<std::string> check_catalogue(std::span<const Descriptor* const> me
     for (auto* check : {check_basics, check_receivers, check_permissions, check_route})
       wrong = wrong ? wrong : check(*type);
     if (wrong = wrong ? wrong : check_unique(*type, taken); wrong)
-      return place_of(*type) + ": error: " + type->name() + ' ' + *wrong;
+      return place_of(*type) + ": error: " + std::string{type->name()} + ' ' + *wrong;
   }
   return std::nullopt;
 }

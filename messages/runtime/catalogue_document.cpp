@@ -66,7 +66,7 @@ std::string receivers_of(const message_info& message) {
 }
 
 std::string type_of(const FieldDescriptor& field) {
-  std::string name = field.type_name();
+  std::string name{field.type_name()};
   if (field.type() == FieldDescriptor::TYPE_MESSAGE)
     name = field.message_type()->name();
   if (field.type() == FieldDescriptor::TYPE_ENUM)
@@ -78,7 +78,7 @@ std::string fields_of(const google::protobuf::Descriptor& type) {
   std::vector<std::string> fields;
   for (int i = 0; i < type.field_count(); ++i)
     if (policy().uses_field(*type.field(i)))
-      fields.push_back(type.field(i)->name() + " (" + type_of(*type.field(i)) + ')');
+      fields.push_back(std::string{type.field(i)->name()} + " (" + type_of(*type.field(i)) + ')');
   return joined(fields, ", ");
 }
 

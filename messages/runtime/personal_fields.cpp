@@ -16,7 +16,7 @@ namespace {
 
 namespace protobuf = google::protobuf;
 
-Personal class_of_name(const protobuf::FileDescriptor& file, const std::string& name) {
+Personal class_of_name(const protobuf::FileDescriptor& file, std::string_view name) {
   for (const auto& rule : file.options().GetRepeatedExtension(personal_fields))
     if (std::ranges::count(rule.name(), name) > 0)
       return rule.personal();
@@ -63,7 +63,7 @@ void add_unclassified(const protobuf::Descriptor& type, std::set<const protobuf:
   const auto& fields = classified(type);
   for (const auto& text : fields.texts)
     if (const auto* map = map_of(*text.field); text.personal == UNCLASSIFIED)
-      out.insert((map ? map : text.field)->full_name());
+      out.emplace((map ? map : text.field)->full_name());
   for (const auto* field : fields.messages)
     add_unclassified(*field->message_type(), seen, out);
 }

@@ -56,7 +56,7 @@ std::string newer_value(uint32_t revision, const Message& owner, const FieldDesc
     const auto* value = field.is_repeated() ? access.GetRepeatedEnum(owner, &field, i)
                                             : access.GetEnum(owner, &field);
     if (added_in(*value) > revision)
-      return "the value " + value->name();
+      return "the value " + std::string{value->name()};
   }
   return {};
 }
@@ -73,7 +73,7 @@ std::string newer_part(uint32_t revision, const Message& message) {
     for (const auto* field : fields) {
       if (added_in(*field) > revision) {
         if (!field->options().GetExtension(ignorable))
-          return "the field " + field->name();
+          return "the field " + std::string{field->name()};
       } else if (field->enum_type()) {
         if (auto value = newer_value(revision, part, *field); !value.empty())
           return value;

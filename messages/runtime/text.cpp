@@ -73,7 +73,7 @@ std::optional<std::string> check_field(const google::protobuf::Message& message,
                            ? reflection.GetRepeatedStringReference(message, &field, i, &scratch)
                            : reflection.GetStringReference(message, &field, &scratch);
       if (!count_code_points(text))
-        return "The field " + field.name() + " is not valid UTF-8.";
+        return "The field " + std::string{field.name()} + " is not valid UTF-8.";
     }
   }
   return std::nullopt;

@@ -12,7 +12,7 @@ namespace {
 std::optional<std::int64_t> read(const std::string& text, const std::string& format) {
   std::istringstream in{text};
   date::sys_time<std::chrono::milliseconds> out;
-  in >> date::parse(format, out);
+  date::from_stream(in, format.c_str(), out);
   if (in.fail() || in.peek() != std::istringstream::traits_type::eof())
     return std::nullopt;
   return out.time_since_epoch().count();

@@ -12,8 +12,11 @@ namespace {
 
 constexpr size_t help_width = 100;
 
-/// CLI11's group for commands that name none.
-constexpr const char* no_help_group = "Subcommands";
+/// CLI11's group for commands that name none. Its spelling depends on the version.
+const std::string& no_help_group() {
+  static const std::string group = CLI::App{}.get_group();
+  return group;
+}
 
 /// Breaks a paragraph at spaces. A word that is longer than `width` gets a line of its own.
 std::string wrap_help(const std::string& paragraph, size_t width) {
@@ -35,7 +38,7 @@ std::string wrap_help(const std::string& paragraph, size_t width) {
 std::vector<std::string> help_headings(const std::vector<const CLI::App*>& commands) {
   const std::vector<std::string> last{help_groups::server, help_groups::inspect,
                                       help_groups::backup};
-  std::vector<std::string> out{no_help_group, help_groups::try_it};
+  std::vector<std::string> out{no_help_group(), help_groups::try_it};
   for (const auto* command : commands)
     if (const auto& group = command->get_group();
         std::ranges::count(out, group) == 0 && std::ranges::count(last, group) == 0)
@@ -46,6 +49,20 @@ std::vector<std::string> help_headings(const std::vector<const CLI::App*>& comma
 
 class help_layout final : public CLI::Formatter {
 public:
+#if CLI11_VERSION_MAJOR * 100 + CLI11_VERSION_MINOR >= 205
+  /// These versions wrap text again, by default to fewer columns.
+  help_layout() {
+    right_column_width(help_width);
+    footer_paragraph_width(2 * help_width);
+  }
+
+  using CLI::Formatter::make_expanded;
+
+  std::string make_expanded(const CLI::App* group) const {
+    return make_expanded(group, CLI::AppFormatMode::Normal);
+  }
+#endif
+
   std::string make_subcommands(const CLI::App* app, CLI::AppFormatMode /*mode*/) const override {
     std::string out;
     std::vector<const CLI::App*> commands;
@@ -66,7 +83,7 @@ public:
       for (const auto* command : commands)
         if (command->get_group() == heading)
           entries += make_subcommand(command);
-      if (is_grouped && heading != no_help_group && !entries.empty())
+      if (is_grouped && heading != no_help_group() && !entries.empty())
         out.append("\n").append(heading).append(":\n");
       out += entries;
     }

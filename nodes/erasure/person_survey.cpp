@@ -94,7 +94,7 @@ private:
   }
 
   void visit(const message_part& part) {
-    const auto& type = part.message().GetDescriptor()->name();
+    const std::string type{part.message().GetDescriptor()->name()};
     const auto is_own = identifies(subject_, part.person());
     if (is_own)
       add(finding_kind::record, type, plain_fields(part), part.group(), part.id().empty());

@@ -65,13 +65,13 @@ std::string names_of_fields(const Descriptor& type) {
   std::string out;
   for (int i = 0; i < type.field_count(); ++i)
     if (policy().uses_field(*type.field(i)))
-      out += (out.empty() ? "" : ", ") + type.field(i)->name();
+      out += (out.empty() ? "" : ", ") + std::string{type.field(i)->name()};
   return out.empty() ? "no fields" : out;
 }
 
 /// For examples. A type may have no fields.
 std::string first_field(const Descriptor& type) {
-  return type.field_count() > 0 ? type.field(0)->name() : "FIELD";
+  return type.field_count() > 0 ? std::string{type.field(0)->name()} : "FIELD";
 }
 
 /// Whether JSON writes a type as one value: "2026-12-23T14:30:00Z", "1.5s", or a wrapped scalar.
@@ -85,7 +85,7 @@ std::string unknown_field(const Descriptor& type, const std::string& name,
                           const std::string& owner) {
   std::set<std::string> names;
   for (int i = 0; i < type.field_count(); ++i)
-    names.insert(type.field(i)->name());
+    names.emplace(type.field(i)->name());
   auto near = nearest_name(name, names);
   return owner + " has no field \"" + excerpt(name) + "\". "
          + (near ? "Did you mean " + *near + "?" : "It has " + names_of_fields(type) + ".");
@@ -150,8 +150,9 @@ bool put_scalar(Message& message, const FieldDescriptor& field, const std::strin
       return put(message, field, to_enum(field, text), &Reflection::SetEnumValue,
                  &Reflection::AddEnumValue);
     case FieldDescriptor::CPPTYPE_STRING:
-      return put(message, field, std::optional{text}, &Reflection::SetString,
-                 &Reflection::AddString);
+      field.is_repeated() ? message.GetReflection()->AddString(&message, &field, text)
+                          : message.GetReflection()->SetString(&message, &field, text);
+      return true;
     case FieldDescriptor::CPPTYPE_MESSAGE:
       break;
   }
@@ -162,8 +163,8 @@ bool put_scalar(Message& message, const FieldDescriptor& field, const std::strin
 bool merge_json(Message& message, const FieldDescriptor& field, const std::string& value) {
   std::unique_ptr<Message> part{message.New()};
   if (!nlohmann::json::accept(value)
-      || !google::protobuf::util::JsonStringToMessage("{\"" + field.name() + "\":" + value + '}',
-                                                      part.get())
+      || !google::protobuf::util::JsonStringToMessage(
+            "{\"" + std::string{field.name()} + "\":" + value + '}', part.get())
             .ok())
     return false;
   message.MergeFrom(*part);
@@ -264,9 +265,10 @@ tl::expected<Message*, std::string> element(Message& message, const FieldDescrip
   auto index = parsed<uint64_t>(place);
   if (!index || *index > static_cast<uint64_t>(count)
       || *index >= static_cast<uint64_t>(max_list_elements))
-    return tl::unexpected{
-      path + " is a list with " + counted(static_cast<uint64_t>(count), "element")
-      + " so far. The next element is " + field.name() + '.' + std::to_string(count) + '.'};
+    return tl::unexpected{path + " is a list with "
+                          + counted(static_cast<uint64_t>(count), "element")
+                          + " so far. The next element is " + std::string{field.name()} + '.'
+                          + std::to_string(count) + '.'};
   if (*index == static_cast<uint64_t>(count))
     access.AddMessage(&message, &field);
   return access.MutableRepeatedMessage(&message, &field, static_cast<int>(*index));
@@ -285,8 +287,8 @@ checked put_at(Message& root, const message_info& info, const std::string& path,
     if (i + 1 == parts.size())
       return put_value(*message, *field, path, value);
     if (field->cpp_type() != FieldDescriptor::CPPTYPE_MESSAGE)
-      return tl::unexpected{field->name() + " in " + path + " has no subfields. It must be "
-                            + describe_value(*field) + '.'};
+      return tl::unexpected{std::string{field->name()} + " in " + path
+                            + " has no subfields. It must be " + describe_value(*field) + '.'};
     if (!field->is_repeated()) {
       message = message->GetReflection()->MutableMessage(message, field);
       continue;
@@ -375,9 +377,9 @@ std::string describe_value(const FieldDescriptor& field) {
                + (type.name() == "Timestamp"  ? "a time such as 2026-12-23T14:30:00Z"
                   : type.name() == "Duration" ? "seconds such as 1.5s"
                                               : describe_value(*type.field(0)));
-      return list + "an object with " + names_of_fields(*field.message_type()) + " (" + field.name()
-             + (field.is_repeated() ? ".0" : "") + '.' + first_field(*field.message_type())
-             + "=…, or JSON)";
+      return list + "an object with " + names_of_fields(*field.message_type()) + " ("
+             + std::string{field.name()} + (field.is_repeated() ? ".0" : "") + '.'
+             + first_field(*field.message_type()) + "=…, or JSON)";
   }
   auto names = values_of(field);
   std::string all;
@@ -420,8 +422,8 @@ std::vector<field_choice> fields_at(const Descriptor& type, std::string_view pat
   std::vector<field_choice> out;
   for (int i = 0; at && i < at->field_count(); ++i)
     if (const auto& field = *at->field(i); policy().uses_field(field))
-      out.push_back({field.name(), field.message_type() && !field.is_map()
-                                     && !is_json_scalar(*field.message_type())});
+      out.push_back({std::string{field.name()}, field.message_type() && !field.is_map()
+                                                  && !is_json_scalar(*field.message_type())});
   return out;
 }
 
@@ -433,7 +435,7 @@ std::vector<std::string> values_of(const FieldDescriptor& field) {
     for (int i = 0; i < names->value_count(); ++i)
       if (const auto& value = *names->value(i);
           names != Role_descriptor() || value.number() == 0 || policy().find_role(value.number()))
-        out.push_back(value.name());
+        out.emplace_back(value.name());
   return out;
 }
 

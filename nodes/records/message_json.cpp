@@ -64,7 +64,11 @@ std::string message_json(const google::protobuf::Message& message) {
     return to_json(message).dump();
   google::protobuf::util::JsonPrintOptions options;
   options.preserve_proto_field_names = true;
+#if GOOGLE_PROTOBUF_VERSION >= 5026000
+  options.always_print_fields_with_no_presence = true;
+#else
   options.always_print_primitive_fields = true;
+#endif
   std::string out;
   auto print = [&](const google::protobuf::Message& x) {
     return google::protobuf::util::MessageToJsonString(x, &out, options).ok();

@@ -65,17 +65,17 @@ public:
     for (int i = 0; i < type.field_count(); ++i)
       if (const auto& field = *type.field(i); field.message_type() && !field.is_map())
         if (const auto* value = find_value(said, field))
-          if (auto found = in_part(*value, field, prefix + field.name()))
+          if (auto found = in_part(*value, field, prefix + std::string{field.name()}))
             return found;
     return std::nullopt;
   }
 
 private:
   static field_mistake missing(const FieldDescriptor& field, const std::string& prefix) {
-    return {prefix + field.name(), prefix + field.name()
-                                     + " is missing. It is required, even if it is "
-                                     + (field.type() == FieldDescriptor::TYPE_BOOL ? "false."
-                                        : field.enum_type() ? "the default value."
+    return {prefix + std::string{field.name()},
+            prefix + std::string{field.name()} + " is missing. It is required, even if it is "
+              + (field.type() == FieldDescriptor::TYPE_BOOL ? "false."
+                 : field.enum_type()                        ? "the default value."
                                                             : "0.")};
   }
 
@@ -97,7 +97,7 @@ private:
         continue;
       if (!warnings_)
         return missing(field, prefix);
-      warn(prefix + field.name() + " is missing and was read as 0.");
+      warn(prefix + std::string{field.name()} + " is missing and was read as 0.");
     }
     return std::nullopt;
   }
@@ -152,7 +152,7 @@ void mask_written_fields(const json& said, google::protobuf::Message& message) {
     for (int j = 0; j < part.message_type()->field_count(); ++j)
       if (const auto& field = *part.message_type()->field(j);
           written->contains(field.name()) || written->contains(field.json_name()))
-        access.AddString(&message, mask, field.name());
+        access.AddString(&message, mask, std::string{field.name()});
   }
 }
 

@@ -63,7 +63,8 @@ void add_parts(const google::protobuf::FieldDescriptor& field, text_table& to) {
   const auto* type = field.is_map() ? nullptr : field.message_type();
   for (int i = 0; type && i < type->field_count(); ++i)
     if (const auto& part = *type->field(i); part.message_type() || part.enum_type())
-      to.rows.push_back({"  " + field.name() + (field.is_repeated() ? ".0." : ".") + part.name(),
+      to.rows.push_back({"  " + std::string{field.name()} + (field.is_repeated() ? ".0." : ".")
+                           + std::string{part.name()},
                          nodes::describe_value(part)});
 }
 
@@ -83,7 +84,7 @@ report help_message(const message_info& info) {
       value.append(". ").append(comment);
       std::ranges::replace(value, '\n', ' ');
     }
-    out.table->rows.push_back({field.name(), value});
+    out.table->rows.push_back({std::string{field.name()}, value});
     add_parts(field, *out.table);
   }
   std::string needs;

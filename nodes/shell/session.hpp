@@ -85,7 +85,7 @@ public:
     if (!reply.ok())
       return tl::unexpected{explain({reply.code, reply.text})};
     if (!body.ParseFromString(reply.body))
-      return tl::unexpected{"The reply is not a valid " + body.GetTypeName() + "."};
+      return tl::unexpected{"The reply is not a valid " + std::string{body.GetTypeName()} + "."};
     return body;
   }
 

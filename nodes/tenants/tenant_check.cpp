@@ -239,7 +239,7 @@ private:
         const auto& part = is_list ? reflection.GetRepeatedMessage(content, field, i)
                                    : reflection.GetMessage(content, field);
         const auto* payload = dynamic_cast<const Payload*>(&part);
-        done = payload ? check_payload(address, *payload, field->name(), depth)
+        done = payload ? check_payload(address, *payload, std::string{field->name()}, depth)
                        : check_payloads(address, part, depth);
       }
     }

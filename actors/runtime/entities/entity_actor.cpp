@@ -78,9 +78,9 @@ std::optional<refusal> check_reply_type(const google::protobuf::Descriptor* type
   const auto& info = *catalogue_data::find(number);
   if (!type || !info.reply_descriptor || type == info.reply_descriptor)
     return std::nullopt;
-  return refusal{HANDLER_FAILED, "The handler of " + info.name + " answers with " + type->name()
-                                   + ", but the message's `reply` is " + info.reply
-                                   + ". Change one of them."};
+  return refusal{HANDLER_FAILED, "The handler of " + info.name + " answers with "
+                                   + std::string{type->name()} + ", but the message's `reply` is "
+                                   + info.reply + ". Change one of them."};
 }
 
 /// Why a message is not the dead letter that it says it is; nothing for one that is none. Whoever

@@ -19,6 +19,16 @@ namespace {
 
 namespace chrono = std::chrono;
 
+/// The date library misses summer time in "slim" zone files, such as conda-forge's, so the standard
+/// library is preferred if it has time zones. That throws for a zone that it does not know.
+auto zone_period(const date::time_zone& zone, chrono::sys_seconds time) {
+#if __cpp_lib_chrono >= 201907L
+  return chrono::locate_zone(zone.name())->get_info(time);
+#else
+  return zone.get_info(time);
+#endif
+}
+
 struct cron_field {
   std::string_view title;
   size_t lowest;
@@ -143,6 +153,8 @@ tl::expected<cron_expression, std::string> cron_expression::parse(std::string_vi
       fmt::format(R"("{}" never matches. Choose a day that the month has.)", excerpt(text))};
   try {
     x.zone_ = time_zone == "UTC" ? nullptr : date::locate_zone(time_zone);
+    if (x.zone_)
+      zone_period(*x.zone_, {});
   } catch (const std::runtime_error&) {
     return tl::unexpected{fmt::format(R"(The time zone "{}" is not known. Use a name such as )"
                                       R"("Europe/London", and check that tzdata is installed.)",
@@ -180,10 +192,11 @@ int64_t cron_expression::next_after(int64_t time_ms) const {
     return instant_ms(first_match(from));
   // Each round searches one period in which the zone's offset stays the same.
   for (;;) {
-    const auto period = zone_->get_info(from);
+    const auto period = zone_period(*zone_, from);
     auto local = from + period.offset;
     if (hours_.count() < hours_per_day && period.begin > chrono::sys_seconds{}) {
-      const auto reached = period.begin + zone_->get_info(period.begin - chrono::seconds{1}).offset;
+      const auto reached
+        = period.begin + zone_period(*zone_, period.begin - chrono::seconds{1}).offset;
       local = from == period.begin ? reached : std::max(local, reached);
     }
     const auto run = std::max(first_match(local) - period.offset, from);
@@ -208,7 +221,7 @@ int64_t cron_expression::last_since(int64_t due_ms, int64_t now_ms) const {
 std::string cron_expression::local_text(int64_t time_ms) const {
   auto time = start_of_minute(time_ms);
   if (zone_)
-    time += zone_->get_info(time).offset;
+    time += zone_period(*zone_, time).offset;
   return fmt::format("{:%Y-%m-%d %H:%M}", fmt::gmtime(time.time_since_epoch().count()));
 }
 

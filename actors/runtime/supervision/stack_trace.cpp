@@ -8,10 +8,13 @@
 #include <cstdint>
 #include <mutex>
 
-#include <backtrace.h>
 #include <dlfcn.h>
 #include <execinfo.h>
 #include <unistd.h>
+
+#ifndef TOUCHLINE_NO_LIBBACKTRACE
+#include <backtrace.h>
+#endif
 
 namespace touchline::actors {
 
@@ -25,14 +28,16 @@ struct frame_names {
   std::string place;
 };
 
-void ignore_lookup_error(void* /*data*/, const char* /*text*/, int /*number*/) {}
-
-frame_names names_of_frame(backtrace_state* symbols, void* frame) {
+frame_names names_of_frame(void* frame) {
   const auto address = std::bit_cast<std::uintptr_t>(frame);
   frame_names out;
   if (Dl_info object{}; ::dladdr(frame, &object) != 0)
     out.place = fmt::format("{}+{:#x}", object.dli_fname,
                             address - std::bit_cast<std::uintptr_t>(object.dli_fbase));
+#ifndef TOUCHLINE_NO_LIBBACKTRACE
+  const auto ignore_lookup_error = [](void*, const char*, int) {};
+  static auto* const symbols
+    = backtrace_create_state("/proc/self/exe", 0, ignore_lookup_error, nullptr);
   if (!symbols)
     return out;
   backtrace_syminfo(
@@ -50,6 +55,7 @@ frame_names names_of_frame(backtrace_state* symbols, void* frame) {
       return 1;
     },
     ignore_lookup_error, &out);
+#endif
   return out;
 }
 
@@ -69,13 +75,11 @@ void stack_trace::write_offsets() const noexcept {
 std::string stack_trace::text() const {
   static std::mutex mutex;
   const std::lock_guard lock{mutex};
-  static auto* const symbols
-    = backtrace_create_state("/proc/self/exe", 0, ignore_lookup_error, nullptr);
   std::string out;
   for (int i = 0; i < size; ++i) {
     // All but the first are return addresses, which can belong to the next line.
     auto* frame = static_cast<char*>(frames.at(static_cast<std::size_t>(i))) - (i == 0 ? 0 : 1);
-    const auto names = names_of_frame(symbols, frame);
+    const auto names = names_of_frame(frame);
     out += fmt::format("\n  #{} {} at {}", i,
                        names.function.empty() ? "?" : names.function.substr(0, max_function_bytes),
                        names.place);

@@ -54,7 +54,8 @@ struct call_result {
       return tl::unexpected<refusal>{outcome};
     reply_of<Message> body;
     if (!body.ParseFromString(reply))
-      return refuse(HANDLER_FAILED, "The reply is not a valid " + body.GetTypeName() + '.');
+      return refuse(HANDLER_FAILED,
+                    "The reply is not a valid " + std::string{body.GetTypeName()} + '.');
     return body;
   }
 };

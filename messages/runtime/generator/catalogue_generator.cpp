@@ -71,7 +71,7 @@ std::string class_of(const Descriptor& type) {
 
 /// "messages/league/clubs/teams" of "messages/league/clubs/teams.proto".
 std::string stem_of(const FileDescriptor& file) {
-  return file.name().substr(0, file.name().rfind('.'));
+  return std::string{file.name().substr(0, file.name().rfind('.'))};
 }
 
 std::string header_of(const FileDescriptor& file) {
@@ -108,7 +108,7 @@ std::map<std::string, std::string> comments_of(const file_list& files) {
     for (const auto* type : types_of(*file))
       for (int i = 0; i < type->field_count(); ++i)
         if (auto text = comment_on(*type->field(i)); !text.empty())
-          comments[type->field(i)->full_name()] = std::move(text);
+          comments[std::string{type->field(i)->full_name()}] = std::move(text);
   return comments;
 }
 
@@ -145,7 +145,7 @@ std::string definition_of(const std::string& name, const std::string& function,
     options.MergeFrom(file->options());
     // Links the file even if it has only types that `reply` options name.
     if (file->message_type_count() > 0)
-      out << "  " << class_of(*file->message_type(0)) << "::descriptor();\n";
+      out << "  static_cast<void>(" << class_of(*file->message_type(0)) << "::descriptor());\n";
   }
   out << "  static const std::vector<touchline::detail::field_comment> comments{\n";
   for (const auto& [field, text] : comments_of(files))

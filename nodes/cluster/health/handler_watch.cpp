@@ -7,6 +7,7 @@
 #include <caf/telemetry/metric_registry.hpp>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>

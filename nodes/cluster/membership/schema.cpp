@@ -9,6 +9,7 @@
 #include "storage/limits.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -37,7 +38,7 @@ public:
     for (pending_.push_back(&type); !pending_.empty();) {
       const auto* next = pending_.back();
       pending_.pop_back();
-      if (types_.try_emplace(next->full_name()).second)
+      if (types_.try_emplace(std::string{next->full_name()}).second)
         add_fields(*next);
     }
   }
@@ -56,11 +57,11 @@ public:
   }
 
 private:
-  SchemaField& add_field(const std::string& owner, int number, const std::string& name,
+  SchemaField& add_field(std::string_view owner, int number, std::string_view name,
                          const std::string& type) {
-    auto& out = *types_[owner].add_field();
+    auto& out = *types_[std::string{owner}].add_field();
     out.set_number(number);
-    out.set_name(name);
+    out.set_name(std::string{name});
     out.set_type(type);
     return out;
   }
@@ -72,7 +73,7 @@ private:
         continue;
       auto& out
         = add_field(type.full_name(), field.number(), field.name(),
-                    std::string{field.is_repeated() ? "repeated " : ""} + field.type_name());
+                    std::string{field.is_repeated() ? "repeated " : ""}.append(field.type_name()));
       if (const auto* inner = field.message_type()) {
         out.set_inner(inner->full_name());
         pending_.push_back(inner);
@@ -84,7 +85,7 @@ private:
   }
 
   void add_values(const google::protobuf::EnumDescriptor& type) {
-    if (!types_.try_emplace(type.full_name()).second)
+    if (!types_.try_emplace(std::string{type.full_name()}).second)
       return;
     for (int i = 0; i < type.value_count(); ++i)
       // An alias has the number of an earlier value.

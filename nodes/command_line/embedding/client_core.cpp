@@ -65,7 +65,7 @@ tl::expected<void, refusal> client_core::submit(const google::protobuf::Message&
                                                 client_request request) {
   const auto* info = catalogue_data::find(request.number);
   if (!info || info->descriptor != message.GetDescriptor())
-    return refuse(INVALID_ARGUMENT, message.GetTypeName()
+    return refuse(INVALID_ARGUMENT, std::string{message.GetTypeName()}
                                       + " is not in the application's catalogue. Add its file to "
                                         "touchline_catalogue().");
   if (auto wrong = session_ ? session_->check(*info, message) : nodes::check_not_internal(*info))

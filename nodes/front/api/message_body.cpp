@@ -132,6 +132,23 @@ bool take_plain(const std::string& body, Message& out) {
 
 // -- the body -------------------------------------------------------------------------------------
 
+#if GOOGLE_PROTOBUF_VERSION >= 4022000
+/// The field in "invalid JSON in Sign @ player.position: ..." or "...: no such field: 'wge'".
+/// Protobuf varies the number of spaces on purpose.
+std::string field_in(std::string words) {
+  std::erase(words, ' ');
+  const auto between = [&words](std::string_view before, char after) {
+    const auto at = words.find(before);
+    const auto rest = at == std::string::npos ? std::string{} : words.substr(at + before.size());
+    return rest.substr(0, rest.find(after));
+  };
+  if (auto unknown = between("nosuchfield:'", '\''); !unknown.empty())
+    return unknown;
+  // What follows the position can quote the request.
+  const auto position = words.find(",near");
+  return position != std::string::npos && words.find('@') < position ? between("@", ':') : "";
+}
+#else
 /// The field in Protobuf's words: "INVALID_ARGUMENT:(player) wge: Cannot find field.", or
 /// "INVALID_ARGUMENT:(player.position): ...".
 std::string field_in(std::string_view words) {
@@ -146,6 +163,7 @@ std::string field_in(std::string_view words) {
     return {};
   return std::string{words.substr(open + 1, close - open - 1)};
 }
+#endif
 
 tl::expected<void, problem> parse_body(const std::string& body, Message& out) {
   if (body.empty())
@@ -164,8 +182,8 @@ tl::expected<void, problem> parse_body(const std::string& body, Message& out) {
     return wrong(0, "The field " + excerpt(field) + " is unknown or has the wrong type. " + *fault,
                  excerpt(field));
   return wrong(0,
-               field.empty() ? "The request body is not a valid " + out.GetDescriptor()->name()
-                                 + ": " + excerpt(words)
+               field.empty() ? "The request body is not a valid "
+                                 + std::string{out.GetDescriptor()->name()} + ": " + excerpt(words)
                              : "The field " + excerpt(field) + " is unknown or has the wrong type.",
                excerpt(field));
 }

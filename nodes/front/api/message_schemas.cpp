@@ -23,7 +23,7 @@ using nlohmann::json;
 std::string short_name_of(const Descriptor& type) {
   const auto& full = type.full_name();
   const auto& package = type.file()->package();
-  return package.empty() ? full : full.substr(package.size() + 1);
+  return std::string{full.substr(package.empty() ? 0 : package.size() + 1)};
 }
 
 bool is_left_out(const FieldDescriptor& field) {
@@ -77,7 +77,7 @@ json schema_set::of_fields(const Descriptor& type, const std::set<std::string>& 
   json properties = json::object();
   for (int i = 0; i < type.field_count(); ++i) {
     const auto& field = *type.field(i);
-    if (without.contains(field.name()) || is_left_out(field))
+    if (without.contains(std::string{field.name()}) || is_left_out(field))
       continue;
     auto& property = properties[field.name()] = of_field(field);
     if (auto text = text_of_field(field); !text.empty())

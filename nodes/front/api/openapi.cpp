@@ -125,7 +125,7 @@ json parameters_of(const route& x, schema_set& schemas) {
   const auto& type = *x.info->descriptor;
   for (int i = 0; i < type.field_count(); ++i) {
     const auto& field = *type.field(i);
-    auto is_path = in_path.contains(field.name());
+    auto is_path = in_path.contains(std::string{field.name()});
     if (is_path || (x.method == "GET" && may_be_parameter(field)))
       out.push_back({{"name", field.name()},
                      {"in", is_path ? "path" : "query"},

@@ -13,6 +13,7 @@
 #include "nodes/subscriptions/feed_scan.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>

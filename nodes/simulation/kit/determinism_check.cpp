@@ -64,7 +64,7 @@ std::string stable_reply(uint32_t number, const std::string& bytes) {
 /// "bank.Event (credited)": the type, with the fields of its oneofs that are set.
 std::string name_of_event(const google::protobuf::Message& event) {
   const auto& type = *event.GetDescriptor();
-  auto name = type.full_name();
+  std::string name{type.full_name()};
   for (int i = 0; i < type.real_oneof_decl_count(); ++i)
     if (const auto* field
         = event.GetReflection()->GetOneofFieldDescriptor(event, type.oneof_decl(i)))

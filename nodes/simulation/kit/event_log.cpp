@@ -5,8 +5,12 @@
 #include "messages/runtime/redact.hpp"
 #include "messages/runtime/workflows.hpp"
 #include "nodes/simulation/simulated_clock.hpp"
+#include "text/trimmed.hpp"
+
+#include <google/protobuf/text_format.h>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <vector>
@@ -28,7 +32,14 @@ std::string show_time(int64_t time_ms) {
 std::string show_body(const google::protobuf::Message& body) {
   if (const auto bytes = body.ByteSizeLong(); bytes > max_shown_bytes)
     return fmt::format("{{{} bytes}}", bytes);
-  return '{' + redacted(body).message->ShortDebugString() + '}';
+  // Not ShortDebugString(), which current versions of Protobuf vary from run to run.
+  google::protobuf::TextFormat::Printer printer;
+  printer.SetSingleLineMode(true);
+  printer.SetExpandAny(true);
+  std::string text;
+  if (!printer.PrintToString(*redacted(body).message, &text))
+    return "{?}";
+  return fmt::format("{{{}}}", trimmed(text));
 }
 
 std::string show_event(const google::protobuf::Message& event) {

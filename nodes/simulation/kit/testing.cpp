@@ -24,7 +24,11 @@ namespace touchline::testing {
 namespace {
 
 struct first_text_error final : google::protobuf::io::ErrorCollector {
+#if GOOGLE_PROTOBUF_VERSION >= 4022000
+  void RecordError(int line, int column, absl::string_view message) override {
+#else
   void AddError(int line, int column, const std::string& message) override {
+#endif
     if (text.empty())
       text = fmt::format("line {}, column {}: {}", line + 1, column + 1, message);
   }
@@ -41,7 +45,7 @@ bool is_valid_duration(std::chrono::milliseconds time) {
 const message_info& checked_message(uint32_t number, const google::protobuf::Message& message) {
   const auto* info = catalogue_data::find(number);
   if (!info || info->descriptor != message.GetDescriptor())
-    throw std::invalid_argument{message.GetTypeName()
+    throw std::invalid_argument{std::string{message.GetTypeName()}
                                 + " is not in the application's catalogue. Add its file to "
                                   "touchline_catalogue()."};
   return *info;

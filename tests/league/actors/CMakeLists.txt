@@ -15,4 +15,4 @@ touchline_tests(match_desk_tests
 # On a node.
 touchline_tests(league_node_tests
   TESTS every_message_test players_test pyramid_seasons_test season_node_test transfers_test
-  LINKS touchline_installed_league PkgConfig::lmdb)
+  LINKS touchline_installed_league touchline_lmdb)

@@ -7,6 +7,6 @@ touchline_tests(actor_parts_tests
 # Entities on a node.
 touchline_tests(actors_tests BATCH 4
   TESTS archiving_test dead_letter_test deferred_answers_test flows_test identity_test read_cache_test revision_test runtime_test
-  LINKS touchline_installed_league PkgConfig::lmdb)
+  LINKS touchline_installed_league touchline_lmdb)
 
 touchline_test(entity_deletion_test SOURCES entity_deletion_test.cpp LINKS kit_messages touchline_testing)
