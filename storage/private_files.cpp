@@ -27,10 +27,11 @@ std::error_code last_system_error() {
 
 /// Whether Touchline puts an entry of this name into data directories or backup folders.
 bool is_touchline_entry(const fs::path& entry) {
-  static constexpr std::array<std::string_view, 15> names{
-    "aside",        "crashes",      "data.mdb",         "compacting",      "door",
-    "door.new",     "identity.key", "identity.key.new", "journal",         "lock.mdb",
-    "lock.mdb.new", "restoring",    "touchline.lock",   "touchline.probe", "touchline-views"};
+  static constexpr std::array<std::string_view, 16> names{
+    "alerts",           "aside",          "crashes",         "data.mdb",
+    "compacting",       "door",           "door.new",        "identity.key",
+    "identity.key.new", "journal",        "lock.mdb",        "lock.mdb.new",
+    "restoring",        "touchline.lock", "touchline.probe", "touchline-views"};
   const auto name = entry.filename().string();
   return std::ranges::find(names, name) != names.end() || name.ends_with(".backup")
          || name.find(".backup.part-") != std::string::npos;
@@ -56,10 +57,20 @@ void remove_others_permissions(const fs::path& path, int flags) {
     std::ignore = ::fchmod(file.get(), about.st_mode & S_IRWXU);
 }
 
+/// When Kubernetes mounts a volume for an fsGroup, it opens all files to that group and marks the
+/// directories set-group-ID.
+bool is_opened_by_volume_group(const fs::path& file) {
+  struct stat own {};
+  struct stat parent {};
+  return ::lstat(file.c_str(), &own) == 0 && ::stat(file.parent_path().c_str(), &parent) == 0
+         && (parent.st_mode & S_ISGID) != 0 && own.st_gid == parent.st_gid
+         && (own.st_mode & others_permissions) == (S_IRGRP | S_IWGRP);
+}
+
 void restrict_files(const fs::path& directory) {
   // No version made the key readable. If it is, it may have leaked, so opening it is refused.
   for (const auto& entry : touchline_entries(directory))
-    if (entry.filename() != "identity.key")
+    if (entry.filename() != "identity.key" || is_opened_by_volume_group(entry))
       remove_others_permissions(entry, O_NOFOLLOW);
 }
 

@@ -36,7 +36,7 @@ std::optional<connection> find_local_cluster(const configuration& config) {
   std::ranges::stable_partition(nodes, [&config](auto& x) { return x.name() == config.node; });
   std::ranges::stable_partition(nodes, has_local_directory);
   const auto& own = nodes.front();
-  if (!as_operator && !has_local_directory(own))
+  if (!as_operator && !has_local_directory(own) && !config.cluster->peers)
     return std::nullopt;
 
   connection out;
@@ -48,7 +48,9 @@ std::optional<connection> find_local_cluster(const configuration& config) {
   }
   if (tls)
     out.tls = {tls->ca, tls->certificate_of(own.id), tls->key_of(own.id)};
-  if (!why_unreadable(own.data_directory / identity_key_file))
+  // A shared certificate is enough, and also works before this node has joined.
+  if (!config.cluster->shares_certificate()
+      && !why_unreadable(own.data_directory / identity_key_file))
     out.owned = own.data_directory;
   return out;
 }

@@ -24,7 +24,7 @@ std::optional<tls_files> find_operator_certificate(const tls_configuration& tls)
 
 /// The nodes of the configuration's cluster, this machine's first, and an operator's credentials:
 /// the certificate above, or else the node's own certificate and signing key. Nothing when the file
-/// describes no cluster, or none of its nodes belongs to this machine.
+/// describes no cluster, or none of its listed nodes belongs to this machine.
 std::optional<connection> find_local_cluster(const configuration& config);
 
 } // namespace touchline::nodes

@@ -27,6 +27,9 @@ std::optional<backup_configuration> read_backup(settings_file& file, std::uint32
   from.optional_path("key", out.key);
   out.key = with_node_id(out.key.string(), node);
   from.refuse_others();
+  // The section is gone if it consisted only of unknown variables.
+  if (!file.settings().contains("backup"))
+    return std::nullopt;
   return out;
 }
 

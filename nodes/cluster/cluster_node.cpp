@@ -125,11 +125,36 @@ void replace_key_file(const std::filesystem::path& directory, std::string_view b
     spdlog::warn("cannot save the cluster's signing key: {}", kept.error().text);
 }
 
+refusal why_not_started(uint32_t partition, const cluster::problem_board& problems) {
+  for (const auto& x : problems.current().value_or(std::vector<cluster::Trouble>{}))
+    if (x.kind() == cluster::full_disk_trouble)
+      return {DISK_FULL,
+              fmt::format("Partition {} did not start, because {}.", partition, x.text())};
+  return {UNAVAILABLE,
+          fmt::format("Partition {} did not start. The data directory may belong to a cluster.",
+                      partition)};
+}
+
 void log_key_change(const std::filesystem::path& directory, const std::string& from,
                     const std::string& to) {
   const auto state = [](const std::string& id) { return id.empty() ? "unencrypted" : "key " + id; };
   spdlog::info("rewriting the data directory {} from {} to {}", directory.string(), state(from),
                state(to));
+}
+
+/// Tells a node which others it must find empty before it creates a cluster.
+void set_founders(cluster::node_environment& env, const cluster_configuration& config) {
+  for (const auto& node : config.nodes)
+    if (node.id != env.self.id() && node.hosts_partitions) {
+      env.founders.push_back(node.id);
+      env.founder_addresses.push_back({node.id, node.host, node.port});
+    }
+  env.joins = env.joins || !config.may_create;
+  env.pattern = config.peers;
+  constexpr uint32_t later_nodes = 4;
+  if (const auto& peers = config.peers)
+    for (auto id = peers->count + 1; id <= peers->count + later_nodes; ++id)
+      env.later_nodes.push_back({id, peers->host_of(id), peers->port});
 }
 
 } // namespace
@@ -188,6 +213,13 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   if (!store)
     return tl::unexpected{actors::to_refusal(store.error())};
   store_ = std::move(*store);
+  // Node 1 relies on the count to know which nodes may hold data.
+  if (known && config.cluster->peers && setup.id > config.cluster->peers->count
+      && cluster::has_never_joined(*store_))
+    return tl::unexpected<refusal>{
+      {CONFLICT, fmt::format("Node {} cannot join, because cluster.peers.count is {}. Raise the "
+                             "count for all nodes first.",
+                             setup.id, config.cluster->peers->count)}};
   if (const auto folder = storage::aside(data_directory_);
       known && std::filesystem::exists(folder / "data.mdb") && cluster::has_never_joined(*store_))
     spdlog::warn("this node is empty and will copy its data from the other nodes; its earlier data "
@@ -427,6 +459,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   env.time = &clock_->time();
   env.clock = clock_.get();
   env.reports_clock = setup.id != 0 || setup.has_door;
+  if (env.reports_clock)
+    env.watched_directory = data_directory_;
   env.partitions = partitions_;
   if (setup.id != 0 && !config.sets_partitions && cluster::has_never_joined(*store_))
     env.adopt_partitions = std::bind_front(&cluster_node::adopt_partitions, this);
@@ -490,11 +524,10 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
     }
     env.peer_files = cluster::peer_files(setup.config_file, data_directory_, setup.id);
     env.replication = config.cluster->replicas;
-    for (auto& node : config.cluster->nodes)
-      if (node.id != setup.id && node.hosts_partitions) {
-        env.founders.push_back(node.id);
-        env.founder_addresses.push_back({node.id, node.host, node.port});
-      }
+    env.readiness = std::make_shared<cluster::node_readiness>();
+    if (config.cluster->shares_certificate())
+      env.shared_certificate_host = self_->host();
+    set_founders(env, *config.cluster);
   }
   auto key = identity_key::open(data_directory_);
   if (!key)
@@ -556,7 +589,12 @@ tl::expected<void, refusal> cluster_node::listen(const cluster_node_setup& setup
     = std::make_unique<cluster::connector>(*system_, peer_environment_, peers_, hello, options);
   environment_->connect_to
     = [this](std::vector<cluster::node_address> others) { connector_->connect_to(others); };
+  environment_->is_unreachable = std::bind_front(&cluster::connector::has_failed, connector_.get());
   start_node();
+  // Until the actor has read its map, this node would introduce itself as empty.
+  const caf::scoped_actor self{*system_};
+  self->request(node_, caf::infinite, cluster::map_query{})
+    .receive([](const cluster::ClusterMap&) {}, [](const caf::error&) {});
   const auto where = config.find(setup.id)->listens_on();
   auto port = tls_ ? caf::openssl::publish(node_, where.port, where.host.c_str(), true)
                    : caf::io::publish(node_, where.port, where.host.c_str(), true);
@@ -587,9 +625,7 @@ tl::expected<void, refusal> cluster_node::wait_until_leading() {
     if (runtime_->routes().here(i))
       ++i;
     else if (actors::system_clock().steady_ms() > deadline)
-      return tl::unexpected<refusal>{
-        {UNAVAILABLE, "Partition " + std::to_string(i)
-                        + " did not start. The data directory may belong to a cluster."}};
+      return tl::unexpected{why_not_started(i, problems())};
     else
       std::this_thread::sleep_for(std::chrono::microseconds{200});
   }
@@ -626,6 +662,10 @@ cluster::job_board& cluster_node::jobs() noexcept {
   return *environment_->jobs;
 }
 
+const cluster::problem_board& cluster_node::problems() const noexcept {
+  return *environment_->problems;
+}
+
 cluster::gateway_link& cluster_node::gateway() noexcept {
   return *environment_->gateway;
 }
@@ -643,7 +683,7 @@ std::shared_ptr<const cluster::replica_reads> cluster_node::replica_reads() cons
     return nullptr;
   return std::make_shared<const cluster::replica_reads>(
     cluster::replica_reads{environment_->replica_reader, environment_->leaders, self_->id(),
-                           environment_->replica_reader_stall});
+                           environment_->replica_reader_stall, environment_->readiness});
 }
 
 bool cluster_node::may_serve() const {

@@ -4,11 +4,14 @@
 
 #include "nodes/cluster/admin/gateway_link.hpp"
 #include "nodes/cluster/health/job_board.hpp"
+#include "nodes/cluster/health/problem_board.hpp"
+#include "nodes/cluster/membership/node_readiness.hpp"
 #include "nodes/cluster/peers/node_address.hpp"
 #include "nodes/cluster/peers/peer_actor.hpp"
 #include "nodes/cluster/reads/reader_stall.hpp"
 #include "nodes/cluster/replicas/leader_watch.hpp"
 #include "nodes/cluster/replicas/replica_actor.hpp"
+#include "nodes/configuration/peer_pattern.hpp"
 
 #include <atomic>
 #include <filesystem>
@@ -16,6 +19,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -99,6 +103,17 @@ struct node_environment {
   std::vector<node_address> founder_addresses;
   /// The node was told to join: it founds nothing.
   bool joins = false;
+  /// Set if the configuration names its nodes by a pattern.
+  std::optional<nodes::peer_pattern> pattern;
+  /// The pattern's next nodes after its count, which may be out of date. Each must be absent or
+  /// empty before a cluster is created.
+  std::vector<node_address> later_nodes;
+  /// Whether the last attempt to connect to an address has failed. Thread safe.
+  std::function<bool(const node_address&)> is_unreachable;
+  /// Null on a node that is alone or simulated.
+  std::shared_ptr<node_readiness> readiness;
+  /// See `check_proof`.
+  std::string shared_certificate_host;
   /// Where the node records its peers, outside of its data directory (known_peers.hpp).
   std::vector<std::filesystem::path> peer_files;
   /// No cluster: a disk that fails ends the node. One of several stays, and says so when asked.
@@ -127,6 +142,9 @@ struct node_environment {
   std::shared_ptr<leader_watch> leaders;
   /// The background jobs that keep failing.
   std::shared_ptr<job_board> jobs = std::make_shared<job_board>();
+  std::shared_ptr<problem_board> problems = std::make_shared<problem_board>();
+  /// The data directory whose free space is watched. Empty unless this is a real server.
+  std::filesystem::path watched_directory;
   std::shared_ptr<gateway_link> gateway = std::make_shared<gateway_link>();
   /// For the status.
   std::function<void(NodeStatus&)> describe;

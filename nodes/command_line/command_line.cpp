@@ -73,7 +73,7 @@ std::string why_not_local(const configuration& config) {
 std::filesystem::path configuration_for(const arguments& args, cluster_file use) {
   std::error_code ignored;
   if (use == cluster_file::connect_by_default && args.config_file.empty() && args.connect.empty()
-      && args.data_directory.empty() && !find_door({})
+      && args.data_directory.empty() && !find_door({}) && file_in_environment().empty()
       && std::filesystem::exists(installed_configuration(), ignored))
     return installed_configuration();
   return args.config_file;
@@ -126,7 +126,8 @@ void add_token(CLI::App& command, arguments& args) {
 
 std::optional<common_options> resolve(const arguments& args, cluster_file use) {
   common_options result;
-  if (const auto file = configuration_for(args, use); !file.empty()) {
+  if (const auto file = configuration_for(args, use);
+      !file.empty() || is_configured_by_environment()) {
     auto config = read_configuration(file);
     if (!config) {
       fail(config.error());

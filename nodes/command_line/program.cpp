@@ -6,6 +6,7 @@
 #include "nodes/command_line/commands/compact_command.hpp"
 #include "nodes/command_line/commands/erasure_commands.hpp"
 #include "nodes/command_line/commands/front_command.hpp"
+#include "nodes/command_line/commands/health_command.hpp"
 #include "nodes/command_line/commands/key_command.hpp"
 #include "nodes/command_line/commands/tenant_commands.hpp"
 #include "nodes/command_line/commands/token_commands.hpp"
@@ -40,6 +41,10 @@ std::string general_notes() {
            "Use --data-dir to choose a directory explicitly.\n"
            "An encrypted data directory needs its key, from --config or from the file in "
            "TOUCHLINE_KEY_FILE.\n"
+           "Environment variables override the configuration file: "
+         + variable_of_setting("front.listen") + " sets front.listen, and "
+         + variable_of_setting("config")
+         + " replaces --config.\n"
            "Results go to standard output. Progress, logs and errors go to standard error. The "
            "exit status is 0 on success, 1 if the command fails or is refused, 2 for a usage "
            "error, and 130 if Ctrl-C interrupts it before it has finished.";
@@ -60,6 +65,7 @@ int run_program(int argc, char** argv) {
   add_setup_command(app, chosen);
   front::add_front_command(app, args, chosen);
   add_cluster_commands(app, chosen);
+  add_health_command(app, chosen);
   add_key_command(app, chosen);
   add_membership_commands(app, args, chosen);
   add_account_commands(app, args, chosen);

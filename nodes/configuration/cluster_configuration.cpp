@@ -157,9 +157,51 @@ void read_nodes(settings_section& from, const std::filesystem::path& data_direct
   }
 }
 
+/// Labels of Kubernetes may have capitals and underscores.
+std::string read_own_zone(settings_section& from) {
+  auto zone = from.text_or("zone", {});
+  std::ranges::transform(zone, zone.begin(), [](unsigned char x) {
+    return x == '_' ? '-' : static_cast<char>(std::tolower(x));
+  });
+  return check_key("it", zone) ? read_zone(from, "zone") : zone;
+}
+
+void read_peer_pattern(settings_file& file, settings_section from, const std::string& zone,
+                       const std::filesystem::path& data_directory, cluster_configuration& out) {
+  peer_pattern peers{from.text("host")};
+  if (peers.host_of(1) == peers.host || !is_host(peers.host_of(1)))
+    from.refuse(
+      "host",
+      "must be a host name that contains {id} or {ordinal}, such as \"node-{id}.example.org\"");
+  peers.count = static_cast<uint32_t>(from.number("count", 1, max_cluster_nodes));
+  from.optional_number("port", 1, 65'535, peers.port);
+  const auto name = settings_section::of_file(file, "touchline").text_or("node", {});
+  peers.own_id = name.empty() ? peers.id_of_this_machine() : peer_pattern::id_of_name(name);
+  node_configuration node;
+  node.port = peers.port;
+  // A pod's own name may not resolve yet, or may still have its previous address.
+  if (!is_ip_address(peers.host_of(1)))
+    node.listen = host_port{"0.0.0.0", peers.port};
+  read_listen(from, node);
+  from.refuse_others();
+  for (node.id = 1; node.id <= max_cluster_nodes; ++node.id) {
+    // A member above the count must still run, to hand over its replicas.
+    if (node.id > peers.count && node.id != peers.own_id)
+      continue;
+    node.host = peers.host_of(node.id);
+    node.data_directory = data_directory / node.name();
+    node.zone = peers.own_id == 0 || peers.own_id == node.id ? zone : "";
+    out.nodes.push_back(node);
+  }
+  out.peers = std::move(peers);
+}
+
 void read_replicas(settings_section& from, cluster_configuration& out) {
   auto hosts = std::ranges::count_if(out.nodes, &node_configuration::hosts_partitions);
   out.replicas = static_cast<uint32_t>(std::clamp<int64_t>(hosts, 1, int64_t{default_replicas}));
+  // The number is fixed when the cluster is created, and such a cluster is expected to grow.
+  if (out.peers)
+    out.replicas = default_replicas;
   from.optional_number("replicas", 1, max_replicas, out.replicas);
   if (out.nodes.empty())
     return;
@@ -168,7 +210,7 @@ void read_replicas(settings_section& from, cluster_configuration& out) {
     from.refuse("nodes", "has no node with the role \"" + data_role()
                            + "\", so no node can hold partitions");
   // Three may be wanted before there are so many: the others join later.
-  else if (hosts < int64_t{out.replicas} && out.replicas > default_replicas)
+  else if (!out.peers && hosts < int64_t{out.replicas} && out.replicas > default_replicas)
     from.refuse("replicas", "is " + text + ", but the cluster has only "
                               + counted(static_cast<uint64_t>(hosts), "node") + " with the role \""
                               + data_role() + '"');
@@ -232,7 +274,8 @@ void read_tls(settings_section from, cluster_configuration& out) {
   tls.certificate = from.path("certificate");
   tls.key = from.path("key");
   auto shared = [&out](const std::filesystem::path& path) {
-    return out.nodes.size() > 1 && !path.empty() && path.string().find("{id}") == std::string::npos;
+    return !out.peers && out.nodes.size() > 1 && !path.empty()
+           && path.string().find("{id}") == std::string::npos;
   };
   if (shared(tls.certificate))
     from.refuse("certificate", "must contain {id}, which stands for the node's id, because each "
@@ -342,13 +385,24 @@ cluster_configuration read_cluster(settings_file& file, const std::filesystem::p
   out.name = from.text("name");
   if (auto wrong = check_key("it", out.name))
     from.refuse("name", "must be 1 to 64 lower-case letters, digits, hyphens or dots");
-  read_nodes(from, data_directory, out);
+  const auto peers = from.optional_section("peers");
+  if (from.has("peers"))
+    read_peer_pattern(file, peers, read_own_zone(from), data_directory, out);
+  else
+    read_nodes(from, data_directory, out);
+  if (out.peers && from.has("nodes"))
+    from.refuse("nodes", "cannot be used together with cluster.peers; remove one of them");
+  if (!out.peers && from.has("zone"))
+    from.refuse("zone", "needs cluster.peers; with cluster.nodes, give each node its own zone");
+  from.optional_flag("may-create", out.may_create);
   read_replicas(from, out);
   out.leader_zone = read_zone(from, "leader-zone");
   zone_layout zones{out.replicas, out.leader_zone};
   for (const auto& node : out.nodes)
     zones.nodes.push_back({node.zone, node.hosts_partitions});
-  check_zones(from, zones, caf::get_if(&file.settings(), "touchline.node") != nullptr);
+  // With a pattern, a node knows only its own zone.
+  if (!out.peers)
+    check_zones(from, zones, file.sets("touchline.node"));
   read_times(from, out);
   read_limits(from.optional_section("limits"), out.limits);
   from.optional_flag("unsafe-plain-text-beyond-loopback", out.unsafe_plain_text_beyond_loopback);
@@ -356,7 +410,8 @@ cluster_configuration read_cluster(settings_file& file, const std::filesystem::p
   auto tls = from.optional_section("tls");
   if (from.has("tls"))
     read_tls(std::move(tls), out);
-  check_exposure(from, from.sections("nodes"), out);
+  check_exposure(from, out.peers ? std::vector(out.nodes.size(), peers) : from.sections("nodes"),
+                 out);
   from.refuse_others();
   return out;
 }

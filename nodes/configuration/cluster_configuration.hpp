@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodes/configuration/host_port.hpp"
+#include "nodes/configuration/peer_pattern.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
 #include <cstddef>
@@ -123,6 +124,15 @@ struct cluster_configuration {
   std::optional<tls_configuration> tls;
   /// Listen beyond loopback without TLS: everybody on the network may read and write.
   bool unsafe_plain_text_beyond_loopback = false;
+  /// The pattern that `nodes` was made from, if any.
+  std::optional<peer_pattern> peers = {};
+  /// If false, empty nodes only ever join.
+  bool may_create = true;
+
+  /// Whether the nodes of a pattern all use one certificate.
+  bool shares_certificate() const {
+    return peers && tls && tls->certificate_of(1) == tls->certificate;
+  }
 
   /// The node with this id; nullptr if there is none.
   const node_configuration* find(uint32_t id) const;

@@ -13,7 +13,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <iterator>
 
 namespace touchline::nodes {
 
@@ -111,12 +110,10 @@ void read_effects_section(settings_file& file, configuration& out) {
 }
 
 void refuse_other_sections(settings_file& file) {
-  std::vector<std::string> listed{"touchline", "cluster", "front", "backup"};
-  if (!installed_application().settings.empty())
-    listed.emplace_back("effects");
-  std::ranges::move(extension<program_extension>().sections(), std::back_inserter(listed));
-  std::set<std::string> known{listed.begin(), listed.end()};
-  known.insert("caf");
+  auto listed = named_sections();
+  listed.insert(listed.begin(), "touchline");
+  const std::set<std::string> known{listed.begin(), listed.end()};
+  std::erase(listed, "caf");
   for (auto& [name, value] : file.settings()) {
     if (known.contains(name))
       continue;
@@ -130,15 +127,23 @@ void refuse_other_sections(settings_file& file) {
 
 /// CAF knows more keys than these, and takes what it cannot use for what is not there: without a
 /// worker a node would neither begin nor end.
-void check_scheduler(settings_section caf) {
+caf::settings read_caf(settings_file& file) {
+  auto from = settings_section::of_file(file, "caf");
   constexpr int64_t most_threads = 1'024;
   constexpr int64_t most_messages = 1'000'000'000;
-  auto scheduler = caf.optional_section("scheduler");
+  auto scheduler = from.optional_section("scheduler");
   scheduler.number_or("max-threads", 1, most_threads, 1);
   scheduler.number_or("max-throughput", 1, most_messages, 1);
   auto policy = scheduler.text_or("policy", "sharing");
   if (policy != "sharing" && policy != "stealing" && !scheduler.refused("policy"))
     scheduler.refuse("policy", "must be \"sharing\" or \"stealing\"");
+  auto out = from.entries();
+  for (const std::string key : {"scheduler.max-threads", "scheduler.max-throughput",
+                                "scheduler.policy", "middleman.workers"})
+    if (const auto* value = file.override_of(from.path_of(key), setting_form::as_in_file))
+      caf::put(out, key, *value);
+  file.refuse_other_variables(from.name());
+  return out;
 }
 
 } // namespace
@@ -151,15 +156,16 @@ configuration read_configuration(settings_file& file, bool unsafe_plain_text) {
   read_effects_section(file, result);
   if (file.settings().contains("cluster"))
     result.cluster = read_cluster(file, result.data_directory, unsafe_plain_text);
+  const auto has_pattern = result.cluster && result.cluster->peers;
+  if (has_pattern && result.cluster->peers->own_id != 0)
+    result.node = node_name(result.cluster->peers->own_id);
   const auto& log = result.log.file;
-  if (result.cluster && result.cluster->nodes.size() > 1 && !log.empty()
+  if (result.cluster && !has_pattern && result.cluster->nodes.size() > 1 && !log.empty()
       && log.string().find("{id}") == std::string::npos)
     file.refuse(
       "touchline.log.file",
       "must contain {id}, which stands for the node's id, because each node has its own log");
-  auto caf = settings_section::of_file(file, "caf");
-  check_scheduler(caf);
-  result.caf = caf.entries();
+  result.caf = read_caf(file);
   return result;
 }
 

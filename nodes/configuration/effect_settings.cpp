@@ -8,7 +8,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cctype>
 #include <cerrno>
 #include <cstdlib>
 #include <fstream>
@@ -28,14 +27,6 @@ struct found_setting {
   std::string text;
   bool is_file = false;
 };
-
-std::string variable_of_setting(const std::string& name) {
-  auto out = program_name() + '_' + name;
-  std::ranges::transform(out, out.begin(), [](unsigned char x) {
-    return std::isalnum(x) != 0 ? static_cast<char>(std::toupper(x)) : '_';
-  });
-  return out;
-}
 
 void replace_each(std::string& text, std::string_view part, std::string_view replacement) {
   for (auto at = text.find(part); at != std::string::npos;

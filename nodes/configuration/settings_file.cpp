@@ -1,6 +1,7 @@
 #include "nodes/configuration/settings_file.hpp"
 
 #include "actors/runtime/runtime.hpp"
+#include "nodes/configuration/configuration.hpp"
 #include "text/text_encoding.hpp"
 
 #include <caf/actor_system_config.hpp>
@@ -9,6 +10,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <iostream>
 #include <iterator>
 #include <sstream>
 
@@ -102,18 +104,72 @@ tl::expected<std::string, mistake> bytes_of(const std::filesystem::path& file) {
   return std::move(plain->text);
 }
 
+bool is_unknown_variable(const mistake& x) {
+  return !x.variable.empty() && x.key == x.variable;
+}
+
+/// A value that cannot be parsed stays a text, which its reader then refuses.
+caf::config_value parse_variable(const std::string& text, setting_form form) {
+  if (form == setting_form::list_of_texts && !text.starts_with('[')) {
+    caf::config_value::list items;
+    std::istringstream in{text};
+    for (std::string item; std::getline(in >> std::ws, item, ',');)
+      items.emplace_back(item.substr(0, item.find_last_not_of(" \n") + 1));
+    return caf::config_value{std::move(items)};
+  }
+  if (form != setting_form::text && !unreadable(scan_settings("value = " + text)))
+    if (auto parsed = caf::config_value::parse(text))
+      return std::move(*parsed);
+  return caf::config_value{text};
+}
+
 } // namespace
 
 std::string located(const std::filesystem::path& file, const mistake& what) {
+  if (!what.variable.empty())
+    return what.variable + ": " + what.text;
+  const auto path = file.empty() ? file_in_environment() : file;
+  if (path.empty())
+    return what.text;
   auto line = what.line == 0 ? std::string{} : ':' + std::to_string(what.line);
-  return file.string() + line + ": " + what.text;
+  return path.string() + line + ": " + what.text;
 }
 
 std::string problem_in(const std::filesystem::path& file, const mistake& what) {
+  if (!what.variable.empty())
+    return "In the environment variable " + located(file, what);
+  if (file.empty() && file_in_environment().empty())
+    return what.text;
   return "In the configuration " + located(file, what);
 }
 
 tl::expected<settings_file, mistake> settings_file::read(const std::filesystem::path& file) {
+  if (file.empty() && !is_configured_by_environment())
+    return tl::unexpected{mistake{0, "",
+                                  "There is no configuration. Name a file with --config or in "
+                                    + variable_of_setting("config")
+                                    + ", or put the settings in the environment."}};
+  actors::register_message_types();
+  const auto path = file.empty() ? file_in_environment() : file;
+  auto result = path.empty() ? settings_file{} : read_without_environment(path);
+  if (!result)
+    return result;
+  result->variables_ = settings_environment::of_process();
+  if (result->variables_.names().empty())
+    return result;
+  for (const auto& section : named_sections())
+    if (result->variables_.has_section(section))
+      result->settings_.emplace(section, caf::settings{});
+  // Only its reader can tell whether a section's variables are settings, so a trial comes first.
+  auto trial = *result;
+  read_configuration(trial);
+  result->settings_ = trial.settings_;
+  std::ranges::copy_if(trial.mistakes_, std::back_inserter(result->mistakes_), is_unknown_variable);
+  return result;
+}
+
+tl::expected<settings_file, mistake> settings_file::read_without_environment(
+  const std::filesystem::path& file) {
   // CAF's errors need its meta objects.
   actors::register_message_types();
   auto text = bytes_of(file);
@@ -140,7 +196,51 @@ tl::expected<settings_file, mistake> settings_file::read(const std::filesystem::
   return result;
 }
 
+const caf::config_value* settings_file::override_of(const std::string& key, setting_form form) {
+  const auto* text = variables_.find(key);
+  return text ? &overrides_.try_emplace(key, parse_variable(*text, form)).first->second : nullptr;
+}
+
+void settings_file::refuse_other_variables(const std::string& section) {
+  // A script's own variable, such as TOUCHLINE_BACKUP_DIR, must not switch a section on.
+  const auto is_inside
+    = [&section](const std::string& key) { return key.starts_with(section + '.'); };
+  const auto* entries = caf::get_if<caf::settings>(&settings_, section);
+  if (entries && entries->empty() && line_of(section) == 0
+      && std::ranges::none_of(overrides_, [&](const auto& x) { return is_inside(x.first); })) {
+    settings_.container().erase(section);
+    std::erase_if(mistakes_, [&](const mistake& x) { return is_inside(x.key); });
+  }
+  for (const auto& x : variables_.unknown_in(section))
+    keep(
+      {0, x.name,
+       std::string{"This is not a known setting"} + (x.is_mistake ? "" : ", so it is ignored")
+         + (x.nearest ? "; the closest match is " + *x.nearest + '.' : ". Correct or remove it."),
+       !x.is_mistake, x.name});
+}
+
+bool settings_file::sets(const std::string& key) const {
+  return caf::get_if(&settings_, key) != nullptr || !variables_.origin_of(key).empty();
+}
+
+void settings_file::print_ignored_variables() const {
+  for (const auto& x : mistakes_)
+    if (x.warning && is_unknown_variable(x))
+      std::cerr << "Warning: " << located(path_, x) << '\n';
+}
+
+mistake settings_file::mistake_with(const std::string& key, std::string sentence,
+                                    bool warning) const {
+  auto variable = variables_.origin_of(key);
+  // Without a file, a missing setting can only come from its variable.
+  if (variable.empty() && path_.empty() && key.find('.') != std::string::npos)
+    variable = variable_of_setting(key);
+  return {variable.empty() ? line_of(key) : 0, key, std::move(sentence), warning, variable};
+}
+
 std::filesystem::path settings_file::folder() const {
+  if (std::error_code ignored; path_.empty())
+    return std::filesystem::current_path(ignored);
   return std::filesystem::absolute(path_).parent_path();
 }
 
@@ -160,15 +260,15 @@ void settings_file::refuse(const std::string& key, const std::string& what) {
 }
 
 void settings_file::warn(const std::string& key, const std::string& what) {
-  keep({line_of(key), key, key + ' ' + what + '.', true});
+  keep(mistake_with(key, key + ' ' + what + '.', true));
 }
 
 void settings_file::refuse_sentence(const std::string& key, const std::string& sentence) {
-  keep({line_of(key), key, sentence, false});
+  keep(mistake_with(key, sentence, false));
 }
 
 void settings_file::add(const std::string& key, const std::string& sentence, bool warning) {
-  mistakes_.push_back({line_of(key), key, sentence, warning});
+  mistakes_.push_back(mistake_with(key, sentence, warning));
 }
 
 size_t settings_file::refused() const {

@@ -47,7 +47,8 @@ settings_section settings_section::of_file(settings_file& file, const std::strin
   if (at == file.settings().end())
     return {name, no_settings, file};
   const auto* entries = caf::get_if<caf::settings>(&at->second);
-  settings_section result{name, entries ? *entries : no_settings, file};
+  // `refuse_others` may remove an empty section from the file.
+  settings_section result{name, entries && !entries->empty() ? *entries : no_settings, file};
   if (!entries) {
     file.refuse(name, "must be a section, written as " + name + " { ... }");
     result.silent_ = true;
@@ -55,14 +56,32 @@ settings_section settings_section::of_file(settings_file& file, const std::strin
   return result;
 }
 
-const caf::config_value* settings_section::find(const std::string& key) {
+bool settings_section::has(const std::string& key) const {
+  // Once `key` has been read as a value, KEY_FILE is known to be a neighbour and not a part of it.
+  if (!read_.contains(key) && file_->variables().has_section(path_of(key)))
+    return true;
+  return file_->variables().find(path_of(key)) != nullptr || entries_->contains(key)
+         || sections_in_environment_.contains(key);
+}
+
+bool settings_section::is_section_in_environment(const std::string& key) {
+  if (!file_->variables().has_section(path_of(key)))
+    return false;
+  sections_in_environment_.insert(key);
+  return true;
+}
+
+const caf::config_value* settings_section::find(const std::string& key, setting_form form) {
   read_.insert(key);
+  if (const auto* value = file_->override_of(path_of(key), form))
+    return value;
   auto at = entries_->find(key);
   return at == entries_->end() ? nullptr : &at->second;
 }
 
-const caf::config_value* settings_section::need(const std::string& key, const std::string& what) {
-  const auto* value = find(key);
+const caf::config_value* settings_section::need(const std::string& key, const std::string& what,
+                                                setting_form form) {
+  const auto* value = find(key, form);
   if (!value)
     refuse(key, "is missing; it " + what);
   return value;
@@ -79,6 +98,8 @@ void settings_section::warn(const std::string& key, const std::string& what) {
 }
 
 void settings_section::refuse_others() {
+  if (name_.find('.') == std::string::npos)
+    file_->refuse_other_variables(name_);
   std::string known;
   for (auto& key : read_)
     known += (known.empty() ? "" : ", ") + key;
@@ -94,7 +115,7 @@ void settings_section::refuse_others() {
 
 std::string settings_section::text(const std::string& key) {
   constexpr auto what = "must be a quoted string";
-  const auto* value = need(key, what);
+  const auto* value = need(key, what, setting_form::text);
   const auto* text = value ? caf::get_if<std::string>(value) : nullptr;
   if (!text || text->empty()) {
     refuse(key, what);
@@ -104,7 +125,7 @@ std::string settings_section::text(const std::string& key) {
 }
 
 std::string settings_section::text_or(const std::string& key, const std::string& fallback) {
-  return find(key) ? text(key) : fallback;
+  return find(key, setting_form::text) ? text(key) : fallback;
 }
 
 int64_t settings_section::number(const std::string& key, int64_t low, int64_t high) {
@@ -160,7 +181,7 @@ void settings_section::optional_flag(const std::string& key, bool& out) {
 
 std::filesystem::path settings_section::path(const std::string& key) {
   constexpr auto what = "must be a quoted path";
-  const auto* value = need(key, what);
+  const auto* value = need(key, what, setting_form::text);
   const auto* path = value ? caf::get_if<std::string>(value) : nullptr;
   if (!path || path->empty()) {
     refuse(key, what);
@@ -170,7 +191,7 @@ std::filesystem::path settings_section::path(const std::string& key) {
 }
 
 void settings_section::optional_path(const std::string& key, std::filesystem::path& out) {
-  if (!find(key))
+  if (!find(key, setting_form::text))
     return;
   if (auto given = path(key); !given.empty())
     out = std::move(given);
@@ -178,7 +199,7 @@ void settings_section::optional_path(const std::string& key, std::filesystem::pa
 
 std::vector<std::string> settings_section::texts(const std::string& key) {
   constexpr auto what = "must be a list of quoted strings";
-  const auto* value = need(key, what);
+  const auto* value = need(key, what, setting_form::list_of_texts);
   const auto* list = value ? caf::get_if<caf::config_value::list>(value) : nullptr;
   std::vector<std::string> result;
   if (!list) {
@@ -196,10 +217,12 @@ std::vector<std::string> settings_section::texts(const std::string& key) {
 
 std::vector<std::string> settings_section::texts_or(const std::string& key,
                                                     const std::vector<std::string>& fallback) {
-  return find(key) ? texts(key) : fallback;
+  return find(key, setting_form::list_of_texts) ? texts(key) : fallback;
 }
 
 settings_section settings_section::section(const std::string& key) {
+  if (is_section_in_environment(key) && !find(key))
+    return {path_of(key), no_settings, *file_};
   const std::string what = "must be a section, written as " + key + " { ... }";
   const auto* value = need(key, what);
   const auto* entries = value ? caf::get_if<caf::settings>(value) : nullptr;
@@ -211,7 +234,7 @@ settings_section settings_section::section(const std::string& key) {
 }
 
 settings_section settings_section::optional_section(const std::string& key) {
-  if (find(key))
+  if (find(key) || is_section_in_environment(key))
     return section(key);
   return {path_of(key), no_settings, *file_};
 }

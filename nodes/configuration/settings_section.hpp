@@ -33,7 +33,8 @@ public:
   /// The path of a key of the section.
   std::string path_of(const std::string& key) const { return name_ + '.' + key; }
 
-  bool has(const std::string& key) const { return entries_->contains(key); }
+  /// Whether the file or the environment has this value or section.
+  bool has(const std::string& key) const;
 
   /// True when a mistake with this key is kept.
   bool refused(const std::string& key) const { return file_->refused(path_of(key)); }
@@ -98,8 +99,11 @@ public:
   void refuse_others();
 
 private:
-  const caf::config_value* find(const std::string& key);
-  const caf::config_value* need(const std::string& key, const std::string& what);
+  const caf::config_value* find(const std::string& key,
+                                setting_form form = setting_form::as_in_file);
+  const caf::config_value* need(const std::string& key, const std::string& what,
+                                setting_form form = setting_form::as_in_file);
+  bool is_section_in_environment(const std::string& key);
 
   std::string name_;
   const caf::settings* entries_;
@@ -108,6 +112,7 @@ private:
   /// from that is not said.
   bool silent_ = false;
   std::set<std::string> read_;
+  std::set<std::string> sections_in_environment_;
 };
 
 } // namespace touchline::nodes

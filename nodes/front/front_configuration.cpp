@@ -3,6 +3,7 @@
 #include "nodes/configuration/cluster_configuration.hpp"
 
 #include "messages/runtime/text.hpp"
+#include "nodes/configuration/program_extension.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
 #include <map>
@@ -66,6 +67,19 @@ void read_proxies(settings_section& from, network_list& out) {
                     + excerpt(text) + '"');
 }
 
+void read_public_address(settings_section& from, std::string& out) {
+  out = from.text_or("public-address", "");
+  if (out.empty())
+    return;
+  if (out.ends_with('/'))
+    out.pop_back();
+  const bool has_scheme = out.starts_with("https://") || out.starts_with("http://");
+  const auto host = has_scheme ? out.substr(out.find("//") + 2) : std::string{};
+  if (host.empty() || host.find_first_of("/?# ") != std::string::npos)
+    from.refuse("public-address",
+                "must be an address without a path, such as https://league.example.org");
+}
+
 void read_breaker(settings_section from, breaker_options& out) {
   from.optional_number("failures", 1, 1'000, out.failures);
   from.optional_time("open", 10, an_hour_ms, out.open_ms);
@@ -83,6 +97,10 @@ void read_tls(settings_section from, uint32_t node, front_configuration& out) {
 /// What a front takes from outside the section `front`, and so also needs without that section.
 void read_other_sections(const nodes::settings_file& file, front_configuration& out) {
   out.sends_mail = file.settings().contains("mail");
+  // From a copy, because reading the node's configuration reports the same mistakes.
+  auto copy = file;
+  auto node = settings_section::of_file(copy, "touchline");
+  out.application = nodes::extension<nodes::program_extension>().read_settings(copy, node);
 }
 
 } // namespace
@@ -113,12 +131,16 @@ std::optional<front_configuration> read_front(nodes::settings_file& file, uint32
   read_events(from.optional_section("events"), out.events);
   read_webhooks(from.optional_section("webhooks"), out.webhooks);
   read_proxies(from, out.trusted_proxies);
+  read_public_address(from, out.public_address);
   auto tls = from.optional_section("tls");
   if (from.has("tls"))
     read_tls(std::move(tls), node, out);
   if (auto wrong = check_exposure(out); wrong && !from.refused("listen"))
     file.refuse_sentence("front.listen", *wrong);
   from.refuse_others();
+  // The section is gone if it consisted only of unknown variables.
+  if (!file.settings().contains("front"))
+    return std::nullopt;
   return out;
 }
 

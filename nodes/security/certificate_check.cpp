@@ -10,12 +10,19 @@
 
 #include <openssl/err.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 namespace touchline::nodes {
 
 namespace {
 
 using where = certificate_finding::file;
+
+/// Root may let a service read a key through its group, as Kubernetes does with a Secret.
+bool is_exposed_key(const struct stat& about) {
+  const mode_t allowed = about.st_uid == 0 && ::geteuid() != 0 ? S_IRGRP : 0;
+  return (about.st_mode & (S_IRWXG | S_IRWXO) & ~allowed) != 0;
+}
 
 class certificate_checker {
 public:
@@ -67,7 +74,7 @@ private:
     if (!there(where::key, files_.key))
       return;
     struct stat about {};
-    if (::stat(files_.key.c_str(), &about) == 0 && (about.st_mode & (S_IRWXG | S_IRWXO)) != 0)
+    if (::stat(files_.key.c_str(), &about) == 0 && is_exposed_key(about))
       find(where::key, files_.key.string()
                          + " can be read or written by other users; restrict it with chmod 600");
     auto key = read_private_key(files_.key);

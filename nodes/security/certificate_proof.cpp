@@ -56,11 +56,9 @@ tl::expected<std::string, refusal> sign_challenge(const std::filesystem::path& k
   return out;
 }
 
-tl::expected<certificate_holder, refusal> check_proof(const std::filesystem::path& authority,
-                                                      const std::string& cluster,
-                                                      std::string_view certificate,
-                                                      std::string_view challenge,
-                                                      std::string_view signature) {
+tl::expected<certificate_holder, refusal> check_proof(
+  const std::filesystem::path& authority, const std::string& cluster, std::string_view certificate,
+  std::string_view challenge, std::string_view signature, const std::string& shared_host) {
   if (authority.empty())
     return unproven(
       "This cluster does not use TLS, so it cannot accept certificates. Sign in with an account.");
@@ -77,7 +75,8 @@ tl::expected<certificate_holder, refusal> check_proof(const std::filesystem::pat
       "The certificate cannot be verified against the cluster's certificate authority: " + why
       + ".");
   auto name = subject_field(*parsed, NID_commonName);
-  if (subject_field(*parsed, NID_organizationName) != cluster)
+  const auto names_cluster = subject_field(*parsed, NID_organizationName) == cluster;
+  if (!names_cluster && !is_certificate_of(*parsed, {}, cluster, shared_host))
     return unproven("The certificate of " + excerpt(name) + " belongs to another cluster.");
   digest_object context{EVP_MD_CTX_new()};
   auto text = signed_text(challenge);
@@ -90,6 +89,8 @@ tl::expected<certificate_holder, refusal> check_proof(const std::filesystem::pat
            != 1)
     return unproven("The challenge was not signed with the key that matches the certificate of "
                     + excerpt(name) + ".");
+  if (!names_cluster)
+    return certificate_holder{"holder-of-the-node-certificate", OPERATOR};
   return certificate_holder{name, role_named(subject_field(*parsed, NID_organizationalUnitName))};
 }
 

@@ -33,11 +33,10 @@ struct certificate_holder {
 };
 
 /// Who signed the challenge: UNAUTHENTICATED unless `certificate` (PEM) is of the authority, of the
-/// cluster, in its time, and its key made the signature.
-tl::expected<certificate_holder, refusal> check_proof(const std::filesystem::path& authority,
-                                                      const std::string& cluster,
-                                                      std::string_view certificate,
-                                                      std::string_view challenge,
-                                                      std::string_view signature);
+/// cluster, in its time, and its key made the signature. If the nodes share a certificate,
+/// `shared_host` is one of its hosts. Its holder is an operator, because it could join as a node.
+tl::expected<certificate_holder, refusal> check_proof(
+  const std::filesystem::path& authority, const std::string& cluster, std::string_view certificate,
+  std::string_view challenge, std::string_view signature, const std::string& shared_host = {});
 
 } // namespace touchline::nodes

@@ -23,13 +23,16 @@ void add_pace(CLI::App& command, league_arguments& args) {
 /// The configuration of the current folder; without one that which was installed with the program,
 /// which keeps its data in the current folder.
 void choose_configuration(league_arguments& args) {
+  if (!file_in_environment().empty())
+    return;
   args.config_file = default_config_file;
   std::error_code none;
   auto installed = installed_file("default.conf");
   if (std::filesystem::exists(default_config_file, none) || installed.empty())
     return;
   args.config_file = installed.string();
-  if (args.data_directory.empty() && args.connect.empty())
+  if (args.data_directory.empty() && args.connect.empty()
+      && !settings_environment::of_process().find("touchline.data-directory"))
     args.data_directory = configuration{}.data_directory.string();
 }
 

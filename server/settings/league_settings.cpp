@@ -58,6 +58,7 @@ league_settings read_league_settings(settings_file& file, settings_section& node
     read_rules(std::move(rules), out.rules);
   read_deals(node, out.sponsors);
   out.mail = read_mail(file);
+  out.hosting = read_hosting(file);
   return out;
 }
 
@@ -70,7 +71,11 @@ std::vector<section_summary> check_league_settings(settings_file& file,
              true);
   if (!file.settings().contains("pyramid"))
     return {};
-  return {summary_of(read_pyramid(file).pyramid)};
+  const auto read = read_pyramid(file);
+  // The section is gone if it consisted only of unknown variables.
+  if (!file.settings().contains("pyramid"))
+    return {};
+  return {summary_of(read.pyramid)};
 }
 
 LeagueRules default_rules() {
@@ -88,8 +93,12 @@ LeagueRules default_rules() {
 }
 
 const league_settings& league_settings_of(const configuration& config) {
+  return league_settings_in(config.application);
+}
+
+const league_settings& league_settings_in(const std::any& application_settings) {
   static const league_settings defaults;
-  const auto* read = std::any_cast<league_settings>(&config.application);
+  const auto* read = std::any_cast<league_settings>(&application_settings);
   return read ? *read : defaults;
 }
 

@@ -80,7 +80,8 @@ operator_desk::operator_desk(caf::actor_config& config,
     connections_{environment_->connections},
     node_{std::move(node)},
     inspection_{std::make_unique<node_inspection>(this, environment_, node_)},
-    gate_{environment_->authority_file, environment_->cluster},
+    gate_{environment_->authority_file, environment_->cluster,
+          environment_->shared_certificate_host},
     sender_{routes(), *environment_->time, retry_ms,
             [this](const caf::actor& to, caf::message content) {
               caf::actor_cast<caf::abstract_actor*>(to)->enqueue(

@@ -124,6 +124,8 @@ std::string describe(const Request& x) {
     return "finish upgrade";
   if (x.has_purge())
     return "purge erased data from the nodes' files";
+  if (x.change().max_node() != 0)
+    return "resize the cluster to " + std::to_string(x.change().max_node());
   if (x.has_change())
     return std::string{wishes.at(static_cast<size_t>(x.change().wish()))} + " node "
            + std::to_string(x.change().node());
@@ -229,9 +231,11 @@ tl::expected<nodes::certificate_holder, refusal> read_session(const nodes::ident
                                    content.is_node()};
 }
 
-operator_gate::operator_gate(std::filesystem::path authority, std::string cluster)
+operator_gate::operator_gate(std::filesystem::path authority, std::string cluster,
+                             std::string shared_host)
   : authority_{std::move(authority)},
-    cluster_{std::move(cluster)} {
+    cluster_{std::move(cluster)},
+    shared_host_{std::move(shared_host)} {
   randombytes_buf(key_.data(), key_.size());
 }
 
@@ -259,8 +263,8 @@ tl::expected<Session, refusal> operator_gate::open(const CertificateProof& proof
     drawn_ms |= uint64_t{static_cast<unsigned char>(challenge[i])} << (8 * i);
   if (now_ms - static_cast<int64_t>(drawn_ms) > challenge_ms)
     return unauthenticated("The challenge has expired. Request a new one.");
-  auto holder
-    = nodes::check_proof(authority_, cluster_, proof.certificate(), challenge, proof.signature());
+  auto holder = nodes::check_proof(authority_, cluster_, proof.certificate(), challenge,
+                                   proof.signature(), shared_host_);
   if (!holder)
     return tl::unexpected{holder.error()};
   return sign_session(key, *holder, now_ms + session_ms);

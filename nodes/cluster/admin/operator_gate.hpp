@@ -74,8 +74,9 @@ tl::expected<nodes::certificate_holder, refusal> read_session(const nodes::ident
 /// Challenges of one node. Belongs to one actor.
 class operator_gate {
 public:
-  /// `authority` is the file of the cluster's authority; empty without TLS.
-  operator_gate(std::filesystem::path authority, std::string cluster);
+  /// `authority` is the file of the cluster's authority; empty without TLS. For `shared_host`, see
+  /// `check_proof`.
+  operator_gate(std::filesystem::path authority, std::string cluster, std::string shared_host = {});
 
   std::string draw_challenge(int64_t now_ms) const;
 
@@ -87,6 +88,7 @@ public:
 private:
   std::filesystem::path authority_;
   std::string cluster_;
+  std::string shared_host_;
   std::array<unsigned char, 32> key_{};
 };
 

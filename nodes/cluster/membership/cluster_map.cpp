@@ -239,6 +239,11 @@ tl::expected<ClusterMap, refusal> with_node(ClusterMap map, const Node& node, bo
                                                 + " was removed from the cluster. Empty its data "
                                                   "directory to let it join as a new node."}};
   auto* known = find_node(map, node.id());
+  if (!known && map.max_node() != 0 && node.id() > map.max_node())
+    return tl::unexpected<refusal>{
+      {CONFLICT, fmt::format("The cluster was resized to end at node {}. Run `nodes resize` with a "
+                             "count of at least {} to admit this node.",
+                             map.max_node(), node.id())}};
   if (!known) {
     *map.add_node() = node;
   } else if (known->incarnation() != node.incarnation() && !replaced) {
@@ -291,6 +296,33 @@ tl::expected<ClusterMap, refusal> with_wish(ClusterMap map, const ChangeNode& wi
     if (auto refused = check_majorities(map, wish.node(), is_there))
       return tl::unexpected{std::move(*refused)};
   return map;
+}
+
+tl::expected<ClusterMap, refusal> with_max_node(const ClusterMap& map, uint32_t max_node) {
+  auto next = map;
+  const auto was_limited = map.max_node() != 0;
+  if (was_limited)
+    next.set_max_node(max_node);
+  for (auto& node : *next.mutable_node())
+    if (node.id() > max_node) {
+      node.set_state(DRAINING);
+      next.set_max_node(max_node);
+    } else if (was_limited && node.id() > map.max_node()) {
+      node.set_state(ACTIVE);
+    }
+  if (hosts_in(next, ACTIVE).empty())
+    return tl::unexpected<refusal>{
+      {CONFLICT, "No active node would be left to hold the partitions. Choose a larger count, or "
+                 "undrain a node."}};
+  next.clear_readmitted();
+  for (const auto server : map.removed())
+    if (const auto id = consensus::node_of(server); id <= max_node && !find_node(map, id))
+      next.add_readmitted(server);
+  if (next.SerializeAsString() == map.SerializeAsString())
+    return next;
+  next.set_version(map.version() + 1);
+  place(next);
+  return next;
 }
 
 void place(ClusterMap& map) {

@@ -43,6 +43,10 @@ tl::expected<ClusterMap, refusal> with_node(ClusterMap map, const Node& node, bo
 tl::expected<ClusterMap, refusal> with_wish(ClusterMap map, const ChangeNode& wish,
                                             const std::function<bool(const Node&)>& is_there);
 
+/// The map in which nodes above `max_node` drain and cannot join, and the others may return.
+/// CONFLICT if no active node would be left to hold the partitions.
+tl::expected<ClusterMap, refusal> with_max_node(const ClusterMap& map, uint32_t max_node);
+
 /// Decides where replicas should be: on as many nodes as wanted and there are, moved as little as
 /// possible, spread evenly; leaders spread evenly over them. Draining nodes keep a replica only
 /// while there are too few others, and lead nothing then. With zones, see `spread_over_zones`;

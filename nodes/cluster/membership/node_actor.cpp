@@ -110,6 +110,8 @@ void node_actor::tick() {
   end_when_removed();
   watch_purge();
   watch();
+  if (environment_->readiness)
+    environment_->readiness->set(check_readiness());
   spread_news(std::exchange(leaders_changed_, false));
 }
 

@@ -66,6 +66,15 @@ private:
     int64_t until_ms = 0;
   };
 
+  /// A replica's progress since this node started.
+  struct catch_up {
+    /// The leader's commit index.
+    uint64_t index = 0;
+    int64_t valid_until_ms = 0;
+    bool is_asking = false;
+    bool is_done = false;
+  };
+
   /// Gossip goes out when something changes, and at this interval in case it was lost.
   static constexpr int64_t news_interval_ms = 1'000;
   /// The timeout of a change of the map, and of a request to another node.
@@ -101,9 +110,17 @@ private:
   refusal no_leader(uint32_t partition) const;
   void refuse(const caf::message& content);
   bool is_led(uint32_t partition) const;
+  bool is_led_by_peer(uint32_t partition) const;
+
+  // -- node_catch_up.cpp --------------------------------------------------------------------------
+
+  std::string check_readiness();
+  void measure_catch_up(uint32_t partition);
 
   // -- node_bootstrap.cpp -------------------------------------------------------------------------
 
+  void log_waiting(const std::string& what);
+  bool are_all_others_empty();
   void found_cluster();
   void finish_founding();
   void join();
@@ -147,6 +164,7 @@ private:
   // -- node_health.cpp ----------------------------------------------------------------------------
 
   void watch();
+  void publish_problems(const seen_cluster& seen);
   void watch_handlers();
   void watch_purge();
   bool awaits_membership() const;
@@ -172,6 +190,9 @@ private:
   std::vector<known_peer> peers_;
   std::vector<leadership> leaders_;
   std::map<uint32_t, replica_news> replica_states_;
+  /// By partition. Entries are never erased, because pending requests refer to them.
+  std::map<uint32_t, catch_up> catch_ups_;
+  bool has_caught_up_ = false;
   ClusterMap map_;
   /// A cluster that is being born: its first rows are on their way to the disk.
   struct founding {

@@ -24,6 +24,39 @@ bool same_node(const Node* known, const Node& self) {
 
 } // namespace
 
+void node_actor::log_waiting(const std::string& what) {
+  if (told_waiting_ms_ != 0 && now_ms() - told_waiting_ms_ < waiting_log_interval_ms)
+    return;
+  told_waiting_ms_ = now_ms();
+  spdlog::info("{}", what);
+}
+
+/// A configured node that is down, or whose name does not resolve, may hold data.
+bool node_actor::are_all_others_empty() {
+  // It will send the map, even if the configuration does not list it.
+  if (std::ranges::any_of(peers_, [](auto& x) { return x.who.node != 0 && x.in_cluster; }))
+    return false;
+  const auto is_connected = [this](uint32_t id) {
+    return std::ranges::any_of(peers_, [id](auto& x) { return x.who.node == id; });
+  };
+  if (const auto absent = std::ranges::find_if_not(environment_->founders, is_connected);
+      absent != environment_->founders.end()) {
+    log_waiting("waiting for node " + std::to_string(*absent)
+                + ": a new cluster is created only when all configured nodes are running");
+    return false;
+  }
+  const auto& later = environment_->later_nodes;
+  if (later.empty())
+    return true;
+  connect_to(later);
+  const auto unknown = std::ranges::find_if(later, [&](const node_address& x) {
+    return !is_connected(x.node) && !environment_->is_unreachable(x);
+  });
+  if (unknown != later.end())
+    log_waiting("checking that " + unknown->host + " has no data before creating a cluster");
+  return unknown == later.end();
+}
+
 /// A cluster is born once, by the founder with the lowest id, when it has seen that all others are
 /// as empty as it is itself. Everybody else, and whoever comes later, joins.
 void node_actor::found_cluster() {
@@ -31,43 +64,29 @@ void node_actor::found_cluster() {
   if (founding_ || !directory_.why_apart().empty())
     return;
   auto& self = environment_->self;
-  auto say = [this](const std::string& what) {
-    if (told_waiting_ms_ != 0 && now_ms() - told_waiting_ms_ < waiting_log_interval_ms)
-      return;
-    told_waiting_ms_ = now_ms();
-    spdlog::info("{}", what);
-  };
   if (former_peers_.forbid_founding()) {
     // With --join the operator has said whom to call.
     if (!environment_->joins)
       connect_to(former_peers_.addresses());
-    say("the data directory is empty, but this node used to have peers: waiting to rejoin them. To "
-        "start a new, empty cluster instead, delete "
-        + former_peers_.file().string() + " and restart the node");
+    log_waiting(
+      "the data directory is empty, but this node used to have peers: waiting to rejoin them. To "
+      "start a new, empty cluster instead, delete "
+      + former_peers_.file().string() + " and restart the node");
     return;
   }
   if (environment_->joins || !self.hosts()) {
-    say("waiting for a node of the cluster to respond");
+    log_waiting("waiting for a node of the cluster to respond");
     return;
   }
   auto lowest
     = std::ranges::all_of(environment_->founders, [&](uint32_t id) { return id > self.id(); });
   if (!lowest) {
-    say(
+    log_waiting(
       "waiting for the cluster: the node with the lowest id creates it once all nodes are running");
     return;
   }
-  for (auto id : environment_->founders) {
-    auto peer = std::ranges::find_if(peers_, [id](auto& x) { return x.who.node == id; });
-    if (peer == peers_.end()) {
-      say("waiting for node " + std::to_string(id)
-          + ": a new cluster is created only when all configured nodes are running");
-      return;
-    }
-    // It will send the map.
-    if (peer->in_cluster)
-      return;
-  }
+  if (!are_all_others_empty())
+    return;
   std::vector<consensus::server> alone{
     {consensus::server_id_of(self.id(), self.incarnation()), consensus::server_role::voter}};
   auto map = newborn_map(environment_->cluster, environment_->replication, environment_->partitions,
@@ -135,12 +154,20 @@ void node_actor::join() {
     }
 }
 
-/// A node that was removed ends when it has given back what it had.
+/// A node that was removed ends when it has given back what it had. A node of a pattern would only
+/// be started again, so it waits until it is stopped or a resize readmits it.
 void node_actor::end_when_removed() {
-  if (is_removed(map_, environment_->self) && environment_->replicas->all().empty())
+  if (!is_removed(map_, environment_->self) || !environment_->replicas->all().empty())
+    return;
+  if (!environment_->pattern)
     environment_->failure->set({CONFLICT, "Node " + std::to_string(environment_->self.id())
                                             + " was removed from the cluster. Empty its data "
                                               "directory to let it join as a new node."});
+  else if (std::ranges::count(map_.readmitted(), environment_->replicas_of->self) == 0)
+    log_waiting(
+      "this node was removed from the cluster; stop it, or readmit it with `nodes resize`");
+  else if (!environment_->wants_renewal->exchange(true))
+    spdlog::info("this node was readmitted, so it is moving its old data aside and joining again");
 }
 
 } // namespace touchline::cluster

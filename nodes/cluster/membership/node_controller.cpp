@@ -36,6 +36,8 @@ caf::result<Reply> node_actor::to_controller(const Request& x) {
       }));
     if (x.has_purge())
       return change_map(with_purge(map_, x.purge(), environment_->time->now_ms()));
+    if (x.change().max_node() != 0)
+      return change_map(with_max_node(map_, x.change().max_node()));
     if (x.has_change())
       return change_map(with_wish(map_, x.change(), [this](const Node& node) {
         return node.id() == environment_->self.id() || !is_gone(node.id(), node.incarnation());

@@ -81,6 +81,8 @@ caf::result<wire_welcome> node_actor::greet(const wire_hello& x) {
 std::string node_actor::host_of(uint32_t node) const {
   if (auto* known = find_node(map_, node))
     return known->host();
+  if (const auto& pattern = environment_->pattern)
+    return pattern->host_of(node);
   auto at = std::ranges::find(environment_->founder_addresses, node, &node_address::node);
   return at == environment_->founder_addresses.end() ? std::string{} : at->host;
 }

@@ -64,6 +64,10 @@ bool node_actor::is_led(uint32_t partition) const {
   if (auto own = replica_states_.find(partition);
       own != replica_states_.end() && environment_->replicas->at(partition))
     return own->second.leader != 0;
+  return is_led_by_peer(partition);
+}
+
+bool node_actor::is_led_by_peer(uint32_t partition) const {
   auto leader = std::ranges::find_if(
     peers_, [node = leaders_[partition].node](auto& x) { return node != 0 && x.who.node == node; });
   return leader != peers_.end()

@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstring>
 #include <utility>
@@ -39,15 +40,16 @@ std::string finish_connecting(int descriptor, int timeout_ms) {
   return error == 0 ? std::string{} : std::strerror(error);
 }
 
-/// Whether somebody listens there: empty, or why not. Never waits longer than `timeout_ms` for one
-/// address, whatever the network swallows.
-std::string probe(const node_address& where, int timeout_ms) {
+/// The IP address at which the host listens, or why there is none. Never waits longer than
+/// `timeout_ms` for one address, whatever the network swallows.
+tl::expected<std::string, std::string> probe(const node_address& where, int timeout_ms) {
   addrinfo hints{};
   hints.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
   auto port = std::to_string(where.port);
   if (auto failed = ::getaddrinfo(where.host.c_str(), port.c_str(), &hints, &found); failed != 0)
-    return ::gai_strerror(failed);
+    return tl::unexpected<std::string>{::gai_strerror(failed)};
+  std::array<char, NI_MAXHOST> address{};
   std::string why = "the host has no address";
   for (auto* x = found; x && !why.empty(); x = x->ai_next) {
     auto descriptor = ::socket(x->ai_family, x->ai_socktype | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
@@ -57,9 +59,13 @@ std::string probe(const node_address& where, int timeout_ms) {
     if (::connect(descriptor, x->ai_addr, x->ai_addrlen) != 0)
       why = errno == EINPROGRESS ? finish_connecting(descriptor, timeout_ms) : std::strerror(errno);
     ::close(descriptor);
+    ::getnameinfo(x->ai_addr, x->ai_addrlen, address.data(), address.size(), nullptr, 0,
+                  NI_NUMERICHOST);
   }
   ::freeaddrinfo(found);
-  return why;
+  if (!why.empty())
+    return tl::unexpected{why};
+  return std::string{address.data()};
 }
 
 } // namespace
@@ -68,14 +74,16 @@ tl::expected<caf::actor, std::string> reach(caf::actor_system& system, const nod
                                             const connector_options& options,
                                             caf::io::middleman_actor caller,
                                             const std::function<bool()>& gives_up) {
-  if (auto why = probe(where, static_cast<int>(options.connect_ms)); !why.empty())
-    return tl::unexpected{why};
+  // CAF gets the IP address, because it would remember a name for as long as the connection lasts.
+  const auto address = probe(where, static_cast<int>(options.connect_ms));
+  if (!address)
+    return tl::unexpected{address.error()};
   if (!caller)
     caller
       = options.tls ? system.openssl_manager().actor_handle() : system.middleman().actor_handle();
   static_cast<void>(take_tls_failure());
   caf::scoped_actor self{system};
-  self->send(caller, caf::connect_atom_v, where.host, where.port);
+  self->send(caller, caf::connect_atom_v, *address, where.port);
   std::optional<tl::expected<caf::actor, std::string>> result;
   const auto fail = [&](const caf::error& why) {
     auto reason = take_tls_failure();
@@ -232,7 +240,7 @@ bool connector::try_once(target& x, const caf::io::middleman_actor& caller) {
   }
   caf::scoped_actor self{system_};
   auto peer = self->spawn<peer_actor, caf::monitored>(environment_, hello_, std::move(*gateway),
-                                                      x.where.host);
+                                                      x.where.host, x.where.node);
   const auto set_peer = [&](caf::actor value) {
     const std::scoped_lock guard{mutex_};
     x.peer = std::move(value);

@@ -9,6 +9,7 @@
 #include "nodes/cluster/peers/socket_loop.hpp"
 #include "nodes/cluster/peers/tls_sessions.hpp"
 #include "nodes/cluster/reads/replica_reads.hpp"
+#include "nodes/telemetry/usable_cores.hpp"
 
 #include <caf/init_global_meta_objects.hpp>
 #include <caf/io/middleman.hpp>
@@ -16,7 +17,6 @@
 
 #include <algorithm>
 #include <mutex>
-#include <thread>
 
 namespace touchline::cluster {
 
@@ -99,7 +99,7 @@ void add(caf::dictionary<caf::config_value>& to, const caf::dictionary<caf::conf
 /// room for others now and then. See docs/adr/0043-workers-and-readers.md.
 void set_scheduler(caf::actor_system_config& out, size_t processes) {
   constexpr size_t messages_in_a_row = 256;
-  auto cores = std::max<size_t>(1, std::thread::hardware_concurrency());
+  const auto cores = usable_cores();
   out.set("caf.scheduler.policy", "sharing");
   out.set("caf.scheduler.max-threads", std::max<size_t>(1, cores / processes));
   out.set("caf.scheduler.max-throughput", messages_in_a_row);

@@ -66,13 +66,14 @@ peer_actor::peer_actor(caf::actor_config& config,
 
 peer_actor::peer_actor(caf::actor_config& config,
                        std::shared_ptr<const peer_environment> environment, wire_hello hello,
-                       caf::actor gateway, std::string host)
+                       caf::actor gateway, std::string host, uint32_t expected)
   : event_based_actor{config},
     environment_{std::move(environment)},
     options_{environment_->options},
     hello_{std::move(hello)},
     gateway_{std::move(gateway)},
-    host_{std::move(host)} {
+    host_{std::move(host)},
+    expected_{expected} {
   environment_->running->fetch_add(1);
 }
 
@@ -176,6 +177,11 @@ void peer_actor::welcomed(const wire_welcome& x) {
   if (!hello_.cluster.empty() && x.cluster != hello_.cluster) {
     end(who_.name() + " belongs to the cluster " + x.cluster + ", but this process belongs to "
         + hello_.cluster);
+    return;
+  }
+  // A name can still resolve to an address that another node has taken over.
+  if (expected_ != 0 && x.node != expected_) {
+    end(who_.name() + " answered at the address of node " + std::to_string(expected_));
     return;
   }
   hello_.connection = nullptr;

@@ -83,8 +83,9 @@ public:
              peer_identity who, caf::actor remote);
 
   /// The end that calls: introduces itself with `hello` to `gateway`, which was found at `host`.
+  /// It ends unless the node `expected` answers, or that is 0.
   peer_actor(caf::actor_config& config, std::shared_ptr<const peer_environment> environment,
-             wire_hello hello, caf::actor gateway, std::string host);
+             wire_hello hello, caf::actor gateway, std::string host, uint32_t expected = 0);
 
   caf::behavior make_behavior() override;
   void on_exit() override;
@@ -157,6 +158,7 @@ private:
   wire_hello hello_;
   caf::actor gateway_;
   std::string host_;
+  uint32_t expected_ = 0;
   caf::actor remote_;
   bool active_ = false;
   /// See admit_replicas.

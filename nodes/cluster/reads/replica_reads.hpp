@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/cluster/cluster.pb.h"
+#include "nodes/cluster/membership/node_readiness.hpp"
 #include "nodes/cluster/reads/reader_stall.hpp"
 #include "nodes/cluster/replicas/leader_watch.hpp"
 
@@ -35,6 +36,7 @@ struct replica_reads {
   std::shared_ptr<const leader_watch> leaders;
   uint32_t node = 0;
   std::shared_ptr<reader_stall> stall = std::make_shared<reader_stall>();
+  std::shared_ptr<const node_readiness> readiness = {};
 };
 
 } // namespace touchline::cluster

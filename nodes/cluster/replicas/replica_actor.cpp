@@ -1204,6 +1204,10 @@ ReplicaStatus replica_actor::status() const {
   for (auto& server : core_->committed_members().servers)
     server.role == server_role::voter ? out.add_voters(consensus::node_of(server.id))
                                       : out.add_standbys(consensus::node_of(server.id));
+  const auto& committed = core_->committed_members();
+  const auto* own = committed.find(environment_->self);
+  out.set_has_vote(own && own->role == server_role::voter
+                   && std::ranges::count(out.voters(), consensus::node_of(own->id)) == 1);
   return out;
 }
 

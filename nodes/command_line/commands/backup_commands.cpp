@@ -729,8 +729,9 @@ int recover(const backup_arguments& args) {
   const end_signals signals;
   if (auto vacant = check_vacant(args.into); !vacant)
     return fail(vacant.error());
-  const auto config
-    = args.config_file.empty() ? configuration{} : read_configuration(fs::path{args.config_file});
+  const auto config = args.config_file.empty() && !is_configured_by_environment()
+                        ? configuration{}
+                        : read_configuration(fs::path{args.config_file});
   if (!config)
     return fail(config.error());
   const auto keys = load_storage_keys(config->encryption);

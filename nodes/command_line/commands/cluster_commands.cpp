@@ -42,7 +42,9 @@ using shared_arguments = std::shared_ptr<cluster_arguments>;
 constexpr const char* unsafe_option = "--unsafe-plain-text-beyond-loopback";
 
 void add_config(CLI::App& command, const shared_arguments& args) {
-  command.add_option("--config", args->config_file, "The cluster's configuration file")->required();
+  command.add_option("--config", args->config_file,
+                     "The cluster's configuration file (default: the file in "
+                       + variable_of_setting("config") + ", or only the environment)");
   command.add_flag(unsafe_option, args->unsafe_plain_text,
                    "Allow non-loopback addresses without TLS. Anyone on the network can then read "
                    "and change all data");
@@ -61,7 +63,9 @@ tl::expected<described_cluster, std::string> read_for(const cluster_arguments& a
     return tl::unexpected{problem_in(args.config_file, file.error())};
   auto config = read_configuration(*file, args.unsafe_plain_text);
   config.accept_loss = args.accept_loss;
-  return describe_cluster(*file, std::move(config), std::move(nodes));
+  auto described = describe_cluster(*file, std::move(config), std::move(nodes));
+  file->print_ignored_variables();
+  return described;
 }
 
 void add_only(CLI::App& command, const shared_arguments& args, const char* description) {
@@ -90,7 +94,8 @@ int start_node(const cluster_arguments& args) {
     fail(wrong);
     return exit_refused;
   }
-  return run_node(options_for_node(std::move(*described), args.config_file, args.join));
+  const auto file = args.config_file.empty() ? file_in_environment().string() : args.config_file;
+  return run_node(options_for_node(std::move(*described), file, args.join));
 }
 
 /// HOST:PORT, as far as a look at the text can tell.
@@ -114,7 +119,8 @@ void add_node(CLI::App& app, std::function<int()>& chosen) {
   add_config(*node, args);
   node
     ->add_option("--id", args->id,
-                 "ID of the node to run (default: the setting touchline.node, or 1)")
+                 "ID of the node to run (default: the setting touchline.node, else from the host "
+                 "name with cluster.peers, else 1)")
     ->check(CLI::Range(uint32_t{1}, max_node_id));
   node
     ->add_option("--join", args->join,
@@ -174,14 +180,19 @@ void add_config_check(CLI::App& app, std::function<int()>& chosen) {
   check->footer(
     "Reports each error with its line number, or summarises the configuration if it is valid. When "
     "run as root, it also reports files that the owner of the data directory cannot read.");
-  check->add_option("FILE", args->config_file, "Configuration file to check")
-    ->required(!this_program().is_packaged);
+  check->add_option("FILE", args->config_file,
+                    "Configuration file to check, together with the settings in the environment");
   add_only(*check, args, "Check only this node's certificates, as on its own host (repeatable)");
   check->add_option("--format", args->format, "Output format (default: text)")
     ->check(CLI::IsMember({"text", "json"}));
   check->callback([args, &chosen] {
     chosen = [args] {
       if (args->config_file.empty())
+        args->config_file = file_in_environment().string();
+      if (std::error_code ignored;
+          args->config_file.empty() && this_program().is_packaged
+          && (!is_configured_by_environment()
+              || std::filesystem::exists(installed_configuration(), ignored)))
         args->config_file = installed_configuration().string();
       return print_configuration_check(args->config_file, args->only, *format_named(args->format));
     };

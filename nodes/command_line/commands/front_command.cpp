@@ -27,12 +27,13 @@ tl::expected<single_server_settings, std::string> read_for(const front_arguments
                                                            const std::string& config_file) {
   front_configuration out;
   std::optional<nodes::backup_configuration> backups;
-  if (!config_file.empty()) {
+  if (!config_file.empty() || nodes::is_configured_by_environment()) {
     auto file = nodes::settings_file::read(config_file);
     if (!file)
       return tl::unexpected{"Cannot read the configuration file " + config_file + "."};
     out = read_front_or(*file, {});
     backups = nodes::read_backup(*file);
+    file->print_ignored_variables();
     if (auto wrong = file->first_problem())
       return tl::unexpected{*wrong};
   }
@@ -60,7 +61,7 @@ int serve(const nodes::common_options& options, const single_server_settings& se
                        "give some nodes the front role.");
   if (const auto wrong = nodes::load_effect_settings(options.config).mistakes; !wrong.empty())
     return nodes::fail(wrong.front().text);
-  nodes::process_host host;
+  nodes::process_host host{options.config, 0};
   nodes::serve_single(options.config, settings, host);
   return host.outcome() == OK ? 0 : 1;
 }

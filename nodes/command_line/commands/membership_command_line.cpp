@@ -3,9 +3,33 @@
 #include "nodes/command_line/command_line.hpp"
 #include "nodes/command_line/commands/membership_commands.hpp"
 
+#include <memory>
 #include <string>
 
 namespace touchline::nodes {
+
+namespace {
+
+void add_resize(CLI::App& nodes, arguments& args, chosen_command& chosen) {
+  auto* command = nodes.add_subcommand("resize", "Drain and remove all nodes above a count");
+  command->footer(
+    "Waits until the remaining nodes hold all replicas. Nodes with higher IDs then cannot join "
+    "until you run it again with a larger count. It is safe to repeat or interrupt.");
+  command->add_option("COUNT", args.node, "Highest node ID to keep")
+    ->required()
+    ->check(CLI::Range(uint32_t{1}, max_node_id));
+  auto timeout = std::make_shared<int>(600);
+  command->add_option("--timeout", *timeout, "Seconds to wait (default: 600)")
+    ->check(CLI::Range(1, 604'800));
+  on_chosen(
+    *command, args, chosen,
+    [&args, timeout](const common_options& options) {
+      return resize_nodes(options, args.node, std::chrono::seconds{*timeout});
+    },
+    cluster_file::connect_by_default);
+}
+
+} // namespace
 
 void add_membership_commands(CLI::App& app, arguments& args, chosen_command& chosen) {
   auto* nodes = app.add_subcommand("nodes", "List, drain or remove the nodes of a cluster");
@@ -23,6 +47,7 @@ void add_membership_commands(CLI::App& app, arguments& args, chosen_command& cho
   add(cluster::ChangeNode::DRAIN, "Move all leaders and replicas off a node");
   add(cluster::ChangeNode::UNDRAIN, "Put a drained node back into service");
   add(cluster::ChangeNode::REMOVE, "Remove a node from the cluster and reassign its replicas");
+  add_resize(*nodes, args, chosen);
   add_report_output(*nodes, args);
   add_common(*nodes, args);
   nodes->callback([nodes, &args, &chosen] {

@@ -1,6 +1,7 @@
 #include "nodes/command_line/commands/membership_commands.hpp"
 
 #include "messages/runtime/revision.hpp"
+#include "nodes/access/cluster_resize.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/access/node_request.hpp"
 #include "nodes/access/open_access.hpp"
@@ -119,6 +120,17 @@ int change_node(const common_options& options, cluster::ChangeNode::Wish wish, u
     return fail(access.error());
   auto reply = (*access)->ask(change_question(wish, node));
   return reply ? 0 : fail(reply.error().text);
+}
+
+int resize_nodes(const common_options& options, uint32_t count, std::chrono::seconds timeout) {
+  auto access = connect(options);
+  if (!access)
+    return fail(access.error());
+  const auto resized = resize_cluster(**access, count, timeout,
+                                      [](const std::string& step) { std::cerr << step << '\n'; });
+  if (!resized)
+    return fail(resized.error().text);
+  return print_result("The cluster has no nodes above node " + std::to_string(count) + ".\n");
 }
 
 int finish_upgrade(const common_options& options) {

@@ -4,6 +4,7 @@
 #include "nodes/cluster/cluster.pb.h"
 #include "nodes/command_line/commands.hpp"
 
+#include <chrono>
 #include <cstdint>
 
 namespace touchline::nodes {
@@ -17,6 +18,9 @@ int print_partitions(const common_options& options);
 /// Asks the controller to drain a node, to use it again or to forget it. Waits until the map says
 /// so; what follows from it takes longer.
 int change_node(const common_options& options, cluster::ChangeNode::Wish wish, uint32_t node);
+
+/// Runs `resize_cluster` and prints its progress.
+int resize_nodes(const common_options& options, uint32_t count, std::chrono::seconds timeout);
 
 /// Switches on what is new, when all nodes know it.
 int finish_upgrade(const common_options& options);

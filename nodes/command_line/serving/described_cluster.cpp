@@ -22,6 +22,10 @@ uint32_t own_node(const configuration& config) {
 /// Puts the file's own node in the place of a 0, and refuses nodes that the cluster does not have.
 void find_nodes(settings_file& file, const configuration& config, std::vector<uint32_t>& nodes) {
   for (auto& id : nodes) {
+    if (const auto& peers = config.cluster->peers; id == 0 && peers && peers->own_id == 0)
+      file.refuse_sentence("touchline.node",
+                           "The node's id is unknown. Give this machine a host name that matches "
+                           "cluster.peers.host, or set touchline.node to a name such as node-2.");
     if (id == 0)
       id = own_node(config);
     if (id == 0)

@@ -15,8 +15,9 @@ void running_server::reload() const {
   // Connections between nodes read their certificates whenever one is made.
   if (id != 0)
     if (const auto& tls = config.cluster->tls)
-      for (auto& found : check_certificate({tls->ca, tls->certificate_of(id), tls->key_of(id)},
-                                           node_name(id), config.cluster->name))
+      for (auto& found :
+           check_certificate({tls->ca, tls->certificate_of(id), tls->key_of(id)}, node_name(id),
+                             config.cluster->name, config.cluster->find(id)->host))
         spdlog::warn("{}", found.text);
   if (gateway)
     gateway->reload();

@@ -8,12 +8,13 @@
 #include "nodes/front/front_configuration.hpp"
 #include "nodes/security/certificate_check.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
 #include <iostream>
-#include <iterator>
 
 namespace touchline::nodes {
 
@@ -75,6 +76,8 @@ void print_cluster(const configuration& config) {
     std::cout << "  " << node.data_directory.string()
               << (node.zone.empty() ? "" : "  zone " + node.zone) << '\n';
   }
+  if (cluster.peers && cluster.peers->own_id != 0)
+    std::cout << "This machine runs " << config.node << ".\n";
   if (!cluster.leader_zone.empty())
     std::cout << "Leaders prefer zone " << cluster.leader_zone << ".\n";
 }
@@ -129,11 +132,14 @@ ordered_json to_json(const configuration& config) {
 
 void print_json(const std::filesystem::path& file, const checked_configuration& checked) {
   ordered_json mistakes = ordered_json::array();
-  for (auto& x : checked.mistakes)
+  for (auto& x : checked.mistakes) {
     mistakes.push_back({{"line", x.line},
                         {"key", x.key},
                         {"severity", x.warning ? "warning" : "mistake"},
                         {"text", x.text}});
+    if (!x.variable.empty())
+      mistakes.back()["variable"] = x.variable;
+  }
   ordered_json result{
     {"file", file.string()}, {"usable", checked.usable()}, {"mistakes", std::move(mistakes)}};
   if (checked.usable() && checked.config->cluster)
@@ -150,11 +156,22 @@ void print_json(const std::filesystem::path& file, const checked_configuration& 
 /// The node that a server's own file names; none for a file that all nodes share.
 std::vector<uint32_t> node_named_in(settings_file file) {
   const auto config = read_configuration(file);
-  if (config.cluster && caf::get_if(&file.settings(), "touchline.node"))
+  if (config.cluster && (file.sets("touchline.node") || config.cluster->peers))
     for (auto& node : config.cluster->nodes)
       if (node.name() == config.node)
         return {node.id};
   return {};
+}
+
+/// Without their values, which may be secrets.
+std::optional<section_summary> summarise_variables(settings_file& file) {
+  auto names = file.variables().names();
+  for (const auto& x : file.mistakes())
+    std::erase(names, x.key);
+  if (names.empty())
+    return std::nullopt;
+  return section_summary{"environment",
+                         fmt::format("From the environment: {}.", fmt::join(names, ", ")), names};
 }
 
 checked_configuration check_as_service(const std::filesystem::path& path,
@@ -166,7 +183,9 @@ checked_configuration check_as_service(const std::filesystem::path& path,
   if (!file || !checked.usable())
     return checked;
   check_service_access(*file, *checked.config, nodes);
-  std::ranges::copy(file->mistakes(), std::back_inserter(checked.mistakes));
+  for (auto& x : file->mistakes())
+    if (std::ranges::count(checked.mistakes, x) == 0)
+      checked.mistakes.push_back(std::move(x));
   std::ranges::stable_sort(checked.mistakes, {}, &mistake::line);
   return checked;
 }
@@ -228,6 +247,8 @@ checked_configuration check_configuration(const std::filesystem::path& path,
   if (auto summary = check_effect_settings(*file, *result.config))
     result.summaries.push_back(std::move(*summary));
   result.mistakes = file->mistakes();
+  if (auto summary = summarise_variables(*file))
+    result.summaries.push_back(std::move(*summary));
   return result;
 }
 

@@ -76,7 +76,7 @@ void check_service_access(settings_file& file, const configuration& config,
   for (auto& node : config.cluster->nodes)
     if (is_to_check(node, nodes))
       std::ranges::move(files_of_node(file, config, node), std::back_inserter(files));
-  const auto own_path = std::filesystem::absolute(file.path());
+  const auto own_path = file.absolute(file.path().filename());
   const as_service_user user{config.data_directory};
   // Only a warning: it may be a draft that is yet to be installed.
   if (is_access_denied(own_path))

@@ -83,14 +83,14 @@ tl::expected<void, std::string> install_certificate(const page_request& request,
 } // namespace
 
 uint16_t https_port_of(const fs::path& config_file) {
-  auto file = settings_file::read(config_file);
+  auto file = settings_file::read_without_environment(config_file);
   const auto served = file ? front::read_front(*file) : std::nullopt;
   return served && !served->server.certificate.empty() ? served->server.listen.port : 0;
 }
 
 tl::expected<std::vector<std::string>, std::string> change_page(const fs::path& config_file,
                                                                 const page_request& request) {
-  auto file = settings_file::read(config_file);
+  auto file = settings_file::read_without_environment(config_file);
   if (!file)
     return tl::unexpected{problem_in(config_file, file.error())};
   const auto config = read_configuration(*file);
@@ -127,7 +127,7 @@ tl::expected<std::vector<std::string>, std::string> change_page(const fs::path& 
                                config_file);
       !done)
     return tl::unexpected{done.error()};
-  const auto after = settings_file::read(config_file);
+  const auto after = settings_file::read_without_environment(config_file);
   if (!after)
     return tl::unexpected{problem_in(config_file, after.error())};
   return changed_settings(file->settings(), after->settings());

@@ -134,7 +134,7 @@ tl::expected<void, std::string> write_text(const fs::path& path, const std::stri
 
 /// Empty when there is no such file.
 caf::settings settings_in(const fs::path& file) {
-  auto read = settings_file::read(file);
+  auto read = settings_file::read_without_environment(file);
   return read ? read->settings() : caf::settings{};
 }
 

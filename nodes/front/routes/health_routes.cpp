@@ -1,5 +1,7 @@
 // Routes for load balancers and Prometheus.
+#include "nodes/cluster/reads/replica_reads.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/front/operations/tenant_series.hpp"
 #include "nodes/front/routes/built_in_routes.hpp"
 #include "nodes/front/webhooks/webhook_sender.hpp"
@@ -16,7 +18,7 @@ http_response uncached_text(std::string body, const char* type = "text/plain; ch
   return out;
 }
 
-std::optional<std::string> why_unready(const gateway& services) {
+std::optional<std::string> why_unready(const gateway& services, bool is_about_node) {
   const auto& node = services.around;
   if (services.is_draining)
     return server_stopping();
@@ -26,8 +28,12 @@ std::optional<std::string> why_unready(const gateway& services) {
     return why;
   if (auto why = services.access.failure())
     return why->text;
-  if (auto partition = services.access.partition_without_leader())
+  if (is_about_node && node.replicas && node.replicas->readiness) {
+    if (auto why = node.replicas->readiness->why_unready(); !why.empty())
+      return why;
+  } else if (auto partition = services.access.partition_without_leader()) {
     return "Partition " + std::to_string(*partition) + " has no leader.";
+  }
   if (node.is_held_back())
     return "This node has not found a leader since it started.";
   return std::nullopt;
@@ -44,7 +50,7 @@ void add_health_routes(route_list& routes, gateway& services, gateway_hooks& hoo
   };
   add("livez", [](const shared_exchange& x) { x->respond(uncached_text("ok\n")); });
   add("readyz", [&services](const shared_exchange& x) {
-    if (auto why = why_unready(services))
+    if (auto why = why_unready(services, take_parameter(x->request.query, "scope") == "node"))
       return x->refuse(wrong(UNAVAILABLE, std::move(*why)));
     x->respond(uncached_text("ok\n"));
   });

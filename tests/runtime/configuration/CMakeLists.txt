@@ -4,3 +4,5 @@ touchline_tests(configuration_tests
   LINKS touchline_installed_league touchline_real_cluster
   NEEDS touchline
   TIMEOUT 600)
+
+touchline_node_test(environment_test environment_test.mjs)
