@@ -49,6 +49,20 @@ groups:
         annotations:
           summary: "Followers of {{ $labels.instance }} are lagging behind."
           description: "One more failure could stop the affected partitions. Run `touchline nodes` to see which node is lagging. See docs/operator/monitoring.md#replicabehind"
+      - alert: DiskFull
+        expr: touchline_troubles{trouble="disk-full"} > 0
+        for: 10s
+        labels: {severity: page}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is full."
+          description: "The node cannot save changes. Free some space or enlarge the disk, and it continues automatically. See docs/operator/monitoring.md#diskfull"
+      - alert: DiskSpaceLow
+        expr: touchline_troubles{trouble="disk-space-low"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is nearly full."
+          description: "Free some space or enlarge the disk. Run `touchline nodes` to see how much is left. See docs/operator/monitoring.md#diskspacelow"
       - alert: SlowDisk
         expr: touchline_troubles{trouble="slow-disk"} > 0
         for: 10s

@@ -7,6 +7,12 @@ global:
 rule_files:
   - prometheus-alerts.yml
 
+# Alertmanager emails the alerts; see config/alertmanager.yml.
+alerting:
+  alertmanagers:
+    - static_configs:
+        - targets: ["127.0.0.1:9093"]
+
 scrape_configs:
   # List every HTTP gateway here. The alerts rely on the name of this job.
   - job_name: touchline

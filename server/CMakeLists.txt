@@ -1,6 +1,6 @@
 # server/: the league's program. league_application.cpp assembles it from the contexts and these folders. Each folder may include only
 # those before it here.
-set(layers settings views history forecasts seasons imports simulation mail deletion exports pages people retention effects routes demo shell commands)
+set(layers settings views history forecasts seasons imports simulation mail alerts deletion exports pages people retention sign_up effects routes demo shell commands)
 
 # The league's part of web/. nodes/front embeds the rest.
 file(GLOB_RECURSE page_files RELATIVE ${PROJECT_SOURCE_DIR}/web CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
@@ -21,10 +21,11 @@ touchline_batch(warm history/tenant_entries)
 touchline_batch(warm imports imports/reports)
 touchline_batch(warm imports/divisions imports/cups)
 touchline_batch(warm routes/site pages)
-touchline_batch(warm routes/seasons routes/history)
+touchline_batch(warm routes/seasons routes/history routes/quotas)
 touchline_batch(warm routes routes/people)
 touchline_batch(warm people exports)
-touchline_batch(cold mail deletion retention effects)
+touchline_batch(cold mail deletion retention sign_up effects)
+touchline_batch(cold alerts)
 touchline_batch(cold commands)
 touchline_batch(cold shell demo settings)
 touchline_library(server HEADERS league LEVEL warm EXCEPT ^main\\.cpp$ GENERATED ${page_content}

@@ -32,6 +32,7 @@ class Life;
 class Node;
 class NodeStatus;
 class peer_table;
+class problem_board;
 class Reply;
 class Request;
 class replica_table;
@@ -108,6 +109,9 @@ public:
 
   /// Where its background jobs report that they keep failing.
   cluster::job_board& jobs() noexcept;
+
+  /// Everything that it currently finds wrong.
+  const cluster::problem_board& problems() const noexcept;
 
   /// Where its gateway registers.
   cluster::gateway_link& gateway() noexcept;

@@ -23,6 +23,7 @@ class App;
 namespace touchline::nodes {
 
 class node_services;
+class server_observer;
 struct arguments;
 struct configuration;
 struct task_host;
@@ -92,6 +93,12 @@ public:
 
   /// The name of the node role that hosts partitions.
   virtual std::string data_role() const { return "data"; }
+
+  /// Called once by the commands `node` and `front`. `id` is the node's, or 0 for a single server.
+  virtual std::shared_ptr<server_observer> observe_server(const configuration&,
+                                                          uint32_t /*id*/) const {
+    return nullptr;
+  }
 
   /// Called by `node_tasks` once the node runs. The result is destroyed after the last attempt of
   /// an effect that uses it, and before the node hands over its partitions.

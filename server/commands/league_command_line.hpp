@@ -29,6 +29,9 @@ void add_season_commands(CLI::App& app, league_arguments& args, chosen_command& 
 /// export.
 void add_export_command(CLI::App& app, arguments& args, chosen_command& chosen);
 
+/// alerts test.
+void add_alerts_command(CLI::App& app, arguments& args, chosen_command& chosen);
+
 /// audit: checks that teams, players and money add up, and fails if they do not.
 void add_audit_command(CLI::App& app, arguments& args, chosen_command& chosen);
 

@@ -3,6 +3,7 @@
 #include "nodes/command_line/commands/simulation_command.hpp"
 #include "nodes/command_line/help_layout.hpp"
 #include "nodes/configuration/program_extension.hpp"
+#include "server/alerts/alert_mailer.hpp"
 #include "server/commands/demo_command.hpp"
 #include "server/commands/fixtures_command.hpp"
 #include "server/commands/forecast_command.hpp"
@@ -39,6 +40,7 @@ public:
     add_person_commands(app, *args, chosen);
     app.group(help_groups::inspect);
     add_audit_command(app, *args, chosen);
+    add_alerts_command(app, *args, chosen);
     app.group(help_groups::try_it);
     simulated::add_simulate_cluster(app, chosen, simulated::league_scenario());
     return args;
@@ -60,7 +62,7 @@ public:
     use_league_help(app);
   }
 
-  std::vector<std::string> sections() const override { return {"mail", "pyramid"}; }
+  std::vector<std::string> sections() const override { return {"hosting", "mail", "pyramid"}; }
 
   std::any read_settings(settings_file& file, settings_section& node) const override {
     return read_league_settings(file, node);
@@ -79,6 +81,11 @@ public:
   }
 
   std::string data_role() const override { return "league"; }
+
+  std::shared_ptr<server_observer> observe_server(const configuration& config,
+                                                  uint32_t id) const override {
+    return operator_alerts::start_alert_mailer(config, id);
+  }
 
   std::shared_ptr<node_services> start_services(const configuration& config,
                                                 const task_host& host) const override {

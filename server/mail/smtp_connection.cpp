@@ -4,9 +4,11 @@
 #include "nodes/configuration/host_port.hpp"
 
 #include <curl/curl.h>
+#include <openssl/ssl.h>
 
 #include <algorithm>
 #include <chrono>
+#include <ctime>
 #include <string_view>
 #include <utility>
 
@@ -93,6 +95,16 @@ public:
     set(CURLOPT_DEBUGFUNCTION, listen);
   }
 
+  void verify_certificate_at(int64_t time_ms) {
+    // The callback gets the context of whichever TLS library libcurl was built with.
+    const auto* library = curl_version_info(CURLVERSION_NOW)->ssl_version;
+    if (!library || !std::string_view{library}.starts_with("OpenSSL/"))
+      return;
+    verification_time_ = time_ms / 1'000;
+    set(CURLOPT_SSL_CTX_DATA, &verification_time_);
+    set(CURLOPT_SSL_CTX_FUNCTION, set_verification_time);
+  }
+
   handover send(const letter& x) {
     const auto from = '<' + settings_.from + '>';
     const auto to = '<' + x.to_address + '>';
@@ -160,10 +172,17 @@ private:
       return {PUT_OFF,
               "The email could not be sent to the mail server " + settings_.server + ": "
                 + curl_easy_strerror(result),
-              is_about_letter_ ? smtp_fault::connection : smtp_fault::server};
+              is_about_letter_ ? smtp_fault::connection : smtp_fault::server,
+              result == CURLE_PEER_FAILED_VERIFICATION};
     const auto fault = is_about_letter_ ? reply_.fault(has_sent_data_) : smtp_fault::server;
     return {fault == smtp_fault::email && reply_.code() >= first_permanent ? BOUNCED : PUT_OFF,
             "The mail server replied: " + without(reply_.text(), address), fault};
+  }
+
+  static CURLcode set_verification_time(CURL*, void* tls, void* time) {
+    X509_VERIFY_PARAM_set_time(SSL_CTX_get0_param(static_cast<SSL_CTX*>(tls)),
+                               *static_cast<const std::time_t*>(time));
+    return CURLE_OK;
   }
 
   static int look_at_end(void* self, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
@@ -189,6 +208,7 @@ private:
 
   const nodes::mail_settings settings_;
   const std::function<bool()> is_over_;
+  std::time_t verification_time_ = 0;
   std::unique_ptr<CURL, void (*)(CURL*)> curl_;
   bool is_about_letter_ = false;
   bool has_tried_login_ = false;
@@ -202,6 +222,10 @@ smtp_connection::smtp_connection(const nodes::mail_settings& settings,
   : with_{std::make_unique<conversation>(settings, std::move(is_over))} {}
 
 smtp_connection::~smtp_connection() = default;
+
+void smtp_connection::verify_certificate_at(int64_t time_ms) {
+  with_->verify_certificate_at(time_ms);
+}
 
 handover smtp_connection::send(const letter& x) {
   return with_->send(x);

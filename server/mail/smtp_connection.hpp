@@ -21,6 +21,8 @@ struct handover {
   std::string reason;
   /// Meaningless when the email was delivered.
   smtp_fault fault = smtp_fault::email;
+  /// The server's certificate was rejected, so nothing was sent.
+  bool has_bad_certificate = false;
 };
 
 /// One connection, kept while letters follow one another. Belongs to one thread.
@@ -31,6 +33,10 @@ public:
   smtp_connection(const smtp_connection&) = delete;
   smtp_connection& operator=(const smtp_connection&) = delete;
   ~smtp_connection();
+
+  /// Checks the dates of the server's certificate against this time instead of the machine's clock.
+  /// Call it before the first `send`.
+  void verify_certificate_at(int64_t time_ms);
 
   handover send(const letter& x);
 

@@ -75,6 +75,20 @@ void read_user(settings_section& from, mail_settings& out) {
       "tls", "is \"none\", so the password would be sent unencrypted. Use \"starttls\" or \"tls\"");
 }
 
+void read_alerts(settings_section& parent, mail_settings& out) {
+  constexpr int64_t hour_ms = 3'600'000;
+  auto from = parent.optional_section("alerts");
+  if (!parent.has("alerts"))
+    return;
+  auto& alerts = out.alerts.emplace();
+  alerts.to = tidy_mail_address(from.text("to"));
+  if (check_mail_address(alerts.to) && !from.refused("to"))
+    from.refuse("to", "must be one email address, such as operator@example.org");
+  from.optional_time("delay", 100, hour_ms, alerts.delay_ms);
+  from.optional_time("remind-every", 1'000, hour_ms * 24 * 30, alerts.reminder_ms);
+  from.refuse_others();
+}
+
 } // namespace
 
 std::optional<mail_settings> read_mail(settings_file& file) {
@@ -96,6 +110,7 @@ std::optional<mail_settings> read_mail(settings_file& file) {
                   + (why ? ", which cannot be read: " + why.message() : ", which does not exist"));
   read_sender(from, out);
   read_user(from, out);
+  read_alerts(from, out);
   auto limits = from.optional_section("limits");
   limits.optional_time("timeout", 1'000, 300'000, out.timeout_ms);
   limits.optional_number("letters-per-minute", 1, 60'000, out.letters_per_minute);

@@ -20,6 +20,17 @@ enum class mail_encryption {
   none
 };
 
+/// The section `mail.alerts`.
+struct alert_settings {
+  /// The operator's address.
+  std::string to;
+  /// How long a problem must last before it is reported.
+  int64_t delay_ms = 60'000;
+  int64_t reminder_ms = 86'400'000;
+
+  friend bool operator==(const alert_settings&, const alert_settings&) = default;
+};
+
 /// The section `mail` of a configuration.
 struct mail_settings {
   std::string server;
@@ -42,6 +53,8 @@ struct mail_settings {
   int64_t timeout_ms = 30'000;
   /// Letters that one node sends in a minute.
   uint32_t letters_per_minute = 120;
+  /// Nothing if the operator is not emailed about the server's problems.
+  std::optional<alert_settings> alerts = {};
 
   friend bool operator==(const mail_settings&, const mail_settings&) = default;
 };

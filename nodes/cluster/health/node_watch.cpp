@@ -33,6 +33,7 @@ std::vector<trouble_book::line> node_watch::look(const seen_cluster& x) {
   if (!x.conflicts.empty())
     found.push_back(make_trouble(conflict_trouble, x.self, x.conflicts));
   find_leaderless(x, found);
+  find_full_disk(x, found);
   find_lags(x, found);
   find_stalled(x, found);
   find_zone_troubles(x, found);
@@ -94,6 +95,15 @@ void node_watch::find_leaderless(const seen_cluster& x, std::vector<Trouble>& ou
       why[partition] = why_leaderless(x, partition);
   if (!why.empty())
     out.push_back(make_trouble(no_leader_trouble, x.self, tell_reasons(why)));
+}
+
+void node_watch::find_full_disk(const seen_cluster& x, std::vector<Trouble>& out) {
+  std::string refused_write;
+  for (const auto& [partition, state] : x.replicas)
+    if (state.disk_full)
+      refused_write = state.failure;
+  const auto found = disk_space_troubles(x.self, x.space, refused_write);
+  out.insert(out.end(), found.begin(), found.end());
 }
 
 void node_watch::find_lags(const seen_cluster& x, std::vector<Trouble>& out) {

@@ -1,6 +1,7 @@
 // What a node notices of itself and of the others. Knows no actor: its node shows it what it sees.
 #pragma once
 
+#include "nodes/cluster/health/disk_space.hpp"
 #include "nodes/cluster/health/disk_watch.hpp"
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/replicas/leader_watch.hpp"
@@ -49,6 +50,8 @@ struct seen_cluster {
   std::map<std::string, std::string> failing_jobs = {};
   /// See handler_watch.
   std::vector<Trouble> handlers = {};
+  /// Nothing if it is not measured.
+  std::optional<disk_space> space = {};
 };
 
 /// How far clocks may differ.
@@ -81,6 +84,7 @@ public:
 private:
   static std::string why_leaderless(const seen_cluster& x, uint32_t partition);
   static void find_leaderless(const seen_cluster& x, std::vector<Trouble>& out);
+  static void find_full_disk(const seen_cluster& x, std::vector<Trouble>& out);
   static void find_lags(const seen_cluster& x, std::vector<Trouble>& out);
   void find_stalled(const seen_cluster& x, std::vector<Trouble>& out);
   void find_zone_troubles(const seen_cluster& x, std::vector<Trouble>& out);

@@ -64,9 +64,30 @@ void node_actor::watch() {
   watched_ms_ = now;
   seen.failing_jobs = environment_->jobs->failing();
   seen.handlers = handlers_.troubles(seen.self);
+  seen.space = measure_disk_space(environment_->watched_directory);
+  if (seen.space)
+    nodes::show_gauge(system(), "disk-free-bytes", "Free space on the data directory's disk.",
+                      seen.space->free_bytes);
   for (auto& [begins, text] : watch_.look(seen))
     spdlog::log(begins ? spdlog::level::warn : spdlog::level::info, "{}", text);
   show_findings();
+  publish_problems(seen);
+}
+
+void node_actor::publish_problems(const seen_cluster& seen) {
+  auto problems = watch_.troubles().now();
+  auto unhealthy = directory_.trouble();
+  for (const auto& [partition, state] : replica_states_)
+    if (unhealthy.empty() && (state.disk_failed || state.damaged))
+      unhealthy = state.failure;
+  if (!unhealthy.empty())
+    problems.push_back(make_trouble(unhealthy_problem, seen.self, std::move(unhealthy)));
+  for (const auto& node : map_.node())
+    if (node.id() != seen.self && std::ranges::count(seen.others, node.id(), &seen_node::id) == 0)
+      problems.push_back(make_trouble(unreachable_problem, node.id(),
+                                      fmt::format("node {} has no connection to node {} at {}",
+                                                  seen.self, node.id(), node.host())));
+  environment_->problems->set(std::move(problems));
 }
 
 /// A crashed thread waits while the peers are told, so that the next leader is warned.

@@ -3,14 +3,18 @@
 
 #include "nodes/command_line/serving/end_signals.hpp"
 #include "nodes/command_line/serving/server_host.hpp"
+#include "nodes/command_line/serving/server_observer.hpp"
 #include "nodes/command_line/serving/service_notice.hpp"
+
+#include <memory>
 
 namespace touchline::nodes {
 
 /// Obeys signals, prints failures and informs the service manager. Create it before any thread.
 class process_host final : public server_host {
 public:
-  process_host();
+  /// `id` is the node's in `config`, or 0 for a single server.
+  process_host(const configuration& config, uint32_t id);
 
   bool wait_for_stop(int timeout_ms) override { return signals_.wait(timeout_ms); }
   void on_delay(const refusal& why) override;
@@ -30,6 +34,8 @@ private:
   const running_server* server_ = nullptr;
   int64_t started_ms_ = 0;
   ErrorCode outcome_ = OK;
+  /// The application's; may be null.
+  std::shared_ptr<server_observer> observer_;
 };
 
 } // namespace touchline::nodes

@@ -117,7 +117,7 @@ void serve_node(const cluster_node_options& options, server_host& host) {
 }
 
 int run_node(const cluster_node_options& options) {
-  process_host host;
+  process_host host{options.config, options.id};
   serve_node(options, host);
   if (host.outcome() == OK)
     return 0;

@@ -52,7 +52,7 @@ class Office:
         if reply := self.forced_reply("DATA"):
             return reply
         letter = email.message_from_bytes(envelope.content, policy=email.policy.default)
-        part = lambda kind: letter.get_body((kind,)).get_content()
+        part = lambda kind: body.get_content() if (body := letter.get_body((kind,))) else ""
         lines = envelope.content.split(b"\r\n")
         with open(self.file, "a", encoding="utf-8") as out:
             out.write(

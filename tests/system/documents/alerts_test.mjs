@@ -17,6 +17,15 @@ test('every alert has a heading, and every third-level heading is an alert', () 
   assert.deepEqual(headings.sort(), alerts.map(x => x.name).sort());
 });
 
+test("the server's own alert emails name pages and headings that exist", () => {
+  const links = [...read('server/alerts/alert_email.cpp').matchAll(/"(\w+\.md)(?:#([\w-]+))?"/g)];
+  assert.ok(links.length > 0);
+  for (const [link, file, anchor] of links) {
+    const headings = [...read(`docs/operator/${file}`).matchAll(/^#+ (.*)$/gm)];
+    assert.ok(!anchor || headings.some(x => x[1].toLowerCase().replaceAll(' ', '-') === anchor), link);
+  }
+});
+
 test('every alert links to its own heading', () => {
   const unlinked = alerts.filter(x => !x.rule.includes(`${page}#${x.name.toLowerCase()}"`));
   assert.deepEqual(

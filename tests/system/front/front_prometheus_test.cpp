@@ -56,6 +56,8 @@ public:
     config = replaced(config, "_interval: 5s", "_interval: 1s");
     config = replaced(config, R"(127\.0\.0\.1:808([1-3]))",
                       "127.0.0.1:" + std::to_string(cluster.prefix) + "$1");
+    // The machine may have an Alertmanager of its own, which must not get these alerts.
+    config = replaced(config, R"("127\.0\.0\.1:9093")", "");
     write_file(folder_ / "prometheus.yml", config);
     auto alerts = read_file(project_file("config/prometheus-alerts.yml"));
     write_file(folder_ / "prometheus-alerts.yml", replaced(alerts, "for: [0-9]+[sm]", "for: 1s"));

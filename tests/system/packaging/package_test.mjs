@@ -50,6 +50,7 @@ test('the package has what a Debian package has', { skip: missing && `no ${missi
     './usr/share/man/man1/touchline.1.gz': '-rw-r--r-- root/root',
     './usr/share/bash-completion/completions/touchline': '-rw-r--r-- root/root',
     './usr/share/touchline/data/2022-23/en.1.json': '-rw-r--r-- root/root',
+    './usr/share/doc/touchline/examples/alertmanager.yml': '-rw-r--r-- root/root',
     './usr/share/doc/touchline/examples/prometheus-alerts.yml': '-rw-r--r-- root/root',
     './usr/share/doc/touchline/examples/grafana-dashboard.json': '-rw-r--r-- root/root'
   };
