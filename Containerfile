@@ -1,4 +1,4 @@
-# The Debian package in an image. "tools/package" makes the package, docs/operator/install.md shows how to use the image.
+# The Debian package in an image. "tools/package" makes the package, docs/operator/containers.md shows how to use the image.
 FROM debian:12-slim
 COPY build/touchline_*.deb /tmp/
 RUN apt-get update \

@@ -15,11 +15,15 @@ for number in 1 2 3 4 5; do
 done
 part upgrade-0.2.0 "$build && old=\$(tools/build-release 2c41290) && tools/upgrade-trial \"\$old\""
 part upgrade-0.3.0 "$build && old=\$(tools/build-release 6b91ff90) && tools/upgrade-trial \"\$old\""
+part kubernetes "$build && tools/kubernetes-trial"
+part artefacts "$build && tools/release-trial hosts"
+part artefacts 'tools/release-trial bytes'
 for ((first = 1; first <= 10000; first += 100)); do
   part seeds "$build && build/touchline simulate-cluster --first-seed $first --seeds 100"
 done
 for target in request peer season settings; do
   part fuzz "tools/fuzz $target 600"
 done
+part conda tools/conda-trial
 part asan 'tools/sanitize asan'
 part tsan 'tools/sanitize tsan'

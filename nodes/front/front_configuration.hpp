@@ -11,6 +11,7 @@
 #include "nodes/front/http/rate_limiter.hpp"
 #include "nodes/front/webhooks/webhook_options.hpp"
 
+#include <any>
 #include <optional>
 #include <string>
 #include <vector>
@@ -27,6 +28,8 @@ struct front_configuration {
   webhook_options webhooks;
   /// Whose X-Forwarded-For says who the client is.
   network_list trusted_proxies;
+  /// Where browsers reach the gateway through a proxy, without a final slash; empty if not set.
+  std::string public_address;
   /// How long a token that was looked at is good without being looked at again, in milliseconds: so
   /// long a revoked one may still be used.
   int64_t token_memory_ms = 1'000;
@@ -46,6 +49,8 @@ struct front_configuration {
   bool sends_mail = false;
   /// Serve plain HTTP to other machines.
   bool unsafe_plain_http_beyond_loopback = false;
+  /// The application's own settings, as in `configuration::application`.
+  std::any application;
 };
 
 /// Reads the section `front` for a node; what is wrong with it is kept by the file. "{id}" in its

@@ -1,6 +1,7 @@
 #include "actors/runtime/entities/snapshot_version.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <atomic>
 #include <bit>
@@ -33,8 +34,17 @@ std::string build_id_in(std::span<const unsigned char> notes, std::size_t alignm
   return {};
 }
 
+/// A self-contained archive has its copies of the system's libraries beside its C library.
+bool is_bundled_library(const std::filesystem::path& path) {
+  std::error_code ignored;
+  return path.is_absolute()
+         && std::filesystem::exists(
+           std::filesystem::canonical(path, ignored).parent_path() / "libc.so.6", ignored);
+}
+
 bool is_system_library(std::string_view path) {
-  return path.starts_with("/lib") || path.starts_with("/usr/lib") || path.starts_with("linux-");
+  return path.starts_with("/lib") || path.starts_with("/usr/lib") || path.starts_with("linux-")
+         || is_bundled_library(path);
 }
 
 /// The time at which a file was written stands in for a missing build id.

@@ -23,7 +23,10 @@ std::filesystem::path installed_file(const std::filesystem::path& name) {
 
 std::filesystem::path installed_configuration() {
   const auto below = prefix();
-  return (below == "/usr" ? std::filesystem::path{"/"} : below) / "etc" / program_name()
+  // An upgrade replaces the whole folder of a self-contained archive, so no settings are kept
+  // there.
+  const bool is_system_wide = below == "/usr" || !installed_file("self-contained").empty();
+  return (is_system_wide ? std::filesystem::path{"/"} : below) / "etc" / program_name()
          / (program_name() + ".conf");
 }
 

@@ -172,7 +172,9 @@ std::string first_account_sentence(const front_configuration& config, const std:
   if (!host.empty() && (where.host == "0.0.0.0" || where.host == "::"))
     where.host = host;
   return "Nobody has an account yet. Create the first one here: "
-         + first_account_link(where, !config.server.certificate.empty(), code);
+         + (config.public_address.empty()
+              ? first_account_link(where, !config.server.certificate.empty(), code)
+              : config.public_address + page_home() + "#/first/" + code);
 }
 
 } // namespace touchline::front

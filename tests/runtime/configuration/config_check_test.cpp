@@ -374,7 +374,8 @@ BOOST_AUTO_TEST_CASE(every_setting_of_a_front_has_its_bounds) {
       ("58: front.tls.name is not a known setting; the settings of front.tls are certificate, "
        "hsts, key."),
       ("60: front.port is not a known setting; the settings of front are breaker, drain, events, "
-       "limits, listen, max-staleness, public-reads, tls, token-memory, trusted-proxies, unready, "
+       "limits, listen, max-staleness, public-address, "
+       "public-reads, tls, token-memory, trusted-proxies, unready, "
        "unsafe-plain-http-beyond-loopback, webhooks."),
     });
 }

@@ -10,3 +10,18 @@ endforeach()
 add_test(NAME packaging_bare_root_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/bare_root_test ${CMAKE_BINARY_DIR})
 touchline_test_properties(packaging_bare_root_test 900 packaging)
 set_tests_properties(packaging_bare_root_test PROPERTIES SKIP_RETURN_CODE 77)
+
+# The files of tools/release.
+set(archive_needs /lib/ld-musl-x86_64.so.1 page-test/node_modules/playwright-core /usr/bin/chromium-headless-shell)
+set(image_needs /usr/bin/umoci)
+set(compose_needs /usr/bin/umoci /usr/bin/caddy /usr/bin/pebble release-tools/bin/docker-compose)
+foreach(suite archive image compose)
+  add_test(NAME packaging_${suite}_test COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/own_network ${PROJECT_SOURCE_DIR}/tests/run_node_test
+    system/packaging/${suite}_test.mjs /lib64/ld-linux-x86-64.so.2 /usr/sbin/dnsmasq ${${suite}_needs})
+  touchline_test_properties(packaging_${suite}_test 900 packaging)
+  set_tests_properties(packaging_${suite}_test PROPERTIES SKIP_RETURN_CODE 77 ENVIRONMENT "TOUCHLINE_BINARY_DIR=${CMAKE_BINARY_DIR}")
+  # A sanitizer's library must be loaded first, and needs its options from the environment.
+  if(TOUCHLINE_SANITIZE)
+    set_tests_properties(packaging_${suite}_test PROPERTIES DISABLED ON)
+  endif()
+endforeach()

@@ -9,6 +9,7 @@ import { after, test } from 'node:test';
 import { blocksOf, read } from '../documents/pages.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { BootedRoot, whyNoContainer } from './booted_root.mjs';
+import { canPack, packArchive, untar } from './packed.mjs';
 import { PrintedLines } from './printed_lines.mjs';
 
 const pages = ['install', 'https', 'accounts', 'email', 'cluster', 'backup', 'storage', 'encryption', 'upgrade', 'monitoring', 'shell'];
@@ -16,8 +17,8 @@ const manual = new PrintedLines(pages.map(x => `${x}.md`));
 
 /** Lines that are not meant for a server made by setup. */
 const isForElsewhere = ({ section, text }) =>
-  // Building, and other ways to install: install_test and bare_root_test.
-  ['Install without the package', 'Run in a container'].includes(section) ||
+  // Building, and other ways to install: install_test and archive_test.
+  ['Install from source', 'Try it'].includes(section) ||
   text.startsWith('tools/package') ||
   // A cluster that is described by hand, and a league without a cluster: tests/system/cluster and tests/league/commands.
   /cluster\.conf|node1\.example|^touchline .*--data-dir/.test(text);
@@ -65,11 +66,31 @@ const hasTeam = key =>
 const addTeam = key =>
   server.run(`sudo touchline send team.create league=town.1 name=${key} --id ${key} ${config}`);
 
-step('the package is installed, and serves this machine', async () => {
+const installArchive = 'sudo touchline-*/install-service';
+const scriptOf = section => manual.take('install.md', section, /./, 1).map(x => x.text).join('\n');
+const [startArchive, removeArchive] = ['Install the archive as a service', 'Uninstall'].map(scriptOf);
+
+step('the archive is installed as a service on a new machine, and removed', async t => {
   server.make({ installed: ['curl', 'jq', 'pebble'], downloaded: ['certbot'] });
   server.write('/etc/hosts', `127.0.0.1 localhost league.example.org ${os.hostname()}\n`);
   await server.boot();
-  const said = type('install', 'Install', /^(?!tools)/);
+  if (!canPack) return t.skip('this build cannot be packed as an archive');
+  untar(packArchive(server.work), server.file('/home/admin'));
+  assert.match(server.try('touchline-*/install-service').text, /needs root/);
+  server.run('sudo mkdir -p /opt/touchline/var');
+  assert.match(server.try(installArchive).text, /holds another installation/);
+  server.run('sudo rmdir /opt/touchline/var /opt/touchline');
+  server.run(`cd touchline-*/\n${startArchive}`);
+  server.run('sudo touchline setup --address league.example.org && sudo systemctl restart touchline');
+  await works('curl --fail --cacert /etc/touchline/certs/ca.pem https://league.example.org:8443/readyz');
+  server.run('systemctl is-enabled touchline && sudo touchline nodes');
+  server.run(removeArchive);
+  server.run('sudo rm -r /etc/touchline /var/lib/touchline && sudo userdel touchline');
+  server.run('sudo journalctl --rotate && sudo find /var/log/journal /run/log/journal -name "*@*" -delete');
+});
+
+step('the package is installed, and serves this machine', async () => {
+  const said = type('install', 'Install the Debian package', /^(?!tools)/);
   assert.match(said, /Manchester City.* 89/);
   await works('sudo journalctl -u touchline | grep /#/first/');
   server.run('curl --fail http://127.0.0.1:8080/readyz');
@@ -88,6 +109,19 @@ step('setup makes a server, and its operator needs no options for TLS', async ()
   assert.match(type('install', 'Set up a server'), /^ +1 +league.example.org:7401 +active[^]*adds up/m);
   assert.match(server.run('sudo cat events.jsonl'), /Manchester City/);
   assert.match(server.try('touchline nodes').text, /The user admin cannot read .* with sudo/);
+});
+
+step("the archive takes over the package's server, is upgraded, and hands it back", async t => {
+  if (!canPack) return t.skip('this build cannot be packed as an archive');
+  assert.match(server.try(installArchive).text, /the Debian package is installed/);
+  server.run(`sudo apt remove touchline && ${installArchive} && sudo systemctl start touchline`);
+  await eventually(() => hasTeam('first'), "the package's data");
+  addTeam('archived');
+  const before = mainProcess();
+  assert.match(server.run(installArchive), /^Upgraded/);
+  assert.ok(![before, '0\n'].includes(mainProcess()));
+  server.run(`${removeArchive}\nsudo apt install ./build/touchline_*.deb\nsudo systemctl enable --now touchline`);
+  await eventually(() => hasTeam('archived'), "the archive's data");
 });
 
 step('certbot gets a certificate, and the running server presents each renewed one', async () => {
