@@ -2,9 +2,9 @@
 
 #include "nodes/configuration/cluster_configuration.hpp"
 #include "nodes/configuration/host_port.hpp"
+#include "nodes/security/verification_time.hpp"
 
 #include <curl/curl.h>
-#include <openssl/ssl.h>
 
 #include <algorithm>
 #include <chrono>
@@ -180,8 +180,7 @@ private:
   }
 
   static CURLcode set_verification_time(CURL*, void* tls, void* time) {
-    X509_VERIFY_PARAM_set_time(SSL_CTX_get0_param(static_cast<SSL_CTX*>(tls)),
-                               *static_cast<const std::time_t*>(time));
+    nodes::verify_certificates_at(tls, *static_cast<const std::time_t*>(time));
     return CURLE_OK;
   }
 
