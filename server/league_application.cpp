@@ -6,6 +6,7 @@
 #include "actors/league/import_settings/import_settings.hpp"
 #include "actors/league/league_accounts/league_accounts.hpp"
 #include "actors/league/league_deletion/league_deletion.hpp"
+#include "actors/league/league_hosting/league_hosting.hpp"
 #include "actors/league/line_ups/line_ups.hpp"
 #include "actors/league/mail_manager/mail_manager.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
@@ -14,6 +15,8 @@
 #include "actors/league/referee_manager/referee_manager.hpp"
 #include "actors/league/retention/retention.hpp"
 #include "actors/league/season_calendar/season_calendar.hpp"
+#include "actors/league/sign_up/sign_up_register.hpp"
+#include "actors/league/sign_up/sign_up_workflow.hpp"
 #include "actors/league/site/site.hpp"
 #include "actors/league/sponsor_manager/sponsor_manager.hpp"
 #include "actors/league/stats_manager/stats_manager.hpp"
@@ -34,6 +37,7 @@
 #include "server/views/league_view.hpp"
 #include "server/views/people_view.hpp"
 #include "server/views/rules_view.hpp"
+#include "server/views/usage_view.hpp"
 
 namespace touchline {
 
@@ -64,6 +68,9 @@ application league_application() {
   app.entity<actors::import_settings>();
   app.entity<actors::league_deletion>();
   app.entity<actors::retention>();
+  app.entity<actors::league_hosting>();
+  app.entity<actors::sign_up_register>();
+  app.workflow<actors::run_sign_up>("sign-up", {.expire_after = actors::finished_sign_up_lifetime});
 
   app.extend<access_policy>(std::make_shared<league_policy>());
   app.extend<nodes::message_rules>(std::make_shared<nodes::league_message_rules>());
@@ -72,6 +79,7 @@ application league_application() {
   nodes::add_rules_view(app);
   people::add_players_view(app);
   nodes::add_people_view(app);
+  nodes::add_usage_views(app);
   nodes::add_effects(app);
   add_routes(app);
   add_commands(app);

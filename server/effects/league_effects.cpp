@@ -5,6 +5,8 @@
 #include "server/mail/mail_effect.hpp"
 #include "server/retention/retention_effect.hpp"
 #include "server/settings/league_settings.hpp"
+#include "server/sign_up/expiry_effect.hpp"
+#include "server/sign_up/sender_domains.hpp"
 #include "touchline/effect.hpp"
 
 #include <caf/actor_system.hpp>
@@ -15,11 +17,15 @@ namespace touchline::nodes {
 
 namespace {
 
+constexpr const char* no_mail_server
+  = "This node has no mail server. Add a section mail to its configuration.";
+
 class league_effects final : public node_services {
 public:
   league_effects(const configuration& config, task_host host)
     : host_{std::move(host)},
       mail_settings_{league_settings_of(config).mail},
+      hosting_{league_settings_of(config).hosting},
       deleted_{counter("leagues-deleted", "Leagues that were deleted after their grace period.")},
       erased_{
         counter("retention-erasures", "People who were erased after their retention period.")} {
@@ -29,8 +35,25 @@ public:
 
   tl::expected<void, refusal> run(const MailSend& request, const std::stop_token& stop) const {
     if (!mail_settings_ || !mail_metrics_)
-      return try_again("This node has no mail server. Add a section mail to its configuration.");
-    return mail::send_due_emails(host_, *mail_settings_, *mail_metrics_, request.pyramid(), stop);
+      return try_again(no_mail_server);
+    const auto settings = mail_settings_for(host_, *mail_settings_, request.pyramid());
+    if (!settings)
+      return try_again(settings.error().text);
+    return mail::send_due_emails(host_, *settings, hosting_.quotas, *mail_metrics_,
+                                 request.pyramid(), stop);
+  }
+
+  tl::expected<void, refusal> run(const SignUpMail& request, const std::stop_token& stop) const {
+    if (!mail_settings_ || !mail_metrics_)
+      return try_again(no_mail_server);
+    return mail::sign_up_emails{host_, *mail_settings_, *mail_metrics_, stop}.send_link(request);
+  }
+
+  tl::expected<void, refusal> run(const ExpiryRun& request, const std::stop_token& stop) const {
+    if (!mail_settings_ || !mail_metrics_)
+      return try_again(no_mail_server);
+    return run_expiry(request, {host_, *mail_settings_, *mail_metrics_, stop},
+                      hosting_.delete_unused_ms);
   }
 
   tl::expected<void, refusal> run(const DeletionRun& request, const std::stop_token& stop) const {
@@ -57,6 +80,10 @@ public:
   std::optional<job_options> job_of(uint32_t number) const override {
     if (number == number_of<MailSend>)
       return job_options{.name = "email"};
+    if (number == number_of<SignUpMail>)
+      return job_options{.name = "sign-up"};
+    if (number == number_of<ExpiryRun>)
+      return job_options{.name = "expiry"};
     if (number == number_of<DeletionRun>)
       return job_options{.name = "deletion",
                          .failures
@@ -72,11 +99,17 @@ public:
   std::string work_of(uint32_t number, const std::string& caller) const override {
     if (number == number_of<MailSend>)
       return "sending email";
+    if (number == number_of<SignUpMail>)
+      return "sending a sign-up link";
+    if (number == number_of<ExpiryRun>)
+      return "the check for unused leagues";
     return (number == number_of<DeletionRun> ? "the deletion of " : "the retention check of ")
            + caller.substr(caller.find('/') + 1);
   }
 
   bool offers(uint32_t number) const override {
+    if (number == number_of<ExpiryRun>)
+      return mail_settings_ && hosting_.warn_unused_ms > 0;
     return number != number_of<MailSend> || mail_settings_.has_value();
   }
 
@@ -92,6 +125,7 @@ private:
 
   const task_host host_;
   const std::optional<mail_settings> mail_settings_;
+  const hosting_settings hosting_;
   std::optional<mail::mail_metrics> mail_metrics_;
   caf::telemetry::int_counter* const deleted_;
   caf::telemetry::int_counter* const erased_;
@@ -99,7 +133,7 @@ private:
 
 template <class Message>
 void add_league_effect(application& app, effect_options options) {
-  // Email has one rate limit per node, and the other two read a whole league.
+  // Email has one rate limit per node, and the others read a whole league.
   options.concurrency = 1;
   // A restore itself holds back emails and restarts grace periods.
   options.is_safe_to_repeat = true;
@@ -125,6 +159,8 @@ void add_effects(application& app) {
   using namespace std::chrono_literals;
   // Longer than a turn with the longest SMTP timeout and the lowest rate limit.
   add_league_effect<MailSend>(app, {.timeout = 10min, .first_delay = 2s, .longest_delay = 1min});
+  add_league_effect<SignUpMail>(app, {.timeout = 6min, .first_delay = 2s, .longest_delay = 5min});
+  add_league_effect<ExpiryRun>(app, {.timeout = 10min, .longest_delay = 1h});
   add_league_effect<DeletionRun>(app, {.timeout = 1h, .longest_delay = 5s});
   add_league_effect<RetentionRun>(app, {.timeout = 1h, .longest_delay = 1h});
 }

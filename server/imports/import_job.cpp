@@ -242,6 +242,9 @@ void import_job::review(league_access& access, season_importer& importer) {
     return refuse({INVALID_ARGUMENT, std::move(*wrong)}, "into");
   if (auto excess = check_league_limits(access, seasons_))
     refuse(std::move(*excess));
+  else if (auto full
+           = request_.check_quotas && !refused_ ? request_.check_quotas(seasons_) : std::nullopt)
+    refuse(std::move(*full));
   if (!request_.plan.empty() && request_.plan != fingerprint())
     refuse({CONFLICT, phrase("import.plan-outdated",
                              "The season has changed since the preview, so nothing was imported. "

@@ -5,11 +5,15 @@
 #include "server/imports/imported_season.hpp"
 #include "server/imports/season_importer.hpp"
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace touchline::nodes {
+
+using import_quota_check
+  = std::function<std::optional<refusal>(const std::vector<imported_season>&)>;
 
 struct import_request {
   std::string bytes{};
@@ -24,6 +28,8 @@ struct import_request {
   import_permission check_permission{};
   /// The fingerprint of a preview. Unless it is empty, any other plan is refused.
   std::string plan{};
+  /// Refuses plans that a league's quotas have no room for. Empty allows everything.
+  import_quota_check check_quotas{};
 };
 
 /// Why a file cannot be imported as it is.

@@ -1,6 +1,9 @@
 #include "server/mail/mail_effect.hpp"
 
+#include "actors/league/league_hosting/hosting_terms.hpp"
+#include "actors/league/league_hosting/league_hosting.hpp"
 #include "messages/runtime/text.hpp"
+#include "nodes/access/ask_entity.hpp"
 #include "nodes/security/password.hpp"
 #include "server/mail/letter_writer.hpp"
 #include "server/mail/smtp_connection.hpp"
@@ -45,12 +48,17 @@ public:
       writer_{news_, key, settings},
       server_{settings, [this] { return is_leader() && is_over(); }} {}
 
-  tl::expected<void, refusal> run() {
+  tl::expected<void, refusal> run(const LeagueQuotas& configured) {
     MailTake take;
     take.set_pyramid(pyramid_);
     take.set_lease_ms(settings_.timeout_ms + lease_margin_ms);
     const auto end_ms = time_.steady_ms() + mail_turn_ms;
     while (!stop_.stop_requested() && time_.steady_ms() < end_ms) {
+      const auto allowed = may_send(configured);
+      if (!allowed)
+        return try_again("Cannot read the league's quota: " + allowed.error().text.text());
+      if (!*allowed)
+        return hold(configured);
       const auto reply = client_.ask(nodes::random_hex(id_bytes), take);
       // No email is due.
       if (reply.code == NOT_FOUND)
@@ -67,6 +75,40 @@ public:
   }
 
 private:
+  /// False if the league is suspended or has used today's quota.
+  tl::expected<bool, refusal> may_send(const LeagueQuotas& configured) {
+    // The queue of the accounts that belong to no league has no valid key.
+    if (check_key("", pyramid_))
+      return true;
+    const auto terms = actors::read_hosting_terms(pyramid_, [this](auto question) {
+      return client_.ask(nodes::random_hex(id_bytes), std::move(question));
+    });
+    if (!terms)
+      return tl::unexpected{terms.error()};
+    const auto limit = actors::effective_quotas(*terms, configured).emails_per_day();
+    if (terms->has_suspension() || limit == 0)
+      return !terms->has_suspension();
+    MailCount question;
+    question.set_pyramid(pyramid_);
+    const auto sent = nodes::ask_entity<SentEmails>(client_, std::move(question));
+    // A queue cannot be held until an upgrade is finished.
+    if (!sent && sent.error().code == UNSUPPORTED)
+      return true;
+    return sent.map([limit](const SentEmails& x) { return x.today() < limit; });
+  }
+
+  tl::expected<void, refusal> hold(const LeagueQuotas& configured) {
+    MailHold command;
+    command.set_pyramid(pyramid_);
+    if (const auto reply = client_.ask(nodes::random_hex(id_bytes), command); !reply.ok())
+      return try_again("Cannot hold the league's emails: " + reply.text.text());
+    // The operator's release may have come just before the hold.
+    command.set_release(true);
+    if (may_send(configured).value_or(false))
+      client_.ask(nodes::random_hex(id_bytes), command);
+    return {};
+  }
+
   /// A change of leader stops the attempt, but its lease still holds, so the email is completed.
   bool is_leader() const {
     return static_cast<bool>(routes_.here(routes_.index_of("mail-manager/" + pyramid_)));
@@ -170,12 +212,13 @@ private:
 
 tl::expected<void, refusal> send_due_emails(const nodes::task_host& host,
                                             const nodes::mail_settings& settings,
-                                            const mail_metrics& metrics, const std::string& pyramid,
+                                            const LeagueQuotas& quotas, const mail_metrics& metrics,
+                                            const std::string& pyramid,
                                             const std::stop_token& stop) {
   const auto key = host.key();
   if (!key)
     return try_again("This node has not received the cluster's signing key yet.");
-  return mail_turn{host, settings, metrics, *key, pyramid, stop}.run();
+  return mail_turn{host, settings, metrics, *key, pyramid, stop}.run(quotas);
 }
 
 } // namespace touchline::mail

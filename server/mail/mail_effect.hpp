@@ -2,6 +2,7 @@
 // When a node dies, at most one email is therefore sent twice, with the same Message-ID.
 #pragma once
 
+#include "messages/league/administration/hosting.hpp"
 #include "nodes/command_line/serving/background_tasks.hpp"
 #include "server/mail/mail_metrics.hpp"
 #include "server/settings/mail_settings.hpp"
@@ -19,7 +20,8 @@ inline constexpr int64_t mail_turn_ms = 5'000;
 /// limit holds only if one call runs at a time.
 tl::expected<void, refusal> send_due_emails(const nodes::task_host& host,
                                             const nodes::mail_settings& settings,
-                                            const mail_metrics& metrics, const std::string& pyramid,
+                                            const LeagueQuotas& quotas, const mail_metrics& metrics,
+                                            const std::string& pyramid,
                                             const std::stop_token& stop);
 
 } // namespace touchline::mail

@@ -186,6 +186,13 @@ page private_page(const language& words, bool is_competition) {
     words.text_of(phrase("page.private-help", "Sign in to see this page.")), sign_in_button(words));
 }
 
+page suspended_page(const language& words) {
+  return notice_page(
+    words.text_of(phrase("page.suspended", "This league is suspended")),
+    words.text_of(phrase("page.suspended-help", "Only its own accounts can see it.")),
+    sign_in_button(words));
+}
+
 std::string document_of(std::string_view shell, const page& what, const language& words,
                         const std::string& origin) {
   constexpr std::string_view english = "<html lang=\"en\">";

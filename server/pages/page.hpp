@@ -69,6 +69,9 @@ page not_found_page(const language& words, bool may_be_private);
 /// For a league, or only a competition, that is known to be private.
 page private_page(const language& words, bool is_competition);
 
+/// For a league that the operator has suspended.
+page suspended_page(const language& words);
+
 /// Puts a page into web/index.html. `origin` is "https://league.example", or empty if unknown.
 std::string document_of(std::string_view shell, const page& what, const language& words,
                         const std::string& origin);

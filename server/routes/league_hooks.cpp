@@ -19,6 +19,7 @@
 #include "server/seasons/optional_reads.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <thread>
 
@@ -115,9 +116,11 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   add_person_routes(routes, services_);
   if (services_.base.config.sends_mail)
     add_mail_routes(routes, services_.base);
+  add_sign_up_routes(routes, services_.base);
   add_manifest_route(routes, services_);
   add_league_page_routes(routes, services_);
   refuse_reads_during_load(routes, services_);
+  services_.writes.guard(routes);
   for (auto& x : routes.all)
     if (x.allowed == permission::reader && x.description)
       x.description->parameters.push_back({"key", "query", link_key_description});
@@ -150,6 +153,23 @@ void league_hooks::admit_visitor(const shared_exchange& x, std::function<void(bo
   services_.directory.find_public_league(from.level, take_parameter(query, "pyramid"), done);
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
+
+std::string league_hooks::tenant_in_url(const http_request& request) const {
+  static constexpr auto prefixes = std::to_array<std::string_view>(
+    {"/v1/leagues/", "/v1/pyramids/", "/league/", "/team/", "/embed/", "/notices/", "/privacy/",
+     "/legal/", "/manifest/"});
+  const std::string_view path = request.path;
+  for (const auto prefix : prefixes)
+    if (path.starts_with(prefix)) {
+      const auto rest = path.substr(prefix.size());
+      return std::string{pyramid_of(rest.substr(0, rest.find('/')))};
+    }
+  if (request.method != "GET")
+    return {};
+  auto query = request.query;
+  return std::string{
+    pyramid_of(take_parameter(query, path == "/v1/events" ? "league" : "pyramid"))};
+}
 
 void league_hooks::complete_grant(Grant stored, grant_callback done) {
   extend_grant(services_.rules, std::move(stored), std::move(done));
@@ -190,13 +210,14 @@ std::optional<rendering> league_hooks::rendering_for(const message_info& info,
   return prefers_csv(request.header("accept")) ? csv_of(info.number) : std::nullopt;
 }
 
-std::optional<problem> league_hooks::check_command(const exchange& x) const {
+void league_hooks::when_writable(const shared_exchange& x, std::function<void()> then) {
   // The record alone would forget the import and leave what it did.
-  if (x.where.found->info->number
-        == number_of<ImportRecord> && static_cast<const ImportRecord&>(*x.message).undone())
-    return wrong(INVALID_ARGUMENT,
-                 "To undo an import, use POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON.");
-  return std::nullopt;
+  if (x->where.found->info->number
+        == number_of<ImportRecord> && static_cast<const ImportRecord&>(*x->message).undone())
+    return x->refuse(
+      wrong(INVALID_ARGUMENT,
+            "To undo an import, use POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON."));
+  services_.writes.admit_command(x, std::move(then));
 }
 
 void league_hooks::when_readable(const shared_exchange& x, std::function<void()> then) {
@@ -211,6 +232,7 @@ void league_hooks::when_readable(const shared_exchange& x, std::function<void()>
 
 void league_hooks::note_command(const exchange& x) {
   forget_changed_rules(services_.rules, *x.where.found->info, *x.message);
+  note_hosting_command(services_, x);
 }
 
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
@@ -239,7 +261,7 @@ void league_hooks::complete_answer(const shared_exchange& x, const answer& reply
         return x->refuse(hidden_in_part(*why));
       conceal_answer(x, reply, then);
     };
-    if (!services_.league_reader.post(forward))
+    if (!services_.league_reader.post(forward, x->request.share))
       x->refuse(hidden_in_part({UNAVAILABLE, server_busy()}));
     return;
   }
@@ -262,7 +284,7 @@ void league_hooks::complete_answer(const shared_exchange& x, const answer& reply
     nodes::add_clash_warnings(services_.base.access, info, *x->message, reviewed.body);
     conceal_answer(x, reviewed, std::move(then));
   };
-  if (services_.league_reader.post(review))
+  if (services_.league_reader.post(review, x->request.share))
     return;
   // The command has taken effect, so it is answered even when the check has to be skipped.
   auto unchecked = reply;
@@ -320,6 +342,11 @@ void league_hooks::find_named_tenants(const Grant& who, tenant_set tenants,
     });
 }
 
+bool league_hooks::holds_webhooks(const std::string& tenant) {
+  const auto terms = services_.hosting.wait_for(tenant);
+  return !terms || (*terms)->has_suspension();
+}
+
 void league_hooks::each_worker(const worker_visitor& visit) const {
   visit("homes", services_.homes.queue());
   visit("replica-homes", services_.homes_by_replicas.queue());
@@ -327,10 +354,12 @@ void league_hooks::each_worker(const worker_visitor& visit) const {
   visit("league-moves", services_.mover);
   visit("league-reads", services_.league_reader);
   visit("pages", services_.page_writer);
+  visit("quota-checks", services_.writes.queue());
 }
 
 void league_hooks::show_metrics(caf::actor_system& system) const {
   services_.rules.show_metrics(system);
+  services_.writes.show_metrics(system);
   nodes::show_total(system, "front-pages-without-content",
                     "Pages that were sent without their content, which the browser then reads.",
                     services_.pages_without_content);
@@ -347,6 +376,8 @@ void league_hooks::show_metrics(caf::actor_system& system) const {
 
 void league_hooks::close() {
   services_.is_closing = true;
+  services_.writes.close();
+  services_.hosting.close();
   services_.mover.close();
   services_.page_writer.close();
   services_.league_reader.close();

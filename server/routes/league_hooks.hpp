@@ -13,13 +13,14 @@ public:
 
   void add_routes(route_list& routes, message_handler& messages) override;
   bool serve_unknown_path(const shared_exchange& x) override;
+  std::string tenant_in_url(const http_request& request) const override;
   void admit_visitor(const shared_exchange& x, std::function<void(bool)> done) override;
   void complete_grant(Grant stored, grant_callback done) override;
   std::string take_url_credential(http_request& request) const override;
   tl::expected<grant_source, problem> accept_url_credential(const exchange& x) override;
   std::optional<rendering> rendering_for(const message_info& info,
                                          const http_request& request) const override;
-  std::optional<problem> check_command(const exchange& x) const override;
+  void when_writable(const shared_exchange& x, std::function<void()> then) override;
   void when_readable(const shared_exchange& x, std::function<void()> then) override;
   void note_command(const exchange& x) override;
   void filter_answer(const shared_exchange& x, const answer& reply,
@@ -28,6 +29,7 @@ public:
   entity_view view_of(const std::string& address) override;
   void find_named_tenants(const Grant& who, tenant_set tenants,
                           std::function<void(tenant_set)> done) override;
+  bool holds_webhooks(const std::string& tenant) override;
   void each_worker(const worker_visitor& visit) const override;
   void show_metrics(caf::actor_system& system) const override;
   void close() override;

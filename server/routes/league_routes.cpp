@@ -10,6 +10,7 @@
 #include "server/routes/league_field_texts.hpp"
 #include "server/routes/league_hooks.hpp"
 #include "server/routes/route_groups.hpp"
+#include "server/settings/league_settings.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -32,6 +33,10 @@ public:
 
   bool serves(const message_info& info, const front_configuration& config) const override {
     return config.sends_mail || info.descriptor->file()->name() != "messages/league/administration/mail.proto";
+  }
+
+  bool offers_sign_up(const front_configuration& config) const override {
+    return nodes::league_settings_in(config.application).hosting.sign_up;
   }
 
   std::span<const event_parameter> event_parameters() const override {
@@ -99,6 +104,7 @@ void add_routes(application& app) {
   front::add_duplicate_queries(app);
   front::add_own_account_queries(app);
   front::add_search_query(app);
+  front::add_usage_queries(app);
   front::add_crawler_routes(app);
   app.extend<front::gateway_extension>(std::make_shared<front::league_gateway_extension>());
   front::add_edition_query(app);

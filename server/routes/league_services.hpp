@@ -7,6 +7,7 @@
 #include "server/routes/access/publications.hpp"
 #include "server/routes/history/history_services.hpp"
 #include "server/routes/people/people_cache.hpp"
+#include "server/routes/quotas/write_gate.hpp"
 #include "server/routes/site/league_directory.hpp"
 #include "server/routes/site/league_home.hpp"
 #include "touchline/application.hpp"
@@ -58,9 +59,11 @@ public:
   gateway& base;
   league_directory directory{base};
   lookup_cache rules{base, rule_cache_options()};
-  publications published{rules};
+  hosting_records hosting{base, rules};
+  write_gate writes{base, hosting};
+  publications published{rules, hosting};
   /// For visitors only, because its rules can be stale.
-  publications published_by_replicas{rules, base.replicas.get()};
+  publications published_by_replicas{rules, hosting, base.replicas.get()};
   league_homes homes{base, directory, consistency::leader, published};
   league_homes homes_by_replicas{base, directory, consistency::replica, published_by_replicas};
   worker importer;

@@ -73,8 +73,17 @@ void warn_of_duplicates(league_services& services, const shared_exchange& x, con
 /// store, which the partitions' locks do not cover.
 void refuse_reads_during_load(route_list& routes, league_services& services);
 
+/// How much of their quotas leagues use.
+void add_usage_queries(application& app);
+
+/// Applies a change of quotas or of a suspension at once. Ignores other commands.
+void note_hosting_command(league_services& services, const exchange& x);
+
 /// Lost passwords and unsubscribe links.
 void add_mail_routes(route_list& routes, gateway& services);
+
+/// Creating a league with a confirmed email address, if `hosting.sign-up` is on.
+void add_sign_up_routes(route_list& routes, gateway& services);
 
 /// The value that tells devices to drop their saved pages.
 void add_edition_query(application& app);

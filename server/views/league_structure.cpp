@@ -16,6 +16,7 @@ tl::expected<stored_league, refusal> read_stored_league(view_reader& views,
   const auto add = [&out](LeagueRow& row) {
     if (row.has_description())
       out.described = std::move(*row.mutable_description());
+    out.is_suspended |= row.suspended();
     out.has_rules |= row.has_disclosure();
     if (row.has_disclosure())
       out.disclosure = std::move(*row.mutable_disclosure());

@@ -24,6 +24,7 @@ struct stored_league {
   Disclosure disclosure;
   /// False before its team manager is created, and after that is deleted.
   bool has_rules = false;
+  bool is_suspended = false;
   /// By key, including former keys.
   std::map<std::string, stored_competition> competitions;
 };

@@ -5,6 +5,7 @@
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/league/team_manager/team_manager.pb.h"
 #include "league/names/team_names.hpp"
+#include "messages/league/administration/hosting.hpp"
 #include "messages/league/pyramid.hpp"
 
 namespace touchline::nodes {
@@ -48,6 +49,16 @@ rows<LeagueRow> private_league_rows(const std::string&) {
   auto& row = add_league_row(out, {"structure", "disclosure"});
   row.mutable_disclosure()->set_audience(OWN_ACCOUNTS);
   return out;
+}
+
+rows<LeagueRow> suspended_league_rows(const std::string&) {
+  rows<LeagueRow> out;
+  add_league_row(out, {"structure", "suspended"}).set_suspended(true);
+  return out;
+}
+
+rows<LeagueRow> league_hosting_rows(const std::string& key, const LeagueHosting& state) {
+  return state.has_suspension() ? suspended_league_rows(key) : rows<LeagueRow>{};
 }
 
 rows<LeagueRow> league_club_rows(const std::string&, const actors::ClubManagerState& state) {
@@ -104,6 +115,8 @@ void add_league_view(application& app) {
   app.view(league_view, "pyramid", description_rows);
   app.view(league_view, "team-manager", league_team_rows,
            {.changed_by = changes_teams_or_rules, .if_unreadable = private_league_rows});
+  app.view(league_view, "league-hosting", league_hosting_rows,
+           {.if_unreadable = suspended_league_rows});
   app.view(league_view, "club-manager", league_club_rows);
   app.view(league_view, "fixture-manager", league_season_rows,
            {.changed_by = changes_league_season_rows});

@@ -10,6 +10,7 @@ import { InstallHint } from '../offline/install_hint.js';
 import { heading } from '../components/pieces.js';
 import { SignInPage } from '../components/sign_in.js';
 import { entriesOf } from '../shared/league_data.js';
+import { signUpOffer } from '../sign_up/offer.js';
 
 /** A league's first account is an operator too, but on one machine it has no cluster to look after. */
 const runsCluster = office =>
@@ -31,7 +32,7 @@ export function AccountPage({ entered }) {
         { entered, tokenHelp: words.tokenHelp, groupOf: leagueNameOf },
         read('/v1/first-account').data?.mail && el(LostPassword, {})
       ),
-      div({ class: 'narrow' }, el(InstallHint, {}))
+      div({ class: 'narrow' }, signUpOffer(), el(InstallHint, {}))
     ];
   const office = loadOffice();
   return div(
@@ -39,6 +40,7 @@ export function AccountPage({ entered }) {
     heading(words.title),
     accountCard(
       office?.me() && p({}, office.texts.roles[office.me().role]),
+      office?.me()?.role === 'OPERATOR' && p({}, a({ href: '#/office/leagues' }, words.leagues)),
       runsCluster(office) && p({}, a({ href: '#/cluster' }, words.machines))
     ),
     office &&

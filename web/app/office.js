@@ -17,6 +17,7 @@ export { adminEntries, adminEntryOf } from './admin/navigation.js';
 export { texts } from '../signed_in/texts/office.js';
 export { Offers } from '../money/transfers.js';
 export { ParentLinks } from '../parents/share_card.js';
+export { SuspensionBanner } from '../quotas/suspension_banner.js';
 export { Waiting } from '../signed_in/waiting.js';
 
 loadStyle('/page/officials/club.css');

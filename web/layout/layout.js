@@ -42,6 +42,7 @@ export function Layout({ scope, isFirstDraw }) {
         lang: where.area === 'cluster' && language !== 'en' ? 'en' : undefined
       },
       !isFirstDraw && where.season && el(PrintHeader, { scope }),
+      office && el(office.SuspensionBanner, scope),
       el(Guard, {}, el(Page, { where, office, site }))
     ),
     el(Footer, { scope }),

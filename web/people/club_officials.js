@@ -17,6 +17,7 @@ import {
 } from '../components/elements.js';
 import { copy } from '../shared/clipboard.js';
 import { LinkButtons, linkOf } from '../accounts/invitation.js';
+import { checkRoom } from '../quotas/room.js';
 import { texts as office } from '../signed_in/texts/office.js';
 import { AccountRow, linkPanel, PersonForm } from './account_row.js';
 import { actsFor, inviteOfficial, isUnclaimed } from '../accounts/invitations.js';
@@ -131,7 +132,11 @@ export class ClubOfficials extends Component {
     const { pyramid } = this.props;
     const accounts = [...this.props.accounts];
     this.setState({ isBusy: true, refused: '' });
-    for (const view of clubs) {
+    // Most clubs are given their team's own account, which does not count towards the quota.
+    const added = clubs.filter(x => x.club && !accounts.some(y => y.account === `${pyramid}/${x.club?.club}`));
+    const full = await checkRoom(pyramid, { accounts: added.length });
+    if (full) this.setState({ refused: full.body.detail });
+    for (const view of full ? [] : clubs) {
       const { ok, body } = await inviteOfficial(pyramid, view, { name: '', contact: '' }, accounts);
       if (!ok) {
         this.setState({ refused: body.detail });

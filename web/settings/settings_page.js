@@ -20,6 +20,8 @@ import { hasLaterSeason } from '../shared/later_season.js';
 import { page } from '../signed_in/setup_pieces.js';
 import { texts as rolloverTexts } from '../rollover/texts/rollover.js';
 import { texts } from './texts/settings.js';
+import { readRights } from '../signed_in/catalogue.js';
+import { UsagePage } from '../quotas/usage.js';
 import { WebhooksPage } from '../webhooks/webhooks_page.js';
 
 const EndSeason = ({ where, season }) =>
@@ -41,6 +43,7 @@ const subPages = {
   end: EndSeason,
   webhooks: WebhooksPage,
   retention: RetentionPage,
+  usage: UsagePage,
   data: DownloadData,
   delete: DeletionForm
 };
@@ -78,12 +81,13 @@ export function SettingsPage({ where }) {
     );
   const undo =
     seasonBefore(where) && !hasLaterSeason(where) && !isRemoved(where) && mayUndoStart(where) ? ['undo'] : [];
+  const usage = readRights().data?.has_quotas ? ['usage'] : [];
   return page(
     texts.title,
     el(PublicSwitch, { where }),
     card(
       texts.league,
-      links(where, 'details', 'divisions', 'site', 'webhooks', 'join', 'new', 'retention', 'data', 'delete')
+      links(where, 'details', 'divisions', 'site', 'webhooks', 'join', 'new', 'retention', ...usage, 'data', 'delete')
     ),
     card(
       texts.season,

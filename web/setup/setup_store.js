@@ -4,6 +4,7 @@ import { reserveKey, suggestKey } from '../signed_in/league_key.js';
 import { ask, send } from '../signed_in/outbox.js';
 import { leaguePath } from '../shared/route.js';
 import { saveFirstChoices } from '../publishing/choice.js';
+import { checkRoom } from '../quotas/room.js';
 import { movesOf } from './promotion.js';
 import { inTurn, refused } from '../signed_in/setup_pieces.js';
 import { keyed } from './setup_plan.js';
@@ -117,6 +118,8 @@ export async function storeFixtures(where, list) {
  */
 export async function storeLeague(plan, lists, progress, remember) {
   const save = change => remember({ ...Object.assign(progress, change) });
+  const full = await checkRoom(ownPyramid(), { teams: plan.teams.length, competitions: lists.length }, true);
+  if (full) return full;
   const claimed = progress.hasFixtures ? null : await claim(plan, progress, save);
   if (claimed && !claimed.ok) return claimed;
   const league = keyed(plan, progress.pyramid ?? '');

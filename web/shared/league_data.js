@@ -12,7 +12,8 @@ const isOfLeague = url => url.startsWith('/v1/leagues') || url.startsWith('/v1/p
 setPathRules({
   isStreamed: isOfLeague,
   isSlow: x =>
-    /^\/v1\/pyramids\/[^/]+\/home$/u.test(x.url) || (x.url.startsWith(listPath) && x.data?.leagues.length > 0)
+    /^\/v1\/(pyramids\/[^/]+\/(home|usage)$|usage)/u.test(x.url) ||
+    (x.url.startsWith(listPath) && x.data?.leagues.length > 0)
 });
 
 /** A league has changed: what is in sight of it is asked for at once, the rest when it is shown. */

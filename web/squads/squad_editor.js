@@ -23,6 +23,8 @@ import { today } from '../signed_in/weeks.js';
 import { birthday } from '../shared/words.js';
 import { amountField, fromMinorUnits, toMinorUnits } from '../signed_in/amounts.js';
 import { Form, openAfterSave } from '../signed_in/forms.js';
+import { checkRoom } from '../quotas/room.js';
+import { pyramidOf } from '../shared/route.js';
 import { readSquad } from './pasted_squad.js';
 import '../signed_in/people_style.js';
 import { texts } from './texts/squads.js';
@@ -110,7 +112,7 @@ class PlayerForm extends Component {
   }
 }
 
-/** Properties: `path`, `squad`, `done(text, isFinished)`, `cancel()`. */
+/** Properties: `path`, `pyramid`, `squad`, `done(text, isFinished)`, `cancel()`. */
 class PasteForm extends Component {
   constructor(properties) {
     super(properties);
@@ -126,6 +128,8 @@ class PasteForm extends Component {
 
   /** One at a time, so that a refusal stops the rest. */
   async register(players) {
+    const full = await checkRoom(this.props.pyramid, { players: players.length });
+    if (full) return full;
     for (const { name, number, position, born } of players) {
       const player = { name, shirt_number: number, position, date_of_birth: born };
       const command = { method: 'POST', path: this.props.path, body: { player }, label: name };
@@ -245,6 +249,7 @@ export class SquadEditor extends Component {
       mayDiscard(event.currentTarget.closest('.squad-editor')) && this.setState({ open: part, saved: '', refused: '' });
     const shared = {
       path,
+      pyramid: pyramidOf(where.league),
       squad,
       hasWages: usesWages(where, squad),
       done: (text, isFinished = true) =>

@@ -4,6 +4,8 @@ import { ask, send } from '../signed_in/outbox.js';
 import { isPartial, pyramidPath, teamId } from '../signed_in/league_season.js';
 import { inTurn, refused } from '../signed_in/setup_pieces.js';
 import { clubIdOf, clubNameOf, comparable, uniqueKey } from '../signed_in/team_names.js';
+import { checkRoom } from '../quotas/room.js';
+import { pyramidOf } from '../shared/route.js';
 import { texts } from './texts/teams.js';
 
 /** @typedef {import('../signed_in/league_teams.js').LeagueTeam} LeagueTeam */
@@ -187,5 +189,6 @@ export function addTeams(where, season, division, teams, added) {
     keys.add(created.body.team);
     return newcomers.settle(teamId(season.league.pyramid, division.where.league, created.body.team), team);
   };
-  return inTurn(added.map(x => () => add(x)));
+  const hasRoom = () => checkRoom(pyramidOf(division.where.league), { teams: added.length });
+  return inTurn([hasRoom, ...added.map(x => () => add(x))]);
 }

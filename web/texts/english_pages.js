@@ -224,6 +224,7 @@ export const englishPages = {
 
   account: {
     ...common.account,
+    leagues: 'Leagues on this server',
     machines: 'Advanced: server status',
     another: 'Change password',
     tokenHelp: 'To get a token, run “touchline account login”.',

@@ -130,7 +130,9 @@ decision<event> put_off(const MailManagerState& now, const WaitingLetter& x,
 /// Tells whether any email of a queue can be taken, without a copy of the queue.
 class mail_due_check {
 public:
-  explicit mail_due_check(const MailManagerState& state) : tried_ms_{state.pause().tried_ms()} {
+  explicit mail_due_check(const MailManagerState& state)
+    : tried_ms_{state.pause().tried_ms()},
+      held_until_ms_{state.held_until_ms()} {
     std::set<std::string_view> accounts;
     for (const auto& x : state.waiting()) {
       const auto& letter = x.letter();
@@ -144,6 +146,8 @@ public:
   }
 
   bool operator()(int64_t now_ms, const clock_doubt&) const {
+    if (!is_due_or_misdated(held_until_ms_, now_ms, mail_hold_ms))
+      return false;
     return std::ranges::any_of(groups_, [this, now_ms](const auto& group) {
       const auto [lease_ms, interval_ms] = group.first;
       const auto& times = group.second;
@@ -161,6 +165,7 @@ private:
   };
 
   int64_t tried_ms_;
+  int64_t held_until_ms_;
   /// By the end of the lease and the probe interval, which nearly all emails share.
   std::map<std::pair<int64_t, int64_t>, due_times> groups_;
 };
@@ -252,6 +257,22 @@ decided<event> mail_manager::decide(const state& now, const MailReport& message,
   }
 }
 
+decided<event> mail_manager::decide(const state& now, const MailHold& message, const header& head) {
+  // A refusal leaves no record, so a league without email gets no queue.
+  if (message.release() && now.held_until_ms() == 0)
+    return refuse(CONFLICT, phrase("email.not-held", "This league's emails are not being held."));
+  event held;
+  held.set_held_ms(message.release() ? 0 : head.time_ms);
+  return decision<event>{}.record(std::move(held));
+}
+
+decided<event> mail_manager::decide(const state& now, const MailCount&, const header& head) {
+  SentEmails reply;
+  if (now.taken_ms() / mail_day_ms == head.time_ms / mail_day_ms)
+    reply.set_today(now.sent_that_day());
+  return decision<event>{}.answer_with(reply);
+}
+
 // -- what operators ask ---------------------------------------------------------------------------
 
 decided<event> mail_manager::decide(const state& now, const MailGet& message, const header& head) {
@@ -273,6 +294,8 @@ decided<event> mail_manager::decide(const state& now, const MailGet& message, co
     *reply.mutable_pause() = now.pause();
     reply.set_next_ms(probe_ms(now.pause(), *probe, head.time_ms));
   }
+  if (reply.next_ms() != 0)
+    reply.set_next_ms(std::max(reply.next_ms(), now.held_until_ms()));
   for (int i = std::max(0, now.failed_size() - limit); i < now.failed_size(); ++i)
     *reply.add_failed() = now.failed(i);
   reply.set_delivered(now.delivered());

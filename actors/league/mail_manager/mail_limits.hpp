@@ -31,6 +31,8 @@ inline constexpr int64_t longest_probe_interval_ms = int64_t{5} * 60'000;
 /// latest `longest_gathering_ms` after the first.
 inline constexpr int64_t gathering_ms = int64_t{5} * 60'000;
 inline constexpr int64_t longest_gathering_ms = int64_t{15} * 60'000;
+/// How long a queue waits before its league's quota and suspension are checked again.
+inline constexpr int64_t mail_hold_ms = int64_t{10} * 60'000;
 inline constexpr int64_t invitation_delay_ms = 2'000;
 /// The shortest time between two reminders that an administrator sends a team about one match.
 inline constexpr int64_t reminder_pause_ms = int64_t{60} * 60'000;

@@ -100,7 +100,19 @@ void apply_resumed(MailManagerState& now, int64_t time_ms) {
   now.clear_pause();
 }
 
+void apply_held(MailManagerState& state, int64_t time_ms) {
+  if (time_ms == 0)
+    return state.clear_held_until_ms();
+  state.set_held_until_ms(time_ms + mail_hold_ms);
+  for (auto& x : *state.mutable_waiting())
+    x.set_since_ms(time_ms);
+}
+
 void apply_failed(MailManagerState& now, const event::Failed& fact) {
+  change(now, fact.letter(), [&now](const WaitingLetter& x) {
+    if (x.taken_until_ms() != 0)
+      now.set_sent_that_day(now.sent_that_day() + 1);
+  });
   auto letter = extract(now, fact.letter());
   letter.set_reason(fact.reason());
   auto& all = *now.mutable_failed();
@@ -142,6 +154,8 @@ void mail_manager::apply(state& now, const event& fact) {
         *x.mutable_letter()->add_matches() = fact.extended().match();
       });
     case event::kTaken:
+      if (fact.taken().time_ms() / mail_day_ms != now.taken_ms() / mail_day_ms)
+        now.clear_sent_that_day();
       now.set_taken_ms(fact.taken().time_ms());
       return change(now, fact.taken().letter(), [&fact](WaitingLetter& x) {
         x.set_taken_until_ms(fact.taken().until_ms());
@@ -158,9 +172,13 @@ void mail_manager::apply(state& now, const event& fact) {
     case event::kDone:
       extract(now, fact.done().letter());
       now.set_delivered(now.delivered() + (fact.done().delivered() ? 1 : 0));
-      if (fact.done().delivered())
+      if (fact.done().delivered()) {
         now.clear_rejected_account();
+        now.set_sent_that_day(now.sent_that_day() + 1);
+      }
       return;
+    case event::kHeldMs:
+      return apply_held(now, fact.held_ms());
     case event::kPaused:
       return apply_paused(now, fact.paused());
     case event::kResumedMs:

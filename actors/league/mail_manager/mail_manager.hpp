@@ -6,6 +6,7 @@
 
 #include "actors/league/mail_manager/mail_limits.hpp"
 #include "actors/league/mail_manager/mail_manager.pb.h"
+#include "messages/league/administration/hosting.hpp"
 #include "messages/league/administration/joining.hpp"
 #include "messages/league/administration/mail.hpp"
 #include "messages/league/clubs/teams.hpp"
@@ -23,9 +24,10 @@ struct mail_manager {
   static constexpr std::string_view kind = "mail-manager";
   using state = MailManagerState;
   using event = MailManagerEvent;
-  using messages = message_list<MailSubscribe, MailWrite, InfoFixtureChanged, DeadlinePassed,
-                                MailTake, MailReport, MailGet, MailRepeat, InfoTeamCarried,
-                                MailAlert, MailNotice, MailRemind, MailJoin, InfoTimeZoneSet>;
+  using messages
+    = message_list<MailSubscribe, MailWrite, InfoFixtureChanged, DeadlinePassed, MailTake,
+                   MailReport, MailGet, MailRepeat, InfoTeamCarried, MailAlert, MailNotice,
+                   MailRemind, MailJoin, InfoTimeZoneSet, MailHold, MailCount>;
 
   static decided<event> decide(const state&, const MailSubscribe&, const header&);
 
@@ -62,6 +64,10 @@ struct mail_manager {
   static decided<event> decide(const state&, const MailReport&, const header&);
 
   static decided<event> decide(const state&, const MailGet&, const header&);
+
+  /// Emails do not expire while they are held.
+  static decided<event> decide(const state&, const MailHold&, const header&);
+  static decided<event> decide(const state&, const MailCount&, const header&);
 
   /// Refuses a letter that has not failed.
   static decided<event> decide(const state&, const MailRepeat&, const header&);

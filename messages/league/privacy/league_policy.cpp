@@ -187,9 +187,12 @@ std::string league_policy::tenant_of(std::string_view address) const {
   const auto kind = kind_of(address);
   if (kind == "identity")
     return std::string{pyramid_of(tenant_of_account(address.substr(address.find('/') + 1)))};
+  if (kind == "sign-up" || kind == "sign-up-register")
+    return {};
   // A request to delete a league outlives the league, and is not moved or restored with it.
+  // The same holds for its quotas and suspension.
   const auto* owner = catalogue_data::context_of_kind(kind);
-  if (kind == "league-deletion" || (owner && owner->is_built_in))
+  if (kind == "league-deletion" || kind == "league-hosting" || (owner && owner->is_built_in))
     return {};
   return pyramid_of_address(address);
 }

@@ -61,9 +61,10 @@ publication for_events(publication rules, std::string_view address) {
 
 bool may_read_entity(const Grant& who, std::string_view pyramid, const publication& rules,
                      bool is_public) {
-  return rules.is_removed ? is_insider(who, pyramid)
-                          : may_read(who, pyramid, rules.disclosure, is_public)
-                              && !rules.is_withheld_from(who, pyramid);
+  return rules.is_removed || rules.is_suspended
+           ? is_insider(who, pyramid)
+           : may_read(who, pyramid, rules.disclosure, is_public)
+               && !rules.is_withheld_from(who, pyramid);
 }
 
 bool filter_message(const Grant& who, std::string_view pyramid, const publication& rules,

@@ -41,8 +41,11 @@ struct publication {
   bool is_season = false;
   /// See `holds_only_results`.
   bool has_only_results = false;
+  /// The operator has suspended the league: only its own accounts may read it.
+  bool is_suspended = false;
 
-  /// Sets the last three for the entity at `address`. `division` is that of a team.
+  /// Sets `competition` and the two flags after it for the entity at `address`. `division` is that
+  /// of a team.
   void locate(std::string_view address, const std::string& division = {});
 
   /// What an account gets of the entity's competition. Everything, if it has none.

@@ -19,8 +19,13 @@ std::optional<rendering> gateway_hooks::rendering_for(const message_info&,
   return std::nullopt;
 }
 
-std::optional<problem> gateway_hooks::check_command(const exchange&) const {
-  return std::nullopt;
+// NOLINTNEXTLINE(performance-unnecessary-value-param): overrides keep the function.
+void gateway_hooks::when_writable(const shared_exchange&, std::function<void()> then) {
+  then();
+}
+
+bool gateway_hooks::holds_webhooks(const std::string&) {
+  return false;
 }
 
 // NOLINTBEGIN(performance-unnecessary-value-param): overrides keep the callback for later.
@@ -69,6 +74,10 @@ entity_view gateway_hooks::view_of(const std::string& address) {
           [address](const Grant& who, google::protobuf::Message& event) {
             return policy().filter_event(who, address, event);
           }};
+}
+
+std::string gateway_hooks::tenant_in_url(const http_request& /*request*/) const {
+  return {};
 }
 
 void gateway_hooks::each_worker(const worker_visitor& /*visit*/) const {}

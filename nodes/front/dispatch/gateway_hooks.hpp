@@ -38,6 +38,9 @@ public:
 
   // -- callers ------------------------------------------------------------------------------------
 
+  /// The tenant that a request's URL names, which need not exist. The default is none.
+  virtual std::string tenant_in_url(const http_request& request) const;
+
   /// Calls `done` with whether a visitor may make this read although the gateway has no public
   /// reads. The default is no.
   virtual void admit_visitor(const shared_exchange& x, std::function<void(bool)> done);
@@ -59,8 +62,8 @@ public:
   virtual std::optional<rendering> rendering_for(const message_info& info,
                                                  const http_request& request) const;
 
-  /// Refuses a command that the caller has the permission for.
-  virtual std::optional<problem> check_command(const exchange& x) const;
+  /// For a command that the caller has the permission for: calls `then`, or refuses the exchange.
+  virtual void when_writable(const shared_exchange& x, std::function<void()> then);
 
   /// For a read that the caller has the permission for: calls `then`, or refuses the exchange.
   virtual void when_readable(const shared_exchange& x, std::function<void()> then);
@@ -86,6 +89,9 @@ public:
   /// visitor. The default is all of them.
   virtual void find_named_tenants(const Grant& who, tenant_set tenants,
                                   std::function<void(tenant_set)> done);
+
+  /// Whether the calls of a tenant's webhooks must wait. May block.
+  virtual bool holds_webhooks(const std::string& tenant);
 
   /// Visits the application's workers, for metrics and the shell.
   virtual void each_worker(const worker_visitor& visit) const;

@@ -56,12 +56,14 @@ void message_handler::serve(const shared_exchange& x) {
                           [this, x](const answer& reply) { finish_query(x, reply); });
   if (info.mode == message_mode::read)
     return hooks_.when_readable(x, [this, x] { send_read(x); });
-  if (auto why = hooks_.check_command(*x))
-    return x->refuse(*why);
+  hooks_.when_writable(x, [this, x] { begin_command(x); });
+}
+
+void message_handler::begin_command(const shared_exchange& x) {
   auto id = command_id(x->request);
   if (!id)
     return x->refuse(id.error());
-  if (info.number == number_of<AccountDelete>)
+  if (x->where.found->info->number == number_of<AccountDelete>)
     return check_account_deletion(x, std::move(*id));
   send_command(x, std::move(*id));
 }
@@ -80,7 +82,7 @@ void message_handler::check_account_deletion(const shared_exchange& x, std::stri
       return x->refuse(problem_of(*why));
     send_command(x, id);
   };
-  if (!services_.account_worker.post(check))
+  if (!services_.account_worker.post(check, x->request.share))
     x->refuse(wrong(OVERLOADED, server_busy()));
 }
 
@@ -90,6 +92,7 @@ void message_handler::check_condition(const shared_exchange& x, std::string id) 
   http_request read;
   read.method = "GET";
   read.peer = x->request.peer;
+  read.share = x->request.share;
   auto where = find_read(services_.routes, x->request.path, read.path);
   auto decide = [this, x, id = std::move(id)](const http_response& seen) mutable {
     constexpr unsigned first_failure = 500;

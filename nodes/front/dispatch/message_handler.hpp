@@ -21,6 +21,7 @@ public:
   void serve(const shared_exchange& x);
 
 private:
+  void begin_command(const shared_exchange& x);
   void send_command(const shared_exchange& x, std::string id);
   void check_account_deletion(const shared_exchange& x, std::string id);
   void check_condition(const shared_exchange& x, std::string id);

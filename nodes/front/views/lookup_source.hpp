@@ -74,6 +74,9 @@ public:
   /// Whether anything that has been read may have come from a stale replica.
   bool is_stale() const;
 
+  /// For a value that a change to this tenant invalidates, although none of its entities is read.
+  void depend_on_tenant(const std::string& tenant) { inputs_.tenants.insert(tenant); }
+
   /// For a value that stands in for something unreadable.
   void mark_provisional() noexcept { inputs_.is_provisional = true; }
 

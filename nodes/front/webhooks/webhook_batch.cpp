@@ -19,6 +19,8 @@ namespace {
 
 /// After a batch that found no work: time for the watch to learn that too.
 constexpr int64_t webhook_idle_rest_ms = 300;
+/// While the application holds back a tenant's webhooks.
+constexpr int64_t webhook_held_rest_ms = 2'000;
 /// How long a gateway that is closing waits for an answer.
 constexpr int64_t webhook_closing_timeout_ms = 1'000;
 
@@ -44,6 +46,8 @@ public:
   }
 
   int64_t run(const webhook_watch& watch) {
+    if (services_.hooks.holds_webhooks(std::string{actors::tenant_of_feed(id_.feed)}))
+      return webhook_held_rest_ms;
     SubscriptionGet question;
     question.set_feed(id_.feed);
     question.set_name(id_.name);

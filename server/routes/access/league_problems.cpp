@@ -22,10 +22,25 @@ problem private_league(const Grant& who) {
                                  "Ask the league's administrators for access."));
 }
 
+problem suspended_league(const Grant& who) {
+  return wrong(who.account().empty() ? UNAUTHENTICATED : FORBIDDEN,
+               phrase("route.suspended-not-published",
+                      "This league is suspended. Only its own accounts can see it."));
+}
+
+phrase no_changes_while_suspended(const std::string& reason) {
+  return phrase("route.suspended-no-changes",
+                "This league is suspended, so it cannot be changed. Contact the server "
+                "administrator, who gave this reason: {reason}",
+                {{"reason", reason}});
+}
+
 std::optional<problem> check_reader(const Grant& who, std::string_view pyramid,
                                     const publication& rules, bool is_public) {
   if (may_read_entity(who, pyramid, rules, is_public))
     return std::nullopt;
+  if (rules.is_suspended)
+    return suspended_league(who);
   if (!may_read(who, pyramid, rules.disclosure, is_public))
     return private_league(who);
   if (rules.is_removed)

@@ -19,6 +19,12 @@ problem administrators_only();
 /// Asks a visitor to sign in, and tells an account of another league that it has no access.
 problem private_league(const Grant& who);
 
+/// For a reader who does not belong to a suspended league, and so is not told the reason.
+problem suspended_league(const Grant& who);
+
+/// For the league's own accounts.
+phrase no_changes_while_suspended(const std::string& reason);
+
 /// Why an account may not read about an entity, or nothing if it may. `is_public`: see `may_read`.
 std::optional<problem> check_reader(const Grant& who, std::string_view pyramid,
                                     const publication& rules, bool is_public);

@@ -1,6 +1,7 @@
 #include "server/routes/access/link_keys.hpp"
 
 #include "messages/league/privacy/disclosure.hpp"
+#include "messages/runtime/account_name.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/security/base64.hpp"
 #include "nodes/security/sealed_text.hpp"
@@ -59,15 +60,25 @@ void with_account(guarded_client& client, const std::string& account, const link
              });
 }
 
+void check_link_league(publications& records, const checked_link& found,
+                       const link_callback& done) {
+  records.find_link_refusal(std::string{tenant_of_account(found.link.account())},
+                            [done, found](const std::optional<problem>& why) {
+                              if (why)
+                                return done(tl::unexpected{*why});
+                              done(found);
+                            });
+}
+
 void check_not_handed_on(publications& records, const checked_link& found,
                          const link_callback& done) {
   records.find_handed_on(found.maker.account(), found.link.account(),
-                         [done, found](std::optional<bool> handed_on) {
+                         [&records, done, found](std::optional<bool> handed_on) {
                            if (!handed_on)
                              return done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});
                            if (*handed_on)
                              return done(tl::unexpected{revoked_link()});
-                           done(found);
+                           check_link_league(records, found, done);
                          });
 }
 

@@ -12,6 +12,7 @@
 #include "messages/league/privacy/query_subject.hpp"
 #include "messages/runtime/queries.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "server/routes/access/league_problems.hpp"
 #include "server/views/rules_view.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -43,6 +44,13 @@ publication strictest_rules() {
   out.disclosure.set_audience(OWN_ACCOUNTS);
   out.knows_choices = false;
   return out;
+}
+
+publication under_terms(publication rules, const LeagueHosting& terms) {
+  rules.is_suspended = terms.has_suspension();
+  if (rules.is_suspended)
+    rules.disclosure.set_audience(OWN_ACCOUNTS);
+  return rules;
 }
 
 /// A lookup of what the function `Read` of `privacy_facts` says about an address.
@@ -143,7 +151,8 @@ bool may_hide(const message_info& info, const google::protobuf::Message& body) {
     return static_cast<const LeagueUpdate&>(body).has_disclosure();
   if (info.number == number_of<LeagueConfigure>)
     return static_cast<const LeagueConfigure&>(body).rules().has_disclosure();
-  constexpr std::array hiding{number_of<PersonHide>, number_of<TextStrike>, number_of<SiteUpdate>};
+  constexpr std::array hiding{number_of<PersonHide>, number_of<TextStrike>, number_of<SiteUpdate>,
+                              number_of<HostingSuspend>, number_of<HostingSetQuotas>};
   return std::ranges::count(hiding, info.number) > 0;
 }
 
@@ -177,8 +186,12 @@ publication publications::without_stale_parts(publication rules) const {
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void publications::find_league(const std::string& pyramid, std::function<void(result)> done) const {
   cache_.find(league_lookup, "site/" + pyramid, level_,
-              [done = std::move(done)](const auto& found) {
-                done(found.map([](const auto& rules) { return *rules; }));
+              [this, pyramid, done = std::move(done)](const auto& found) {
+                if (!found || hosting_.is_unused())
+                  return done(found.map([](const auto& rules) { return *rules; }));
+                hosting_.find(pyramid, level_, [rules = *found, done](const auto& terms) {
+                  done(terms.map([&rules](const auto& x) { return under_terms(*rules, *x); }));
+                });
               });
 }
 
@@ -186,7 +199,10 @@ publication publications::wait_for_league(const std::string& pyramid) const {
   if (pyramid.empty())
     return {};
   const auto found = cache_.wait_for(league_lookup, "site/" + pyramid, level_, rules_timeout_ms);
-  return found ? **found : strictest_rules();
+  if (!found)
+    return strictest_rules();
+  const auto terms = hosting_.wait_for(pyramid, level_, rules_timeout_ms);
+  return terms ? under_terms(**found, **terms) : strictest_rules();
 }
 
 void publications::find_access(const std::string& address,
@@ -249,6 +265,15 @@ publication publications::wait_for(const std::string& address) const {
   if (!rules.people.hidden().empty())
     add_careers(rules, cache_.wait_for(careers_lookup, "people/" + pyramid, level_));
   return without_stale_parts(std::move(rules));
+}
+
+void publications::find_link_refusal(const std::string& pyramid,
+                                     std::function<void(std::optional<problem>)> done) const {
+  hosting_.find(pyramid, level_, [done = std::move(done)](const auto& terms) {
+    if (!terms)
+      return done(terms.error());
+    done((*terms)->has_suspension() ? std::optional{suspended_league({})} : std::nullopt);
+  });
 }
 
 void publications::find_earlier_choice(const std::string& pyramid,

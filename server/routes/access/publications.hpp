@@ -6,6 +6,7 @@
 #include "messages/league/privacy/rules_lease.hpp"
 #include "nodes/front/views/lookup_cache.hpp"
 #include "server/history/privacy_facts.hpp"
+#include "server/routes/access/hosting_records.hpp"
 
 #include <chrono>
 #include <functional>
@@ -23,7 +24,7 @@ inline constexpr std::chrono::milliseconds rules_lifetime{4'000};
 /// The address that decides whether the answer to a message is published.
 std::string published_address(const message_info& info, const google::protobuf::Message& body);
 
-/// Whether a command can hide something that was public.
+/// Whether a command can hide something that was public, or restrict a league.
 bool may_hide(const message_info& info, const google::protobuf::Message& body);
 
 /// The records that invalidate cached rules.
@@ -41,8 +42,10 @@ public:
 
   /// The arguments must outlive it. With `replicas`, the rules can be stale (see
   /// `publication::covers_until_ms`), and people are then withheld.
-  explicit publications(lookup_cache& cache, const replica_client* replicas = nullptr)
+  publications(lookup_cache& cache, hosting_records& hosting,
+               const replica_client* replicas = nullptr)
     : cache_{cache},
+      hosting_{hosting},
       replicas_{replicas},
       level_{replicas ? consistency::replica : consistency::leader} {}
 
@@ -68,6 +71,10 @@ public:
   void find_handed_on(const std::string& account, const std::string& link,
                       std::function<void(std::optional<bool>)> done) const;
 
+  /// Why the links of a league do not work, if it is suspended or that is unknown.
+  void find_link_refusal(const std::string& pyramid,
+                         std::function<void(std::optional<problem>)> done) const;
+
   /// See privacy_facts::chose_names_earlier. False when the store fails.
   void find_earlier_choice(const std::string& pyramid, std::function<void(bool)> done) const;
 
@@ -75,6 +82,7 @@ private:
   publication without_stale_parts(publication rules) const;
 
   lookup_cache& cache_;
+  hosting_records& hosting_;
   const replica_client* replicas_;
   const consistency level_;
 };

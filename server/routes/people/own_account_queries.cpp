@@ -1,6 +1,8 @@
 // Queries about the signed-in account: its rights, its matches and its links.
+#include "actors/league/league_hosting/league_hosting.hpp"
 #include "messages/league/administration/own_account.hpp"
 #include "messages/league/matches/account_matches.hpp"
+#include "messages/runtime/account_name.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "server/routes/access/reading_links.hpp"
 #include "server/routes/league_query.hpp"
@@ -15,6 +17,14 @@ query_result<RightsGet> list_own_rights(const RightsGet&, const league_query& qu
   auto rights = rights_of(query.who);
   rights.set_public_reads(query.services.base.config.public_reads);
   rights.set_has_cluster(dynamic_cast<nodes::cluster_access*>(&query.access) != nullptr);
+  auto& hosting = query.services.hosting;
+  if (const auto terms = hosting.wait_for(std::string{tenant_of_account(query.who.account())},
+                                          consistency::leader, rules_timeout_ms)) {
+    if ((*terms)->has_suspension())
+      rights.set_suspension_reason((*terms)->suspension().reason());
+    if (actors::has_limits(actors::effective_quotas(**terms, hosting.configured())))
+      rights.set_has_quotas(true);
+  }
   return rights;
 }
 

@@ -1,4 +1,6 @@
 // The route that imports a season from a file.
+#include "messages/league/pyramid.hpp"
+#include "server/routes/quotas/quota_demand.hpp"
 #include "server/routes/route_groups.hpp"
 
 #include "messages/league/matches/fixtures.hpp"
@@ -154,17 +156,47 @@ json import_schema() {
 namespace {
 
 /// Importing needs the permission to generate the season's fixture list.
-std::optional<refusal> check_may_generate(const Grant& who, const std::string& league,
-                                          const std::string& season) {
+std::optional<refusal> check_may_generate(write_gate& writes, const Grant& who,
+                                          const std::string& league, const std::string& season) {
   FixtureListGenerate list;
   list.set_league(league);
   list.set_season(season);
-  return check_permission(who, *catalogue_data::find(number_of<FixtureListGenerate>), list);
+  if (auto why = check_permission(who, *catalogue_data::find(number_of<FixtureListGenerate>), list))
+    return why;
+  return writes.check_not_suspended(who, std::string{pyramid_of(league)});
+}
+
+std::optional<refusal> check_import_quotas(write_gate& writes, const Grant& who,
+                                           const std::vector<nodes::imported_season>& seasons) {
+  std::map<std::string, quota_demand> demands;
+  for (const auto& season : seasons) {
+    const auto& plan = season.plan;
+    auto& demand = demands[std::string{pyramid_of(plan.league)}];
+    demand.competitions.insert(plan.league);
+    // The answers decide which teams are new.
+    if (!plan.report.questions.empty())
+      continue;
+    const auto add = [&demand](const auto& teams) {
+      for (const auto& x : teams)
+        demand.teams.insert(x.team());
+    };
+    add(plan.teams);
+    if (const auto& cup = plan.cup)
+      add(cup->teams());
+    if (const auto* list = plan.list())
+      add(list->teams());
+  }
+  for (const auto& [pyramid, demand] : demands)
+    if (auto why = writes.check_room(who, pyramid, demand))
+      return why;
+  return std::nullopt;
 }
 
 http_response serve_import(league_services& services, const exchange& x) {
-  return run_import(services.base.access, x.request, x.sender(),
-                    std::bind_front(check_may_generate, std::cref(*x.holder)));
+  return run_import(
+    services.base.access, x.request, x.sender(),
+    std::bind_front(check_may_generate, std::ref(services.writes), std::cref(*x.holder)),
+    std::bind_front(check_import_quotas, std::ref(services.writes), std::cref(*x.holder)));
 }
 
 std::vector<route_parameter> import_route_parameters() {

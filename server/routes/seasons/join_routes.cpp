@@ -423,6 +423,9 @@ http_response serve_joined_leagues(league_services& services, const exchange& x)
   if (x.request.method == "POST")
     if (auto read = read_fields(path_match{}, x.request, true, request); !read)
       return response_of(read.error());
+  if (const auto why
+      = services.writes.check_not_suspended(*x.holder, std::string{pyramid_of(request.joining())}))
+    return response_of(problem_of(*why));
   const auto league = run_join_request(services.base, x, request);
   services.rules.forget();
   return league ? read_response({answer_json(*league), "application/json"}, x.request, false)

@@ -173,11 +173,13 @@ tl::expected<import_parameters, problem> read_import_parameters(const http_reque
 }
 
 http_response run_import(nodes::league_access& league, const http_request& request, origin by,
-                         nodes::import_permission check_permission) {
+                         nodes::import_permission check_permission,
+                         nodes::import_quota_check check_quotas) {
   auto asked = read_import_parameters(request);
   if (!asked)
     return response_of(asked.error());
   asked->request.check_permission = std::move(check_permission);
+  asked->request.check_quotas = std::move(check_quotas);
   nodes::progress silent{nullptr};
   nodes::season_importer importer{league, 0, silent};
   importer.speak_for(std::move(by));

@@ -22,6 +22,7 @@ tl::expected<import_parameters, problem> read_import_parameters(const http_reque
 /// Previews or imports the request's body, or undoes an import, and waits until the changes have
 /// reached every context. `by` is who imports it.
 http_response run_import(nodes::league_access& league, const http_request& request, origin by,
-                         nodes::import_permission check_permission);
+                         nodes::import_permission check_permission,
+                         nodes::import_quota_check check_quotas);
 
 } // namespace touchline::front

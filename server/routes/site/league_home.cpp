@@ -108,9 +108,11 @@ void league_homes::find(const std::string& pyramid, const Grant& who, callback d
     if (!rules)
       return done(tl::unexpected{rules.error()});
     if (!may_read(who, pyramid, rules->disclosure, runtime_.config.public_reads))
-      return done(tl::unexpected{private_league(who)});
+      return done(
+        tl::unexpected{rules->is_suspended ? suspended_league(who) : private_league(who)});
     std::unique_lock guard{mutex_};
-    if (thread_.post([this, pyramid] { answer_callers(pyramid); }))
+    if (thread_.post([this, pyramid] { answer_callers(pyramid); },
+                     runtime_.tenants.visitors_of(pyramid)))
       return waiting_[pyramid].push_back({who, done});
     guard.unlock();
     done(tl::unexpected{wrong(UNAVAILABLE, records_unavailable())});

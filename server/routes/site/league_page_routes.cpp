@@ -37,6 +37,8 @@ http_response picture_response(const std::string& bytes, const http_request& req
 
 /// A private league looks like an unknown one wherever the API does not tell them apart either.
 pages::page page_for_problem(const problem& why, const exchange& x, const pages::language& words) {
+  if (x.config.public_reads && why.detail.code() == suspended_league({}).detail.code())
+    return pages::suspended_page(words);
   if (why.code == UNAUTHENTICATED && x.config.public_reads)
     return pages::private_page(words, why.detail.code() != private_league({}).detail.code());
   return pages::not_found_page(words, !x.config.public_reads);
@@ -112,7 +114,8 @@ void serve_league_page(league_services& services, const shared_exchange& x) {
   // The page is sent without content rather than wait for a leader or refuse the visitor.
   if ((!base.replicas && base.access.partition_without_leader())
       || base.limiter.take(base.caller_of(*x, std::nullopt), base.time.steady_ms()) != 0
-      || !services.page_writer.post([&services, x] { x->respond(write_page(services, *x)); }))
+      || !services.page_writer.post([&services, x] { x->respond(write_page(services, *x)); },
+                                    x->request.share))
     x->respond(page_without_content(services, *x));
 }
 

@@ -29,6 +29,16 @@ storage::result<bool> has_had_events(const storage::store& from, const std::stri
   });
 }
 
+void apply_suspensions(const nodes::league_structure& from, listed_league& to) {
+  for (const auto& [key, tenant] : from.tenants) {
+    to.is_suspended |= tenant.is_suspended;
+    if (key != to.pyramid && std::ranges::count(to.related, key) == 0)
+      to.related.push_back(key);
+  }
+  if (to.is_suspended)
+    to.audience = OWN_ACCOUNTS;
+}
+
 void add_listed_divisions(const nodes::league_structure& from, listed_league& to) {
   const auto& settings = from.league.settings();
   const bool has_moved = from.league.pyramid() != to.pyramid;
@@ -121,11 +131,13 @@ tl::expected<listed_league, refusal> read_listed_league(view_reader& views,
     if (!joined)
       return tl::unexpected{joined.error()};
     add_listed_divisions(*joined, out);
+    apply_suspensions(*joined, out);
   }
   out.name
     = out.divisions.empty() ? structure->league.settings().name() : out.divisions.front().name;
   out.words = nodes::searchable_words(out.name);
   add_listed_divisions(*structure, out);
+  apply_suspensions(*structure, out);
   return add_listed_teams(views, out).map([&out] {
     out.teams.shrink_to_fit();
     out.team_text.shrink_to_fit();

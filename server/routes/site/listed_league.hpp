@@ -49,6 +49,8 @@ struct listed_league {
   std::string pyramid;
   bool exists = false;
   Audience audience = OWN_ACCOUNTS;
+  /// Itself, or a league that it is joined with.
+  bool is_suspended = false;
   /// Set if both leagues say so.
   std::string joined_to;
   std::string name;

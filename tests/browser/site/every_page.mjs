@@ -35,7 +35,7 @@ function addressesOf({ league }, lists) {
   if (!league)
     return {
       visitor: ['/', '/search', '/#/first', '/#/invitation/code', '/#/nowhere'],
-      operator: ['/', '/#/office/new', '/#/cluster/overview', '/#/account']
+      operator: ['/', '/#/office/new', '/#/office/leagues', '/#/cluster/overview', '/#/account']
     };
   const { pyramid, division, cup, season, team, player } = league;
   const inCompetition = (key, match) => name => {

@@ -147,6 +147,10 @@ std::vector<example> league_commands() {
     {"season.close", "league: 'redo' season: '2026-27' how: WITHOUT_RESULT"},
     {"rollover.confirm", "pyramid: 'redo' season: '2026-27'"},
     {"rollover.undo", "pyramid: 'redo' season: '2026-27'"},
+    {"hosting.setquotas", "pyramid: 'sun' quotas { teams: 40 }"},
+    {"hosting.suspend", "pyramid: 'sun' reason: 'spam'"},
+    {"hosting.resume", "pyramid: 'sun'"},
+    {"mail.hold", "pyramid: 'sun'"},
     {"retention.set", "pyramid: 'sun' months: 12"},
     {"retention.review", "pyramid: 'sun' months: 12 people { ids: 'ash.1' left_ms: 1000 }"},
     {"retention.extend", "pyramid: 'sun' person: 'ash.1' months: 6"},
@@ -404,6 +408,8 @@ std::vector<example> commands() {
 std::vector<example> reads() {
   return {{"leaguetable.get", season_text},
           {"stats.get", season_text},
+          {"hosting.get", "pyramid: 'sun'"},
+          {"mail.count", "pyramid: 'sun'"},
           {"forecast.get", season_text},
           {"forecast.quality", season_text},
           {"fixturelist.get", season_text},
@@ -495,10 +501,25 @@ std::string id_of(const example& x, size_t place) {
   return "every/" + x.message + '/' + std::to_string(place);
 }
 
-/// These need a pending call, a workflow or a schedule, so the runtime's own tests cover them.
-const std::set<std::string> tested_elsewhere{"entity.reply",         "entity.cancel",
-                                             "entity.resume",        "cluster.effects.retry",
-                                             "cluster.effects.fail", "cluster.schedules.update"};
+/// These need a pending call, a workflow or a schedule, so the runtime's own tests and
+/// tests/league/sign_up cover them.
+const std::set<std::string> tested_elsewhere{"signup.start",
+                                             "signup.get",
+                                             "signup.confirm",
+                                             "signup.claim",
+                                             "signup.release",
+                                             "signup.count",
+                                             "signup.list",
+                                             "league.hold",
+                                             "league.abandon",
+                                             "account.signup",
+                                             "expiry.review",
+                                             "entity.reply",
+                                             "entity.cancel",
+                                             "entity.resume",
+                                             "cluster.effects.retry",
+                                             "cluster.effects.fail",
+                                             "cluster.schedules.update"};
 
 /// A node that has taken all commands, with their first answers.
 struct played_node {

@@ -90,6 +90,7 @@ struct cached_league {
 
   ~cached_league() {
     runtime.views.close();
+    hosting.close();
     cache.close();
     runtime.close();
   }
@@ -130,6 +131,7 @@ struct cached_league {
   lagging_access access{*node};
   front::gateway runtime{access, node->key().value(), {}, {}};
   front::lookup_cache cache{runtime, front::rule_cache_options()};
+  front::hosting_records hosting{runtime, cache};
 };
 
 } // namespace
@@ -187,7 +189,7 @@ BOOST_FIXTURE_TEST_CASE(the_lease_counts_from_the_start_of_a_read, cached_league
 }
 
 BOOST_FIXTURE_TEST_CASE(a_blocking_caller_gets_no_rules_beyond_their_lease, cached_league) {
-  const front::publications published{cache};
+  const front::publications published{cache, hosting};
   BOOST_TEST(published.wait_for_access("site/en").value().people.hidden_size() == 0);
   BOOST_TEST(hide());
   let_lease_end();
@@ -228,7 +230,7 @@ BOOST_FIXTURE_TEST_CASE(a_failure_never_brings_a_changed_value_back, cached_leag
 }
 
 BOOST_FIXTURE_TEST_CASE(unknown_rules_withhold_everything, cached_league) {
-  const front::publications published{cache};
+  const front::publications published{cache, hosting};
   cache.close();
   BOOST_TEST(!published.wait_for_access("site/en").has_value());
   const auto rules = published.wait_for("site/en");

@@ -41,6 +41,11 @@ const about league_or_self{"league", "self"};
 const std::vector<std::string>& expected_row::of(size_t role) const {
   if (role < by_role.size())
     return by_role[role];
+  if (message == "signup.list")
+    return any;
+  if ((message.starts_with("hosting.") && message != "hosting.enrol") || message == "usage.list"
+      || message == "mail.hold" || message == "mail.count")
+    return any;
   // Administrators use the route that checks their rights in both leagues.
   if (message == "pyramid.join" || message == "team.retire")
     return any;
@@ -165,6 +170,19 @@ const std::vector<expected_row> table{
   {"mail.send", {}},
   {"deletion.run", {}},
   {"retention.run", {}},
+  {"signup.start", {}},
+  {"signup.mail", {}},
+  {"signup.get", {}},
+  {"signup.confirm", {}},
+  {"signup.claim", {}},
+  {"signup.release", {}},
+  {"signup.count", {}},
+  {"signup.list", {}},
+  {"league.hold", {}},
+  {"league.abandon", {}},
+  {"account.signup", {}},
+  {"expiry.run", {}},
+  {"expiry.review", {}},
   {"cluster.effects.list", {}},
   {"cluster.effects.pause", {}},
   {"cluster.effects.resume", {}},
@@ -198,6 +216,15 @@ const std::vector<expected_row> table{
   {"deletion.cancel", {league, nobody, nobody, nobody}},
   {"deletion.get", {league, nobody, nobody, nobody}},
   {"deletion.advance", {}},
+  {"hosting.get", {}},
+  {"hosting.enrol", {}},
+  {"hosting.setquotas", {}},
+  {"hosting.suspend", {}},
+  {"hosting.resume", {}},
+  {"mail.hold", {}},
+  {"mail.count", {}},
+  {"usage.list", {}},
+  {"usage.get", {league, nobody, nobody, nobody}},
   {"retention.set", {league, nobody, nobody, nobody}},
   {"retention.get", {league, nobody, nobody, nobody}},
   {"retention.extend", {league, nobody, nobody, nobody}},

@@ -80,6 +80,9 @@ const rights = rowsOf(`
   ground.remove        pyramid  -        -         -        all
   ground.update        pyramid  -        -         -        all
   history.get          pyramid  -        -         -        all
+  hosting.resume       -        -        -         -        all
+  hosting.setquotas    -        -        -         -        all
+  hosting.suspend      -        -        -         -        all
   import.list          pyramid  -        -         -        all
   import.record        pyramid  -        -         -        all
   interpretation.get   pyramid  -        -         -        all
@@ -155,6 +158,7 @@ const rights = rowsOf(`
   season.restore       pyramid  -        -         -        all
   season.update        pyramid  -        -         -        all
   edition.get          all      all      all       all      all
+  signup.list          -        -        -         -        all
   site.get             all      all      all       all      all
   site.update          pyramid  -        -         -        all
   sponsor.remove       pyramid  -        -         -        all
@@ -185,6 +189,8 @@ const rights = rowsOf(`
   transfer.list        all      all      all       all      all
   transfer.out         pyramid  teams    -         -        all
   transfer.propose     pyramid  teams    -         -        all
+  usage.get            pyramid  -        -         -        all
+  usage.list           -        -        -         -        all
   youth.get            pyramid  -        -         -        all
 `);
 
@@ -453,6 +459,8 @@ function bodyOf(name, scope, n) {
       end: '05-28'
     },
     'pyramid.delete': { confirm: scope.pyramid },
+    'hosting.setquotas': { quotas: { teams: 1000 } },
+    'hosting.suspend': { reason: 'Spam' },
     'retention.extend': { person: 'nobody', months: 12 },
     'retention.set': { months: 120 },
     'result.correct': { ...result, score: { home: 2, away: n % 9 } },
@@ -781,6 +789,8 @@ test('every role may do what is for it', async () => {
     'ground.remove',
     'pyramid.delete',
     'deletion.cancel',
+    'hosting.suspend',
+    'hosting.resume',
     'account.setpassword'
   ];
   const place = x => last.indexOf(x.operation.name);

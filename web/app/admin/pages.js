@@ -9,6 +9,7 @@ import { HistoryPage } from '../../history/history_page.js';
 import { JoinPage } from '../../joining/join_page.js';
 import { PartNotice } from '../../signed_in/large_league.js';
 import { DeletionBanner } from '../../settings/league_deletion.js';
+import { LeaguesPage } from '../../quotas/leagues_page.js';
 import { MoneyPage } from '../../money/money_page.js';
 import { MorePage } from './more_page.js';
 import { NoticesPage } from '../../notices/admin/notice_board.js';
@@ -62,10 +63,14 @@ const Banners = properties => [
   properties.where.page === 'weekend' && el(StoppedWebhooks, properties)
 ];
 
+/** The pages that belong to no league. */
+const serverPage = where =>
+  where.page === 'leagues' ? el(SignedInPage, { where, page: LeaguesPage }) : el(SetupPage, {});
+
 /** The page at an address, or why it cannot be shown. */
 export const AdminPage = ({ where }) =>
   where.area === 'office'
-    ? el(SetupPage, {})
+    ? serverPage(where)
     : el(SignedInPage, {
         where,
         page: pages[formerNames[where.page] ?? where.page],

@@ -23,6 +23,7 @@ export const texts = translated('settings', {
     import: ['Import', 'Fixtures and results from a file or a message'],
     join: ['Add another league', 'Make a separate league a division of this one'],
     new: ['New league', 'Set up a separate league'],
+    usage: ['Usage and quotas', 'How much your league can store and send on this server'],
     webhooks: ['Webhooks', 'Send results and other changes to a website'],
     retention: ['Data retention', 'Erase people automatically after they leave'],
     data: ['Download data', 'Keep a copy, or move the league to another server'],

@@ -13,6 +13,7 @@ import { office } from './office.js';
 import { people } from './people.js';
 import { persons } from './persons.js';
 import { publishing } from './publishing.js';
+import { quotas } from './quotas.js';
 import { referees } from './referees.js';
 import { registrations } from './registrations.js';
 import { retention } from './retention.js';
@@ -40,6 +41,7 @@ export const parts = {
   people,
   persons,
   publishing,
+  quotas,
   referees,
   registrations,
   retention,

@@ -25,6 +25,7 @@ export const settings = {
     import: ['Import', 'Spielplan und Ergebnisse aus einer Datei oder Nachricht'],
     join: ['Andere Liga aufnehmen', 'Eine getrennte Liga zur Staffel dieser Liga machen'],
     new: ['Neue Liga', 'Eine weitere, eigenständige Liga anlegen'],
+    usage: ['Nutzung und Kontingente', 'Wie viel Ihre Liga auf diesem Server speichern und senden kann'],
     webhooks: ['Webhooks', 'Ergebnisse und andere Änderungen an eine Website senden'],
     retention: ['Aufbewahrungsfrist', 'Personen nach ihrem Austritt automatisch löschen'],
     data: ['Daten herunterladen', 'Eine Kopie aufbewahren oder mit der Liga auf einen anderen Server umziehen'],

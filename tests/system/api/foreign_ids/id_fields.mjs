@@ -34,7 +34,7 @@ const otherTexts = words(`
   mail mask meetings message minor_units name names new_password next_season parameter password
   pattern phrase pitch pitches plan points_halved points_per_game position posted_ms postponed_from
   prefix present_ids preview privacy_notice q reads reason remove remove_name replace round rule_set rules
-  season second_colour seed sender_address sender_name sheet short_name stadium stage start state
+  search season second_colour seed sender_address sender_name sheet short_name stadium stage start state
   subject team1 team2 text time time_zone times title to undo url user value wage_minor_units wishes`);
 
 /** A shirt number counts within the team that the request names. */

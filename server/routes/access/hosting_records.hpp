@@ -1,0 +1,55 @@
+// A gateway's cached copies of leagues' quotas and suspensions. On a server that has none, it
+// answers at once and depends on no partition. See docs/adr/0113-quotas-and-suspension.md.
+#pragma once
+
+#include "messages/league/administration/hosting.hpp"
+#include "nodes/front/client/worker.hpp"
+#include "nodes/front/views/lookup_cache.hpp"
+
+#include <atomic>
+
+namespace touchline::front {
+
+/// Thread safe.
+class hosting_records {
+public:
+  /// See `actors::read_hosting_terms`.
+  using result = lookup<LeagueHosting>::result;
+
+  /// Construct it before the gateway's views start. The arguments must outlive it.
+  hosting_records(gateway& runtime, lookup_cache& cache);
+
+  /// True if no league can have a quota or a suspension.
+  bool is_unused();
+
+  /// Calls `done` at once or later, on any thread.
+  void find(const std::string& pyramid, consistency level, std::function<void(const result&)> done);
+
+  /// Blocks.
+  result wait_for(const std::string& pyramid, consistency level = consistency::leader,
+                  std::optional<int64_t> timeout_ms = {});
+
+  /// Applies a change to a record without waiting for the logs.
+  void note_change(const std::string& pyramid);
+
+  /// The section `hosting.quotas`.
+  const LeagueQuotas& configured() const noexcept { return configured_; }
+
+  void close() { searcher_.close(); }
+
+private:
+  void search_for_records();
+  result unless_unused(const result& found) const;
+
+  gateway& runtime_;
+  lookup_cache& cache_;
+  const LeagueQuotas configured_;
+  const std::shared_ptr<const LeagueHosting> none_ = std::make_shared<const LeagueHosting>();
+  /// The settings have the section `hosting`, or a record has been seen.
+  std::atomic<bool> is_in_use_;
+  std::atomic<bool> has_searched_ = false;
+  std::atomic<bool> has_search_failed_ = false;
+  worker searcher_{1, 1};
+};
+
+} // namespace touchline::front
