@@ -123,8 +123,14 @@ static void find_prefix(void) {
 static void load_utf8(void) {
   path_buffer buffer;
   const char* before = getenv("LOCPATH");
-  setenv("LOCPATH", bundled(buffer, "locale"), 1);
+  // LOCPATH is split at colons, which the folder's own path may contain.
+  const int folder = open(bundled(buffer, "locale"), O_PATH | O_CLOEXEC);
+  if (folder < 0)
+    return;
+  snprintf(buffer, sizeof buffer, "/proc/self/fd/%d", folder);
+  setenv("LOCPATH", buffer, 1);
   utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", NULL);
+  close(folder);
   if (before)
     setenv("LOCPATH", before, 1);
   else
