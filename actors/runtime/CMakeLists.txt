@@ -3,7 +3,7 @@ set(contexts identity operations subscriptions)
 list(JOIN contexts "|" any_context)
 
 touchline_batch(hot . entities partitions supervision time calls)
-touchline_batch(hot effects workflows)
+touchline_batch(hot effects fairness workflows)
 touchline_batch(warm schedules)
 touchline_library(actors HEADERS actor EXCEPT "^(${any_context})/"
   LINKS touchline_storage touchline_runtime_messages CAF::core spdlog::spdlog touchline_backtrace)

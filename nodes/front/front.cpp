@@ -44,6 +44,7 @@ tl::expected<std::unique_ptr<front>, refusal> front::start(nodes::league_access&
   });
   auto options = within_limits(config.server);
   options.upload_limit = std::bind_front(&front_service::upload_limit, out->service_.get());
+  options.share_of = std::bind_front(&front_service::share_of, out->service_.get());
   auto server = http_server::start(
     options, [service = out->service_.get()](http_request request, reply_function reply) {
       service->handle(std::move(request), std::move(reply));

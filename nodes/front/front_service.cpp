@@ -3,6 +3,7 @@
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/api/openapi.hpp"
+#include "nodes/front/dispatch/request_share.hpp"
 #include "nodes/front/queries/application_routes.hpp"
 #include "nodes/front/routes/built_in_routes.hpp"
 
@@ -59,6 +60,10 @@ size_t front_service::upload_limit(const http_request& head) {
     if (route.method == head.method && route.path == head.path)
       return route.upload_bytes;
   return 0;
+}
+
+actors::share_key front_service::share_of(const http_request& request) {
+  return share_of_request(services_, *hooks_, request);
 }
 
 front_service::~front_service() {

@@ -37,6 +37,9 @@ public:
   /// See `server_options::upload_limit`.
   size_t upload_limit(const http_request& head);
 
+  /// See `server_options::share_of`.
+  actors::share_key share_of(const http_request& request);
+
   /// The hand-written routes: the built-in ones and the application's.
   const route_list& custom_routes() const noexcept { return routes_; }
 

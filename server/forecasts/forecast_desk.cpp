@@ -87,12 +87,13 @@ void forecast_desk::take(actors::side_read read) {
   const auto is_plain = is_plain_forecast(read);
   const auto& body = *body_of_message(read.content);
   auto question = body.GetTypeName() + ' ' + stable_bytes(body);
+  const auto share = actors::share_of_side_read(read.content.get_as<header>(0).to);
   std::unique_lock guard{mutex_};
   if (ending_) {
     guard.unlock();
     return read.done(node_is_ending());
   }
-  const auto is_taken = waiting_.add(std::move(question), is_plain, read);
+  const auto is_taken = waiting_.add(std::move(question), is_plain, read, share);
   refused_ += is_taken ? 0 : 1;
   show_metrics();
   if (!thread_.joinable())

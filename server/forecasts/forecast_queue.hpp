@@ -1,18 +1,18 @@
 // Who waits for a forecast, and whose turn it is. Knows no thread and no clock.
 #pragma once
 
-#include <algorithm>
+#include "actors/runtime/fairness/fair_queue.hpp"
+
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace touchline::nodes {
 
-/// Questions that wait for one node, of the plain kind and as many of the others. One more is
-/// refused.
+/// A league's questions that wait for one node, of the plain kind and as many of the others. One
+/// more is refused.
 inline constexpr std::size_t max_waiting_forecasts = 64;
 
 /// The plain forecast of a season is what everybody sees first, so that it has a line of its own:
@@ -29,27 +29,25 @@ public:
   };
 
   /// False when the line is full; `caller` is left alone then.
-  bool add(std::string question, bool is_plain, Caller& caller) {
+  bool add(std::string question, bool is_plain, Caller& caller,
+           const actors::share_key& share = {}) {
     auto& line = is_plain ? plain_ : others_;
-    auto at = std::ranges::find(line, question, &turn::question);
-    if (at == line.end()) {
-      if (line.size() >= max_waiting_forecasts)
+    auto* at = line.find(share, [&question](const turn& x) { return x.question == question; });
+    if (!at) {
+      if (!line.has_room(share, max_waiting_forecasts))
         return false;
-      at = line.insert(at, {std::move(question), {}, 0});
+      at = &line.push(share, {std::move(question), {}, 0});
     }
     at->callers.push_back(std::move(caller));
     at->newest = ++arrivals_;
     return true;
   }
 
-  /// Takes out the oldest question of one line, and the next time that of the other. Not when it is
+  /// Takes out the next question of one line, and the next time that of the other. Not when it is
   /// empty.
   turn next() {
     was_plain_ = !plain_.empty() && (others_.empty() || !was_plain_);
-    auto& line = was_plain_ ? plain_ : others_;
-    auto out = std::move(line.front());
-    line.pop_front();
-    return out;
+    return (was_plain_ ? plain_ : others_).pop();
   }
 
   /// Different questions.
@@ -59,8 +57,8 @@ public:
   std::uint64_t arrivals() const noexcept { return arrivals_; }
 
 private:
-  std::deque<turn> plain_;
-  std::deque<turn> others_;
+  actors::fair_queue<turn> plain_;
+  actors::fair_queue<turn> others_;
   bool was_plain_ = false;
   std::uint64_t arrivals_ = 0;
 };

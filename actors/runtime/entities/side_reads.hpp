@@ -2,7 +2,9 @@
 // decides whether there is anything to answer; then its partition hands the read to this.
 #pragma once
 
+#include "actors/runtime/fairness/share_key.hpp"
 #include "actors/runtime/partitions/router.hpp"
+#include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/error.hpp"
 
 #include <caf/message.hpp>
@@ -15,7 +17,7 @@
 
 namespace touchline::actors {
 
-/// Such reads that wait in one partition, or in one front. They must leave room for all others.
+/// Such reads of one tenant that wait in a partition, or in a gateway.
 inline constexpr std::size_t max_side_reads = 256;
 
 /// The Protobuf bytes of an answer's body, or why there is none.
@@ -31,6 +33,11 @@ struct side_read {
   std::function<void(side_result)> done;
   std::chrono::steady_clock::time_point arrived = std::chrono::steady_clock::now();
 };
+
+/// A read does not say who sent it, so all reads of a tenant's entities have one share.
+inline share_key share_of_side_read(std::string_view address) {
+  return {share_kind::visitors, policy().tenant_of(address)};
+}
 
 /// What one is told for which there is no room.
 inline refusal too_many_side_reads() {

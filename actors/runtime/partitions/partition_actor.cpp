@@ -679,13 +679,16 @@ void partition_actor::give_up_waiting() {
 void partition_actor::ask_aside(in_flight entry) {
   const auto read = ++side_reads_;
   auto content = std::exchange(entry.side_read, {});
+  const auto share = share_of_side_read(entry.address);
+  const bool has_room = aside_shares_.has_room(share, max_side_reads);
+  aside_shares_.add(share);
   aside_.emplace(read, std::move(entry));
   auto done = [self = caf::actor{this}, read](side_result result) {
     caf::anon_send(self, side_answer{read, std::move(result)});
   };
   if (!environment_.aside) {
     done(refuse(UNSUPPORTED, "This node has no workers for long-running reads."));
-  } else if (aside_.size() > max_side_reads) {
+  } else if (!has_room) {
     environment_.metrics->overloaded->inc();
     done(tl::unexpected{too_many_side_reads()});
   } else {
@@ -697,6 +700,7 @@ void partition_actor::take_side_answer(side_answer& x) {
   auto found = aside_.extract(x.read);
   if (!found || failed_)
     return;
+  aside_shares_.remove(share_of_side_read(found.mapped().address));
   auto& reply = found.mapped().reply;
   if (x.result) {
     reply.body = std::move(*x.result);

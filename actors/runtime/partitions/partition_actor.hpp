@@ -7,6 +7,7 @@
 #include "actors/runtime/entities/deferred_callers.hpp"
 #include "actors/runtime/entities/entity_actor.hpp"
 #include "actors/runtime/entities/tenant_loader.hpp"
+#include "actors/runtime/fairness/share_counts.hpp"
 #include "actors/runtime/local_messages.hpp"
 #include "actors/runtime/partitions/archive_messages.hpp"
 #include "actors/runtime/partitions/archiver.hpp"
@@ -387,6 +388,7 @@ private:
   deferred_callers<held_answer> held_;
   /// Reads whose answers are being made beside the actors. They count as commands under way.
   std::unordered_map<uint64_t, in_flight> aside_;
+  share_counts aside_shares_;
   uint64_t side_reads_ = 0;
   deadline_table deadlines_;
   /// Entities with pending effects, and those that have yet to report theirs.

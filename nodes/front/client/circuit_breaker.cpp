@@ -4,10 +4,13 @@
 
 namespace touchline::front {
 
-std::optional<uint64_t> circuit_breaker::admit(int64_t now_ms) {
+std::optional<uint64_t> circuit_breaker::admit(int64_t now_ms, std::string_view tenant) {
   std::lock_guard guard{mutex_};
   if (state_ == breaker_state::closed)
     return generation_;
+  // No generation is 0, so the answer does not close the breaker.
+  if (is_exempt(tenant))
+    return 0;
   // In the half-open state the one request that was let through decides.
   if (state_ == breaker_state::half_open || now_ms - opened_ms_ < options_.open_ms)
     return std::nullopt;
@@ -15,8 +18,11 @@ std::optional<uint64_t> circuit_breaker::admit(int64_t now_ms) {
   return generation_;
 }
 
-void circuit_breaker::report(uint64_t admitted, bool answered, int64_t now_ms) {
+void circuit_breaker::report(uint64_t admitted, bool answered, int64_t now_ms,
+                             std::string_view tenant) {
   std::lock_guard guard{mutex_};
+  if (!answered && is_exempt(tenant))
+    failing_tenant_.reset();
   if (admitted != generation_)
     return;
   if (answered) {
@@ -25,6 +31,8 @@ void circuit_breaker::report(uint64_t admitted, bool answered, int64_t now_ms) {
       change(breaker_state::closed, now_ms);
     return;
   }
+  if (state_ == breaker_state::closed && failures_ == 0)
+    failing_tenant_ = tenant;
   if (++failures_ >= options_.failures || state_ == breaker_state::half_open)
     change(breaker_state::open, now_ms);
 }
@@ -39,6 +47,10 @@ int64_t circuit_breaker::retry_after_ms(int64_t now_ms) const {
   return state_ == breaker_state::closed
            ? 0
            : std::max<int64_t>(1, opened_ms_ + options_.open_ms - now_ms);
+}
+
+bool circuit_breaker::is_exempt(std::string_view tenant) const {
+  return failing_tenant_ && *failing_tenant_ != tenant;
 }
 
 void circuit_breaker::change(breaker_state to, int64_t now_ms) {

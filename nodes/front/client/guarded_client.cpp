@@ -1,14 +1,26 @@
 #include "nodes/front/client/guarded_client.hpp"
 
 #include "actors/runtime/entities/side_reads.hpp"
+#include "messages/runtime/access_policy.hpp"
 
 namespace touchline::front {
 
+namespace {
+
+std::string tenant_of_receiver(const message_info& info, const google::protobuf::Message& body) {
+  const auto address = catalogue_data::first_address_of(info, body);
+  return address ? policy().tenant_of(*address) : std::string{};
+}
+
+} // namespace
+
 guarded_client::guarded_client(async_client& reads, async_client& commands,
-                               const actors::clock& time, const breaker_options& options)
+                               const actors::clock& time, const breaker_options& options,
+                               known_tenants& tenants)
   : reads_{reads},
     commands_{commands},
-    time_{time} {
+    time_{time},
+    tenants_{tenants} {
   for (auto& context : catalogue_data::contexts())
     if (context.name != "front")
       breakers_[context.name] = std::make_shared<circuit_breaker>(options);
@@ -20,12 +32,20 @@ void guarded_client::ask(std::string id, const message_info& info,
                          bool is_linearizable) {
   // That such an answer is late says nothing of its context: tables go on while forecasts wait.
   if (info.aside) {
-    auto tell = [waiting = side_reads_, done = std::move(done)](const answer& x) {
+    const auto share = tenants_.visitors_of(tenant_of_receiver(info, *body));
+    auto tell = [waiting = side_reads_, share, done = std::move(done)](const answer& x) {
       constexpr int64_t second_ms = 1'000;
-      --*waiting;
+      {
+        const std::lock_guard guard{waiting->mutex};
+        waiting->shares.remove(share);
+      }
       done(x, x.code == OVERLOADED ? second_ms : 0);
     };
-    if (++*side_reads_ <= actors::max_side_reads)
+    std::unique_lock guard{side_reads_->mutex};
+    const bool has_room = side_reads_->shares.has_room(share, actors::max_side_reads);
+    side_reads_->shares.add(share);
+    guard.unlock();
+    if (has_room)
       return reads_.ask(std::move(id), info, std::move(body), std::move(tell),
                         std::move(traceparent), std::move(by), is_linearizable);
     const auto why = actors::too_many_side_reads();
@@ -34,7 +54,9 @@ void guarded_client::ask(std::string id, const message_info& info,
   const auto& context = info.receivers.front().context;
   auto breaker = breakers_.at(context);
   auto now = time_.steady_ms();
-  auto admitted = breaker->admit(now);
+  // The tenant matters only after a failure, so other requests do not pay for finding it.
+  const bool is_closed = breaker->state() == breaker_state::closed;
+  auto admitted = breaker->admit(now, is_closed ? "" : tenant_of_receiver(info, *body));
   if (!admitted)
     return done({id,
                  UNAVAILABLE,
@@ -47,11 +69,13 @@ void guarded_client::ask(std::string id, const message_info& info,
                 breaker->retry_after_ms(now));
   auto& client = info.mode == message_mode::read ? reads_ : commands_;
   client.ask(
-    std::move(id), info, std::move(body),
-    [breaker, &time = time_, number = *admitted, done = std::move(done)](const answer& x) {
+    std::move(id), info, body,
+    [breaker, &info, body, &time = time_, number = *admitted,
+     done = std::move(done)](const answer& x) {
       // A refusal is an answer: only silence opens the breaker.
       auto answered = x.code != UNAVAILABLE && x.code != DEADLINE_EXCEEDED;
-      breaker->report(number, answered, time.steady_ms());
+      breaker->report(number, answered, time.steady_ms(),
+                      answered ? "" : tenant_of_receiver(info, *body));
       done(x, 0);
     },
     std::move(traceparent), std::move(by), is_linearizable);

@@ -38,17 +38,18 @@ bool worker::start_thread() {
   return true;
 }
 
-bool worker::post(std::function<void()> job) {
+bool worker::post(std::function<void()> job, const actors::share_key& share) {
   {
     std::lock_guard guard{mutex_};
     if (!ending_ && running_ + jobs_.size() >= threads_.size())
       start_thread();
     // A job that an idle thread is about to take does not count as waiting.
-    if (ending_ || threads_.empty() || running_ + jobs_.size() >= threads_.size() + max_waiting_) {
+    if (ending_ || threads_.empty()
+        || !jobs_.has_room(share, max_waiting_ + threads_.size() - running_)) {
       ++refused_;
       return false;
     }
-    jobs_.push_back(std::move(job));
+    jobs_.push(share, std::move(job));
   }
   came_.notify_one();
   return true;
@@ -75,8 +76,7 @@ void worker::run() {
     came_.wait(guard, [this] { return ending_ || !jobs_.empty(); });
     if (jobs_.empty())
       return;
-    auto job = std::move(jobs_.front());
-    jobs_.pop_front();
+    auto job = jobs_.pop();
     ++running_;
     guard.unlock();
     job();

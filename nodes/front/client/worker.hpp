@@ -1,9 +1,10 @@
 // Threads with a bounded queue, for jobs that take long or block.
 #pragma once
 
+#include "actors/runtime/fairness/fair_queue.hpp"
+
 #include <condition_variable>
 #include <cstddef>
-#include <deque>
 #include <functional>
 #include <mutex>
 #include <thread>
@@ -11,13 +12,13 @@
 
 namespace touchline::front {
 
-/// Jobs that wait for a worker; one more is refused.
+/// Jobs of one share that wait for a worker; one more is refused.
 inline constexpr std::size_t max_waiting_jobs = 32;
 
 /// The same for short jobs that many callers ask for at once.
 inline constexpr std::size_t max_waiting_short_jobs = 1'024;
 
-/// Starts jobs in the order in which they were posted.
+/// Takes shares in turn, and starts the jobs of each in the order in which they were posted.
 class worker {
 public:
   /// Has one thread, which starts at once.
@@ -34,7 +35,7 @@ public:
   void close();
 
   /// False when too many wait: the job is not run. A job must not throw.
-  bool post(std::function<void()> job);
+  bool post(std::function<void()> job, const actors::share_key& share = {});
 
   /// The jobs that are queued, and those that were refused so far.
   std::size_t waiting() const;
@@ -53,7 +54,7 @@ private:
   std::size_t running_ = 0;
   mutable std::mutex mutex_;
   std::condition_variable came_;
-  std::deque<std::function<void()>> jobs_;
+  actors::fair_queue<std::function<void()>> jobs_;
   bool ending_ = false;
   std::vector<std::thread> threads_;
 };

@@ -53,6 +53,8 @@ void dispatcher::handle(http_request request, reply_function reply) {
   request.peer = client_address(services_.config.trusted_proxies, request.peer,
                                 request.header("x-forwarded-for"));
   const auto x = services_.begin(std::move(request), std::move(reply));
+  if (x->request.is_turned_away)
+    return x->refuse(wrong(UNAVAILABLE, server_busy()));
   if (services_.around.is_held_back() && !is_probe(x->request.path))
     return x->refuse(wrong(UNAVAILABLE, records_unavailable()));
   if (x->request.method == "GET" || x->request.method == "HEAD") {

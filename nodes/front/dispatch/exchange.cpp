@@ -42,6 +42,9 @@ void exchange::respond(http_response out) {
   const auto elapsed = std::chrono::steady_clock::now() - began;
   metrics.count(operation, out.status,
                 std::chrono::duration_cast<std::chrono::microseconds>(elapsed).count());
+  constexpr unsigned too_many_requests = 429;
+  if (out.status == too_many_requests || request.is_turned_away)
+    metrics.count_overload(request.share);
   if (trace.is_kept())
     trace.end({where.found->method + ' ' + where.found->path, where.found->method, request.path,
                out.status, elapsed});
@@ -60,6 +63,8 @@ void exchange::refuse(const problem& why) {
   constexpr unsigned unsupported_media_type = 415;
   if (out.status == unsupported_media_type && request.method == "PATCH")
     out.set("Accept-Patch", "application/json");
+  if (is_event_source && why.code == OVERLOADED)
+    metrics.count_overload(request.share);
   respond(is_event_source && is_retryable(why.code) ? refusal_as_events(out) : std::move(out));
   if (on_refusal)
     on_refusal(why);
@@ -89,10 +94,11 @@ std::string origin_of(const exchange& x) {
 }
 
 void run_on(worker& who, const shared_exchange& x, blocking_handler job) {
-  if (!who.post([x, job = std::move(job)] {
-        const log_context traced{{}, x->trace.traceparent()};
-        x->respond(job(*x));
-      }))
+  auto run = [x, job = std::move(job)] {
+    const log_context traced{{}, x->trace.traceparent()};
+    x->respond(job(*x));
+  };
+  if (!who.post(std::move(run), x->request.share))
     x->refuse(wrong(OVERLOADED, server_busy()));
 }
 

@@ -20,7 +20,7 @@ gateway::gateway(nodes::league_access& cluster, const nodes::identity_key& clust
     commands{around.routes
                ? std::make_unique<async_client>(*around.node, *around.routes, time, config.client)
                : nullptr},
-    client{*reads, commands ? *commands : *reads, time, config.breaker},
+    client{*reads, commands ? *commands : *reads, time, config.breaker, tenants},
     replicas{around.replicas
                ? std::make_unique<replica_client>(around.replicas, config.max_staleness_ms)
                : nullptr},

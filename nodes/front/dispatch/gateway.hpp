@@ -55,6 +55,7 @@ struct gateway {
   const route_table routes;
   front_metrics metrics;
   rate_limiter limiter;
+  known_tenants tenants;
   /// Set before the first request; for the metrics.
   std::function<server_statistics()> server;
   std::atomic<bool> is_draining = false;

@@ -19,6 +19,10 @@ constexpr const char* end_of_slow
   = "event: end\ndata: {\"reason\": \"too-slow\", \"detail\": "
     "\"The client read the events too slowly. Reconnect with Last-Event-ID.\"}\n\n";
 
+constexpr const char* end_of_displaced
+  = "retry: 5000\nevent: end\ndata: {\"reason\": \"overloaded\", \"detail\": "
+    "\"Too many event streams are open. Reconnect later with Last-Event-ID.\"}\n\n";
+
 constexpr const char* end_of_rights
   = "event: end\ndata: {\"reason\": \"unauthenticated\", \"detail\": \"The token has expired or "
     "been revoked. Sign in again.\"}\n\n";
@@ -51,66 +55,6 @@ int64_t now_ms() {
 }
 
 } // namespace
-
-// -- how many there may be ------------------------------------------------------------------------
-
-class event_hub::seat_table {
-public:
-  explicit seat_table(const event_options& options) : options_{options} {}
-
-  bool take(const std::string& caller) {
-    std::lock_guard guard{mutex_};
-    auto at = of_caller_.find(caller);
-    auto own = at == of_caller_.end() ? size_t{0} : at->second;
-    if (taken_ >= options_.streams || own >= options_.streams_per_caller) {
-      ++turned_away_;
-      return false;
-    }
-    ++taken_;
-    ++of_caller_[caller];
-    return true;
-  }
-
-  void leave(const std::string& caller) {
-    std::lock_guard guard{mutex_};
-    --taken_;
-    auto at = of_caller_.find(caller);
-    if (--at->second == 0)
-      of_caller_.erase(at);
-  }
-
-  size_t taken() const {
-    std::lock_guard guard{mutex_};
-    return taken_;
-  }
-
-  uint64_t turned_away() const {
-    std::lock_guard guard{mutex_};
-    return turned_away_;
-  }
-
-private:
-  const event_options options_;
-  mutable std::mutex mutex_;
-  size_t taken_ = 0;
-  uint64_t turned_away_ = 0;
-  std::map<std::string, size_t> of_caller_;
-};
-
-/// Held as long as there is a stream, or one may come.
-class event_hub::seat {
-public:
-  seat(std::shared_ptr<seat_table> table, std::string caller)
-    : table_{std::move(table)},
-      caller_{std::move(caller)} {}
-  seat(const seat&) = delete;
-  seat& operator=(const seat&) = delete;
-  ~seat() { table_->leave(caller_); }
-
-private:
-  std::shared_ptr<seat_table> table_;
-  std::string caller_;
-};
 
 // -- what a client may see ------------------------------------------------------------------------
 
@@ -177,7 +121,7 @@ event_hub::event_hub(nodes::league_access& league, const event_options& options,
   : league_{league},
     options_{options},
     shown_{std::move(shown)},
-    seats_{std::make_shared<seat_table>(options)},
+    seats_{std::make_shared<stream_seats>(options)},
     logs_{event_follower(league)},
     thread_{[this] { run(); }} {}
 
@@ -198,9 +142,11 @@ tl::expected<http_response, problem> event_hub::open(const std::string& caller, 
       return tl::unexpected{why};
     }
   }
-  if (!seats_->take(caller)) {
-    // Streams that have been closed may still hold seats.
+  auto place = seats_->take(caller, reader.share);
+  // Streams that have been closed may still hold seats, and a displaced one must end soon.
+  if (!place || seats_->taken() >= options_.streams)
     next_check_ms_ = 0;
+  if (!place) {
     why.code = OVERLOADED;
     why.detail = "Too many event streams are open. The limit is " + std::to_string(options_.streams)
                  + " for this server and " + std::to_string(options_.streams_per_caller)
@@ -209,7 +155,6 @@ tl::expected<http_response, problem> event_hub::open(const std::string& caller, 
     why.retry_after_ms = a_moment_ms;
     return tl::unexpected{why};
   }
-  auto place = std::make_shared<seat>(seats_, caller);
   http_response out;
   out.set("Content-Type", "text/event-stream");
   out.set("Cache-Control", "no-store");
@@ -239,7 +184,7 @@ void event_hub::end_all() {
 
 event_statistics event_hub::statistics() const {
   return {seats_->taken(), events_,  too_slow_, seats_->turned_away(),
-          failed_looks_,   decoded_, offered_};
+          failed_looks_,   decoded_, offered_,  seats_->displaced()};
 }
 
 // -- the thread -----------------------------------------------------------------------------------
@@ -496,6 +441,10 @@ bool event_hub::check_stream(listener& x, int64_t now) {
   }
   if (x.stream->has_ended())
     return false;
+  if (x.place->is_displaced) {
+    x.stream->finish(end_of_displaced);
+    return false;
+  }
   x.may->renew(options_.rights_ms);
   // With the place, so that a client whose filter lets little through need not go far back.
   if (const auto& seen = x.seen ? x.seen : live_; seen && now - x.sent_ms >= options_.heartbeat_ms)

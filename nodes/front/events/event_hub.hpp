@@ -9,6 +9,7 @@
 #include "nodes/front/events/event_cursor.hpp"
 #include "nodes/front/events/event_options.hpp"
 #include "nodes/front/events/listener_index.hpp"
+#include "nodes/front/events/stream_seats.hpp"
 #include "nodes/front/events/tail_batch.hpp"
 #include "nodes/front/http/http_message.hpp"
 #include "nodes/front/http/problem.hpp"
@@ -53,6 +54,8 @@ struct event_statistics {
   /// Records that were decoded, and the times that one was checked for a stream.
   uint64_t decoded = 0;
   uint64_t offered = 0;
+  /// Streams that were ended to make room for another share.
+  uint64_t displaced = 0;
 };
 
 /// On whose behalf a client follows.
@@ -62,6 +65,8 @@ struct event_reader {
   grant_source ask = {};
   /// Takes events by the names of their messages.
   bool takes_names = true;
+  /// When all streams are taken, a small share displaces the newest stream of a large one.
+  actors::share_key share = {};
 };
 
 /// The streams of a front. Thread safe.
@@ -88,14 +93,11 @@ public:
   event_statistics statistics() const;
 
 private:
-  class seat_table;
-  class seat;
-
   class rights;
 
   /// One client.
   struct listener {
-    std::shared_ptr<seat> place;
+    std::shared_ptr<const stream_seats::seat> place;
     std::shared_ptr<rights> may;
     nodes::event_filter filter;
     /// Its own place, while it is behind or ahead of `live_`. A new one without it starts at the
@@ -137,7 +139,7 @@ private:
   nodes::league_access& league_;
   const event_options options_;
   const shown_callback shown_;
-  std::shared_ptr<seat_table> seats_;
+  std::shared_ptr<stream_seats> seats_;
   std::atomic<uint64_t> events_ = 0;
   std::atomic<uint64_t> too_slow_ = 0;
   std::atomic<uint64_t> failed_looks_ = 0;

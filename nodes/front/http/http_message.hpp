@@ -2,6 +2,8 @@
 // sockets stays behind http_server.hpp.
 #pragma once
 
+#include "actors/runtime/fairness/share_key.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -27,6 +29,10 @@ struct http_request {
   std::string body;
   /// The address of the other end, without its port.
   std::string peer;
+  /// Whose share of the limits it uses; see `server_options::share_of`.
+  actors::share_key share = {};
+  /// Its share has no room for the connection. The handler must refuse it at once.
+  bool is_turned_away = false;
 
   /// The value of a header; empty when it is not there.
   std::string_view header(std::string_view name) const {

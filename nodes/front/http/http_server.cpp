@@ -2,6 +2,7 @@
 
 #include "nodes/front/http/chunked_body.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/http/connection_shares.hpp"
 #include "nodes/front/http/http_reading.hpp"
 #include "nodes/security/readable_file.hpp"
 
@@ -112,9 +113,8 @@ problem upload_too_large(size_t limit) {
 
 // -- what sessions share --------------------------------------------------------------------------
 
-class any_session {
+class any_session : public shared_connection {
 public:
-  virtual ~any_session() = default;
   /// Ends now, or, when a request is being answered, after its response.
   virtual void end(bool at_once) = 0;
 };
@@ -126,6 +126,7 @@ struct counters {
   std::atomic<uint64_t> turned_away = 0;
   std::atomic<uint64_t> timed_out = 0;
   std::atomic<uint64_t> malformed = 0;
+  std::atomic<uint64_t> displaced = 0;
 };
 
 /// What a session and the one who writes its stream share.
@@ -139,9 +140,11 @@ struct session_environment {
   server_limits limits;
   request_handler handler;
   std::function<size_t(const http_request&)> upload_limit;
+  std::function<actors::share_key(const http_request&)> share_of;
   counters count;
   /// Of the server's thread.
   std::set<any_session*> sessions;
+  connection_shares shares;
   bool draining = false;
   size_t large_bytes = 0;
 };
@@ -169,6 +172,7 @@ public:
       = beast::get_lowest_layer(stream_).socket().remote_endpoint(ignored).address().to_string();
     environment_.sessions.insert(this);
     ++environment_.count.open;
+    is_spare_ = !environment_.shares.add(*this, environment_.limits.connections);
   }
 
   session(const session&) = delete;
@@ -179,12 +183,15 @@ public:
       facts_->ended = true;
     environment_.large_bytes -= large_bytes_;
     environment_.sessions.erase(this);
+    environment_.shares.remove(*this);
     --environment_.count.open;
   }
 
   void begin() {
     if constexpr (is_tls) {
-      expire_after(environment_.limits.idle_ms);
+      is_idle_ = true;
+      idle_until_ = steady_timer::clock_type::now() + milliseconds{idle_ms()};
+      expire_after(idle_ms());
       stream_.async_handshake(net::ssl::stream_base::server,
                               [self = this->shared_from_this()](error_code wrong) {
                                 beast::get_lowest_layer(self->stream_).expires_never();
@@ -202,6 +209,18 @@ public:
     ending_ = true;
     if (at_once || is_idle_)
       beast::get_lowest_layer(stream_).cancel();
+  }
+
+  activity current_activity() const override {
+    if (is_idle_)
+      return {connection_use::idle, idle_until_};
+    return {facts_ ? connection_use::streaming : connection_use::answering, idle_until_};
+  }
+
+  void displace() override {
+    ++environment_.count.displaced;
+    is_displaced_ = true;
+    end(facts_ != nullptr);
   }
 
   // -- a response that goes on --------------------------------------------------------------------
@@ -247,6 +266,8 @@ public:
   }
 
 private:
+  int64_t idle_ms() const { return is_spare_ ? spare_connection_ms : environment_.limits.idle_ms; }
+
   void read_some(size_t bytes, io_handler then) {
     stream_.async_read_some(buffer_.prepare(bytes), std::move(then));
   }
@@ -290,7 +311,7 @@ private:
 
   /// One timer for many waits, most of which end long before it.
   void watch_idleness() {
-    idle_until_ = steady_timer::clock_type::now() + milliseconds{environment_.limits.idle_ms};
+    idle_until_ = steady_timer::clock_type::now() + milliseconds{idle_ms()};
     if (!is_watched_)
       start_idle_timer();
   }
@@ -502,10 +523,24 @@ private:
     keep_alive_ = message.keep_alive();
     version_ = message.version();
     is_head_ = message.method() == http::verb::head;
+    auto request = to_request(std::move(message), peer_);
+    if (environment_.share_of)
+      assign_share(request);
     // Nobody waits for the socket meanwhile; the handler bounds the time.
-    environment_.handler(to_request(std::move(message), peer_),
+    environment_.handler(std::move(request),
                          [waiting = std::make_shared<waiting_session>(this->shared_from_this())](
                            http_response out) { waiting->respond(std::move(out)); });
+  }
+
+  void assign_share(http_request& request) {
+    request.share = environment_.share_of(request);
+    is_spare_ = false;
+    if (is_displaced_
+        || environment_.shares.assign(*this, request.share, environment_.limits.connections))
+      return;
+    ++environment_.count.turned_away;
+    request.is_turned_away = true;
+    ending_ = true;
   }
 
   /// Holds a session until its response comes. Any thread may answer or drop it, but only the
@@ -633,6 +668,9 @@ private:
   void respond(http_response out) {
     if (!hold_large(out.is_large && !is_head_ ? out.body.size() : 0))
       out = response_of(too_many_transfers());
+    // A stream would keep a displaced connection open.
+    if (out.stream && is_displaced_)
+      out = response_of(wrong(UNAVAILABLE, server_busy()));
     if (out.stream && !is_head_)
       return begin_stream(std::move(out));
     // A server that drains ends its connections with their next response.
@@ -722,6 +760,9 @@ private:
   bool keep_alive_ = true;
   bool is_head_ = false;
   bool is_idle_ = false;
+  /// Accepted beyond the limit, and without a request so far.
+  bool is_spare_ = false;
+  bool is_displaced_ = false;
   bool is_watched_ = false;
   bool is_reading_ = false;
   bool is_late_ = false;
@@ -796,6 +837,7 @@ public:
       acceptor_{io_} {
     environment_.limits = options.limits;
     environment_.upload_limit = options.upload_limit;
+    environment_.share_of = options.share_of;
     environment_.handler = std::move(handler);
   }
 
@@ -876,7 +918,7 @@ public:
 
   server_statistics statistics() const override {
     const auto& x = environment_.count;
-    return {x.open, x.accepted, x.turned_away, x.timed_out, x.malformed};
+    return {x.open, x.accepted, x.turned_away, x.timed_out, x.malformed, x.displaced};
   }
 
 private:
@@ -955,7 +997,8 @@ private:
     error_code ignored;
     socket.set_option(tcp::no_delay{true}, ignored);
     socket.non_blocking(true, ignored);
-    if (environment_.count.open >= environment_.limits.connections) {
+    const auto spare = environment_.share_of ? max_spare_connections : 0;
+    if (environment_.count.open >= environment_.limits.connections + spare) {
       ++environment_.count.turned_away;
       if (!tls_)
         socket.write_some(net::buffer(no_room.data(), no_room.size()), ignored);

@@ -29,6 +29,9 @@ struct server_options {
   /// The largest body for a request, without its body, whose Content-Length is beyond
   /// `limits.body_bytes`; 0 for no more than that. Called on the server's thread. May be empty.
   std::function<size_t(const http_request&)> upload_limit = {};
+  /// The share of a request, and so of its connection. Called on the server's thread. If it is
+  /// empty, a full server refuses every new connection.
+  std::function<actors::share_key(const http_request&)> share_of = {};
 };
 
 /// What a server has seen. Grows, but for `open`.
@@ -40,6 +43,8 @@ struct server_statistics {
   uint64_t timed_out = 0;
   /// Requests that could not be read.
   uint64_t malformed = 0;
+  /// Closed to make room for another share.
+  uint64_t displaced = 0;
 };
 
 /// Listens on one address, on one thread of its own.

@@ -12,9 +12,13 @@ inline constexpr size_t max_large_transfer_bytes = size_t{512} << 20;
 /// A large upload or download gets one more millisecond for so many bytes.
 inline constexpr size_t slowest_transfer_bytes_per_ms = 32;
 
+/// Connections that a full server accepts to learn their shares, and how long each may be silent.
+inline constexpr size_t max_spare_connections = 64;
+inline constexpr int64_t spare_connection_ms = 2'000;
+
 /// Bounds of what clients may do to a server. Times are in milliseconds.
 struct server_limits {
-  /// Connections at the same time; one more is answered with 503 and closed.
+  /// Connections at the same time; one more displaces one of a larger share, or gets 503.
   size_t connections = 1'024;
   /// The request line and the headers of a request, in bytes; 431 beyond it.
   size_t header_bytes = 16 * 1'024;

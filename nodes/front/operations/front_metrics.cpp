@@ -31,6 +31,14 @@ caf::string_view scrape(caf::telemetry::collector::prometheus& collector, caf::a
                                 std::max(caf::make_timestamp(), collector.last_scrape()));
 }
 
+caf::telemetry::int_counter* overload_counter(caf::actor_system& system, std::string_view tenant,
+                                              bool is_anonymous) {
+  return system.metrics()
+    .counter_family("touchline", "front-limited-requests", {"callers", "tenant"},
+                    "Requests that a limit refused, by the share that sent them.", "1", true)
+    ->get_or_add({{"callers", is_anonymous ? "visitors" : "accounts"}, {"tenant", tenant}});
+}
+
 } // namespace
 
 front_metrics::counted& front_metrics::counted_of(std::string_view operation) {
@@ -65,6 +73,16 @@ void front_metrics::count(std::string_view operation, unsigned status, int64_t e
   requests->inc();
   constexpr double second_us = 1e6;
   x.durations->observe(static_cast<double>(elapsed_us) / second_us);
+}
+
+void front_metrics::count_overload(const actors::share_key& share) {
+  const std::lock_guard guard{counted_mutex_};
+  const bool is_named = share.kind != actors::share_kind::network
+                        && (overloaded_tenants_.size() < max_overloaded_tenants
+                            || overloaded_tenants_.contains(share.name));
+  if (is_named)
+    overloaded_tenants_.insert(share.name);
+  overload_counter(system_, is_named ? share.name : std::string{}, share.is_anonymous())->inc();
 }
 
 std::string families_with(std::string_view text, std::string_view prefix) {
@@ -120,6 +138,12 @@ void front_metrics::set_gauges(const guarded_client& client, const server_statis
   client.each([breakers](const std::string& context, const circuit_breaker& x) {
     breakers->get_or_add({{"context", context}})->value(static_cast<int64_t>(x.state()));
   });
+  // So that the family exists before the first refusal.
+  overload_counter(system_, "", true);
+  nodes::show_total(system_, "front-connections-displaced",
+                    "Client connections closed to make room for another share.", server.displaced);
+  nodes::show_total(system_, "front-streams-displaced",
+                    "Event streams closed to make room for another share.", events.displaced);
   nodes::show_gauge(system_, "front-connections", "Open client connections.", server.open);
   nodes::show_total(system_, "front-connections-accepted", "Client connections accepted.",
                     server.accepted);

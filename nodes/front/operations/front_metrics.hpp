@@ -2,6 +2,8 @@
 // Prometheus reads it.
 #pragma once
 
+#include "actors/runtime/fairness/share_key.hpp"
+
 #include <caf/fwd.hpp>
 #include <caf/telemetry/collector/prometheus.hpp>
 #include <caf/telemetry/counter.hpp>
@@ -11,6 +13,7 @@
 #include <functional>
 #include <map>
 #include <mutex>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -19,6 +22,9 @@ namespace touchline::front {
 class guarded_client;
 struct event_statistics;
 struct server_statistics;
+
+/// Tenants whose refused requests have their own series. Further ones are counted without a name.
+inline constexpr size_t max_overloaded_tenants = 500;
 
 /// The families of a text in Prometheus' format whose names begin with `prefix`.
 std::string families_with(std::string_view text, std::string_view prefix);
@@ -37,6 +43,9 @@ public:
 
   /// One request: the name of the message that it stood for, or of what else was asked.
   void count(std::string_view operation, unsigned status, int64_t elapsed_us);
+
+  /// One request that a limit has refused.
+  void count_overload(const actors::share_key& share);
 
   /// The whole registry in Prometheus' text format, with the states of the breakers (0 closed, 1
   /// open, 2 half-open), of the server and of the streams as they are now. Beside a node: its
@@ -62,6 +71,7 @@ private:
   caf::actor_system* node_;
   std::mutex counted_mutex_;
   std::map<std::string, counted, std::less<>> counted_;
+  std::set<std::string> overloaded_tenants_;
   std::mutex mutex_;
   caf::telemetry::collector::prometheus collector_;
   caf::telemetry::collector::prometheus node_collector_;

@@ -6,6 +6,7 @@
 #include "nodes/application/installed_queries.hpp"
 #include "nodes/front/api/message_body.hpp"
 #include "nodes/front/dispatch/gateway_hooks.hpp"
+#include "nodes/front/dispatch/request_share.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/queries/gateway_query.hpp"
 
@@ -53,8 +54,8 @@ void dispatch_query(gateway& services, gateway_hooks& hooks, const shared_exchan
       return then(reply);
     hooks.filter_answer(x, reply, then);
   };
-  hooks.when_readable(x, [&services, &info, run] {
-    services.queries.post(nodes::find_query(info.number)->pool.name, run);
+  hooks.when_readable(x, [&services, &info, x, run] {
+    services.queries.post(nodes::find_query(info.number)->pool.name, run, x->request.share);
   });
 }
 
@@ -69,6 +70,7 @@ void dispatch_program_query(gateway& services, gateway_hooks& hooks, program_que
                 false);
   const auto x = begin_program_query(services, *info, done);
   x->request.peer = std::move(asked.peer);
+  x->request.share = share_of_account(asked.who.account());
   if (services.around.is_held_back())
     return x->refuse(wrong(UNAVAILABLE, records_unavailable()));
   if (const auto why = parse_program_query(asked.body, *x))

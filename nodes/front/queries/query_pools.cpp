@@ -20,7 +20,7 @@ query_pools::query_pools(int64_t max_wait_ms) : max_wait_{max_wait_ms} {
   workers_.try_emplace(usual.name, usual.max_waiting, usual.threads);
 }
 
-void query_pools::post(std::string_view pool, const job& run) {
+void query_pools::post(std::string_view pool, const job& run, const actors::share_key& share) {
   const auto begin = [this, run, deadline = std::chrono::steady_clock::now() + max_wait_] {
     if (is_closed_)
       return run(wrong(UNAVAILABLE, server_stopping()));
@@ -29,7 +29,7 @@ void query_pools::post(std::string_view pool, const job& run) {
     ++expired_;
     run(wrong(OVERLOADED, server_busy()));
   };
-  if (!worker_of(pool).post(begin))
+  if (!worker_of(pool).post(begin, share))
     run(is_closed_ ? wrong(UNAVAILABLE, server_stopping()) : wrong(OVERLOADED, server_busy()));
 }
 

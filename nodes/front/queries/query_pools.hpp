@@ -28,7 +28,7 @@ public:
   explicit query_pools(int64_t max_wait_ms = max_query_wait_ms);
 
   /// Calls `run` once: on the pool, or at once if its queue is full.
-  void post(std::string_view pool, const job& run);
+  void post(std::string_view pool, const job& run, const actors::share_key& share = {});
 
   /// The worker of a pool that a query uses, for other jobs that must share its threads.
   worker& worker_of(std::string_view pool);

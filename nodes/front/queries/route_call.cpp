@@ -32,10 +32,10 @@ public:
 
   /// Queues the route's function or, once the response has begun, the next chunk.
   void post() {
-    services_.queries.post(
-      declared_.options.pool.name,
-      std::bind_front(&route_call::run, shared_from_this(),
-                      std::make_shared<gateway_query>(services_, hooks_, *x_)));
+    services_.queries.post(declared_.options.pool.name,
+                           std::bind_front(&route_call::run, shared_from_this(),
+                                           std::make_shared<gateway_query>(services_, hooks_, *x_)),
+                           x_->request.share);
   }
 
 private:

@@ -22,10 +22,10 @@ void open_stream(gateway& services, gateway_hooks& hooks, event_hub& events, exc
     head.stream = [](const std::shared_ptr<response_stream>&) {};
     return x.respond(std::move(head));
   }
-  auto stream
-    = events.open(services.caller_of(x, gatekeeper::token_of(x.request)),
-                  {*x.holder, grant_source_of(services, hooks, x), !asked->is_event_source},
-                  std::move(asked->filter), std::move(asked->from));
+  auto stream = events.open(
+    services.caller_of(x, gatekeeper::token_of(x.request)),
+    {*x.holder, grant_source_of(services, hooks, x), !asked->is_event_source, x.request.share},
+    std::move(asked->filter), std::move(asked->from));
   if (!stream)
     return x.refuse(stream.error());
   x.respond(std::move(*stream));

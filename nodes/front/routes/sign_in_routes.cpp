@@ -59,7 +59,7 @@ public:
       if (accounts.empty())
         accounts.emplace_back().set_account(decoy_account(request.user));
       auto job = [this, x, request, accounts] { answer_attempt(x, request, accounts); };
-      if (!services_.account_worker.post(std::move(job)))
+      if (!services_.account_worker.post(std::move(job), x->request.share))
         x->refuse(wrong(OVERLOADED, server_busy()));
     });
   }
@@ -129,11 +129,11 @@ private:
     // A refusal takes as long as if the address had the most accounts that are tried.
     const auto each = (std::chrono::steady_clock::now() - began) / std::ssize(accounts);
     const auto due = began + each * static_cast<int64_t>(max_accounts_per_sign_in);
-    const bool is_queued = pauses_.post([x, due, why = outcome.refused] {
+    const auto hold_back = [x, due, why = outcome.refused] {
       std::this_thread::sleep_until(std::min(due, x->began + longest_refusal));
       x->respond(response_of(why));
-    });
-    if (!is_queued)
+    };
+    if (!pauses_.post(hold_back, x->request.share))
       x->refuse(wrong(OVERLOADED, server_busy()));
   }
 

@@ -242,7 +242,7 @@ void subscription_routes::post_pull(const shared_exchange& x, bool may_wait) {
     nodes::show_gauge(services_.access.system(), "front-pulls-waiting",
                       "Requests that wait for a subscription's next events.", waiting_.size());
   };
-  if (!reader_.post(job))
+  if (!reader_.post(job, x->request.share))
     x->refuse(wrong(OVERLOADED, server_busy()));
 }
 
@@ -279,8 +279,8 @@ tl::expected<void, problem> subscription_routes::pull(const shared_exchange& x, 
       post_pull(x, false);
     });
   };
-  waiting_.add(query->feed, after, services_.time.steady_ms() + static_cast<int64_t>(wait_ms),
-               resume);
+  waiting_.add(x->request.share, query->feed, after,
+               services_.time.steady_ms() + static_cast<int64_t>(wait_ms), resume);
   return {};
 }
 

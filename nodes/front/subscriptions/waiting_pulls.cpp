@@ -16,14 +16,15 @@ constexpr std::chrono::milliseconds pull_poll_interval{200};
 
 } // namespace
 
-void waiting_pulls::add(std::string feed, uint64_t position, int64_t until_ms,
-                        std::function<void()> resume) {
+void waiting_pulls::add(const actors::share_key& share, std::string feed, uint64_t position,
+                        int64_t until_ms, std::function<void()> resume) {
   std::unique_lock guard{mutex_};
-  if (is_closed_ || waiting_.size() >= max_waiting_pulls) {
+  if (is_closed_ || !shares_.has_room(share, max_waiting_pulls)) {
     guard.unlock();
     return resume();
   }
-  waiting_.push_back({std::move(feed), position, until_ms, std::move(resume)});
+  shares_.add(share);
+  waiting_.push_back({share, std::move(feed), position, until_ms, std::move(resume)});
   if (!thread_)
     thread_.emplace(pull_poll_interval, [this] { poll(); });
 }
@@ -60,6 +61,8 @@ void waiting_pulls::poll() {
   const std::vector<waiting_pull> due{std::make_move_iterator(first),
                                       std::make_move_iterator(waiting_.end())};
   waiting_.erase(first, waiting_.end());
+  for (const auto& x : due)
+    shares_.remove(x.share);
   guard.unlock();
   for (const auto& x : due)
     x.resume();

@@ -14,7 +14,7 @@
 
 namespace touchline::front {
 
-/// Requests that wait at one gateway. A further one is answered at once.
+/// Requests of one share that wait at one gateway. A further one is answered at once.
 inline constexpr size_t max_waiting_pulls = 1'000;
 
 /// Thread safe. Its thread starts with the first request, and reads each feed's end once a poll.
@@ -25,7 +25,8 @@ public:
 
   /// Calls `resume` once: when the feed is longer than `position`, at `until_ms` on the steady
   /// clock, or when the gateway stops. `resume` must not block.
-  void add(std::string feed, uint64_t position, int64_t until_ms, std::function<void()> resume);
+  void add(const actors::share_key& share, std::string feed, uint64_t position, int64_t until_ms,
+           std::function<void()> resume);
 
   /// Resumes all requests, and holds no more.
   void close();
@@ -34,6 +35,7 @@ public:
 
 private:
   struct waiting_pull {
+    actors::share_key share;
     std::string feed;
     uint64_t position = 0;
     int64_t until_ms = 0;
@@ -45,6 +47,7 @@ private:
   gateway& services_;
   std::mutex mutex_;
   std::vector<waiting_pull> waiting_;
+  actors::share_counts shares_;
   bool is_closed_ = false;
   std::optional<nodes::periodic_thread> thread_;
 };

@@ -122,7 +122,8 @@ private:
   }
 
   bool post(const std::string& key, const request& asked) {
-    return queue_at(asked.level).jobs.post([this, key, asked] { run(key, asked); });
+    const auto share = runtime_.tenants.visitors_of(policy().tenant_of(asked.address));
+    return queue_at(asked.level).jobs.post([this, key, asked] { run(key, asked); }, share);
   }
 
   std::vector<callback> take_callers(const std::string& key, consistency level) {

@@ -20,9 +20,13 @@ bool lookup_source::depend_on(const std::string& address) {
 
 read_result lookup_source::ask_entity(uint32_t number, read_client::shared_message read) {
   const auto& info = *catalogue_data::find(number);
-  if (const auto address = catalogue_data::first_address_of(info, *read))
+  const auto address = catalogue_data::first_address_of(info, *read);
+  if (address)
     depend_on(*address);
-  return runtime_.reader.wait_for(info, std::move(read), level_);
+  auto out = runtime_.reader.wait_for(info, std::move(read), level_);
+  if (address && out.reply.ok() && out.reply.position > 0)
+    runtime_.tenants.note(policy().tenant_of(*address));
+  return out;
 }
 
 bool lookup_source::prepare_stream(const std::string& address) {

@@ -68,7 +68,7 @@ webhook_routes::webhook_routes(route_list& routes, gateway& services, webhook_se
     return on_worker(who, [this, handle](const exchange& x) { return serve(x, handle); });
   };
   const auto start_test = [this](const shared_exchange& x) {
-    if (!sender_.start_test([this, x] { x->respond(serve(*x, &self::test)); }))
+    if (!sender_.start_test([this, x] { x->respond(serve(*x, &self::test)); }, x->request.share))
       x->refuse(wrong(OVERLOADED, server_busy()));
   };
   const auto one = json_schema::webhook_schema();

@@ -72,12 +72,15 @@ void webhook_sender::start_batches() {
   waiting_ = waiting;
 }
 
-bool webhook_sender::start_test(std::function<void()> job) {
+bool webhook_sender::start_test(std::function<void()> job, const actors::share_key& share) {
   const std::lock_guard guard{tests_mutex_};
-  tests_.remove_if(has_finished<void>);
-  if (shared_.is_closing || tests_.size() >= max_webhook_tests)
+  tests_.remove_if([](const auto& x) { return has_finished(x.second); });
+  actors::share_counts running;
+  for (const auto& x : tests_)
+    running.add(x.first);
+  if (shared_.is_closing || !running.has_room(share, max_webhook_tests))
     return false;
-  tests_.push_back(std::async(std::launch::async, std::move(job)));
+  tests_.emplace_back(share, std::async(std::launch::async, std::move(job)));
   return true;
 }
 

@@ -21,7 +21,7 @@ namespace touchline::front {
 inline constexpr size_t max_webhook_batches = 128;
 inline constexpr size_t max_feed_webhook_batches = 32;
 
-/// The test calls that a gateway makes at the same time. A further one is refused.
+/// The test calls that a gateway makes at once for one share. A further one is refused.
 inline constexpr size_t max_webhook_tests = 16;
 
 /// Thread safe. While no host is allowed, it has no thread and follows nothing.
@@ -36,7 +36,7 @@ public:
   webhook_services& services() noexcept { return shared_; }
 
   /// Runs a test call on a thread of its own. False if too many are running.
-  bool start_test(std::function<void()> job);
+  bool start_test(std::function<void()> job, const actors::share_key& share);
 
   void show_metrics(caf::actor_system& system) const;
 
@@ -60,7 +60,7 @@ private:
   std::atomic<uint64_t> running_ = 0;
   std::atomic<uint64_t> waiting_ = 0;
   std::mutex tests_mutex_;
-  std::list<std::future<void>> tests_;
+  std::list<std::pair<actors::share_key, std::future<void>>> tests_;
   std::optional<nodes::periodic_thread> thread_;
 };
 

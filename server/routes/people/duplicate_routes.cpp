@@ -57,9 +57,9 @@ void warn_of_duplicates(league_services& services, const shared_exchange& x, con
                                 "merge the records.");
     then();
   };
-  services.base.queries.post(query_pool{}.name, [check, unchecked](const auto& refused) {
-    refused ? unchecked() : check();
-  });
+  services.base.queries.post(
+    query_pool{}.name, [check, unchecked](const auto& refused) { refused ? unchecked() : check(); },
+    x->request.share);
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 

@@ -93,7 +93,7 @@ std::size_t league_directory::size() const {
 
 void league_directory::find_public_league(consistency level, const std::string& first,
                                           const std::function<void(bool)>& done) {
-  runtime_.queries.post(query_pool{}.name, [this, level, first, done](const auto& refused) {
+  const auto search = [this, level, first, done](const auto& refused) {
     if (refused)
       return done(has_public_league_);
     directory_reader leagues{*this, level, {}};
@@ -108,7 +108,8 @@ void league_directory::find_public_league(consistency level, const std::string& 
       return done(has_public_league_);
     has_public_league_ = is_found;
     done(is_found);
-  });
+  };
+  runtime_.queries.post(query_pool{}.name, search, runtime_.tenants.visitors_of(first));
 }
 
 directory_reader::directory_reader(league_directory& from, consistency level, const Grant& who)

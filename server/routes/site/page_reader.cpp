@@ -75,7 +75,7 @@ private:
           done(refused ? tl::unexpected{*refused}
                        : search_leagues(services.directory, level, request, {}));
         };
-        services.base.queries.post(search_pool.name, run);
+        services.base.queries.post(search_pool.name, run, {actors::share_kind::visitors});
       })
       .get();
   }

@@ -29,6 +29,15 @@ BOOST_FIXTURE_TEST_CASE(all_who_ask_the_same_have_one_turn, askers) {
   BOOST_TEST(next().callers == std::vector{4}, boost::test_tools::per_element());
 }
 
+BOOST_FIXTURE_TEST_CASE(a_league_with_a_full_line_delays_another_by_one_turn, askers) {
+  for (size_t i = 0; i < max_waiting_forecasts; ++i)
+    BOOST_TEST(ask(std::to_string(i)));
+  int caller = 0;
+  BOOST_TEST(add("quiet", false, caller, {touchline::actors::share_kind::visitors, "quiet"}));
+  BOOST_TEST(next().question == "0");
+  BOOST_TEST(next().question == "quiet");
+}
+
 BOOST_FIXTURE_TEST_CASE(plain_forecasts_and_others_take_turns, askers) {
   for (const auto* question : {"a", "b", "c", "plain 1", "plain 2"})
     BOOST_TEST(ask(question));

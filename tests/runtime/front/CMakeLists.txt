@@ -13,6 +13,9 @@ touchline_tests(front_scale_tests
   NEEDS touchline
   LABELS front)
 
+# How tenants share queues and limits.
+touchline_tests(front_share_tests TESTS fair_shares_test LINKS touchline_front LABELS front)
+
 # An application other than the league, which needs a process of its own.
 touchline_catalogue(locker_messages locker.proto)
 touchline_test(front_any_application_test SOURCES any_application_test.cpp application_routes_test.cpp queries_test.cpp
@@ -23,5 +26,6 @@ touchline_test(front_fuzzed_test SOURCES front_fuzzed_test.cpp ${PROJECT_SOURCE_
   LINKS touchline_installed_league touchline_http_client touchline_fuzz_parts LABELS front)
 touchline_joined(front_fuzzed_test)
 
+touchline_node_test(busy_league_test busy_league_test.mjs LABELS front)
 touchline_node_test(cluster_lists_test cluster_lists_test.mjs LABELS cluster)
 touchline_node_test(entity_inspection_test entity_inspection_test.mjs LABELS front)
