@@ -2,14 +2,12 @@
 
 #include "nodes/application/installed_application.hpp"
 #include "nodes/configuration/nearest_name.hpp"
-#include "nodes/configuration/program_extension.hpp"
 #include "text/program_name.hpp"
 
 #include <algorithm>
 #include <array>
 #include <cctype>
 #include <cstdlib>
-#include <iterator>
 #include <string_view>
 
 #include <unistd.h>
@@ -51,15 +49,6 @@ std::string variable_of_setting(const std::string& key) {
   std::ranges::transform(out, out.begin(), [](unsigned char x) {
     return std::isalnum(x) != 0 ? static_cast<char>(std::toupper(x)) : '_';
   });
-  return out;
-}
-
-std::vector<std::string> named_sections() {
-  std::vector<std::string> out{"cluster", "front", "backup"};
-  if (!installed_application().settings.empty())
-    out.emplace_back("effects");
-  std::ranges::move(extension<program_extension>().sections(), std::back_inserter(out));
-  out.emplace_back("caf");
   return out;
 }
 

@@ -1,7 +1,6 @@
 #include "nodes/configuration/settings_file.hpp"
 
 #include "actors/runtime/runtime.hpp"
-#include "nodes/configuration/configuration.hpp"
 #include "text/text_encoding.hpp"
 
 #include <caf/actor_system_config.hpp>
@@ -104,10 +103,6 @@ tl::expected<std::string, mistake> bytes_of(const std::filesystem::path& file) {
   return std::move(plain->text);
 }
 
-bool is_unknown_variable(const mistake& x) {
-  return !x.variable.empty() && x.key == x.variable;
-}
-
 /// A value that cannot be parsed stays a text, which its reader then refuses.
 caf::config_value parse_variable(const std::string& text, setting_form form) {
   if (form == setting_form::list_of_texts && !text.starts_with('[')) {
@@ -141,31 +136,6 @@ std::string problem_in(const std::filesystem::path& file, const mistake& what) {
   if (file.empty() && file_in_environment().empty())
     return what.text;
   return "In the configuration " + located(file, what);
-}
-
-tl::expected<settings_file, mistake> settings_file::read(const std::filesystem::path& file) {
-  if (file.empty() && !is_configured_by_environment())
-    return tl::unexpected{mistake{0, "",
-                                  "There is no configuration. Name a file with --config or in "
-                                    + variable_of_setting("config")
-                                    + ", or put the settings in the environment."}};
-  actors::register_message_types();
-  const auto path = file.empty() ? file_in_environment() : file;
-  auto result = path.empty() ? settings_file{} : read_without_environment(path);
-  if (!result)
-    return result;
-  result->variables_ = settings_environment::of_process();
-  if (result->variables_.names().empty())
-    return result;
-  for (const auto& section : named_sections())
-    if (result->variables_.has_section(section))
-      result->settings_.emplace(section, caf::settings{});
-  // Only its reader can tell whether a section's variables are settings, so a trial comes first.
-  auto trial = *result;
-  read_configuration(trial);
-  result->settings_ = trial.settings_;
-  std::ranges::copy_if(trial.mistakes_, std::back_inserter(result->mistakes_), is_unknown_variable);
-  return result;
 }
 
 tl::expected<settings_file, mistake> settings_file::read_without_environment(
@@ -225,7 +195,7 @@ bool settings_file::sets(const std::string& key) const {
 
 void settings_file::print_ignored_variables() const {
   for (const auto& x : mistakes_)
-    if (x.warning && is_unknown_variable(x))
+    if (x.warning && !x.variable.empty() && x.key == x.variable)
       std::cerr << "Warning: " << located(path_, x) << '\n';
 }
 
