@@ -19,6 +19,9 @@ const linesOf = (section, pattern) => manual.take('containers.md', section, patt
 const image = new UnpackedImage();
 let service, server, proxy, authorised;
 
+// Compose prefers the environment to .env, and a CI machine may set these names.
+for (const name of ['IMAGE', 'DOMAIN']) delete process.env[name];
+
 const inWork = { cwd: work, encoding: 'utf8' };
 const readCompose = () => spawnSync(path.join(tools, 'docker-compose'), ['config', '--format', 'json'], inWork);
 const visit = (url, ...options) =>

@@ -8,6 +8,8 @@ import { after } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 
 assert.ok(process.env.TOUCHLINE_OWN_NETWORK, 'run this test with tests/system/packaging/own_network');
+// A server that inherited this variable would warn that it is not a known setting.
+delete process.env.TOUCHLINE_OWN_NETWORK;
 
 export const work = fs.mkdtempSync(path.join(os.tmpdir(), 'touchline-roots-'));
 const running = new Set();
