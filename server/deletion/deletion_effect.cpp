@@ -2,10 +2,12 @@
 
 #include "actors/league/league_deletion/league_deletion.hpp"
 #include "actors/league/pyramid/league_description.hpp"
+#include "messages/league/administration/sign_up.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/access/tenant_deletion.hpp"
 #include "nodes/erasure/node_purge.hpp"
+#include "server/deletion/unused_league.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -76,6 +78,41 @@ tl::expected<void, refusal> do_stage(const LeagueDeletion& request, league_acces
   return {};
 }
 
+/// Takes an expired league as far as ERASING_DATA, or ends its deletion because it has been used.
+tl::expected<LeagueDeletion, refusal> advance_expiry(tl::expected<LeagueDeletion, refusal> request,
+                                                     league_access& access, actors::client& client,
+                                                     const std::string& pyramid) {
+  while (request && request->only_if_unused() && request->stage() != ERASING_DATA) {
+    const auto is_used = request->stage() == GRACE_PERIOD
+                           ? is_league_used(access, client, pyramid)
+                           : close_unused_league(access, client, pyramid).map(std::logical_not{});
+    if (!is_used)
+      return tl::unexpected{is_used.error()};
+    if (*is_used)
+      spdlog::info("keeping the expired league {}, because it has been used", pyramid);
+    DeletionAdvance advance;
+    advance.set_pyramid(pyramid);
+    advance.set_completed(request->stage());
+    advance.add_keys(pyramid);
+    advance.set_keep(*is_used);
+    request = ask_entity<LeagueDeletion>(client, std::move(advance));
+  }
+  return request;
+}
+
+/// Makes room for other sign-ups. During an upgrade from 0.3.0, no league has signed up.
+tl::expected<void, refusal> release_sign_ups(const LeagueDeletion& request,
+                                             actors::client& client) {
+  for (const auto& key : request.keys()) {
+    SignUpRelease release;
+    release.set_pyramid(key);
+    const auto done = ask_entity<google::protobuf::Empty>(client, std::move(release));
+    if (!done && done.error().code != NOT_FOUND && done.error().code != UNSUPPORTED)
+      return tl::unexpected{done.error()};
+  }
+  return {};
+}
+
 } // namespace
 
 tl::expected<bool, refusal> run_deletion(const task_host& host, const std::string& pyramid,
@@ -104,11 +141,15 @@ tl::expected<bool, refusal> run_deletion(const task_host& host, const std::strin
   if (!access)
     return tl::unexpected{access.error()};
   spdlog::info("deleting the league {}", pyramid);
-  if (request->stage() == GRACE_PERIOD)
+  if (request->only_if_unused())
+    request = advance_expiry(std::move(request), **access, client, pyramid);
+  else if (request->stage() == GRACE_PERIOD)
     request = end_grace_period(client, pyramid);
   DeletionAdvance advance;
   advance.set_pyramid(pyramid);
   while (request && (request->stage() == CLOSING_KEYS || request->stage() == ERASING_DATA)) {
+    if (const auto released = release_sign_ups(*request, client); !released)
+      return tl::unexpected{released.error()};
     advance.set_completed(request->stage());
     request = do_stage(*request, **access, stop).and_then([&] {
       return ask_entity<LeagueDeletion>(client, advance);

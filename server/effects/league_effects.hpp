@@ -5,8 +5,7 @@
 
 namespace touchline::nodes {
 
-/// Adds deletion.run, retention.run and mail.send, which runs only on nodes that have a section
-/// `mail` in their configuration.
+/// Those that send email run only on nodes that have a section `mail` in their configuration.
 void add_effects(application& app);
 
 /// See `program_extension::start_services`.

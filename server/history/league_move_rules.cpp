@@ -3,6 +3,7 @@
 #include "actors/league/league_deletion/league_deletion.hpp"
 #include "actors/league/mail_manager/mail_manager.hpp"
 #include "actors/league/pyramid/league_description.hpp"
+#include "actors/league/sign_up/sign_up_register.hpp"
 #include "messages/league/administration/league_deletion.hpp"
 #include "messages/league/privacy/rules_lease.hpp"
 #include "messages/league/pyramid.hpp"
@@ -69,7 +70,8 @@ std::string deletion_cancelled_text(const std::string& key) {
 nodes::restore_amendment amend_deletion(const std::string& address, LeagueDeletion request,
                                         const nodes::restore_circumstances& how) {
   const auto key = address.substr(address.find('/') + 1);
-  if (std::ranges::count(how.replaced, key) > 0)
+  if (std::ranges::count(how.replaced, key) > 0
+      || (request.only_if_unused() && request.stage() == GRACE_PERIOD))
     return {address, {LeagueDeletion{}.SerializeAsString()}, deletion_cancelled_text(key)};
   if (request.stage() != GRACE_PERIOD)
     return {address,
@@ -85,6 +87,20 @@ nodes::restore_amendment amend_deletion(const std::string& address, LeagueDeleti
             + nodes::time_text(request.due_ms())
             + " UTC. To keep the league, start the server and enter `send deletion.cancel pyramid="
             + key + "` in the shell."};
+}
+
+/// A league may have been used after the backup, so an earlier warning no longer counts.
+std::vector<std::string> withdrawn_warnings(const actors::SignUpRegisterState& all) {
+  std::vector<std::string> events;
+  for (const auto& x : all.leagues()) {
+    if (x.expires_ms() == 0)
+      continue;
+    actors::SignUpRegisterEvent event;
+    *event.mutable_stored() = x;
+    event.mutable_stored()->clear_expires_ms();
+    events.push_back(event.SerializeAsString());
+  }
+  return events;
 }
 
 std::string held_mail_text(const std::string& address, const actors::MailManagerState& mail) {
@@ -206,6 +222,13 @@ public:
         restored, actors::mail_manager::kind, [&](const auto& address, const auto& mail) {
           if (auto events = arrival_events(mail, how.now_ms); !events.empty())
             out.push_back({address, std::move(events), held_mail_text(address, mail)});
+        });
+    if (done)
+      done = visit_states<actors::SignUpRegisterState>(
+        restored, actors::sign_up_register::kind, [&](const auto& address, const auto& all) {
+          if (auto events = withdrawn_warnings(all); !events.empty())
+            out.push_back({address, std::move(events),
+                           "Unused leagues will be warned again before they are deleted."});
         });
     return done.map([&out] { return std::move(out); });
   }

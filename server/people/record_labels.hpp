@@ -29,7 +29,8 @@ inline constexpr auto record_topics = std::to_array<export_label>({
   {"Club ClubUpdate InfoClubTeams", field_name{"person.topic-club", "Work as a club official"}},
   {"AccountActivate AccountCreate AccountDelete AccountDetails AccountInvite "
    "AccountLosePassword AccountRights AccountSetMail AccountSetPassword AccountUnlock "
-   "AccountUpdate EmailIndexEvent EmailIndexLink InfoAccountDeleted OperatorAppointed",
+   "AccountUpdate EmailIndexEvent EmailIndexLink InfoAccountDeleted OperatorAppointed "
+   "AccountSignUp SignUp SignUpConfirm",
    field_name{"person.topic-account", "Account"}},
   {"Grant LateAnswer Origin TokenIssue TokenRevoke",
    field_name{"person.topic-sign-in", "Sign-ins"}},
@@ -167,6 +168,6 @@ inline constexpr std::string_view unshown_fields
     "queue_ms referee removed replacement Reported.away request requested_by revision "
     "searches_accounts squad_min stage Subscription.position tenant time_zone "
     "to_account to_administrators to_clubs token transfer unlinked unlisted webhook "
-    "WebhookPaused.feed WebhookPaused.pause";
+    "WebhookPaused.feed WebhookPaused.pause attempt only_if_unused";
 
 } // namespace touchline::people

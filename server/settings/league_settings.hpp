@@ -4,6 +4,7 @@
 #include "messages/league/values.hpp"
 #include "nodes/configuration/configuration.hpp"
 #include "nodes/configuration/program_extension.hpp"
+#include "server/settings/hosting_settings.hpp"
 #include "server/settings/mail_settings.hpp"
 
 #include <cstdint>
@@ -39,10 +40,14 @@ struct league_settings {
   LeagueRules rules = default_rules();
   /// The mail server; nothing when no email is sent.
   std::optional<mail_settings> mail;
+  hosting_settings hosting;
 };
 
 /// The league's settings in a configuration, or the defaults if it was not read from a file.
 const league_settings& league_settings_of(const configuration& config);
+
+/// The same for a gateway, from `front_configuration::application`.
+const league_settings& league_settings_in(const std::any& application_settings);
 
 /// See `program_extension::read_settings` and `check_settings`.
 league_settings read_league_settings(settings_file& file, settings_section& node);

@@ -18,6 +18,7 @@ export const areaPages = {
   home: later(() => import('../home/home_page.js').then(x => x.HomePage)),
   search: later(() => import('../home/search_page.js').then(x => x.SearchPage)),
   notices: later(() => import('../notices/notices_page.js').then(x => x.NoticesPage)),
+  'sign-up': later(() => import('../sign_up/sign_up_page.js').then(x => x.SignUpPage)),
   privacy: LegalPage,
   legal: LegalPage,
   team: later(() => import('../team_page/address.js').then(x => x.TeamAddressPage)),

@@ -8,6 +8,7 @@ import { crest } from '../shared/league_pieces.js';
 import { amend, to } from '../shared/route.js';
 import { withoutSeason } from '../shared/words.js';
 import { readPages } from '../shared/paged_read.js';
+import { signUpOffer } from '../sign_up/offer.js';
 import { texts } from './texts/search.js';
 
 const typingPauseMs = 250;
@@ -139,6 +140,6 @@ export class SearchPage extends Component {
       this.query = this.typed = queryInAddress();
       this.pageCount = 1;
     }
-    return div({ class: 'middle' }, heading(texts.title), this.searchForm(), this.results());
+    return div({ class: 'middle' }, heading(texts.title), this.searchForm(), this.results(), signUpOffer());
   }
 }

@@ -2,6 +2,7 @@
 import { a, button, footer, p, span } from '../components/elements.js';
 import { language, languages, speak, texts } from '../components/language.js';
 import { to } from '../shared/route.js';
+import { signUpLink } from '../shared/start.js';
 import { isDark, toggleTheme } from './theme.js';
 
 /** @param {{scope: {site?: Api.Site, pyramid: string}}} properties */
@@ -27,6 +28,7 @@ export function Footer({ scope: { site, pyramid } }) {
       { class: 'footer-links' },
       site?.has_privacy_notice && a({ href: to('privacy', pyramid) }, words.privacy),
       site?.has_legal_notice && a({ href: to('legal', pyramid) }, words.legal),
+      signUpLink(),
       button({ type: 'button', class: 'link', onClick: toggleTheme }, isDark() ? words.light : words.dark),
       span({ class: 'languages', role: 'group', 'aria-label': words.language }, languages().map(choice))
     )

@@ -48,7 +48,10 @@ export function currentScope() {
   if (where.season) lastCompetition = { league: where.league, season: where.season };
   const last = lastCompetition ? pyramidFor(lastCompetition) : '';
   const named = where.area === 'due' ? office?.ownLeague() : where.pyramid;
-  const pyramid = named || last || defaultLeague(office);
+  // Somebody who is creating their own league must not see another one's name and menus.
+  const own = where.area === 'office' && office?.ownLeague();
+  if (where.area === 'sign-up') lastCompetition = undefined;
+  const pyramid = where.area === 'sign-up' ? '' : named || own || last || defaultLeague(office);
   const entries = entriesOf(pyramid);
   setLeagueZone(entries.find(x => x.pyramid === pyramid)?.time_zone);
   const competition = pyramid === last ? lastCompetition : firstCompetition(entries, pyramid);

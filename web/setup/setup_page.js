@@ -12,7 +12,7 @@ import { LoadData } from '../imports/league_file.js';
 import { drawKey } from '../signed_in/outbox.js';
 import { texts as officeTexts } from '../signed_in/texts/office.js';
 import { unsaved } from '../signed_in/unsaved.js';
-import { go, toLeague } from '../shared/route.js';
+import { current, go, toLeague } from '../shared/route.js';
 import { DraftSummary, requestDraft } from './draft_summary.js';
 import { page, showFromTop } from '../signed_in/setup_pieces.js';
 import { keyed, noAnswers, planOf } from './setup_plan.js';
@@ -25,7 +25,7 @@ import { texts } from './texts/setup.js';
 const storageKey = () => `touchline.set-up.${holder()?.account}`;
 
 /** `drafted` has a ScheduleDraft and the defaults that were shown; `progress` is that of storing. */
-const fresh = () => ({ answers: noAnswers, drafted: null, progress: { attempt: drawKey() } });
+const fresh = (name = '') => ({ answers: { ...noAnswers, name }, drafted: null, progress: { attempt: drawKey() } });
 
 function restored() {
   try {
@@ -50,7 +50,7 @@ function remember(work) {
 class Setup extends Component {
   constructor(properties) {
     super(properties);
-    this.work = restored() ?? fresh();
+    this.work = restored() ?? fresh(current().query.get('name') ?? '');
     this.isKept = true;
     this.state = { busy: '', wrong: '', created: null };
   }

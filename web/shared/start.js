@@ -1,6 +1,7 @@
 // Where the site opens: addresses that name no page lead to the one that suits the visitor.
 import { a, div } from '../components/elements.js';
 import { holder } from '../components/account.js';
+import { read } from '../components/data.js';
 import { texts } from '../components/language.js';
 import { empty, heading, instead } from '../components/pieces.js';
 import { loadingPage } from './lazy.js';
@@ -20,6 +21,10 @@ export function notePage(address, hasAsked) {
   beforeSignIn = { address, hasAsked };
   isSigningIn = false;
 }
+
+/** @param {string} [kind] Its class. Nothing unless visitors can create leagues. */
+export const signUpLink = kind =>
+  !holder() && read('/v1/first-account').data?.sign_up && a({ class: kind, href: '#/sign-up' }, texts.frame.signUp);
 
 export function afterSignIn() {
   isSigningIn = true;
@@ -73,7 +78,8 @@ function workPage(entries, office) {
   if (roles.hasClub || roles.referees) return to('due');
   const managed = entries.filter(x => office.isOfficial(office.me(), x.league));
   const first = firstCompetition(managed, usualLeague(managed));
-  return first ? toLeague(first, 'weekend') : '';
+  if (first) return toLeague(first, 'weekend');
+  return !managed.length && office.isOfficial(office.me()) ? '#/office/new' : '';
 }
 
 /**
@@ -118,13 +124,13 @@ export function StartPage({ where, office }) {
   const key = where.league;
   const source = key ? readLeague(key) : readUsualLeagues();
   const missing = instead(source, words.theLeagues, 12);
-  if (missing) return div({}, heading('Touchline'), missing);
+  if (missing) return div({}, heading('Touchline'), missing, source.problem && signUpLink('button main'));
   const entries = source.data?.leagues ?? [];
   const address = key ? tableAddress(entries, key) : entries.length ? startAddress(entries, office) : '';
   if (address) queueMicrotask(() => replace(address));
   if (address !== '') return loadingPage();
   const create = a({ class: 'button main', href: '#/office/new' }, words.makeFirst);
-  const signIn = a({ class: 'button', href: '#/account' }, words.signIn);
+  const signIn = signUpLink('button main') || a({ class: 'button', href: '#/account' }, words.signIn);
   if (!key)
     return div(
       {},

@@ -64,6 +64,7 @@ export const english = {
     noLeagues: 'No leagues yet',
     noLeaguesHelp: 'Tables and fixtures will appear here once a league has been created.',
     makeFirst: 'Create a league',
+    signUp: 'Create your league',
     print: 'Print',
     share: 'Share',
     copied: 'Link copied.',

@@ -821,6 +821,7 @@ declare namespace Api {
     type FirstAccountState = {
         mail: boolean;
         open: boolean;
+        sign_up: boolean;
     };
     type Fixture = {
         abandoned_on: string;
@@ -1362,11 +1363,22 @@ declare namespace Api {
         replaced: Record<string, any> | null;
         team: string;
     };
+    type LeagueContact = {
+        account: string;
+        mail: string;
+        name: string;
+    };
     type LeagueDeletion = {
         due_ms: string | number;
         keys: string[];
+        only_if_unused: boolean;
         requested_by: string;
         stage: "NO_DELETION" | "GRACE_PERIOD" | "CLOSING_KEYS" | "ERASING_DATA";
+    };
+    type LeagueExpiry = {
+        expires_ms: string | number;
+        kept: boolean;
+        pyramid: string;
     };
     type LeagueHistory = {
         complete: boolean;
@@ -1386,11 +1398,24 @@ declare namespace Api {
         site: Site;
         time_zone: string;
     };
+    type LeagueHosting = {
+        quotas: LeagueQuotas;
+        signed_up_ms: string | number;
+        suspension: LeagueSuspension;
+    };
     type LeagueMatch = {
         before: Fixture;
         fixture: Fixture;
         league: string;
         season: string;
+    };
+    type LeagueQuotas = {
+        accounts: number;
+        competitions: number;
+        emails_per_day: number;
+        players: number;
+        storage_mb: number;
+        teams: number;
     };
     type LeagueRules = {
         disclosure: Disclosure;
@@ -1436,6 +1461,11 @@ declare namespace Api {
         teams: TeamStats[];
         top_scorers: TopScorer[];
     };
+    type LeagueSuspension = {
+        pyramid: string;
+        reason: string;
+        since_ms: string | number;
+    };
     type LeagueTable = {
         complete: boolean;
         fixtures: number;
@@ -1448,6 +1478,17 @@ declare namespace Api {
         rows: Standing[];
         season: string;
         tie_breaks: ("NOTHING" | "GOAL_DIFFERENCE" | "GOALS_FOR" | "WINS" | "AWAY_GOALS" | "AWAY_WINS" | "HEAD_TO_HEAD_POINTS" | "HEAD_TO_HEAD_GOAL_DIFFERENCE" | "HEAD_TO_HEAD_GOALS" | "HEAD_TO_HEAD_AWAY_GOALS" | "DRAWING_OF_LOTS" | "FEWER_GOALS_CONCEDED" | "GOAL_AVERAGE" | "FEWER_MATCHES" | "FAIR_PLAY")[];
+    };
+    type LeagueUsage = {
+        contact: LeagueContact;
+        defaults: LeagueQuotas;
+        hosting: LeagueHosting;
+        incomplete: boolean;
+        last_activity_ms: string | number;
+        name: string;
+        pyramid: string;
+        quotas: LeagueQuotas;
+        used: UsedAmounts;
     };
     type Leagues = {
         leagues: {
@@ -2100,8 +2141,10 @@ declare namespace Api {
     };
     type Rights = {
         has_cluster: boolean;
+        has_quotas: boolean;
         leagues: Rights_Entry[];
         public_reads: boolean;
+        suspension_reason: string;
     };
     type Rights_Entry = {
         pyramid: string;
@@ -2280,6 +2323,9 @@ declare namespace Api {
             account: string;
             name: string;
         }[];
+    };
+    type SignedUpLeagues = {
+        leagues: LeagueExpiry[];
     };
     type Site = {
         colour: string;
@@ -2530,6 +2576,18 @@ declare namespace Api {
         message: string;
         method: string;
         path: string;
+    };
+    type UsagePage = {
+        leagues: LeagueUsage[];
+        next: string;
+    };
+    type UsedAmounts = {
+        accounts: number;
+        competitions: number;
+        emails_today: number;
+        players: number;
+        storage_bytes: string | number;
+        teams: number;
     };
     type WebhookCall = {
         duration_ms: number;
@@ -3882,6 +3940,12 @@ declare namespace Api {
             request: Record<string, any>;
             reply: PersonExport;
         };
+        "PUT /v1/pyramids/{}/quotas": {
+            request: {
+                quotas: LeagueQuotas;
+            };
+            reply: LeagueHosting;
+        };
         "GET /v1/pyramids/{}/referees/{}/availability": {
             request: Record<string, any>;
             reply: Availability;
@@ -3997,9 +4061,29 @@ declare namespace Api {
             };
             reply: Changes;
         };
+        "DELETE /v1/pyramids/{}/suspension": {
+            request: {
+                reason: string;
+            };
+            reply: LeagueHosting;
+        };
+        "PUT /v1/pyramids/{}/suspension": {
+            request: {
+                reason: string;
+            };
+            reply: LeagueHosting;
+        };
+        "GET /v1/pyramids/{}/usage": {
+            request: Record<string, any>;
+            reply: LeagueUsage;
+        };
         "GET /v1/search": {
             request: Record<string, any>;
             reply: SearchResults;
+        };
+        "GET /v1/sign-ups": {
+            request: Record<string, any>;
+            reply: SignedUpLeagues;
         };
         "GET /v1/subscriptions": {
             request: Record<string, any>;
@@ -4040,6 +4124,10 @@ declare namespace Api {
         "POST /v1/tokens": {
             request: SignIn;
             reply: SignInResult;
+        };
+        "GET /v1/usage": {
+            request: Record<string, any>;
+            reply: UsagePage;
         };
         "GET /v1/webhooks": {
             request: Record<string, any>;

@@ -203,6 +203,23 @@ decided<event> league_accounts::decide(const state& now, const AccountCreate& me
   return with_mail(now, message.account(), identity::decide(now, message, head));
 }
 
+decided<event> league_accounts::decide(const state& now, const AccountSignUp& message,
+                                       const header& head) {
+  AccountCreate create;
+  create.set_account(message.account());
+  create.set_name(message.name());
+  create.set_role(LEAGUE_ADMINISTRATOR);
+  create.set_mail(message.mail());
+  create.set_language(message.language());
+  auto result = decide(now, create, head);
+  if (result) {
+    std::erase_if(result->messages, [](const auto& x) { return x.number == number_of<MailWrite>; });
+    result->reply.clear();
+    result->reply_type = nullptr;
+  }
+  return result;
+}
+
 decided<event> league_accounts::decide(const state& now, const AccountUpdate& message,
                                        const header& head) {
   return with_mail(now, message.account(), identity::decide(now, message, head));

@@ -5,6 +5,7 @@
 #include "actors/runtime/identity/identity.hpp"
 #include "messages/league/administration/joining.hpp"
 #include "messages/league/administration/mail.hpp"
+#include "messages/league/administration/sign_up.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/privacy/link_accounts.hpp"
@@ -21,7 +22,7 @@ struct league_accounts : identity {
                    AccountInvite, AccountUnlock, AccountActivate, AccountSetPassword,
                    AccountSetMail, AccountLosePassword, AccountChallenge, AccountGet, TokenIssue,
                    TokenRevoke, TokenCheck, InfoTeamCarried, InfoClubTeams, AccountDelete,
-                   EntityDelete, WebhookPaused>;
+                   EntityDelete, WebhookPaused, AccountSignUp>;
 
   using identity::decide;
 
@@ -52,6 +53,9 @@ struct league_accounts : identity {
   static decided<event> decide(const state&, const AccountCreate&, const header&);
   static decided<event> decide(const state&, const AccountUpdate&, const header&);
   static decided<event> decide(const state&, const AccountInvite&, const header&);
+
+  /// Like account.create, but the invitation is not emailed.
+  static decided<event> decide(const state&, const AccountSignUp&, const header&);
 
   /// As in `identity`, and the account's league is told.
   static decided<event> decide(const state&, const EntityDelete&, const header&);

@@ -7,13 +7,16 @@ namespace touchline::actors {
 decided<LeagueDeletion> league_deletion::decide(const state& present,
                                                 const DeletionSchedule& message,
                                                 const header& head) {
-  const auto is_earlier = present.stage() == GRACE_PERIOD && message.due_ms() < present.due_ms();
-  if (present.stage() != NO_DELETION && !is_earlier)
+  // A person's request takes precedence over an expiry.
+  const auto replaces = present.stage() == GRACE_PERIOD && !message.only_if_unused()
+                        && (present.only_if_unused() || message.due_ms() < present.due_ms());
+  if (present.stage() != NO_DELETION && !replaces)
     return decision<event>{};
   event scheduled;
   scheduled.set_stage(GRACE_PERIOD);
   scheduled.set_due_ms(message.due_ms());
   scheduled.set_requested_by(head.by.account);
+  scheduled.set_only_if_unused(message.only_if_unused());
   return decision<event>{}.record(std::move(scheduled));
 }
 
@@ -44,6 +47,8 @@ decided<LeagueDeletion> league_deletion::decide(const state& present,
   }
   if (message.completed() != present.stage() || !is_deletion_due(present, head.earliest_ms()))
     return refuse(CONFLICT, "The deletion of " + message.pyramid() + " has changed meanwhile.");
+  if (message.keep() && present.only_if_unused())
+    return decision<event>{}.answer_with(event{}).record({});
   auto next = present;
   if (present.stage() == GRACE_PERIOD) {
     next.set_stage(CLOSING_KEYS);

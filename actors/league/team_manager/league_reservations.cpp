@@ -5,6 +5,7 @@
 #include "actors/league/team_manager/team_index.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
+#include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <algorithm>
@@ -75,6 +76,9 @@ decided<TeamManagerEvent> reserve_league(const TeamManagerState& pyramid,
                       check_key("The attempt ID", message.attempt())})
     if (wrong)
       return refuse(INVALID_ARGUMENT, *wrong);
+  if (pyramid.held() && pyramid.seasons().empty() && pyramid.cups().empty()
+      && tenant_of_account(head.by.account) != pyramid_of(message.league()))
+    return refuse(ALREADY_EXISTS, league_phrases::key_taken(message.league()));
   if (auto taken = check_key_is_free(pyramid, message, head.time_ms))
     return tl::unexpected{*taken};
   TeamManagerEvent reserved;

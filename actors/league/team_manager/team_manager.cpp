@@ -1,5 +1,6 @@
 #include "actors/league/team_manager/team_manager.hpp"
 
+#include "actors/league/pyramid/league_phrases.hpp"
 #include "actors/league/revisions.hpp"
 #include "actors/league/task_replies.hpp"
 #include "actors/league/team_manager/divisions.hpp"
@@ -739,6 +740,23 @@ decided<event> team_manager::decide(const state& now, const LeagueReserve& messa
   return reserve_league(now, message, head);
 }
 
+decided<event> team_manager::decide(const state& present, const LeagueHold& hold, const header&) {
+  if (present.ByteSizeLong() > 0)
+    return refuse(ALREADY_EXISTS, league_phrases::key_taken(hold.pyramid()));
+  decision<event> result;
+  result.events.emplace_back().set_held(true);
+  return result;
+}
+
+decided<event> team_manager::decide(const state& present, const LeagueAbandon& abandon,
+                                    const header&) {
+  TeamManagerState unused;
+  unused.set_held(true);
+  if (present.SerializeAsString() != unused.SerializeAsString())
+    return refuse(CONFLICT, "The league " + abandon.pyramid() + " has been used.");
+  return decision<event>{}.delete_entity();
+}
+
 decided<event> team_manager::decide(const state& now, const InfoPlayerTransferredIn& message,
                                     const header&) {
   decision<event> result;
@@ -832,6 +850,9 @@ void team_manager::apply(state& now, const event& fact) {
       break;
     case event::kYouthMarked:
       store_youth_mark(fact.youth_marked(), now);
+      break;
+    case event::kHeld:
+      now.set_held(true);
       break;
     case event::kReserved:
       store_reservation(fact.reserved(), now);

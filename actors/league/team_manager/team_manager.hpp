@@ -7,6 +7,7 @@
 #include "actors/league/team_manager/team_room.hpp"
 #include "messages/league/administration/imports.hpp"
 #include "messages/league/administration/joining.hpp"
+#include "messages/league/administration/sign_up.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/competitions/cup_links.hpp"
@@ -30,7 +31,8 @@ struct team_manager {
                    InfoPlayerTransferredIn, InfoPlayerTransferredOut, InfoFixtureListGenerated,
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
                    TeamRetire, CarriedTeamList, TeamSurvey, DivisionConfigure, DivisionRecheck,
-                   EnteredCupList, LeagueSizeGet, NeighbourList, YouthMark, YouthGet, TeamMoveLink>;
+                   EnteredCupList, LeagueSizeGet, NeighbourList, YouthMark, YouthGet, TeamMoveLink,
+                   LeagueHold, LeagueAbandon>;
   using calls = message_list<SeasonConfigure>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
@@ -59,6 +61,12 @@ struct team_manager {
   /// Reserves the key of a new league. Refuses the key of a league that exists or that another
   /// attempt has reserved.
   static decided<event> decide(const state&, const LeagueReserve&, const header&);
+
+  /// Refuses a key under which anything is stored or reserved.
+  static decided<event> decide(const state&, const LeagueHold&, const header&);
+
+  /// CONFLICT if anything but the hold is stored.
+  static decided<event> decide(const state&, const LeagueAbandon&, const header&);
 
   /// Sets squad sizes and transfer windows for all leagues of the pyramid, and publishes
   /// info.leagueconfigured. Squads that exist stay as they are, and so does what the pyramid shows

@@ -49,6 +49,9 @@ public:
   /// Whether the route of a message is served with this configuration.
   virtual bool serves(const message_info& info, const front_configuration& config) const;
 
+  /// Whether visitors can sign up, for GET /v1/first-account.
+  virtual bool offers_sign_up(const front_configuration&) const { return false; }
+
   /// The filters of /v1/events besides `message`. The default is `entity`.
   virtual std::span<const event_parameter> event_parameters() const;
 

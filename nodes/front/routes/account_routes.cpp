@@ -2,8 +2,10 @@
 #include "nodes/front/routes/built_in_routes.hpp"
 
 #include "messages/runtime/text.hpp"
+#include "nodes/application/installed_application.hpp"
 #include "nodes/front/accounts/account_list.hpp"
 #include "nodes/front/accounts/credentials.hpp"
+#include "nodes/front/api/gateway_extension.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/json_response.hpp"
 
@@ -16,8 +18,10 @@ namespace json_schema {
 namespace {
 
 json first_account_state_schema() {
-  return object_of({{"open", flag()}, {"mail", flag("True if the server can send email.")}},
-                   {"mail"});
+  return object_of({{"open", flag()},
+                    {"mail", flag("True if the server can send email.")},
+                    {"sign_up", flag("True if visitors can sign up.")}},
+                   {"mail", "sign_up"});
 }
 
 } // namespace
@@ -41,6 +45,8 @@ void add_account_routes(route_list& routes, gateway& services, first_account& fi
     nlohmann::json out{{"open", *open}};
     if (services.config.sends_mail)
       out["mail"] = true;
+    if (nodes::extension<gateway_extension>().offers_sign_up(services.config))
+      out["sign_up"] = true;
     return json_response(out);
   };
   routes.add({"GET", "/v1/first-account", "first-account.get", permission::anyone,

@@ -4,6 +4,8 @@
 
 #include "messages/league/administration/league_deletion.hpp"
 #include "messages/league/administration/mail.hpp"
+#include "messages/league/administration/sign_up.hpp"
+#include "messages/league/clubs/teams.hpp"
 #include "messages/runtime/effects.hpp"
 #include "server/mail/mail_effect.hpp"
 #include "tests/support/actors/test_node.hpp"
@@ -159,3 +161,41 @@ BOOST_AUTO_TEST_CASE(interrupted_work_is_completed_while_an_upgrade_from_0_3_0_i
 }
 
 BOOST_AUTO_TEST_SUITE_END()
+
+BOOST_AUTO_TEST_CASE(an_expired_league_that_is_used_while_its_key_is_being_closed_is_opened_again) {
+  effects_node x;
+  const auto about = [](const std::string& key, const char* more = "") {
+    return "pyramid: '" + key + "' " + more;
+  };
+  const auto stage_of
+    = [&](const std::string& key) { return x.ask<DeletionGet>(about(key)).stage(); };
+  const auto expire = [&](const std::string& key) {
+    x.ask<SignUpStart>("attempt: '" + key + "' mail: 'sam@league.test' lifetime_ms: 3600000");
+    x.ask<SignUpConfirm>("attempt: '" + key + "' name: 'Sam' leagues: '" + key
+                         + "' terms { max_leagues: 3 leagues_per_email: 3 }");
+    BOOST_TEST(x.attempt<ExpiryReview>(about(key, "expired: true")).code == CONFLICT);
+    x.ask<ExpiryReview>(about(key, "expires_ms: 1"));
+    x.ask<ExpiryReview>(about(key, "expired: true"));
+    BOOST_TEST_REQUIRE(eventually([&] { return stage_of(key) == GRACE_PERIOD; }));
+    // The step that the effect takes when it has just found the league unused.
+    x.ask<DeletionAdvance>(about(key, "completed: GRACE_PERIOD keys: '") + key + "'");
+  };
+  for (const auto* key : {"reserves", "invites", "empty"})
+    expire(key);
+  x.invite("invites", "ann");
+  LeagueReserve reserve;
+  reserve.set_league("reserves");
+  reserve.set_attempt("a");
+  actors::client secretary{x.node->system(), x.node->runtime().routes(), x.node->runtime().time()};
+  secretary.speak_for({"reserves/league.admin", LEAGUE_ADMINISTRATOR, "program"});
+  BOOST_TEST_REQUIRE(secretary.ask("reserve", reserve).ok());
+
+  x.jobs.emplace(*x.node);
+  for (const auto* key : {"reserves", "invites", "empty"})
+    BOOST_TEST_REQUIRE(eventually([&] { return stage_of(key) == NO_DELETION; }));
+  BOOST_TEST(x.attempt<AccountGet>("account: 'empty/league.admin'").code == NOT_FOUND);
+  for (const std::string key : {"reserves", "invites"}) {
+    x.ask<AccountGet>("account: '" + key + "/league.admin'");
+    x.invite(key, "later");
+  }
+}

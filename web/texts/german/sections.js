@@ -4,6 +4,7 @@ import { home, notices, search } from './home.js';
 import { install } from './install.js';
 import { embed, match } from './match.js';
 import { parents } from './parents.js';
+import { signUp } from './sign_up.js';
 import { team } from './team.js';
 
-export const sections = { embed, home, install, match, notices, parents, search, team };
+export const sections = { embed, home, install, match, notices, parents, search, sign_up: signUp, team };

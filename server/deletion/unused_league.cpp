@@ -1,0 +1,83 @@
+#include "server/deletion/unused_league.hpp"
+
+#include "actors/league/sign_up/sign_up_register.hpp"
+#include "actors/runtime/partitions/storage_refusal.hpp"
+#include "messages/runtime/catalogue.hpp"
+#include "nodes/access/ask_entity.hpp"
+#include "nodes/access/tenant_deletion.hpp"
+#include "nodes/records/tenant_addresses.hpp"
+
+namespace touchline::nodes {
+
+namespace {
+
+constexpr int64_t unused_league_settle_ms = 10'000;
+
+/// Whether the league has an entity that its sign-up did not create.
+tl::expected<bool, refusal> has_own_entities(const league_access& access, actors::client& client,
+                                             const std::string& pyramid) {
+  const auto addresses = addresses_of_tenant(access.store(), pyramid);
+  if (!addresses)
+    return tl::unexpected{actors::to_refusal(addresses.error())};
+  for (const auto& address : *addresses) {
+    const auto kind = kind_of(address);
+    if (kind == "team-manager" || kind == "mail-manager"
+        || address == "identity/" + actors::first_administrator(pyramid))
+      continue;
+    if (kind != "identity")
+      return true;
+    // A sign-in with a mistyped user name leaves an entity without an account.
+    AccountGet question;
+    question.set_account(address.substr(kind.size() + 1));
+    if (const auto account = ask_entity<AccountDetails>(client, question);
+        account || account.error().code != NOT_FOUND)
+      return account.map([](const auto&) { return true; });
+  }
+  return false;
+}
+
+/// The team manager exists already, so a closed key does not stop its commands. It checks and
+/// deletes itself in one step instead. NOT_FOUND means that an earlier attempt did that.
+tl::expected<bool, refusal> abandon_team_manager(actors::client& client,
+                                                 const std::string& pyramid) {
+  LeagueAbandon abandon;
+  abandon.set_pyramid(pyramid);
+  const auto done = ask_entity<google::protobuf::Empty>(client, abandon);
+  if (done || done.error().code == NOT_FOUND)
+    return true;
+  if (done.error().code == CONFLICT)
+    return false;
+  return tl::unexpected{done.error()};
+}
+
+} // namespace
+
+tl::expected<bool, refusal> is_league_used(const league_access& access, actors::client& client,
+                                           const std::string& pyramid) {
+  const auto records = access.store().last_position("team-manager/" + pyramid);
+  if (!records)
+    return tl::unexpected{actors::to_refusal(records.error())};
+  // The first record is the sign-up's league.hold.
+  if (*records > 1)
+    return true;
+  return has_own_entities(access, client, pyramid);
+}
+
+tl::expected<bool, refusal> close_unused_league(league_access& access, actors::client& client,
+                                                const std::string& pyramid) {
+  if (const auto closed = close_tenant(access, pyramid); !closed)
+    return tl::unexpected{closed.error()};
+  // A closed key gets no new entities, so the answer is final once those under way are stored.
+  const bool is_settled = access.settle(unused_league_settle_ms);
+  auto is_unused = has_own_entities(access, client, pyramid).map(std::logical_not{});
+  if (is_unused && *is_unused) {
+    if (!is_settled)
+      return refuse(UNAVAILABLE, "Messages that may concern the league are still under way.");
+    is_unused = abandon_team_manager(client, pyramid);
+  }
+  if (is_unused && !*is_unused)
+    return reopen_tenant(access, pyramid).map([] { return false; });
+  return is_unused;
+}
+
+} // namespace touchline::nodes

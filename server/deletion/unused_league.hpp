@@ -1,0 +1,19 @@
+// Whether a league that signed up has been used, and closing it without losing a last change.
+#pragma once
+
+#include "nodes/access/league_access.hpp"
+
+#include <string>
+
+namespace touchline::nodes {
+
+/// Whether anything is stored for the league besides what its sign-up created.
+tl::expected<bool, refusal> is_league_used(const league_access& access, actors::client& client,
+                                           const std::string& pyramid);
+
+/// Closes the league's key and returns true if the league is certainly unused. Otherwise leaves the
+/// key open. Safe to repeat after a failure.
+tl::expected<bool, refusal> close_unused_league(league_access& access, actors::client& client,
+                                                const std::string& pyramid);
+
+} // namespace touchline::nodes

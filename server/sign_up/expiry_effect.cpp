@@ -1,0 +1,95 @@
+#include "server/sign_up/expiry_effect.hpp"
+
+#include "actors/league/sign_up/sign_up_register.hpp"
+#include "messages/league/administration/hosting.hpp"
+#include "nodes/access/ask_entity.hpp"
+#include "server/deletion/unused_league.hpp"
+#include "touchline/effect.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+
+namespace touchline::nodes {
+
+namespace {
+
+constexpr int64_t expiry_command_timeout_ms = 5'000;
+constexpr int64_t expiry_check_interval_ms = 86'400'000;
+/// If a check is this late, the server was down or its clock has jumped. Nobody may have had the
+/// time to act on the warning, so it is repeated.
+constexpr int64_t max_expiry_lateness_ms = 3 * expiry_check_interval_ms;
+
+tl::expected<void, refusal> warn_unused_league(const std::string& pyramid, int64_t expires_ms,
+                                               const mail::sign_up_emails& emails,
+                                               actors::client& client) {
+  AccountGet question;
+  question.set_account(actors::first_administrator(pyramid));
+  const auto to = ask_entity<AccountDetails>(client, std::move(question));
+  if (!to)
+    return tl::unexpected{to.error()};
+  if (to->mail().empty() || to->suspended())
+    return refuse(CONFLICT, "Its administrator is suspended or has no email address.");
+  return emails.send_warning(*to, expires_ms);
+}
+
+tl::expected<ExpiryReview, refusal> review_unused_league(const ExpiryRun& request,
+                                                         const mail::sign_up_emails& emails,
+                                                         int64_t notice_ms,
+                                                         actors::client& client) {
+  HostingGet question;
+  question.set_pyramid(request.pyramid());
+  const auto hosting = ask_entity<LeagueHosting>(client, std::move(question));
+  if (!hosting)
+    return tl::unexpected{hosting.error()};
+  const auto now = emails.host.runtime.time().read();
+  ExpiryReview review;
+  review.set_next_check_ms(now.latest_ms() + std::min(notice_ms, expiry_check_interval_ms));
+  if (hosting->has_suspension())
+    return review;
+  if (request.expires_ms() == 0 || now.latest_ms() - request.check_ms() > max_expiry_lateness_ms) {
+    const auto expires_ms = now.latest_ms() + notice_ms;
+    // A failure is not retried at once, because other leagues wait behind this one.
+    if (const auto sent = warn_unused_league(request.pyramid(), expires_ms, emails, client);
+        !sent) {
+      spdlog::warn("keeping the unused league {}, because it could not be warned: {}",
+                   request.pyramid(), sent.error().text);
+      return review;
+    }
+    spdlog::info("warned the unused league {} of its deletion", request.pyramid());
+    review.set_expires_ms(expires_ms);
+  } else if (now.earliest_ms() < request.expires_ms()) {
+    review.set_expires_ms(request.expires_ms());
+    review.set_next_check_ms(std::min(review.next_check_ms(), request.expires_ms()));
+  } else {
+    review.set_expired(true);
+    review.set_next_check_ms(now.latest_ms() + expiry_check_interval_ms);
+  }
+  return review;
+}
+
+} // namespace
+
+tl::expected<void, refusal> run_expiry(const ExpiryRun& request, const mail::sign_up_emails& emails,
+                                       int64_t notice_ms) {
+  const auto& host = emails.host;
+  actors::client client{host.system,
+                        host.runtime.routes(),
+                        host.runtime.time(),
+                        {.deadline_ms = expiry_command_timeout_ms}};
+  const auto is_used = host.connect([stop = emails.stop] { return stop.stop_requested(); })
+                         .and_then([&](const auto& access) {
+                           return is_league_used(*access, client, request.pyramid());
+                         });
+  if (!is_used)
+    return tl::unexpected{is_used.error()};
+  auto review
+    = *is_used ? ExpiryReview{} : review_unused_league(request, emails, notice_ms, client);
+  if (!review)
+    return tl::unexpected{review.error()};
+  review->set_pyramid(request.pyramid());
+  review->set_check_ms(request.check_ms());
+  return ask_entity<google::protobuf::Empty>(client, *review).map([](const auto&) {});
+}
+
+} // namespace touchline::nodes

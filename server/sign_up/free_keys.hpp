@@ -1,0 +1,17 @@
+// Chooses the key of a league that signs up.
+#pragma once
+
+#include "nodes/access/league_access.hpp"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace touchline::nodes {
+
+/// Keys for a league of this name under which nothing is or was stored, best first. The last has a
+/// random suffix, in case somebody else takes the others meanwhile. Blocks.
+tl::expected<std::vector<std::string>, refusal> free_league_keys(const league_access& access,
+                                                                 std::string_view name);
+
+} // namespace touchline::nodes

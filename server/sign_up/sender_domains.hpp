@@ -1,0 +1,14 @@
+// Keeps a league that signed up from sending as the operator or as another league.
+#pragma once
+
+#include "nodes/command_line/serving/background_tasks.hpp"
+#include "server/settings/mail_settings.hpp"
+
+namespace touchline::nodes {
+
+/// The settings for a league's emails: without `sender_domains` if it signed up. Blocks.
+tl::expected<mail_settings, refusal> mail_settings_for(const task_host& host,
+                                                       mail_settings settings,
+                                                       const std::string& pyramid);
+
+} // namespace touchline::nodes

@@ -1,0 +1,56 @@
+// A secretary creates a league on a phone, without the operator.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { checkPage, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
+import { enter, sees, tap } from '../../support/browser/secretary.mjs';
+import { HostingSite } from '../../support/league/hosting_site.mjs';
+
+test('from the start page to a fixture list, and a second league in German', async t => {
+  const browser = new RealBrowser();
+  t.after(() => browser.stop());
+  const [site] = await Promise.all([HostingSite.open(t), browser.start()]);
+  const details = { league: 'Vale League', name: 'Sam Secretary', password: 'a whole sentence' };
+
+  const page = await browser.open({ viewport: sizes.phone });
+  page.expectsRefusals = true;
+  await page.goto(site.base);
+  await tap(page, 'Create your league');
+  await enter(page, { mail: 'sam@club.test' });
+  await checkPage(page, 'sign-up-address');
+  await tap(page, 'Send link');
+  await sees(page, 'Check your email');
+  await checkPage(page, 'sign-up-sent');
+  const link = await site.linkOf('sam@club.test');
+  await page.goto(link);
+  await enter(page, details);
+  await checkPage(page, 'sign-up-details');
+  await tap(page, 'Continue to set-up');
+  await enter(page, { clubs: 'Ash\nElm\nOak\nYew' });
+  assert.equal(await page.inputValue('[name=name]'), 'Vale League');
+  await page.getByLabel('Anyone can see tables and fixtures').check();
+  await tap(page, 'Draft fixtures');
+  await tap(page, 'Create league');
+  await page.waitForURL(/\/league\/vale-league\b.*\/schedule/u);
+  await page.goto(link);
+  await sees(page, 'This link cannot be used');
+  await checkPage(page, 'sign-up-used');
+
+  const german = await browser.open({ locale: 'de-DE' });
+  german.expectsRefusals = true;
+  await german.goto(`${site.base}/league/vale-league`);
+  await german.locator('footer').getByRole('link', { name: 'Eigene Liga anlegen' }).click();
+  await enter(german, { mail: 'erika@club.test' });
+  await tap(german, 'Link senden');
+  await german.goto(await site.linkOf('erika@club.test'));
+  assert.match(site.emailsTo('erika@club.test')[0].headers.subject, /Ihre Liga/u);
+  await enter(german, { ...details, league: 'Bunte Liga Köln' });
+  await checkPage(german, 'sign-up-german');
+  await tap(german, 'Weiter zur Einrichtung');
+  await german.waitForSelector('[name=clubs]');
+  // Coming back later leads to the set-up, not to somebody else's league.
+  await german.goto(site.base);
+  await german.waitForSelector('[name=clubs]');
+  assert.doesNotMatch(await german.innerText('body'), /Vale League/u);
+  await checkPage(german, 'sign-up-set-up');
+  assert.deepEqual(browser.watched.complaints, []);
+});

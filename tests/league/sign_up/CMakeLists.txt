@@ -1,0 +1,3 @@
+# Creating a league without the operator, and the expiry of unused ones.
+touchline_node_test(league_expiry_test expiry_test.mjs LABELS api)
+touchline_node_test(sign_up_test sign_up_test.mjs LABELS api)

@@ -1,0 +1,27 @@
+export const signUp = {
+  title: 'Eigene Liga anlegen',
+  thePage: 'diese Seite',
+  intro: 'Geben Sie Ihre E-Mail-Adresse ein. Wir senden Ihnen einen Link, mit dem Sie Ihre Liga einrichten.',
+  mail: 'E-Mail-Adresse',
+  mailHelp: 'Damit melden Sie sich an. Besucher sehen sie nie.',
+  send: 'Link senden',
+  sending: 'Wird gesendet…',
+  sent: 'Sehen Sie in Ihr Postfach',
+  sentHelp: mail =>
+    `Wir senden einen Link an ${mail}. Wenn er nach einigen Minuten nicht da ist, sehen Sie im Spam-Ordner nach.`,
+  again: 'Neuen Link anfordern',
+  closed: 'Die Registrierung ist nicht verfügbar',
+  closedHelp: 'Bitten Sie die Betreiber dieser Website, eine Liga für Sie anzulegen.',
+  signIn: 'Anmelden',
+  checking: 'Ihr Link wird geprüft…',
+  unusable: 'Dieser Link kann nicht verwendet werden',
+  leagueName: 'Name der Liga',
+  leagueHelp: 'Aus diesem Namen entsteht die Webadresse Ihrer Liga.',
+  name: 'Ihr Name',
+  password: 'Passwort wählen',
+  passwordHelp: count => `Mindestens ${count} Zeichen.`,
+  confirm: 'Weiter zur Einrichtung',
+  confirming: 'Ihr Konto wird angelegt…',
+  offer: 'Leiten Sie eine Liga?',
+  offerHelp: 'Richten Sie Spielplan, Ergebnisse und Tabellen hier in wenigen Minuten ein.'
+};
