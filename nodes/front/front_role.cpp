@@ -67,8 +67,10 @@ private:
       guard.unlock();
       auto started = try_once();
       guard.lock();
-      if (started)
+      if (started) {
+        log_first_account_link(guard);
         return;
+      }
       woken_.wait_for(guard, std::chrono::milliseconds{pause_ms},
                       [this] { return ending_.load(); });
     }
@@ -106,12 +108,27 @@ private:
     spdlog::info("serving http{}://{}", served_.server.certificate.empty() ? "" : "s",
                  to_string(served_.server.listen));
     serves_ = true;
-    if (auto first = front_->first_steps(config_.cluster->find(node_)->host)) {
-      // The line contains the setup code.
-      const local_logging secret;
-      spdlog::warn("{}", *first);
-    }
     return true;
+  }
+
+  /// The accounts cannot be read until every partition has a leader, which can take a new cluster
+  /// some time. Once an account has been seen, an attempt reads nothing.
+  void log_first_account_link(std::unique_lock<std::mutex>& guard) {
+    constexpr int attempts = 600;
+    constexpr std::chrono::seconds interval{1};
+    for (int i = 0; i < attempts && !ending_; ++i) {
+      guard.unlock();
+      // Without a leader, the attempt would wait, and could delay a shutdown.
+      const auto& host = config_.cluster->find(node_)->host;
+      if (auto first = beside_.may_serve() ? front_->first_steps(host) : std::nullopt) {
+        // The line contains the setup code.
+        const local_logging secret;
+        spdlog::warn("{}", *first);
+        return;
+      }
+      guard.lock();
+      woken_.wait_for(guard, interval, [this] { return ending_.load(); });
+    }
   }
 
   void stop_waiting() {
