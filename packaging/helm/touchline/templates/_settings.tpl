@@ -5,6 +5,10 @@ cluster:
   peers:
     host: {{ include "touchline.hostPattern" . | quote }}
     port: 7401
+  # Shared processors and network volumes pause for longer than the defaults allow.
+  election-timeout: 1s
+  heartbeat: 200ms
+  connection-timeout: 2s
   drain-timeout: 30s
   tls:
     ca: ../secrets/ca.crt
