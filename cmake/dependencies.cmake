@@ -45,11 +45,11 @@ endif()
 
 # Actors allocate on one thread and free on another, which jemalloc does better than the C library; the sanitizers bring
 # allocators of their own.
-if(TOUCHLINE_SANITIZE)
-  add_library(touchline_allocator INTERFACE)
-else()
+option(TOUCHLINE_JEMALLOC "Allocate memory with jemalloc" ON)
+add_library(touchline_allocator INTERFACE)
+if(TOUCHLINE_JEMALLOC AND NOT TOUCHLINE_SANITIZE)
+  set(touchline_allocator_package jemalloc)
   pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
-  add_library(touchline_allocator INTERFACE)
   target_link_libraries(touchline_allocator INTERFACE PkgConfig::jemalloc)
 endif()
 

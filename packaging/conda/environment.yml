@@ -17,7 +17,6 @@ dependencies:
   - fmt
   - howardhinnant_date
   - icu
-  - jemalloc
   - libboost-headers
   - libcurl
   - libedit

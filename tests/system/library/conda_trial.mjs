@@ -83,6 +83,7 @@ describe('the library from conda-forge', () => {
   test('takes only the C library from the host', () => {
     const libraries = [...succeed('ldd', [conda]).matchAll(/=> (.+) \(/g)].map(x => realpathSync(x[1]));
     assert.ok(libraries.some(x => x.includes('libprotobuf')));
+    assert.ok(!libraries.some(x => x.includes('jemalloc')), 'it lacks aligned_alloc, which crashes only some runs');
     for (const library of libraries.filter(x => !x.startsWith(prefix)))
       assert.match(path.basename(library), /^lib(c|dl|m|pthread|resolv|rt)\.so/);
   });
