@@ -71,11 +71,9 @@ std::string why_not_local(const configuration& config) {
 
 /// The configuration to read; empty for none.
 std::filesystem::path configuration_for(const arguments& args, cluster_file use) {
-  std::error_code ignored;
   if (use == cluster_file::connect_by_default && args.config_file.empty() && args.connect.empty()
-      && args.data_directory.empty() && !find_door({}) && file_in_environment().empty()
-      && std::filesystem::exists(installed_configuration(), ignored))
-    return installed_configuration();
+      && args.data_directory.empty() && !find_door({}))
+    return fallback_configuration();
   return args.config_file;
 }
 

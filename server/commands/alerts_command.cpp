@@ -12,9 +12,8 @@ namespace touchline::nodes {
 namespace {
 
 int send_test_alert(std::filesystem::path file) {
-  if (std::error_code ignored; file.empty() && file_in_environment().empty()
-                               && std::filesystem::exists(installed_configuration(), ignored))
-    file = installed_configuration();
+  if (file.empty())
+    file = fallback_configuration();
   const auto config = read_configuration(file);
   if (!config)
     return fail(config.error());

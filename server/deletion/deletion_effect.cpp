@@ -2,6 +2,7 @@
 
 #include "actors/league/league_deletion/league_deletion.hpp"
 #include "actors/league/pyramid/league_description.hpp"
+#include "messages/league/administration/hosting.hpp"
 #include "messages/league/administration/sign_up.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/ask_entity.hpp"
@@ -78,18 +79,32 @@ tl::expected<void, refusal> do_stage(const LeagueDeletion& request, league_acces
   return {};
 }
 
+tl::expected<bool, refusal> is_used_or_suspended(const league_access& access,
+                                                 actors::client& client,
+                                                 const std::string& pyramid) {
+  HostingGet question;
+  question.set_pyramid(pyramid);
+  const auto hosting = ask_entity<LeagueHosting>(client, std::move(question));
+  if (!hosting)
+    return tl::unexpected{hosting.error()};
+  if (hosting->has_suspension())
+    return true;
+  return is_league_used(access, client, pyramid);
+}
+
 /// Takes an expired league as far as ERASING_DATA, or ends its deletion because it has been used.
 tl::expected<LeagueDeletion, refusal> advance_expiry(tl::expected<LeagueDeletion, refusal> request,
                                                      league_access& access, actors::client& client,
                                                      const std::string& pyramid) {
   while (request && request->only_if_unused() && request->stage() != ERASING_DATA) {
     const auto is_used = request->stage() == GRACE_PERIOD
-                           ? is_league_used(access, client, pyramid)
+                           ? is_used_or_suspended(access, client, pyramid)
                            : close_unused_league(access, client, pyramid).map(std::logical_not{});
     if (!is_used)
       return tl::unexpected{is_used.error()};
     if (*is_used)
-      spdlog::info("keeping the expired league {}, because it has been used", pyramid);
+      spdlog::info("keeping the expired league {}, because it is suspended or may be in use",
+                   pyramid);
     DeletionAdvance advance;
     advance.set_pyramid(pyramid);
     advance.set_completed(request->stage());

@@ -71,9 +71,12 @@ tl::expected<bool, refusal> close_unused_league(league_access& access, actors::c
   const bool is_settled = access.settle(unused_league_settle_ms);
   auto is_unused = has_own_entities(access, client, pyramid).map(std::logical_not{});
   if (is_unused && *is_unused) {
-    if (!is_settled)
-      return refuse(UNAVAILABLE, "Messages that may concern the league are still under way.");
-    is_unused = abandon_team_manager(client, pyramid);
+    // A message of any league can be stuck for long. Keep this league rather than its key closed,
+    // unless an earlier attempt has begun to delete it.
+    if (!is_settled && access.store().last_position("team-manager/" + pyramid).value_or(1) == 1)
+      is_unused = false;
+    else
+      is_unused = abandon_team_manager(client, pyramid);
   }
   if (is_unused && !*is_unused)
     return reopen_tenant(access, pyramid).map([] { return false; });

@@ -81,10 +81,16 @@ tl::expected<void, refusal> run_expiry(const ExpiryRun& request, const mail::sig
                          .and_then([&](const auto& access) {
                            return is_league_used(*access, client, request.pyramid());
                          });
-  if (!is_used)
-    return tl::unexpected{is_used.error()};
-  auto review
-    = *is_used ? ExpiryReview{} : review_unused_league(request, emails, notice_ms, client);
+  auto review = is_used.and_then([&](bool used) {
+    return used ? ExpiryReview{} : review_unused_league(request, emails, notice_ms, client);
+  });
+  // Other leagues wait behind this one.
+  if (!review && review.error().code == DAMAGED) {
+    spdlog::warn("keeping the league {}, because it cannot be read: {}", request.pyramid(),
+                 review.error().text);
+    review = ExpiryReview{};
+    review->set_next_check_ms(host.runtime.time().read().latest_ms() + expiry_check_interval_ms);
+  }
   if (!review)
     return tl::unexpected{review.error()};
   review->set_pyramid(request.pyramid());

@@ -64,7 +64,7 @@ tl::expected<detail::encoded_rows, refusal> storage_usage_rows(const storage::st
 
 bool is_reading_link(const AccountDetails& x) {
   return x.role() == VIEWER && !x.active() && x.mail().empty()
-         && x.account().find(link_account_part) != std::string::npos;
+         && x.account().find(link_account_part, x.account().find('/')) != std::string::npos;
 }
 
 } // namespace

@@ -27,6 +27,14 @@ std::string node_actor::check_readiness() {
     if (is_placed_here)
       measure_catch_up(i);
   }
+  // Any node may soon lead a partition, and DNS caches can keep two new nodes apart for a while.
+  constexpr int64_t peer_wait_ms = 45'000;
+  const auto has_waited
+    = [this](const known_peer& x) { return now_ms() - x.since_ms > peer_wait_ms; };
+  if (environment_->pattern && !has_caught_up_ && std::ranges::none_of(peers_, has_waited))
+    for (const auto id : environment_->founders)
+      if (!peers_.empty() && !environment_->peers->at(id))
+        why = "This node is not connected to node " + std::to_string(id) + " yet.";
   has_caught_up_ = why.empty();
   return why;
 }

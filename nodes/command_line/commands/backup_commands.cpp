@@ -336,7 +336,8 @@ tl::expected<std::optional<erasure_list>, std::string> erasures_of_cluster(
   const arguments& common, const common_options& options, const backup_arguments& args,
   const BackupHead& newest, const std::function<bool()>& stop) {
   const auto is_named = args.is_restored || !common.config_file.empty()
-                        || !common.data_directory.empty() || !common.connect.empty();
+                        || !common.data_directory.empty() || !common.connect.empty()
+                        || !file_in_environment().empty() || options.config.cluster.has_value();
   const auto league = open_league(options, stop);
   const auto is_related = league && (args.is_restored || league->source.birth == newest.birth());
   if (!is_related && !is_named)

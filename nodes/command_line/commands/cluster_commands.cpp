@@ -4,6 +4,7 @@
 #include "nodes/command_line/commands.hpp"
 #include "nodes/command_line/serving/described_cluster.hpp"
 #include "nodes/command_line/serving/launcher.hpp"
+#include "nodes/command_line/serving/process_host.hpp"
 #include "nodes/command_line/serving/run_node.hpp"
 #include "nodes/command_line/serving/service_notice.hpp"
 #include "nodes/command_line/setup/config_check.hpp"
@@ -86,8 +87,10 @@ int start_node(const cluster_arguments& args) {
   }
   const auto id = described->nodes.front();
   // A service must not look healthy without its page.
-  if (auto wrong = runs_as_service() ? try_gateway_port(*described) : std::nullopt)
-    return fail(*wrong);
+  if (auto wrong = runs_as_service() ? try_gateway_port(*described) : std::nullopt) {
+    process_host{described->config, id}.on_failure({UNAVAILABLE, *wrong});
+    return 1;
+  }
   auto log = described->config.log;
   log.file = with_node_id(log.file.string(), id);
   if (auto wrong = use_log(log, node_name(id)); !wrong.empty()) {

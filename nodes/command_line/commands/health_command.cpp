@@ -1,5 +1,6 @@
 #include "nodes/command_line/commands/health_command.hpp"
 
+#include "nodes/command_line/setup/installed_file.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/front/front_configuration.hpp"
 
@@ -17,7 +18,9 @@ struct health_arguments {
   bool is_liveness = false;
 };
 
-tl::expected<front::front_configuration, std::string> read_own_gateway(const std::string& path) {
+tl::expected<front::front_configuration, std::string> read_own_gateway(std::string path) {
+  if (path.empty())
+    path = fallback_configuration().string();
   if (path.empty() && !is_configured_by_environment())
     return front::front_configuration{};
   auto file = settings_file::read(path);

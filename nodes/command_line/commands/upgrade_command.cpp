@@ -24,9 +24,8 @@ void choose_directory(common_options& options) {
 
 int check_upgrade(arguments args, const rehearsal_options& how) {
   if (args.config_file.empty() && args.data_directory.empty() && args.connect.empty()
-      && how.backups.empty() && file_in_environment().empty()
-      && fs::exists(installed_configuration()))
-    args.config_file = installed_configuration().string();
+      && how.backups.empty())
+    args.config_file = fallback_configuration().string();
   auto is_fine = true;
   if (!args.config_file.empty() || is_configured_by_environment()) {
     auto config = read_configuration(fs::path{args.config_file});

@@ -1,6 +1,7 @@
 #include "nodes/command_line/setup/installed_file.hpp"
 
 #include "nodes/command_line/serving/launcher.hpp"
+#include "nodes/configuration/settings_environment.hpp"
 #include "text/program_name.hpp"
 
 #include <system_error>
@@ -28,6 +29,14 @@ std::filesystem::path installed_configuration() {
   const bool is_system_wide = below == "/usr" || !installed_file("self-contained").empty();
   return (is_system_wide ? std::filesystem::path{"/"} : below) / "etc" / program_name()
          / (program_name() + ".conf");
+}
+
+std::filesystem::path fallback_configuration() {
+  std::error_code ignored;
+  const auto file = installed_configuration();
+  return file_in_environment().empty() && std::filesystem::exists(file, ignored)
+           ? file
+           : std::filesystem::path{};
 }
 
 } // namespace touchline::nodes

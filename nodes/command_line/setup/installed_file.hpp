@@ -12,4 +12,7 @@ std::filesystem::path installed_file(const std::filesystem::path& name);
 /// The configuration that the service starts with, whether it is there or not.
 std::filesystem::path installed_configuration();
 
+/// The service's configuration if it exists and the environment names no other file; else empty.
+std::filesystem::path fallback_configuration();
+
 } // namespace touchline::nodes

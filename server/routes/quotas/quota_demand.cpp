@@ -9,6 +9,7 @@
 #include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/matches/fixtures.hpp"
+#include "messages/league/privacy/link_accounts.hpp"
 
 #include <algorithm>
 
@@ -180,6 +181,13 @@ std::optional<refusal> check_demand(const quota_demand& demand,
              "The league would have {total} competitions, but its quota is {limit}. "
              "Remove a division or cup, or ask the server administrator for a higher quota.",
              {{"total", x.total()}, {"limit", x.limit}})};
+  // Such an account would pass for a read-only link, which is not counted.
+  if (quotas.accounts() > 0
+      && demand.account.find(link_account_part, demand.account.find('/')) != std::string::npos)
+    return refusal{INVALID_ARGUMENT, phrase("quota.link-name",
+                                            "User names that contain {part} are reserved for "
+                                            "read-only links. Choose another user name.",
+                                            {{"part", std::string{link_account_part}}})};
   if (const counted_change x{quotas.accounts(), std::ssize(league.accounts), 1};
       !demand.account.empty() && x.exceeds()
       && std::ranges::count(league.accounts, demand.account, &AccountDetails::account) == 0)

@@ -4,6 +4,7 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "messages/runtime/accounts.hpp"
 #include "messages/runtime/record.pb.h"
 #include "nodes/front/api/message_body.hpp"
 #include "nodes/front/client/written_records.hpp"
@@ -27,13 +28,15 @@ constexpr uint64_t quota_megabyte = 1'000'000;
 constexpr uint64_t assumed_change_bytes = 64'000;
 
 /// People can always protect their accounts, take their data and have it erased.
-bool is_always_accepted(std::string_view operation) {
+bool is_always_accepted(const exchange& x) {
+  if (const auto* update = dynamic_cast<const AccountUpdate*>(x.message.get()))
+    return update->suspended();
   static constexpr auto all = std::to_array<std::string_view>(
     {"account.delete", "account.setmail", "account.unlock", "deletion.cancel", "link.revoke",
      "person.erase", "person.hide", "pyramid.delete", "retention.extend",
      "subscriptions.acknowledge", "subscriptions.delete", "text.strike", "token.revoke",
      "webhooks.delete"});
-  return std::ranges::count(all, operation) > 0;
+  return std::ranges::count(all, x.operation) > 0;
 }
 
 /// False for changes that remove something or restrict access. An import checks for itself, because
@@ -85,7 +88,7 @@ void write_gate::guard(route_list& routes) {
 
 void write_gate::admit(const shared_exchange& x, const std::string& pyramid,
                        std::function<void()> then) {
-  if (pyramid.empty() || x->holder->role() == OPERATOR || is_always_accepted(x->operation))
+  if (pyramid.empty() || x->holder->role() == OPERATOR || is_always_accepted(*x))
     return then();
   auto decide = [this, x, pyramid, then = std::move(then)](const hosting_records::result& terms) {
     if (!terms)

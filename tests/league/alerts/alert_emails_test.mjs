@@ -121,6 +121,18 @@ describe('alert emails', { concurrency: 4 }, () => {
     });
   }
 
+  test('a service whose HTTP port is taken sends an email', async t => {
+    const server = await FaultyServer.create(t, 'node');
+    server.configure(server.mailSection('delay = 1h'));
+    await server.start();
+    await server.stop();
+    server.port = server.mail.port;
+    server.configure(server.mailSection('delay = 1h'));
+    const service = { ...process.env, NOTIFY_SOCKET: server.file('notify') };
+    assert.equal(await server.spawn(program, ['node', '--config', server.config], service).ended, 1);
+    assert.equal(server.mail.emails().filter(x => x.text.includes(`:${server.port}`)).length, 1);
+  });
+
   test('a restart loop does not keep calling a mail server that is down', async t => {
     const server = await damagedServer(t, 'front');
     server.mail.stop();

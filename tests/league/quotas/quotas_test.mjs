@@ -143,6 +143,7 @@ test('competitions and accounts are limited, and only the operator can raise a q
   const invite = name => ['POST', '/v1/accounts', { account: `few/${name}`, name, role: 'VIEWER' }];
   await must('POST', '/v1/links', { name: 'Calendar' });
   assert.equal((await used()).accounts, 1);
+  assert.match((await site.ask(admin, ...invite('ann-link-1'))).text, /reserved for read-only links/u);
   await must(...invite('ann'));
   await refused('accounts', ...invite('bob'));
   await must('DELETE', accountPath('few/ann'));

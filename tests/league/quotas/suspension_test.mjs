@@ -96,13 +96,16 @@ test('its administrator is told why and can take the data, but can change nothin
   const admin = await addLeague('still');
   assert.equal(await statusOf('op', 'PUT', '/v1/pyramids/still/suspension', { reason: ' ' }), 422);
   assert.equal(await statusOf('op', 'PUT', '/v1/pyramids/still.1/suspension', { reason }), 422);
+  await server.must(admin, 'POST', '/v1/accounts', { account: 'still/bob', name: 'Bob', role: 'VIEWER' });
   await suspend('still');
+  await server.must(admin, 'PATCH', accountPath('still/bob'), { suspended: true });
   await server.signIn(admin);
   assert.equal((await server.must(admin, 'GET', accountPath(admin, '/rights'))).suspension_reason, reason);
   for (const request of [
     ['POST', `${seasonOf('still')}/results`, { number: 1, score: { home: 1, away: 0 } }],
     ['DELETE', seasonOf('still')],
     ['POST', '/v1/accounts', { account: 'still/ann', name: 'Ann', role: 'VIEWER' }],
+    ['PATCH', accountPath('still/bob'), { suspended: false }],
     ['POST', '/v1/links', { name: 'Link' }],
     ['POST', '/v1/imports?undo=newest&into=still.1&season=2026-27'],
     ['POST', '/v1/webhooks/any/test'],

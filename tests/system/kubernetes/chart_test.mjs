@@ -150,6 +150,10 @@ test('scaling keeps the certificate and the pods, and waits for the drain', { sk
   // No Job can finish here.
   await assert.rejects(upgrade(3, '--timeout=1s'), /pre-upgrade/);
   assert.equal((await api.get('statefulset/size-touchline')).spec.replicas, 5);
+  // The unfinished resize must not block the repair of a cluster that is down.
+  assert.doesNotMatch(await upgrade(5, '--dry-run=server'), /pre-upgrade/);
+  const quorum = JSON.stringify({ status: { replicas: 5, readyReplicas: 3 } });
+  await api.kubectl('patch', 'statefulset/size-touchline', '--subresource=status', `--patch=${quorum}`);
   assert.match(await upgrade(5, '--dry-run=server'), /pre-upgrade/);
 });
 

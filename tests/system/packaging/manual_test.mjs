@@ -83,7 +83,7 @@ step('the archive is installed as a service on a new machine, and removed', asyn
   server.run(`cd touchline-*/\n${startArchive}`);
   server.run('sudo touchline setup --address league.example.org && sudo systemctl restart touchline');
   await works('curl --fail --cacert /etc/touchline/certs/ca.pem https://league.example.org:8443/readyz');
-  server.run('systemctl is-enabled touchline && sudo touchline nodes');
+  server.run('systemctl is-enabled touchline && sudo touchline nodes && sudo touchline health');
   server.run(removeArchive);
   server.run('sudo rm -r /etc/touchline /var/lib/touchline && sudo userdel touchline');
   server.run('sudo journalctl --rotate && sudo find /var/log/journal /run/log/journal -name "*@*" -delete');

@@ -7,7 +7,8 @@ A rollback does not render the chart again, and so always runs it.
 {{- $size := dig "data" "TOUCHLINE_CLUSTER_PEERS_COUNT" "" $members }}
 {{- $unfinished := lookup "batch/v1" "Job" .Release.Namespace (print (include "touchline.name" .) "-resize") }}
 {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "touchline.name" .) }}
-{{- $resizes := and $running (or $unfinished (ne $size (toString .Values.replicaCount))) }}
+{{- $hasQuorum := gt (mul 2 (dig "status" "readyReplicas" 0 $running)) (int64 $size) }}
+{{- $resizes := and $running (or (and $unfinished $hasQuorum) (ne $size (toString .Values.replicaCount))) }}
 {{- $hosts := slice (include "touchline.hosts" . | fromYamlArray) 0 (min 3 .Values.replicaCount | int) }}
 apiVersion: batch/v1
 kind: Job

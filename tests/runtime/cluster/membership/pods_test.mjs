@@ -29,7 +29,15 @@ test('a cluster grows from one node, and an empty first pod never creates anothe
 
   assert.equal(await cluster.start(2).ended, 2);
   await cluster.logs(2, 'cluster.peers.count is 1');
-  await grow(cluster, 2, 3);
+  cluster.count = 3;
+  const readiness = `http://${cluster.start(2).address}:${cluster.httpPort}/readyz?scope=node`;
+  await eventually(() => cluster.probe(2), 'node 2 answers');
+  await eventually(
+    async () => (await (await fetch(readiness)).text()).includes('not connected to node 3'),
+    'node 2 waits for the other new pod'
+  );
+  await grow(cluster, 3);
+  await cluster.ready(2);
 
   // The only founder is empty and still has the old count. The others cannot resolve its name.
   await cluster.stop(1);
