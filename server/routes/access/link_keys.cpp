@@ -60,6 +60,7 @@ void with_account(guarded_client& client, const std::string& account, const link
              });
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void check_link_league(publications& records, const checked_link& found,
                        const link_callback& done) {
   records.find_link_refusal(std::string{tenant_of_account(found.link.account())},
@@ -81,6 +82,7 @@ void check_not_handed_on(publications& records, const checked_link& found,
                            check_link_league(records, found, done);
                          });
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 } // namespace
 

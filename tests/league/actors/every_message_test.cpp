@@ -503,23 +503,13 @@ std::string id_of(const example& x, size_t place) {
 
 /// These need a pending call, a workflow or a schedule, so the runtime's own tests and
 /// tests/league/sign_up cover them.
-const std::set<std::string> tested_elsewhere{"signup.start",
-                                             "signup.get",
-                                             "signup.confirm",
-                                             "signup.claim",
-                                             "signup.release",
-                                             "signup.count",
-                                             "signup.list",
-                                             "league.hold",
-                                             "league.abandon",
-                                             "account.signup",
-                                             "expiry.review",
-                                             "entity.reply",
-                                             "entity.cancel",
-                                             "entity.resume",
-                                             "cluster.effects.retry",
-                                             "cluster.effects.fail",
-                                             "cluster.schedules.update"};
+const std::set<std::string> tested_elsewhere{
+  "signup.start",          "signup.get",           "signup.confirm",
+  "signup.claim",          "signup.release",       "signup.count",
+  "signup.list",           "hosting.enrol",        "league.hold",
+  "league.abandon",        "account.signup",       "expiry.review",
+  "entity.reply",          "entity.cancel",        "entity.resume",
+  "cluster.effects.retry", "cluster.effects.fail", "cluster.schedules.update"};
 
 /// A node that has taken all commands, with their first answers.
 struct played_node {

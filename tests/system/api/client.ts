@@ -622,6 +622,13 @@ async function nameClubs(client: League) {
   await done(client.POST(deletion, { params: ofPyramid, body: { confirm: 'unwanted' } }));
   await done(client.GET(deletion, { params: ofPyramid }));
   await done(client.DELETE(deletion, { params: ofPyramid }));
+  await done(client.PUT('/v1/pyramids/{pyramid}/quotas', { params: ofPyramid, body: { quotas: { teams: 40 } } }));
+  const suspension = '/v1/pyramids/{pyramid}/suspension';
+  await done(client.PUT(suspension, { params: ofPyramid, body: { reason: 'Unpaid invoice' } }));
+  await done(client.DELETE(suspension, { params: ofPyramid }));
+  await done(client.GET('/v1/pyramids/{pyramid}/usage', { params: ofPyramid }));
+  await done(client.GET('/v1/usage'));
+  await done(client.GET('/v1/sign-ups'));
   const retention = '/v1/pyramids/{pyramid}/retention';
   await done(client.PUT(retention, { params: ofPyramid, body: { months: 0 } }));
   await done(client.GET(retention, { params: ofPyramid }));
