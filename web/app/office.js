@@ -8,7 +8,9 @@ import { ActionPage } from '../forms/action_page.js';
 import { SignedInPage } from '../signed_in/signed_in_page.js';
 
 export { RefereeOutcome } from '../officials/referee_outcome.js';
-export { dueEntry, ownLeague, rolesIn } from '../officials/roles.js';
+export { ownEntries } from '../officials/menu_entries.js';
+export { ownLeague, rolesIn } from '../officials/roles.js';
+export { managedLeague, workPage } from '../officials/work_page.js';
 export { OwnAccountDeletion } from '../accounts/account_deletion.js';
 export { isOfficial, may, me, readRights, usesTransfers } from '../signed_in/catalogue.js';
 export { FirstAccountPage, InvitationPage, PasswordForm } from '../accounts/first_page.js';

@@ -28,8 +28,6 @@ const priority = ['due', 'club', 'referee', 'table', 'fixtures', 'groups', 'home
 /** The entry that is marked on a page that has none of its own. */
 const parents = { team: 'table', seasons: 'table', match: 'fixtures', player: 'scorers' };
 
-const shield = 'M5 4h14v9c0 4-3 6-7 8-4-2-7-4-7-8z';
-const calendar = ['M5 5h14v15H5z', 'M9 3v4', 'M15 3v4'];
 const rows = ['M4 6h16', 'M4 12h16', 'M4 18h10'];
 const drawings = {
   home: ['M4 11l8-7 8 7', 'M6 10v10h12V10'],
@@ -37,12 +35,10 @@ const drawings = {
   table: rows,
   groups: rows,
   bracket: ['M3 5h5v6H3', 'M8 8h5v8H8', 'M3 13h5v6H3', 'M13 12h8'],
-  fixtures: [...calendar, 'M5 10h14'],
+  fixtures: ['M5 5h14v15H5z', 'M9 3v4', 'M15 3v4', 'M5 10h14'],
   forecast: ['M4 19h16', 'M6 16c3 0 3-9 6-9s3 9 6 9'],
   positions: ['M4 19V5', 'M4 19h16', 'M7 15l4-5 4 3 5-7'],
-  scorers: ['M8 4h8v6a4 4 0 0 1-8 0z', 'M12 14v4', 'M8 20h8', 'M8 6H4c0 3 1.5 5 4 5', 'M16 6h4c0 3-1.5 5-4 5'],
-  club: [shield, 'M9 12l2 2 4-4'],
-  referee: [...calendar, 'M8.5 13l2.5 2.5 4.5-5']
+  scorers: ['M8 4h8v6a4 4 0 0 1-8 0z', 'M12 14v4', 'M8 20h8', 'M8 6H4c0 3 1.5 5 4 5', 'M16 6h4c0 3-1.5 5-4 5']
 };
 
 /**
@@ -51,18 +47,6 @@ const drawings = {
  * @returns {Entry}
  */
 const entry = (page, href) => ({ page, href, drawing: drawings[page], words: texts.frame[page] });
-
-/**
- * The pages of the signed-in club official or referee.
- * @param {import('./scope.js').Scope} scope
- * @returns {Entry[]}
- */
-function ownEntries({ office, pyramid }) {
-  const roles = office?.me() && office.rolesIn(pyramid);
-  if (roles?.awaitsAppointment) return [entry('referee')];
-  const pages = [roles?.hasClub && 'club', roles?.referees && 'referee'].filter(x => x);
-  return pages.length > 0 ? [office.dueEntry(roles.due), ...pages.map(x => entry(x))] : [];
-}
 
 /**
  * In a cup, the bracket is at the table's address.
@@ -84,7 +68,7 @@ function entriesOf(scope) {
   const hasBracket = Boolean(competition && isCup(competition));
   const cup = hasBracket && readCup(competition).data;
   const adapted = all => (hasBracket ? all.map(x => inCup(x, cup || null)) : all);
-  const own = ownEntries(scope);
+  const own = office?.ownEntries(pyramid) ?? [];
   if (isAdmin) return adapted(office.adminEntries(own[0]));
   if (!competition) return own.slice(0, 1);
   const followed = own.length === 0 && followedTeam();

@@ -36,8 +36,7 @@ const hadUnsent = (() => {
 /** @param {any} office The league of a page that names none. */
 function defaultLeague(office) {
   const entries = readUsualLeagues().data?.leagues ?? [];
-  const managed = entries.filter(x => office?.isOfficial(office.me(), x.league));
-  return usualLeague(managed.length ? managed : entries) || managed[0]?.pyramid || '';
+  return office?.managedLeague(entries) || usualLeague(entries);
 }
 
 /** @returns {Scope} */

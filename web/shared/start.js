@@ -68,21 +68,6 @@ export function usualLeague(entries) {
 }
 
 /**
- * The page with a signed-in person's work; '' if they have none, and undefined while loading.
- * @param {Api.LeagueEntry[]} entries
- * @param {any} office
- */
-function workPage(entries, office) {
-  const roles = office?.rolesIn(office.ownLeague() || usualLeague(entries));
-  if (!roles) return undefined;
-  if (roles.hasClub || roles.referees) return to('due');
-  const managed = entries.filter(x => office.isOfficial(office.me(), x.league));
-  const first = firstCompetition(managed, usualLeague(managed));
-  if (first) return toLeague(first, 'weekend');
-  return !managed.length && office.isOfficial(office.me()) ? '#/office/new' : '';
-}
-
-/**
  * The league of a competition, and any that it belonged to before.
  * @param {Api.LeagueEntry} x
  */
@@ -94,7 +79,7 @@ const leaguesOf = x => [pyramidOfEntry(x), x.league, ...(x.former_keys ?? [])].m
  * @param {any} office
  */
 function startAddress(entries, office) {
-  const work = holder() ? workPage(entries, office) : '';
+  const work = holder() ? office?.workPage(entries) : '';
   if (work !== '') return work;
   if (isSigningIn && beforeSignIn.address) return beforeSignIn.address;
   const followed = followedTeam();
