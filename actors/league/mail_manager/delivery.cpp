@@ -209,6 +209,7 @@ decided<event> mail_manager::decide(const state& now, const MailTake& message, c
     taken.set_letter(x.letter().letter());
     taken.set_time_ms(head.time_ms);
     taken.set_until_ms(head.time_ms + std::clamp(message.lease_ms(), min_lease_ms, max_lease_ms));
+    taken.set_is_counted(head.allows(4));
     result.record(std::move(fact));
     auto letter = x.letter();
     letter.set_attempts(letter.attempts() + 1);

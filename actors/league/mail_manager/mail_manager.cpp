@@ -110,7 +110,7 @@ void apply_held(MailManagerState& state, int64_t time_ms) {
 
 void apply_failed(MailManagerState& now, const event::Failed& fact) {
   change(now, fact.letter(), [&now](const WaitingLetter& x) {
-    if (x.taken_until_ms() != 0)
+    if (now.is_counting() && x.taken_until_ms() != 0)
       now.set_sent_that_day(now.sent_that_day() + 1);
   });
   auto letter = extract(now, fact.letter());
@@ -156,6 +156,7 @@ void mail_manager::apply(state& now, const event& fact) {
     case event::kTaken:
       if (fact.taken().time_ms() / mail_day_ms != now.taken_ms() / mail_day_ms)
         now.clear_sent_that_day();
+      now.set_is_counting(fact.taken().is_counted());
       now.set_taken_ms(fact.taken().time_ms());
       return change(now, fact.taken().letter(), [&fact](WaitingLetter& x) {
         x.set_taken_until_ms(fact.taken().until_ms());
@@ -172,10 +173,10 @@ void mail_manager::apply(state& now, const event& fact) {
     case event::kDone:
       extract(now, fact.done().letter());
       now.set_delivered(now.delivered() + (fact.done().delivered() ? 1 : 0));
-      if (fact.done().delivered()) {
+      if (fact.done().delivered())
         now.clear_rejected_account();
+      if (fact.done().delivered() && now.is_counting())
         now.set_sent_that_day(now.sent_that_day() + 1);
-      }
       return;
     case event::kHeldMs:
       return apply_held(now, fact.held_ms());
