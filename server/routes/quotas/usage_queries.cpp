@@ -122,7 +122,7 @@ void note_hosting_command(league_services& services, const exchange& x) {
   services.hosting.note_change(pyramid);
   if (info.number == number_of<HostingSuspend>)
     return;
-  // If this is lost, the hold ends by itself.
+  // If this is lost, the hold ends automatically.
   auto release = std::make_shared<MailHold>();
   release->set_pyramid(pyramid);
   release->set_release(true);
