@@ -117,6 +117,9 @@ private:
   void start_thread() {
     if (thread_)
       return;
+    // A first start has only now created the directory. Reserve the file before the disk can fill.
+    if (take_file())
+      save();
     checked_ms_ = steady_ms();
     thread_.emplace(check_interval, [this] { check(); });
   }

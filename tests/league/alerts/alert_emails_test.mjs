@@ -48,7 +48,11 @@ describe('alert emails', { concurrency: 4 }, () => {
       server.child = server.launch();
       await server.until(async () => server.child.exitCode !== null || (await server.get('/livez')), 'the start ends');
     }
-    await server.untilEmail('The server cannot run because its disk is full');
+    // A kill during an earlier email postpones the next one, so keep restarting as a service manager would.
+    await server.until(() => {
+      if (server.child.exitCode !== null) server.child = server.launch();
+      return server.emailsWith('The server cannot run because its disk is full')[0];
+    }, 'the email');
   });
 
   for (const command of ['front', 'node']) {
@@ -111,6 +115,14 @@ describe('alert emails', { concurrency: 4 }, () => {
       if (command === 'front') await server.start();
       await server.untilEmail(`Resolved: ${title}`);
       assert.equal(server.emailsWith(title).length, 1);
+    });
+
+    test(`${command}: even the shortest first run reserves the file of sent alerts`, async t => {
+      const server = await FaultyServer.create(t, command);
+      const child = server.launch();
+      child.stderr.on('data', () => !child.killed && server.log.includes(`:${server.port}`) && child.kill('SIGTERM'));
+      assert.equal(await child.ended, 0, server.log);
+      assert.ok(fs.statSync(server.file('disk/data/alerts')).size > 0);
     });
 
     test(`${command}: a restart loop on damaged data makes one email`, async t => {
@@ -187,6 +199,7 @@ describe('alert emails', { concurrency: 4 }, () => {
     const cluster = new RealCluster({ name: 'alerts', edit: text => text + host.mailSection() });
     t.after(() => cluster.stop());
     await cluster.start(3);
+    await cluster.untilFormed();
     cluster.kill(3);
     const isSentByBoth = line =>
       [1, 2].every(id => host.emailsWith(line).some(x => x.headers.subject.includes(`(node ${id})]`)));

@@ -108,6 +108,12 @@ front {
     }
   }
 
+  /** Waits until every node's replicas vote, so that the cluster can lose any one node. */
+  async untilFormed() {
+    for (const id of this.nodes.keys())
+      await eventually(async () => (await fetch(`${this.base(id)}/readyz?scope=node`)).ok, `node ${id} has caught up`);
+  }
+
   /** Begins a command against the cluster. */
   begin(...words) {
     const nodes = this.ports.map(x => `127.0.0.1:${x}`).join(',');
