@@ -3,6 +3,7 @@
 
 #include "actors/runtime/recent_table.hpp"
 
+#include <chrono>
 #include <cstdint>
 #include <mutex>
 #include <string>
@@ -23,22 +24,30 @@ struct rate_options {
 class rate_limiter {
 public:
   explicit rate_limiter(const rate_options& options)
-    : options_{options},
-      callers_{max_remembered_callers} {}
+    : rate_{options.per_second},
+      burst_{options.burst} {}
+
+  /// Allows `count` requests in each period, which may all come at once.
+  rate_limiter(uint32_t count, std::chrono::milliseconds period)
+    : rate_{count},
+      burst_{count},
+      period_{period} {}
 
   /// 0 when the caller may go on; else after how many milliseconds it may.
   int64_t take(const std::string& caller, int64_t now_ms);
 
 private:
   struct bucket {
-    /// Thousandths of a request.
+    /// A request costs one unit for each millisecond of the period.
     int64_t level = 0;
     int64_t filled_ms = 0;
   };
 
-  const rate_options options_;
+  const int64_t rate_;
+  const int64_t burst_;
+  const std::chrono::milliseconds period_ = std::chrono::seconds{1};
   std::mutex mutex_;
-  actors::recent_table<bucket> callers_;
+  actors::recent_table<bucket> callers_{max_remembered_callers};
 };
 
 } // namespace touchline::front

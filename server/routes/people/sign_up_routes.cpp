@@ -81,9 +81,9 @@ public:
   explicit sign_up_handler(gateway& services)
     : services_{services},
       settings_{nodes::league_settings_in(services.config.application).hosting},
-      by_ip_address_{hourly(settings_.sign_ups_per_hour.per_ip_address)},
-      by_recipient_{hourly(settings_.sign_ups_per_hour.per_recipient)},
-      in_total_{hourly(settings_.sign_ups_per_hour.total)} {}
+      by_ip_address_{settings_.sign_ups_per_hour.per_ip_address, std::chrono::hours{1}},
+      by_recipient_{settings_.sign_ups_per_hour.per_recipient, std::chrono::hours{1}},
+      in_total_{settings_.sign_ups_per_hour.total, std::chrono::hours{1}} {}
 
   http_response start(const exchange& x) {
     const auto body = read_credentials(sign_up_fields, x.request);
@@ -137,8 +137,6 @@ public:
   }
 
 private:
-  static rate_options hourly(uint32_t count) { return {count, count}; }
-
   static http_response respond_with(const tl::expected<SignUp, refusal>& status) {
     return status ? json_response({{"mail", status->mail()}})
                   : response_of(problem_of(status.error()));
@@ -175,10 +173,8 @@ private:
 
   /// In this order, so that one caller's refused requests do not use up the others' share.
   std::optional<problem> check_rates(const exchange& x, const std::string& address) {
-    // A rate limiter counts seconds, so it gets a clock on which an hour takes one.
-    constexpr int64_t slowness = 3'600;
     constexpr int64_t minute_ms = 60'000;
-    const auto now_ms = services_.time.steady_ms() / slowness;
+    const auto now_ms = services_.time.steady_ms();
     auto wait = by_ip_address_.take(own_network(x.request.peer), now_ms);
     if (wait == 0)
       wait = by_recipient_.take(std::to_string(mailbox_hash(services_.key, address)), now_ms);
@@ -190,8 +186,8 @@ private:
                      phrase("sign-up.too-many-requests",
                             "Too many links have been requested. Check your inbox and spam folder, "
                             "or try again in {minutes, plural, one {# minute} other {# minutes}}.",
-                            {{"minutes", (wait * slowness + minute_ms - 1) / minute_ms}}));
-    why.retry_after_ms = wait * slowness;
+                            {{"minutes", (wait + minute_ms - 1) / minute_ms}}));
+    why.retry_after_ms = wait;
     return why;
   }
 

@@ -94,6 +94,15 @@ BOOST_AUTO_TEST_CASE(a_caller_may_send_a_burst_and_then_its_rate) {
   BOOST_TEST(x.take("jane", 10'000'000'000) > 0);
 }
 
+BOOST_AUTO_TEST_CASE(a_rate_can_be_per_hour) {
+  rate_limiter x{2, std::chrono::hours{1}};
+  BOOST_TEST(x.take("jane", 0) == 0);
+  BOOST_TEST(x.take("jane", 0) == 0);
+  BOOST_TEST(x.take("jane", 0) == 1'800'000);
+  BOOST_TEST(x.take("jane", 1'799'999) == 1);
+  BOOST_TEST(x.take("jane", 1'800'000) == 0);
+}
+
 BOOST_AUTO_TEST_CASE(what_was_used_longest_ago_is_forgotten_first) {
   actors::recent_table<int> x{2};
   x.put("a", 1);
