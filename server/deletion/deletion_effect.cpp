@@ -2,7 +2,6 @@
 
 #include "actors/league/league_deletion/league_deletion.hpp"
 #include "actors/league/pyramid/league_description.hpp"
-#include "messages/league/administration/hosting.hpp"
 #include "messages/league/administration/sign_up.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/ask_entity.hpp"
@@ -82,14 +81,9 @@ tl::expected<void, refusal> do_stage(const LeagueDeletion& request, league_acces
 tl::expected<bool, refusal> is_used_or_suspended(const league_access& access,
                                                  actors::client& client,
                                                  const std::string& pyramid) {
-  HostingGet question;
-  question.set_pyramid(pyramid);
-  const auto hosting = ask_entity<LeagueHosting>(client, std::move(question));
-  if (!hosting)
-    return tl::unexpected{hosting.error()};
-  if (hosting->has_suspension())
-    return true;
-  return is_league_used(access, client, pyramid);
+  return is_league_suspended(client, pyramid).and_then([&](bool is_suspended) {
+    return is_suspended ? true : is_league_used(access, client, pyramid);
+  });
 }
 
 /// Takes an expired league as far as ERASING_DATA, or ends its deletion because it has been used.

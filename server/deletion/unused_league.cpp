@@ -2,6 +2,7 @@
 
 #include "actors/league/sign_up/sign_up_register.hpp"
 #include "actors/runtime/partitions/storage_refusal.hpp"
+#include "messages/league/administration/hosting.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/access/tenant_deletion.hpp"
@@ -61,6 +62,13 @@ tl::expected<bool, refusal> is_league_used(const league_access& access, actors::
   if (*records > 1)
     return true;
   return has_own_entities(access, client, pyramid);
+}
+
+tl::expected<bool, refusal> is_league_suspended(actors::client& client,
+                                                const std::string& pyramid) {
+  HostingGet question;
+  question.set_pyramid(pyramid);
+  return ask_entity<LeagueHosting>(client, std::move(question)).map(&LeagueHosting::has_suspension);
 }
 
 tl::expected<bool, refusal> close_unused_league(league_access& access, actors::client& client,

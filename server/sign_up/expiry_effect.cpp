@@ -1,7 +1,6 @@
 #include "server/sign_up/expiry_effect.hpp"
 
 #include "actors/league/sign_up/sign_up_register.hpp"
-#include "messages/league/administration/hosting.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "server/deletion/unused_league.hpp"
 #include "touchline/effect.hpp"
@@ -37,15 +36,13 @@ tl::expected<ExpiryReview, refusal> review_unused_league(const ExpiryRun& reques
                                                          const mail::sign_up_emails& emails,
                                                          int64_t notice_ms,
                                                          actors::client& client) {
-  HostingGet question;
-  question.set_pyramid(request.pyramid());
-  const auto hosting = ask_entity<LeagueHosting>(client, std::move(question));
-  if (!hosting)
-    return tl::unexpected{hosting.error()};
+  const auto is_suspended = is_league_suspended(client, request.pyramid());
+  if (!is_suspended)
+    return tl::unexpected{is_suspended.error()};
   const auto now = emails.host.runtime.time().read();
   ExpiryReview review;
   review.set_next_check_ms(now.latest_ms() + std::min(notice_ms, expiry_check_interval_ms));
-  if (hosting->has_suspension())
+  if (*is_suspended)
     return review;
   if (request.expires_ms() == 0 || now.latest_ms() - request.check_ms() > max_expiry_lateness_ms) {
     const auto expires_ms = now.latest_ms() + notice_ms;
@@ -85,7 +82,7 @@ tl::expected<void, refusal> run_expiry(const ExpiryRun& request, const mail::sig
     return used ? ExpiryReview{} : review_unused_league(request, emails, notice_ms, client);
   });
   // Other leagues wait behind this one.
-  if (!review && review.error().code == DAMAGED) {
+  if (!review && (review.error().code == DAMAGED || review.error().code == HANDLER_FAILED)) {
     spdlog::warn("keeping the league {}, because it cannot be read: {}", request.pyramid(),
                  review.error().text);
     review = ExpiryReview{};

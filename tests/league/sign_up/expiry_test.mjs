@@ -31,10 +31,16 @@ const untilScheduled = (site, key) =>
     `the deletion of ${key} is due`
   );
 
+async function restartBlocking(site, address) {
+  await site.node.kill();
+  site.node.settings += `\nsupervision {\nblocked-entities = ["${address}"]\n}`;
+  await site.start();
+}
+
 describe('expiry', { concurrency: 2 }, () => {
   test('only a league that was warned and stayed empty is deleted', async t => {
     const site = await HostingSite.open(t, hosting);
-    const kept = ['used', 'invited', 'reminded', 'bounced', 'suspended', 'last'];
+    const kept = ['used', 'invited', 'reminded', 'bounced', 'suspended', 'last', 'held'];
     for (const key of [...kept, 'empty']) await site.signUp(key);
     await addAccount(site, 'op', adminOf('operators'), 'LEAGUE_ADMINISTRATOR', { mail: 'operators@club.test' });
     await addTeam(site, 'used');
@@ -45,24 +51,47 @@ describe('expiry', { concurrency: 2 }, () => {
     await deletions(site, 'pause');
 
     await site.travel(warningTime);
-    for (const key of ['reminded', 'last', 'empty']) await untilWarned(site, key);
+    for (const key of ['reminded', 'last', 'held', 'empty']) await untilWarned(site, key);
     await site.untilLogged('keeping the unused league bounced, because it could not be warned');
     await addTeam(site, 'reminded');
 
     await site.travel(deletionTime);
-    for (const key of ['last', 'empty']) await untilScheduled(site, key);
+    for (const key of ['last', 'held', 'empty']) await untilScheduled(site, key);
     await addTeam(site, 'last');
+    await site.must('op', 'PUT', '/v1/pyramids/held/suspension', { reason: 'Under review' });
     // An open sign-up must not hold up a deletion.
     await site.requestCode('open@club.test');
     await deletions(site, 'resume');
     await untilDeleted(site, 'empty');
-    await site.untilLogged('keeping the expired league last');
+    for (const key of ['last', 'held']) await site.untilLogged(`keeping the expired league ${key}`);
 
     assert.ok(!(await exists(site, 'empty')));
     for (const key of [...kept, 'operators']) assert.ok(await exists(site, key), key);
     for (const key of ['used', 'invited', 'suspended', 'operators']) assert.equal(warningsOf(site, key), 0, key);
     assert.deepEqual(Object.keys(await site.signedUp()).sort(), kept.sort());
     await site.command('audit');
+  });
+
+  test('a league that cannot be read stays, and does not hold up the others', async t => {
+    const site = await HostingSite.open(t, hosting);
+    for (const key of ['broken', 'vale']) await site.signUp(key);
+    await restartBlocking(site, 'league-hosting/broken');
+    await site.travel(warningTime);
+    await untilWarned(site, 'vale');
+    await site.untilLogged('keeping the league broken, because it cannot be read');
+    assert.equal(warningsOf(site, 'broken'), 0);
+  });
+
+  test("another league's stuck message does not leave an expired league closed", async t => {
+    const site = await HostingSite.open(t, hosting);
+    await site.signUp('vale');
+    await restartBlocking(site, 'team/stuck/ash');
+    await site.travel(warningTime);
+    await untilWarned(site, 'vale');
+    await addTeam(site, 'stuck');
+    await site.travel(deletionTime);
+    await site.untilLogged('keeping the expired league vale');
+    await addAccount(site, 'op', 'vale/pat', 'VIEWER');
   });
 
   test('a clock that jumps far leads to a new warning, and only once it is trusted', async t => {
