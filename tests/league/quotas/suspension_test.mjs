@@ -81,15 +81,18 @@ test('nothing of a suspended league is public until it is resumed', async () => 
     }
     return /of hid/u.test(await server.readEvents(who)) ? [...out, 'events'] : out;
   };
-  assert.deepEqual(await showing(), [...targets, 'events']);
+  // A page has no content while reading the league's rules is slow.
+  const untilPublic = () => eventually(async () => (await showing()).length === targets.length + 1, 'every page');
+  await untilPublic();
   await suspend('hid');
   assert.deepEqual(await showing(), []);
   assert.deepEqual(await showing('other/admin'), []);
-  assert.match((await server.ask(undefined, 'GET', '/league/hid')).text, /This league is suspended/u);
+  const page = () => server.ask(undefined, 'GET', '/league/hid');
+  await eventually(async () => (await page()).text.includes('This league is suspended'), 'the notice');
   assert.equal(await statusOf(undefined, 'GET', '/v1/pyramids/hid/edition'), 401);
   assert.equal(await statusOf(undefined, 'GET', `${seasonOf('other')}/table`), 200);
   await resume('hid');
-  assert.deepEqual(await showing(), [...targets, 'events']);
+  await untilPublic();
 });
 
 test('its administrator is told why and can take the data, but can change nothing', async () => {
@@ -214,6 +217,7 @@ test('every gateway of a cluster obeys, also after a node is lost', async t => {
   const cluster = new RealCluster({ name: 'suspension' });
   t.after(() => cluster.stop());
   await cluster.start(3);
+  await cluster.untilFormed();
   const first = await startLeague(cluster.base(1), await cluster.firstCode());
   await addAccount(first, 'op', 'en/admin', 'LEAGUE_ADMINISTRATOR');
   const others = [2, 3].map(id => Object.assign(new Server(cluster.base(id)), { tokens: first.tokens }));

@@ -96,7 +96,15 @@ test('a server and its commands need no file', async t => {
   assert.equal(run(settings, 'health', '--live').text, 'ok\n');
   assert.equal(run(settings, 'nodes').status, 0);
   assert.ok(existsSync(path.join(cwd, 'data/data.mdb')));
+  assert.equal(run(settings, 'backup', 'backups').status, 0);
   server.kill('SIGTERM');
   await once(server, 'exit');
   assert.equal(run(settings, 'health').status, 1);
+
+  // A purge must not skip the erasures of a cluster that the environment names.
+  writeFileSync(path.join(cwd, 'gone.conf'), 'touchline {\n  data-directory = "gone"\n}\n');
+  assert.equal(run({}, 'backup', 'purge', 'backups').status, 0);
+  const purge = run({ CONFIG: 'gone.conf' }, 'backup', 'purge', 'backups');
+  assert.equal(purge.status, 1, purge.text);
+  assert.match(purge.text, /gone/u);
 });

@@ -42,8 +42,12 @@ async function fill(targetOf, status) {
 
 const tableOf = league => `${seasonOf(league)}/table`;
 const eventsOf = league => `/v1/events?league=${league}.1`;
-const refusalsOf = (callers, league) =>
-  metricOf(server, new RegExp(`^touchline_front_limited_requests_total.*"${callers}".*"${league}"`, 'u'));
+
+/** A series that names a league is withheld until the gateway knows that the league is public. */
+function refusalsOf(callers, league) {
+  const series = new RegExp(`^touchline_front_limited_requests_total.*"${callers}".*"${league}"`, 'u');
+  return eventually(() => metricOf(server, series).catch(() => 0), series.source);
+}
 
 testWith('connections = 16', 'visitors who hold every connection lock nobody else out', async () => {
   const { length } = await fill(() => tableOf('busy'), 503);

@@ -41,9 +41,12 @@ export class HostingSite extends Server {
     this.node.port ??= (await freePorts(1, 0))[0];
     this.base = `http://127.0.0.1:${this.node.port}`;
     this.settingsFile = path.join(this.node.folder, 'hosting.conf');
-    writeFileSync(
-      this.settingsFile,
-      `mail {
+    writeFileSync(this.settingsFile, `${this.sections(hosting)}front {\ntrusted-proxies = ["127.0.0.1"]\n}\n`);
+    await this.node.start('--config', this.settingsFile);
+  }
+
+  sections(hosting) {
+    return `mail {
   server = "127.0.0.1"
   port = ${this.mail.port}
   tls = "none"
@@ -51,16 +54,11 @@ export class HostingSite extends Server {
   sender-domains = ["host.test"]
   address = "${this.base}"
 }
-front {
-  trusted-proxies = ["127.0.0.1"]
-}
 hosting {
   sign-up = true
   ${hosting}
 }
-`
-    );
-    await this.node.start('--config', this.settingsFile);
+`;
   }
 
   async stop() {
@@ -68,8 +66,8 @@ hosting {
     await this.node.stop();
   }
 
-  async addOperator() {
-    const [, code] = /first\/(\S+)/u.exec(await this.node.firstLink());
+  async addOperator(firstCode) {
+    const code = firstCode ?? /first\/(\S+)/u.exec(await this.node.firstLink())[1];
     await this.must(undefined, 'POST', '/v1/first-account', { code, account: 'op', name: 'Op', password });
     await this.signIn('op');
   }
