@@ -10,6 +10,7 @@ import { RealFront } from '../../support/front/real_front.mjs';
 import { adminOf, HostingSite, noRateLimits } from '../../support/league/hosting_site.mjs';
 import { accountPath, addAccount, password } from '../../support/league/old_leagues.mjs';
 import { unpack } from '../../support/league/stored_files.mjs';
+import { tracesIn } from '../../support/storage/file_traces.mjs';
 
 const site = new HostingSite();
 const codeOf = reply => reply.body.phrase?.code;
@@ -240,9 +241,8 @@ test('a link expires, and an address is then only in its account, which can be e
   await own.signIn('op');
   const person = `/v1/pyramids/moor/people/${encodeURIComponent(who)}`;
   assert.match((await own.ask('op', 'GET', `${person}/export.json`)).text, /moor@club.test/u);
-  const stored = () => readFileSync(`${own.node.data}/data.mdb`, 'latin1');
-  assert.ok(stored().includes('moor@club.test'));
+  assert.notDeepEqual(tracesIn(own.node.data, ['moor@club.test']), []);
   await addAccount(own, 'op', 'moor/next', 'LEAGUE_ADMINISTRATOR');
   await own.command('person', 'erase', '--league', 'moor', '--name', 'Sam Secretary', '--yes');
-  assert.equal(/\w+@club\.test|Sam Secretary/u.exec(stored())?.[0], undefined);
+  assert.deepEqual(tracesIn(own.node.data, ['@club.test', 'Sam Secretary']), []);
 });
