@@ -24,12 +24,13 @@ void read_unused_leagues(settings_section from, hosting_settings& out) {
 }
 
 /// Any league's administrator can post to any path on a listed host.
-void check_shared_webhooks(settings_section& from, const settings_file& file, bool is_open) {
+void check_shared_webhooks(settings_section& from, settings_file& file, bool is_open) {
   bool is_accepted = false;
   from.optional_flag("share-webhook-hosts", is_accepted);
-  const auto* hosts
-    = caf::get_if<caf::config_value::list>(&file.settings(), "front.webhooks.hosts");
-  if (is_open && !is_accepted && hosts && !hosts->empty())
+  if (!is_open || is_accepted)
+    return;
+  auto webhooks = settings_section::of_file(file, "front").optional_section("webhooks");
+  if (!webhooks.texts_or("hosts", {}).empty())
     from.refuse("sign-up",
                 "would let anyone post to the hosts in front.webhooks.hosts. Remove them, or set "
                 "hosting.share-webhook-hosts = true if all of them are public");

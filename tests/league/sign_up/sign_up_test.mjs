@@ -37,15 +37,19 @@ test('sign-up is off by default', async t => {
 });
 
 test('the settings need email, and a decision about webhook hosts', () => {
-  const check = text => {
+  const check = (text, variables = {}) => {
     const file = `${site.settingsFile}.other`;
     writeFileSync(file, text);
-    const { status, stdout, stderr } = spawnSync(site.node.program, ['config', 'check', file], { encoding: 'utf8' });
+    const options = { encoding: 'utf8', env: { ...process.env, ...variables } };
+    const { status, stdout, stderr } = spawnSync(site.node.program, ['config', 'check', file], options);
     return status === 0 ? '' : stdout + stderr;
   };
   assert.match(check('hosting {\nsign-up = true\n}\n'), /hosting.sign-up needs email/u);
-  const withHost = readFileSync(site.settingsFile, 'utf8').replace('front {', '$&\nwebhooks {\nhosts = ["a.test"]\n}');
+  const withoutHost = readFileSync(site.settingsFile, 'utf8');
+  const withHost = withoutHost.replace('front {', '$&\nwebhooks {\nhosts = ["a.test"]\n}');
   assert.match(check(withHost), /would let anyone post/u);
+  assert.match(check(withoutHost, { TOUCHLINE_FRONT_WEBHOOKS_HOSTS: 'a.test' }), /would let anyone post/u);
+  assert.equal(check(withHost, { TOUCHLINE_FRONT_WEBHOOKS_HOSTS: '[]' }), '');
   assert.equal(check(withHost.replace('hosting {', '$&\nshare-webhook-hosts = true')), '');
 });
 
