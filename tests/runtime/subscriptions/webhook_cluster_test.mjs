@@ -35,8 +35,10 @@ test('three gateways send each event once, and acknowledge them in batches', asy
   await ask('POST', '', { name: 'once', url: `${receiver.base}/once`, filter });
   await ask('PATCH', '/once', { paused: true });
   await renameStadium(server, ...names('a', 60));
-  await eventually(async () => (await ask('GET', '/once')).lag >= 60, 'the feed has the events');
+  await eventually(async () => (await ask('GET', '/once')).lag >= 60, 'a backlog');
   await ask('PATCH', '/once', { paused: false });
+  // The lag counts only records that have reached the feed, so it can be 0 before the last event.
+  await receiver.waitFor('/once', 60);
   await caughtUp('once');
   assert.deepEqual(receiver.callsTo('/once').map(stadiumOf), names('a', 60));
   assert.equal((await ask('GET', '/once')).deliveries.length, 20);
