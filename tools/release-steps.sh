@@ -21,7 +21,7 @@ part artefacts 'tools/release-trial bytes'
 for ((first = 1; first <= 10000; first += 100)); do
   part seeds "$build && build/touchline simulate-cluster --first-seed $first --seeds 100"
 done
-for target in request peer season settings; do
+for target in request peer season settings bank; do
   part fuzz "tools/fuzz $target 600"
 done
 part conda tools/conda-trial

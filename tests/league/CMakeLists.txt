@@ -1,6 +1,7 @@
 # Football: its rules, contexts and routes.
 add_subdirectory(actors)
 add_subdirectory(alerts)
+add_subdirectory(bank)
 add_subdirectory(commands)
 add_subdirectory(cups)
 add_subdirectory(deletion)

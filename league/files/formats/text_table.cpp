@@ -1,6 +1,7 @@
 #include "league/files/formats/text_table.hpp"
 
 #include "league/files/file_errors.hpp"
+#include "league/files/formats/separated_text.hpp"
 #include "league/files/season_source.hpp"
 #include "league/names/listed_words.hpp"
 
@@ -84,6 +85,18 @@ void strip_quotes(std::string& cell) {
     cell = cell.substr(1, cell.size() - 2);
 }
 
+separated separate_leniently(std::string_view text, char separator, bool has_quotes) {
+  // A quote that nobody closes would hide all rows after it; then quotes are inch marks or the
+  // like.
+  if (has_quotes)
+    if (auto found = separate(text, separator, true); !found.is_quote_open)
+      return found;
+  auto found = separate(text, separator, false);
+  for (auto& row : found.parsed.rows)
+    std::for_each(row.cells.begin(), row.cells.end(), strip_quotes);
+  return found;
+}
+
 // How well a separator explains a text: how many rows have the width that most have, and how wide
 // they are.
 std::size_t fit_of(const std::vector<table_row>& rows) {
@@ -162,20 +175,17 @@ std::string_view table_row::at(std::size_t column) const noexcept {
   return column < cells.size() ? bare_text(cells[column]) : std::string_view{};
 }
 
+std::vector<table_row> separated_rows(std::string_view text, char separator, bool has_quotes) {
+  return separate_leniently(text, separator, has_quotes).parsed.rows;
+}
+
 tl::expected<text_table, phrase> read_text_table(std::string_view text) {
   text_table table;
   const auto separator = separator_of(text);
   if (separator == '\0') {
     table.rows = aligned_columns(text);
   } else {
-    auto found = separate(text, separator, true);
-    // A quote that nobody closes would hide all rows after it; then quotes are inch marks or the
-    // like.
-    if (found.is_quote_open) {
-      found = separate(text, separator, false);
-      for (auto& row : found.parsed.rows)
-        std::for_each(row.cells.begin(), row.cells.end(), strip_quotes);
-    }
+    auto found = separate_leniently(text, separator, true);
     if (found.parsed.cells > max_table_cells)
       return tl::unexpected{too_many_cells()};
     table.rows = std::move(found.parsed.rows);

@@ -2,7 +2,7 @@
 #
 # A target is a source with one function and the seeds that it begins with. Its replay runs it on its seeds, on what was
 # found before (found/TARGET/), and on some changes of both.
-set(fuzz_targets request peer season settings)
+set(fuzz_targets request peer season settings bank)
 
 if(NOT TOUCHLINE_FUZZ)
   add_library(touchline_fuzz_parts STATIC fuzz_target.cpp small_league.cpp)

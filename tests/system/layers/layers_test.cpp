@@ -49,7 +49,7 @@ const std::map<std::string, std::set<std::string>> may_know{
   {"raft", {"nodes/consensus"}},
   {"sodium.h", {"storage", "actors", "nodes", "server"}},
   {"spdlog/", {"actors/runtime", "nodes", "server"}},
-  {"unicode/", {"text", "league/files"}},
+  {"unicode/", {"text", "league/files", "league/bank"}},
   {"zip.h", {"league/files"}},
   {"thread", {"storage", "actors/runtime", "nodes", "server"}}};
 
