@@ -1,6 +1,8 @@
 #include "server/league_application.hpp"
 
 #include "actors/league/club_manager/club_manager.hpp"
+#include "actors/league/entries/entry_register.hpp"
+#include "actors/league/entries/entry_workflow.hpp"
 #include "actors/league/fixture_manager/stored_fixture_manager.hpp"
 #include "actors/league/ground_manager/ground_manager.hpp"
 #include "actors/league/import_settings/import_settings.hpp"
@@ -24,6 +26,7 @@
 #include "actors/league/team_manager/team_manager.hpp"
 #include "actors/league/transfer_manager/transfer_manager.hpp"
 #include "actors/league/transfer_manager/transfer_workflow.hpp"
+#include "actors/league/treasury/treasury.hpp"
 #include "messages/league/league_messages.hpp"
 #include "messages/league/privacy/league_policy.hpp"
 #include "server/commands/league_commands.hpp"
@@ -34,6 +37,7 @@
 #include "server/people/duplicates.hpp"
 #include "server/routes/league_routes.hpp"
 #include "server/shell/league_shell.hpp"
+#include "server/views/entry_views.hpp"
 #include "server/views/league_view.hpp"
 #include "server/views/people_view.hpp"
 #include "server/views/rules_view.hpp"
@@ -61,6 +65,7 @@ application league_application() {
   app.entity<actors::mail_manager>();
   app.entity<actors::site>();
   app.entity<actors::club_manager>();
+  app.entity<actors::treasury>();
   app.entity<actors::ground_manager>();
   app.entity<actors::season_calendar>();
   app.entity<actors::referee_manager>();
@@ -69,6 +74,8 @@ application league_application() {
   app.entity<actors::league_deletion>();
   app.entity<actors::retention>();
   app.entity<actors::league_hosting>();
+  app.entity<actors::entry_register>();
+  app.workflow<actors::run_entry>("entry", {.expire_after = std::chrono::seconds{0}});
   app.entity<actors::sign_up_register>();
   app.workflow<actors::run_sign_up>("sign-up", {.expire_after = actors::finished_sign_up_lifetime});
 
@@ -76,6 +83,7 @@ application league_application() {
   app.extend<nodes::message_rules>(std::make_shared<nodes::league_message_rules>());
   app.extend<nodes::side_read_factory>(std::make_shared<nodes::forecast_factory>());
   nodes::add_league_view(app);
+  nodes::add_entry_views(app);
   nodes::add_rules_view(app);
   people::add_players_view(app);
   nodes::add_people_view(app);

@@ -32,6 +32,13 @@ std::string local_date(int64_t time_ms, std::string_view time_zone) {
   return to_text(std::chrono::year_month_day{local_day(time_ms, time_zone)});
 }
 
+int64_t start_of_day_ms(std::chrono::sys_days day, std::string_view time_zone) {
+  const std::chrono::sys_seconds midnight{day};
+  const auto estimate = midnight - offset_from_utc(midnight, time_zone);
+  const auto start = midnight - offset_from_utc(estimate, time_zone);
+  return std::chrono::milliseconds{start.time_since_epoch()}.count();
+}
+
 std::string latest_day(int64_t time_ms, std::string_view time_zone) {
   if (!time_zone.empty())
     return local_date(time_ms, time_zone);

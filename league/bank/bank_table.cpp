@@ -153,7 +153,10 @@ outcome<table_rows> read_rows(std::string_view bytes) {
   if (bytes.size() > max_bank_bytes)
     return refusal(statement_too_large());
   if (is_workbook(bytes)) {
-    auto sheets = is_open_document(bytes) ? read_open_document(bytes) : read_workbook(bytes);
+    // A cell's format may hide the pence.
+    constexpr bool is_exact = true;
+    auto sheets = is_open_document(bytes) ? read_open_document(bytes, is_exact)
+                                          : read_workbook(bytes, is_exact);
     return sheets ? rows_of_sheets(std::move(*sheets)) : refusal(sheets.error());
   }
   const auto plain = statement_text(bytes);

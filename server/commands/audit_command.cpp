@@ -25,6 +25,8 @@ json to_json(const money_audit& x) {
           {"from_sponsors", x.from_sponsors},
           {"from_transfers", x.from_transfers},
           {"from_fines", x.from_fines},
+          {"from_accounts", x.from_accounts},
+          {"owed_by_clubs", x.owed_by_clubs},
           {"carried", x.carried},
           {"in_transfers", x.in_transfers},
           {"outside", x.outside},
@@ -56,18 +58,18 @@ void print_text(const pyramid_audit& x) {
   std::cout << "  players: " << x.players_in_squads << " in squads, " << x.players_in_transfer
             << " being transferred\n";
   for (auto& [currency, money] : x.money)
-    std::cout << "  " << currency << " in minor units: " << money.balances << " held by teams, "
-              << money.in_transfers << " in open transfers, " << money.outside
-              << " paid outside the league; " << money.capital << " starting capital, "
-              << money.paid_by_sponsors << " paid by sponsors (" << money.on_the_way
-              << " still in transit)"
-              << (money.from_fines == 0
-                    ? std::string{}
-                    : ", " + std::to_string(-money.from_fines) + " paid in fines")
-              << (money.carried == 0
-                    ? std::string{}
-                    : ", " + std::to_string(money.carried) + " carried between leagues")
-              << '\n';
+    std::cout
+      << "  " << currency << " in minor units: " << money.balances << " held by teams, "
+      << money.in_transfers << " in open transfers, " << money.outside
+      << " paid outside the league; " << money.capital << " starting capital, "
+      << money.paid_by_sponsors << " paid by sponsors (" << money.on_the_way << " still in transit)"
+      << (money.from_fines == 0 ? std::string{}
+                                : ", " + std::to_string(-money.from_fines) + " paid in fines")
+      << (money.carried == 0 ? std::string{}
+                             : ", " + std::to_string(money.carried) + " carried between leagues")
+      << (money.owed_by_clubs == 0 ? std::string{}
+                                   : "; " + std::to_string(money.owed_by_clubs) + " owed by clubs")
+      << '\n';
   for (auto& problem : x.problems)
     std::cout << "  " << problem << '\n';
 }

@@ -7,15 +7,19 @@
 #include "actors/league/team_manager/team.hpp"
 #include "actors/league/team_manager/team_manager.pb.h"
 #include "actors/league/transfer_manager/transfer_manager.pb.h"
+#include "actors/league/treasury/club_accounts.hpp"
+#include "actors/league/treasury/treasury.pb.h"
 #include "messages/league/administration/joining.hpp"
 #include "messages/league/clubs/sponsors.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
+#include "messages/league/money/ledger_links.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/values.hpp"
 #include "nodes/records/stored_flows.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/history/cup_audit.hpp"
+#include "server/history/treasury_audit.hpp"
 
 #include <fmt/format.h>
 
@@ -44,6 +48,7 @@ struct stored_pyramid {
   std::map<std::string, TeamDetails> teams;
   TransferManagerState transfers;
   SponsorManagerState sponsors;
+  actors::TreasuryState treasury;
   /// Without tiers when the league is none of a pyramid.
   PyramidState pyramid;
   /// The season that each league plays, or played last.
@@ -75,8 +80,8 @@ load_result load(const audit_source& from, const std::string& address, State& ou
 /// cluster each question takes a round trip to every partition.
 tl::expected<std::vector<std::string>, std::string> list_entities(const storage::store& from) {
   std::vector<std::string> all;
-  for (const auto* kind :
-       {"pyramid/", "sponsor-manager/", "team-manager/", "team/", "transfer-manager/"}) {
+  for (const auto* kind : {"pyramid/", "sponsor-manager/", "team-manager/", "team/",
+                           "transfer-manager/", "treasury/"}) {
     auto addresses = addresses_with(from, kind);
     if (!addresses)
       return addresses;
@@ -136,6 +141,7 @@ tl::expected<stored_pyramid, std::string> load_pyramid(const audit_source& from,
   auto loaded = load(from, "team-manager/" + key, out.index)
                   .and_then([&] { return load_listed("transfer-manager/", out.transfers); })
                   .and_then([&] { return load_listed("sponsor-manager/", out.sponsors); })
+                  .and_then([&] { return load_listed("treasury/", out.treasury); })
                   .and_then([&] { return load_listed("pyramid/", out.pyramid); })
                   .and_then([&] { return load_teams(from, entities, out); })
                   .and_then([&] { return load_seasons(from, out); });
@@ -360,11 +366,12 @@ void audit_ledger(const std::string& key, const TeamDetails& team, pyramid_audit
     auto amount = total.amount().minor_units();
     totals[{total.kind(), currency}] += amount;
     sums[currency] += amount;
-    (total.kind() == "capital"   ? money.capital
-     : total.kind() == "sponsor" ? money.from_sponsors
-     : total.kind() == "fine"    ? money.from_fines
-     : total.kind() == "carried" ? money.carried
-                                 : money.from_transfers)
+    (total.kind() == "capital"       ? money.capital
+     : total.kind() == "sponsor"     ? money.from_sponsors
+     : total.kind() == "fine"        ? money.from_fines
+     : total.kind() == "carried"     ? money.carried
+     : is_account_kind(total.kind()) ? money.from_accounts
+                                     : money.from_transfers)
       += amount;
   }
   for (auto& balance : team.balances()) {
@@ -396,7 +403,7 @@ std::string units(int64_t amount, const std::string& currency) {
 }
 
 void complain_about_money(const std::string& currency, const money_audit& x, pyramid_audit& out) {
-  const auto booked = x.capital + x.from_sponsors + x.from_transfers + x.from_fines + x.carried;
+  const auto booked = x.booked();
   if (x.balances != booked)
     out.problems.push_back("The teams' balances total " + units(x.balances, currency)
                            + ", but their ledgers total " + std::to_string(booked) + '.');
@@ -424,6 +431,13 @@ void audit_money(const stored_pyramid& x, pyramid_audit& out) {
       out.money[sponsor.amount_per_season().currency()].paid_by_sponsors
         += sponsor.paid_minor_units();
   add_payments_under_way(x, out);
+  const auto is_in_transit = [&x](const std::string& team) {
+    return waits_for<LedgerPost>(x, x.team_address(team))
+           || waits_for<LedgerReport>(x, "treasury/" + x.key);
+  };
+  audit_treasury(x.treasury.records(), x.teams, is_in_transit, out.problems);
+  for (const auto& entry : x.treasury.records().entries())
+    out.money[entry.currency()].owed_by_clubs += actors::entry_amount(entry);
   for (auto& [currency, money] : out.money)
     complain_about_money(currency, money, out);
 }

@@ -25,8 +25,12 @@ struct money_audit {
   int64_t capital = 0;
   int64_t from_sponsors = 0;
   int64_t from_transfers = 0;
-  /// Negative: what teams paid to their leagues, which have no ledger.
+  /// Negative: the teams' fines.
   int64_t from_fines = 0;
+  /// The clubs' payments and write-offs, less their fees and refunds.
+  int64_t from_accounts = 0;
+  /// The total of the clubs' accounts.
+  int64_t owed_by_clubs = 0;
   /// Balances that teams brought from a joined league; negative in the league that they left.
   int64_t carried = 0;
   /// Fees that the buyer has paid and the seller has not booked, less those booked and not paid.
@@ -37,9 +41,13 @@ struct money_audit {
   int64_t paid_by_sponsors = 0;
   int64_t on_the_way = 0;
 
+  /// The total of the teams' ledgers.
+  int64_t booked() const noexcept {
+    return capital + from_sponsors + from_transfers + from_fines + from_accounts + carried;
+  }
+
   bool adds_up() const noexcept {
-    return from_transfers + in_transfers + outside == 0
-           && balances == capital + from_sponsors + from_transfers + from_fines + carried
+    return from_transfers + in_transfers + outside == 0 && balances == booked()
            && paid_by_sponsors == from_sponsors + on_the_way;
   }
 };

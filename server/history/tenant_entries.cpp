@@ -2,6 +2,7 @@
 // division's match desk, and the commands that undo them.
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
+#include "actors/league/match_desk/tariff.hpp"
 #include "actors/league/referee_manager/referee_manager.hpp"
 #include "actors/league/revisions.hpp"
 #include "actors/league/site/site.hpp"
@@ -391,6 +392,8 @@ private:
     command.set_role(before.role());
     *command.mutable_teams() = before.teams();
     *command.mutable_sponsors() = before.sponsors();
+    *command.mutable_duties() = before.duties();
+    command.set_without_duties(before.duties().empty() && !state_.rights().duties().empty());
     command.set_suspended(before.suspended());
     command.set_contact(before.contact());
     command.set_mail(before.mail());
@@ -606,23 +609,35 @@ private:
 
 /// No fine and a fine of nothing are the same.
 DeskRules comparable_desk_rules(DeskRules rules) {
-  for (auto* fine : {rules.mutable_yellow_card_fine(), rules.mutable_red_card_fine()})
+  for (auto* fine : {rules.mutable_yellow_card_fine(), rules.mutable_red_card_fine(),
+                     rules.mutable_walkover_fine(), rules.mutable_late_result_fine()})
     if (fine->minor_units() == 0)
       fine->Clear();
   rules.set_suspension_scope(rules.suspension_scope());
   rules.set_conceded_walkovers_serve(rules.conceded_walkovers_serve());
+  rules.set_propose_fines(rules.propose_fines());
+  if (!rules.has_late_result_days())
+    rules.set_late_result_days(actors::default_late_result_days);
   rules.mutable_yellow_card_steps();
   return rules;
 }
 
 /// A rule that is absent from a request stays as it is, so an undo must name the ones it removes.
-void restore_absent_card_rules(const DeskRules& present, DeskRules& earlier) {
+void restore_absent_desk_rules(const DeskRules& present, DeskRules& earlier) {
   if (present.has_conceded_walkovers_serve())
     earlier.set_conceded_walkovers_serve(earlier.conceded_walkovers_serve());
   if (present.has_yellow_card_steps())
     earlier.mutable_yellow_card_steps();
   if (present.has_yellow_card_reset())
     earlier.mutable_yellow_card_reset();
+  if (present.has_walkover_fine())
+    earlier.mutable_walkover_fine();
+  if (present.has_late_result_fine())
+    earlier.mutable_late_result_fine();
+  if (present.has_late_result_days() && !earlier.has_late_result_days())
+    earlier.set_late_result_days(actors::default_late_result_days);
+  if (present.has_propose_fines())
+    earlier.set_propose_fines(earlier.propose_fines());
 }
 
 uint64_t suspension_value(const history_value& value) {
@@ -683,7 +698,7 @@ private:
         rules.mutable_age_limits();
       if (actors::rules_of(state_).has_suspension_scope())
         rules.set_suspension_scope(rules.suspension_scope());
-      restore_absent_card_rules(actors::rules_of(state_), rules);
+      restore_absent_desk_rules(actors::rules_of(state_), rules);
       return offer_at(entry, command, content_revision(actors::rules_of(state_)));
     }
     const auto& after = history_as<Suspension>(fact.after);

@@ -55,6 +55,8 @@ optional_section section_about(league_news& news, const MailItem& item) {
       return retention_section(news, item);
     case MailItem::WEBHOOK_PAUSED:
       return webhook_section(news, item);
+    case MailItem::PAYMENT_DUE:
+      return payment_section(news, item);
     default:
       return std::nullopt;
   }

@@ -34,6 +34,9 @@ optional_section retention_section(league_news& news, const MailItem& item);
 /// In webhook_section.cpp.
 optional_section webhook_section(league_news& news, const MailItem& item);
 
+/// In payment_section.cpp.
+optional_section payment_section(league_news& news, const MailItem& item);
+
 /// The section for any item.
 optional_section section_about(league_news& news, const MailItem& item);
 

@@ -62,6 +62,21 @@ const AccountDetails* league_news::account(const std::string& name) {
   return ask<AccountDetails>(get);
 }
 
+const Treasury& league_news::treasury(const std::string& pyramid) {
+  TreasuryGet get;
+  get.set_pyramid(pyramid);
+  return or_empty(ask<Treasury>(get));
+}
+
+const LeagueTeamList& league_news::directory(const std::string& pyramid) {
+  TeamDirectoryGet teams;
+  teams.set_pyramid(pyramid);
+  ClubDirectoryGet clubs;
+  clubs.set_pyramid(pyramid);
+  *clubs.mutable_directory() = or_empty(ask<LeagueTeamList>(teams));
+  return or_empty(ask<LeagueTeamList>(clubs));
+}
+
 const Retention& league_news::retention(const std::string& pyramid) {
   RetentionGet get;
   get.set_pyramid(pyramid);

@@ -11,6 +11,8 @@
 #include "messages/league/matches/grounds.hpp"
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/matches/match_sheets.hpp"
+#include "messages/league/money/ledger_links.hpp"
+#include "messages/league/money/treasury.hpp"
 #include "messages/league/privacy/retention.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/subscriptions.hpp"
@@ -50,6 +52,10 @@ public:
   const LeagueTable* table(const season_key& season);
   const TeamDetails* team(const std::string& division, const std::string& key);
   const Transfers* transfers(const std::string& division);
+  const Treasury& treasury(const std::string& pyramid);
+
+  /// A league's teams, with their clubs.
+  const LeagueTeamList& directory(const std::string& pyramid);
 
   /// The league's view of a match desk, which includes private notes and reasons, or one team's.
   const Desk& desk(const season_key& season, const std::string& team = {});

@@ -62,6 +62,8 @@ phrase words_of(MailKind kind) {
       return phrase("email.kind-suspensions", "emails about suspensions");
     case ADMIN_TASKS:
       return phrase("email.kind-tasks", "emails about referees and registrations");
+    case PAYMENT_REMINDERS:
+      return phrase("email.kind-payments", "payment reminders");
     case NOTICES:
       return phrase("email.kind-notices", "the league's notices");
     default:

@@ -18,9 +18,10 @@ constexpr auto public_pages
                                      "forecast", "scorers", "team", "player", "seasons"});
 
 constexpr auto signed_in_pages = std::to_array<std::string_view>(
-  {"weekend", "schedule", "teams",        "people", "discipline", "money", "settings", "history",
-   "office",  "calendar", "rollover",     "rules",  "join",       "site",  "accounts", "mend",
-   "cups",    "notices",  "appointments", "club",   "referee",    "do"});
+  {"weekend",      "schedule", "teams",    "people",   "discipline", "money",
+   "settings",     "history",  "office",   "calendar", "rollover",   "rules",
+   "join",         "site",     "accounts", "mend",     "cups",       "notices",
+   "appointments", "club",     "referee",  "do",       "entries",    "statement"});
 
 constexpr auto league_areas = std::to_array<std::pair<std::string_view, page_area>>(
   {{"notices", page_area::notices}, {"privacy", page_area::privacy}, {"legal", page_area::legal}});

@@ -150,6 +150,7 @@ inline constexpr auto value_labels = std::to_array<export_label>({
   {"ADMIN_TASKS ERASURES_DUE REFEREE_NOTE REGISTRATIONS_PENDING WEBHOOK_PAUSED",
    field_name{"person.value-admin-tasks", "Administrators' tasks"}},
   {"NOTICES NOTICE", field_name{"person.value-notices", "Notices"}},
+  {"PAYMENT_REMINDERS PAYMENT_DUE", field_name{"person.value-payments", "Payment reminders"}},
   {"GK", field_name{"person.choice-gk", "Goalkeeper"}},
   {"DF", field_name{"person.choice-df", "Defender"}},
   {"MF", field_name{"person.choice-mf", "Midfielder"}},

@@ -26,8 +26,10 @@ inline constexpr auto record_topics = std::to_array<export_label>({
   {"Appointment Availability AvailabilitySet DeskMatch RefereeAnswer RefereeAppoint",
    field_name{"person.topic-refereeing", "Refereeing"}},
   {"MatchReport Reported ReportedScorers", field_name{"person.topic-report", "Match reports"}},
-  {"Club ClubUpdate InfoClubTeams", field_name{"person.topic-club", "Work as a club official"}},
+  {"Applicant Club ClubUpdate InfoClubTeams",
+   field_name{"person.topic-club", "Work as a club official"}},
   {"AccountActivate AccountCreate AccountDelete AccountDetails AccountInvite "
+   "AccountAddFactor AccountRemoveFactor AccountResetFactor "
    "AccountLosePassword AccountRights AccountSetMail AccountSetPassword AccountUnlock "
    "AccountUpdate EmailIndexEvent EmailIndexLink InfoAccountDeleted OperatorAppointed "
    "AccountSignUp SignUp SignUpConfirm",
@@ -46,7 +48,8 @@ inline constexpr auto record_topics = std::to_array<export_label>({
 inline constexpr auto action_areas = std::to_array<export_label>({
   {"calendar fixture-manager ground-manager line-ups match-desk referee-manager stats-manager",
    field_name{"person.area-matches", "Matches and results"}},
-  {"club-manager people sponsor-manager team team-manager transfer transfer-manager",
+  {"club-manager entries entry people sponsor-manager team team-manager transfer transfer-manager "
+   "treasury",
    field_name{"person.area-teams", "Teams, players and money"}},
   {"audit email-index identity mail-manager",
    field_name{"person.area-accounts", "Accounts and emails"}},

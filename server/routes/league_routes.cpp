@@ -7,6 +7,7 @@
 #include "messages/runtime/permissions.hpp"
 #include "messages/runtime/queries.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
+#include "server/routes/entries/entry_routes.hpp"
 #include "server/routes/league_field_texts.hpp"
 #include "server/routes/league_hooks.hpp"
 #include "server/routes/route_groups.hpp"
@@ -103,8 +104,10 @@ void add_routes(application& app) {
   front::add_person_queries(app);
   front::add_duplicate_queries(app);
   front::add_own_account_queries(app);
+  front::add_entry_queries(app);
   front::add_search_query(app);
   front::add_usage_queries(app);
+  front::add_money_queries(app);
   front::add_crawler_routes(app);
   app.extend<front::gateway_extension>(std::make_shared<front::league_gateway_extension>());
   front::add_edition_query(app);

@@ -76,6 +76,9 @@ void refuse_reads_during_load(route_list& routes, league_services& services);
 /// How much of their quotas leagues use.
 void add_usage_queries(application& app);
 
+/// The clubs' accounts, their summary and spreadsheet, and bank statements.
+void add_money_queries(application& app);
+
 /// Applies a change of quotas or of a suspension at once. Ignores other commands.
 void note_hosting_command(league_services& services, const exchange& x);
 

@@ -59,6 +59,7 @@ const clubKinds = [
   'MISSING_RESULTS',
   'SUSPENSIONS',
   'OFFERS',
+  'PAYMENT_REMINDERS',
   'NOTICES'
 ];
 const adminKinds = ['CHANGE_REQUESTS', 'DISPUTED_REPORTS', 'ADMIN_TASKS', 'OFFERS'];

@@ -19,6 +19,8 @@ export const areaPages = {
   search: later(() => import('../home/search_page.js').then(x => x.SearchPage)),
   notices: later(() => import('../notices/notices_page.js').then(x => x.NoticesPage)),
   'sign-up': later(() => import('../sign_up/sign_up_page.js').then(x => x.SignUpPage)),
+  enter: later(() => import('../entries/public_pages.js').then(x => x.EnterPage)),
+  entry: later(() => import('../entries/public_pages.js').then(x => x.ApplicationPage)),
   privacy: LegalPage,
   legal: LegalPage,
   team: later(() => import('../team_page/address.js').then(x => x.TeamAddressPage)),
@@ -49,11 +51,12 @@ export const sharedPages = ['match', 'scorers', 'team', 'player', 'seasons'];
 export const adminPages = [
   ...['weekend', 'schedule', 'teams', 'people', 'discipline', 'money', 'settings', 'history'],
   ...['office', 'calendar', 'rollover', 'rules', 'join', 'site', 'accounts', 'mend', 'cups', 'notices'],
+  'entries',
   'appointments'
 ];
 
 /** The pages of clubs and referees, and the generated forms. */
-export const officialsPages = ['club', 'referee', 'do'];
+export const officialsPages = ['club', 'referee', 'statement', 'do'];
 
 const CupPage = later(() => import('../cups/pages.js').then(x => x.CupPage));
 const AccountPage = later(() => import('../accounts/account_page.js').then(x => x.AccountPage));

@@ -26,7 +26,7 @@ export const inOrder = (fields = []) => [...fields].sort((x, y) => placeOf(x) - 
 
 const forPrograms = words(`
   league season seed revision listed transfer player.player pyramid mask preview ground_id cause
-  confirm without_windows without_bonuses without_goals disclosure.competitions score.ruling`);
+  confirm without_windows without_bonuses without_goals disclosure.competitions score.ruling duties without_duties`);
 
 const newKey = name => keyOf(name ?? '') || drawKey().slice(0, 8);
 const newPlayer = 'player.name';
@@ -64,7 +64,10 @@ export const partnerOf = path => partners[path.join('.')]?.split('.') ?? null;
 
 /** @type {Record<string, Hints>} */
 const hints = {
-  'desk.update': { unasked: 'rules.age_limits rules.yellow_card_steps rules.yellow_card_reset' },
+  'desk.update': {
+    unasked: `rules.age_limits rules.yellow_card_steps rules.yellow_card_reset rules.walkover_fine
+      rules.late_result_fine rules.late_result_days rules.propose_fines`
+  },
   'table.adjust': { needs: 'team points' },
   'team.withdraw': { needs: 'team' },
   'team.merge': { needs: 'team duplicate' },

@@ -1,25 +1,15 @@
 // A league as one file: downloading it in Settings, and loading it under New league.
-import { headers } from '../components/account.js';
 import { action, checkField, confirmation, problem } from '../components/controls.js';
 import { button, Component, div, form, h2, input, label, p, span } from '../components/elements.js';
-import { bodyOf } from '../components/phrases.js';
 import { linkButton } from '../components/pieces.js';
 import { pyramidOf, refreshLeagueList } from '../shared/league_data.js';
 import { me } from '../signed_in/catalogue.js';
 import { to } from '../shared/route.js';
-import { saveFile } from '../signed_in/save_file.js';
+import { saveFile, transfer } from '../signed_in/save_file.js';
 import { localDate } from '../shared/league_time.js';
 import { texts as importTexts } from './texts/imports.js';
 
 const texts = importTexts.leagueFile;
-
-/** Has no timeout, because a large league takes minutes. Throws an Error with a sentence. */
-export async function transfer(path, options, read) {
-  const interrupted = () => Promise.reject(new Error(texts.interrupted));
-  const reply = await fetch(path, { ...options, headers: headers() }).catch(interrupted);
-  if (!reply.ok) throw new Error((await bodyOf(reply)).detail);
-  return read(reply).catch(interrupted);
-}
 
 /** Properties: `where`. */
 export class DownloadData extends Component {

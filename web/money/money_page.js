@@ -1,140 +1,77 @@
-// Money, one division at a time: balances and fines, sponsors, and transfers if the league has them.
-import { selectField } from '../components/controls.js';
-import { a, div, el, h2, li, p, section, table, tbody, td, th, thead, tr, ul } from '../components/elements.js';
+// The Money page and its tabs.
+import { hint } from '../components/controls.js';
 import { read } from '../components/data.js';
-import { number } from '../components/formats.js';
-import { heading, instead, scroller } from '../components/pieces.js';
-import { leagueOf, teamPath, usesTransfers, usesWages } from '../signed_in/catalogue.js';
-import { Offers, withoutWindows } from './transfers.js';
-import { go, toLeague } from '../shared/route.js';
-import { dayOfYear } from '../shared/words.js';
-import { money } from '../shared/money_words.js';
-import { fromMinorUnits } from '../signed_in/amounts.js';
-import { divisionsOf, readLeagueSeason } from '../signed_in/league_season.js';
-import '../signed_in/people_style.js';
-import { Sponsors } from './sponsors.js';
-import { texts } from './texts/money.js';
+import { a, Component, div, el } from '../components/elements.js';
+import { heading, instead, tabs } from '../components/pieces.js';
+import { competitionEntries } from '../shared/league_data.js';
+import { pyramidOf, to } from '../shared/route.js';
+import { administers } from '../signed_in/committee.js';
+import { ask } from '../signed_in/outbox.js';
+import { BalancesTab } from './balances_tab.js';
+import { BankTab } from './bank_tab.js';
+import { FinesTab } from './fines_tab.js';
+import { currencyChooser, currencyQuery, moneyPath, refreshSoon, toMoney } from './money_data.js';
+import { SettingsTab } from './settings_tab.js';
+import { SponsorsTab, usesSponsorsTab } from './sponsors_tab.js';
+import { SummaryTab } from './summary_tab.js';
+import { texts } from './texts/treasury.js';
 
-/** @import { DivisionView } from '../signed_in/league_season.js' */
+/** @import { Where } from '../shared/route.js' */
+
+const parts = { clubs: BalancesTab, bank: BankTab, fines: FinesTab, summary: SummaryTab, details: SettingsTab };
 
 /**
- * Amounts added up by currency, as text.
- * @param {Api.Money[]} amounts
+ * Gives new teams their references, and brings their earlier fines forward.
+ * @extends {Component<{where: Where}>}
  */
-function sumOf(amounts) {
-  const sums = new Map();
-  for (const x of amounts) sums.set(x.currency, (sums.get(x.currency) ?? 0) + Number(x.minor_units));
-  return (
-    [...sums]
-      .filter(([, sum]) => sum !== 0)
-      .map(([currency, sum]) => money({ currency, minor_units: sum }))
-      .join(', ') || '–'
-  );
+class Opening extends Component {
+  async componentDidMount() {
+    const { ok, body } = await ask({ method: 'POST', path: `${moneyPath(this.props.where)}/opening`, body: {} });
+    if (ok) refreshSoon();
+    else this.setState({ refused: body.detail });
+  }
+
+  render(_, { refused }) {
+    return refused && hint(`${texts.notOpened} ${refused}`);
+  }
 }
 
-/** What each column shows for some teams. Wages have no currency. */
-const columns = {
-  fines: teams =>
-    sumOf(
-      teams
-        .flatMap(x => x.totals.filter(y => y.kind === 'fine'))
-        .map(({ amount }) => ({ ...amount, minor_units: -Number(amount.minor_units) }))
-    ),
-  wages: teams =>
-    number(
-      Number(fromMinorUnits(teams.flatMap(x => x.squad).reduce((sum, x) => sum + Number(x.wage_minor_units ?? 0), 0)))
-    ),
-  balance: teams => sumOf(teams.flatMap(x => x.balances))
-};
-
-/** @param {DivisionView} view */
-function balances({ where, teams: members }) {
-  const sources = members.map(x => read(teamPath(where, x.team)));
-  // A fixture list may name a team that has no ledger.
-  const missing = sources.find(x => !x.data && x.problem?.status !== 404);
-  if (missing) return instead(missing, texts.theBalances, 6);
-  const teams = sources.flatMap(x => x.data ?? []).sort((x, y) => x.name.localeCompare(y.name));
-  const hasWages = usesWages(
-    where,
-    teams.flatMap(x => x.squad)
+/** @param {Where} where */
+function joinedLeagues(where) {
+  const others = competitionEntries(where).filter(
+    x => !x.cup && pyramidOf(x.league) !== pyramidOf(where.league) && x.seasons.includes(where.season)
   );
-  const shown = Object.keys(columns).filter(x => x !== 'wages' || hasWages);
-  /**
-   * @param {string} title
-   * @param {Api.TeamDetails[]} some
-   */
-  const row = (title, some) =>
-    tr({}, th({ scope: 'row' }, title), ...shown.map(x => td({ class: 'n' }, columns[x](some))));
-  return section(
-    { class: 'card stack' },
-    h2({}, texts.balances),
-    p({ class: 'quiet' }, texts.balancesHelp),
-    scroller(
-      texts.balances,
-      table(
-        { class: 'small-table balances' },
-        thead(
-          {},
-          tr(
-            {},
-            th({ scope: 'col' }, texts.columns.team),
-            ...shown.map(x => th({ scope: 'col', class: 'n' }, texts.columns[x]))
-          )
-        ),
-        tbody(
-          {},
-          ...teams.map(x => row(a({ href: toLeague(where, 'team', x.team, 'ledger') }, x.name), [x])),
-          row(texts.total, teams)
-        )
-      )
-    ),
-    a({ href: toLeague(where, 'discipline') }, texts.fines)
-  );
+  const links = others.map((x, i) => [
+    i ? ', ' : ' ',
+    a({ href: to('league', x.league, where.season, 'money') }, x.name)
+  ]);
+  return others.length > 0 && hint(texts.joined, ...links);
 }
 
-/** @param {DivisionView} view */
-const transfers = ({ where }) =>
-  div(
-    {},
-    el(Offers, { where }),
-    section(
-      { class: 'card stack' },
-      h2({}, texts.transfers),
-      withoutWindows(where) ?? [
-        ul(
-          { class: 'plain', key: 'windows' },
-          ...read(`${leagueOf(where)}rules`).data.windows.map(x =>
-            li({}, texts.window(x.name, dayOfYear(x.from), dayOfYear(x.to)))
-          )
-        ),
-        p({ class: 'quiet', key: 'help' }, texts.transfersHelp),
-        a({ href: toLeague(where, 'do', 'league.update'), key: 'change' }, texts.changeWindows)
-      ]
-    )
-  );
-
-/** @param {{where: import('../signed_in/league_season.js').Where}} properties */
+/** @param {{where: Where}} properties */
 export function MoneyPage({ where }) {
-  const season = readLeagueSeason(where);
-  const divisions = season.data ? divisionsOf(season.data) : [];
-  const division = divisions.find(x => x.where.league === where.league) ?? divisions[0];
-  if (!division) return div({ class: 'middle' }, heading(texts.title), instead(season, texts.theLeague, 6));
+  const source = read(`${moneyPath(where)}${currencyQuery(where)}`);
+  const balances = source.data;
+  const [named] = where.rest;
+  const hasSponsors = administers(where) && (named === 'sponsors' || source.problem || usesSponsorsTab(where));
+  const names = [...Object.keys(parts), ...(hasSponsors ? ['sponsors'] : [])];
+  const tab = names.includes(named) ? named : 'clubs';
+  const links = names.map(x => ({
+    words: texts.tabs[x],
+    href: x === 'clubs' ? toMoney(where, 'money') : toMoney(where, 'money', x),
+    isCurrent: x === tab
+  }));
   return div(
-    { class: 'middle' },
-    heading(texts.title),
-    divisions.length > 1 &&
-      div(
-        { class: 'people-chooser' },
-        selectField({
-          label: texts.division,
-          name: 'money-division',
-          value: toLeague(division.where, 'money'),
-          options: divisions.map(x => [toLeague(x.where, 'money'), x.name]),
-          change: go
-        })
-      ),
-    balances(division),
-    el(Sponsors, { key: division.where.league, division }),
-    usesTransfers(division.where) && transfers(division)
+    { class: 'middle money' },
+    div({ class: 'screen-only' }, heading(texts.title)),
+    tabs(texts.title, links),
+    balances?.needs_opening && el(Opening, { where }),
+    tab === 'sponsors'
+      ? el(SponsorsTab, { where })
+      : (instead(source, texts.theAccounts, 6) ?? [
+          joinedLeagues(where),
+          currencyChooser(balances),
+          el(parts[tab], { where, balances, key: tab + currencyQuery(where) })
+        ])
   );
 }

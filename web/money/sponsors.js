@@ -12,11 +12,10 @@ import { birthday } from '../shared/words.js';
 import { money } from '../shared/money_words.js';
 import { amountField, fromMinorUnits, toMinorUnits } from '../signed_in/amounts.js';
 import { Form, openAfterSave } from '../signed_in/forms.js';
+import { commonCurrencies } from './money_data.js';
 import { texts } from './texts/money.js';
 
 /** @import { DivisionView } from '../signed_in/league_season.js' */
-
-const commonCurrencies = ['GBP', 'EUR', 'USD', 'CHF', 'AUD', 'CAD', 'NZD', 'SEK', 'NOK', 'DKK', 'PLN'];
 
 /** @param {Api.SponsorDetails} deal */
 const sponsorPath = (where, deal) =>

@@ -16,7 +16,8 @@ import { texts } from './texts/club.js';
 const parts = [
   { part: 'squad', page: 'club', drawing: ['M9 5a3.5 3.5 0 1 0 .01 0', 'M3 20c0-4 2.5-6 6-6s6 2 6 6'] },
   { part: 'transfers', page: 'team', drawing: ['M4 8h14', 'M14 4l4 4-4 4', 'M20 16H6', 'M10 12l-4 4 4 4'] },
-  { part: 'results', page: 'team', drawing: ['M5 5h14v15H5z', 'M8 12l3 3 5-6'] }
+  { part: 'results', page: 'team', drawing: ['M5 5h14v15H5z', 'M8 12l3 3 5-6'] },
+  { part: 'fees', page: 'statement', drawing: ['M3 7h18v10H3z', 'M12 10a2 2 0 1 0 .01 0'] }
 ];
 
 /** @param {{own: Team}} properties */

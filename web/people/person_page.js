@@ -5,11 +5,10 @@ import { language } from '../components/language.js';
 import { heading, instead, linkButton } from '../components/pieces.js';
 import { toLeague } from '../shared/route.js';
 import { birthday, versus } from '../shared/words.js';
-import { transfer } from '../imports/league_file.js';
 import { copyChoices, namesakeWarning } from './mentions.js';
 import { PeopleSearch, personDetail } from './people_search.js';
 import { decide, Loading, personAddress, personPath } from './person_requests.js';
-import { saveFile } from '../signed_in/save_file.js';
+import { saveFile, transfer } from '../signed_in/save_file.js';
 import { texts } from './texts/persons.js';
 
 const part = (title, ...children) =>

@@ -1,16 +1,17 @@
 // The button that emails a match's clubs about its missing result.
 import { action } from '../components/controls.js';
 import { a, Component, span } from '../components/elements.js';
-import { language } from '../components/language.js';
 import { isScheduled } from '../shared/match_rules.js';
-import { may } from '../signed_in/catalogue.js';
+import { sendsMail } from '../signed_in/catalogue.js';
 import { deskOf } from '../signed_in/desk.js';
 import { send } from '../signed_in/outbox.js';
+import { reminderOutcomes } from '../signed_in/reminder_outcomes.js';
 import { texts } from '../signed_in/texts/office.js';
 import { localMinute } from '../shared/league_time.js';
 import { today } from '../signed_in/weeks.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { titleOf } from '../fixtures/league_matches.js';
+import { administers, managesMatches } from '../signed_in/committee.js';
 
 /** @typedef {import('../fixtures/league_matches.js').LeagueMatch} LeagueMatch */
 /** @typedef {{team: string, outcome: string}} Reminder */
@@ -26,21 +27,6 @@ const isOver = ({ date, time }) =>
 function teamsWithoutReport({ division, match }) {
   const report = deskOf(division.where)?.reports.find(x => x.number === match.number);
   return ['home', 'away'].filter(side => !report?.[side]).map(side => match[side]);
-}
-
-/**
- * One sentence for each outcome.
- * @param {Reminder[]} reminders
- * @param {Map<string, string>} names
- */
-function outcomeText(reminders, names) {
-  const list = new Intl.ListFormat(language);
-  return Object.entries(texts.mail.reminded)
-    .flatMap(([outcome, sentence]) => {
-      const teams = reminders.filter(x => x.outcome === outcome).map(x => names.get(x.team) ?? '');
-      return teams.length > 0 ? [sentence(list.format(teams))] : [];
-    })
-    .join(' ');
 }
 
 /**
@@ -73,7 +59,7 @@ export class RemindClubs extends Component {
   /** @param {this['props']} properties */
   render({ item }, { reminders, refusal }) {
     const { where, names } = item.division;
-    if (!may('mail.remind', where) || !isScheduled(item.match) || !isOver(item.match)) return null;
+    if (!sendsMail() || !managesMatches(where) || !isScheduled(item.match) || !isOver(item.match)) return null;
     const teams = teamsWithoutReport(item);
     if (teams.length === 0) return null;
     return [
@@ -85,11 +71,12 @@ export class RemindClubs extends Component {
         : reminders.length > 0 &&
           span(
             { role: 'status' },
-            outcomeText(reminders, names),
-            reminders.some(x => x.outcome === 'NO_ADDRESS') && [
-              ' ',
-              a({ href: toLeague(where, 'accounts') }, texts.mail.addAddress)
-            ]
+            reminderOutcomes(reminders, names),
+            administers(where) &&
+              reminders.some(x => x.outcome === 'NO_ADDRESS') && [
+                ' ',
+                a({ href: toLeague(where, 'accounts') }, texts.mail.addAddress)
+              ]
           )
     ];
   }

@@ -3,7 +3,7 @@ import { number } from '../components/formats.js';
 import { localeOf } from '../components/language.js';
 
 /** Minor units of a currency. 64-bit numbers come as texts. */
-export const money = amount => {
+const written = (amount, roundedFrom) => {
   if (!amount || !amount.currency) return '–';
   try {
     const format = new Intl.NumberFormat(localeOf(), {
@@ -12,7 +12,7 @@ export const money = amount => {
     });
     const digits = format.resolvedOptions().maximumFractionDigits ?? 0;
     const value = Number(amount.minor_units) / 10 ** digits;
-    return Math.abs(value) < 1e6
+    return Math.abs(value) < roundedFrom
       ? format.format(value)
       : new Intl.NumberFormat(localeOf(), {
           style: 'currency',
@@ -24,3 +24,9 @@ export const money = amount => {
     return `${number(Number(amount.minor_units))} ${amount.currency}`;
   }
 };
+
+/** Millions are rounded: "£1.25M". */
+export const money = amount => written(amount, 1e6);
+
+/** For accounts, where nothing may be rounded. */
+export const exactMoney = amount => written(amount, Infinity);

@@ -5,6 +5,7 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 
+#include <unordered_map>
 #include <unordered_set>
 
 namespace touchline::actors {
@@ -151,6 +152,21 @@ decided<event> club_manager::decide(const state& present, const ClubList& messag
     if (teams.empty()
         || std::ranges::any_of(x.teams(), [&teams](const auto& id) { return teams.contains(id); }))
       *reply.add_clubs() = x;
+  return decision<event>{}.answer_with(reply);
+}
+
+decided<event> club_manager::decide(const state& present, const ClubDirectoryGet& message,
+                                    const header&) {
+  std::unordered_map<std::string_view, const Club*> owners;
+  for (const auto& club : present.clubs())
+    for (const auto& id : club.teams())
+      owners[id] = &club;
+  auto reply = message.directory();
+  for (auto& team : *reply.mutable_teams())
+    if (const auto at = owners.find(team.team()); at != owners.end()) {
+      team.set_club(at->second->club());
+      team.set_club_name(at->second->name());
+    }
   return decision<event>{}.answer_with(reply);
 }
 

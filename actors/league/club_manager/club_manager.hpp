@@ -5,6 +5,7 @@
 #include "messages/league/administration/joining.hpp"
 #include "messages/league/clubs/clubs.hpp"
 #include "messages/league/competitions/divisions.hpp"
+#include "messages/league/money/ledger_links.hpp"
 #include "messages/league/privacy/retention.hpp"
 #include "touchline/entity.hpp"
 
@@ -20,7 +21,7 @@ struct club_manager {
   using state = ClubManagerState;
   using event = ClubManagerEvent;
   using messages = message_list<ClubCreate, ClubUpdate, ClubRemove, ClubList, InfoTeamCarried,
-                                ClubSurvey, InfoAccountDeleted>;
+                                ClubSurvey, InfoAccountDeleted, ClubDirectoryGet>;
 
   /// Refuses a key or a name that another club has. Its teams leave their old clubs.
   static decided<event> decide(const state&, const ClubCreate&, const header&);
@@ -31,6 +32,7 @@ struct club_manager {
 
   static decided<event> decide(const state&, const ClubRemove&, const header&);
   static decided<event> decide(const state&, const ClubList&, const header&);
+  static decided<event> decide(const state&, const ClubDirectoryGet&, const header&);
 
   /// A team of a joined division keeps its club under its new key.
   static decided<event> decide(const state&, const InfoTeamCarried&, const header&);

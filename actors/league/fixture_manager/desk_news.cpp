@@ -10,6 +10,8 @@
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/season_rules.hpp"
 #include "messages/league/matches/match_rules.hpp"
+#include "messages/league/money/ledger_links.hpp"
+#include "messages/league/pyramid.hpp"
 
 #include <algorithm>
 #include <set>
@@ -184,6 +186,27 @@ void announce_play_offs(const state& before, decision<event>& made) {
       made.send(change_of(before, match));
 }
 
+/// Tells the treasury of new mergers, and of those that were undone.
+void announce_mergers(const state& before, decision<event>& made) {
+  const auto* after = &before.rules();
+  for (const auto& x : made.events)
+    if (x.has_ruled() || x.has_rules_replaced())
+      after = x.has_ruled() ? &x.ruled() : &x.rules_replaced();
+  const auto announce = [&](const Merger& merger, const SeasonRules& other, const std::string& to) {
+    if (std::ranges::count(other.mergers(), merger.duplicate(), &Merger::duplicate) > 0)
+      return;
+    MoneyMerge message;
+    message.set_pyramid(std::string{pyramid_of(before.league())});
+    message.set_duplicate(merger.duplicate());
+    message.set_team(to);
+    made.send(std::move(message));
+  };
+  for (const auto& merger : after->mergers())
+    announce(merger, before.rules(), merger.team());
+  for (const auto& merger : before.rules().mergers())
+    announce(merger, *after, {});
+}
+
 } // namespace
 
 decided<event> fixture_manager::decide(const state& now, const DeskFollow& message,
@@ -243,6 +266,8 @@ void fixture_manager::add_consequences(const state& before, const header& head,
                                        decision<event>& made) {
   if (head.allows(2))
     announce_play_offs(before, made);
+  if (head.allows(4))
+    announce_mergers(before, made);
   if (!before.followed() || std::ranges::all_of(made.events, &event::has_counted))
     return;
   if (made.events.size() == 1 && made.events.front().has_result()) {

@@ -40,6 +40,8 @@ MailKind kind_of_item(const MailItem& item) {
       return MISSING_RESULTS;
     case MailItem::NOTICE:
       return NOTICES;
+    case MailItem::PAYMENT_DUE:
+      return PAYMENT_REMINDERS;
     default:
       return ADMIN_TASKS;
   }
@@ -58,9 +60,12 @@ bool has_carried_team(const MailManagerState& state, const Subscriber& who) {
 
 bool is_recipient(const MailManagerState& state, const std::string& pyramid, const Subscriber& who,
                   const MailItem& item) {
+  const auto has_team = [&](const std::string& team) {
+    return std::ranges::count(who.teams(), team_id(pyramid, item.league(), team)) > 0;
+  };
   if (item.has_to_team())
     return who.role() == TEAM_OWNER
-           && std::ranges::count(who.teams(), team_id(pyramid, item.league(), item.to_team())) > 0;
+           && (has_team(item.to_team()) || std::ranges::any_of(item.teams(), has_team));
   if (item.to_clubs())
     return who.role() == TEAM_OWNER && !has_carried_team(state, who);
   return item.to_administrators() ? administers(who) : who.account() == item.to_account();
@@ -98,7 +103,7 @@ void queue_item(const MailManagerState& state, const std::string& pyramid, MailI
     auto letter = letter_about(kind, who.account());
     *letter.add_items() = item;
     if (item.topic() == MailItem::NOTICE || item.topic() == MailItem::RESULT_REMINDER
-        || item.topic() == MailItem::WEBHOOK_PAUSED)
+        || item.topic() == MailItem::WEBHOOK_PAUSED || item.topic() == MailItem::PAYMENT_DUE)
       letters.add(std::move(letter));
     else
       letters.gather(std::move(letter));
@@ -166,11 +171,37 @@ Reminder::Outcome outcome_of_reminder(const MailManagerState& state, const std::
   auto outcome = Reminder::NO_ADDRESS;
   for (const auto& who : state.subscribers())
     if (is_recipient(state, pyramid, who, item)) {
-      if (wants_mail(who, MISSING_RESULTS))
+      if (wants_mail(who, kind_of_item(item)))
         return Reminder::QUEUED;
       outcome = Reminder::TURNED_OFF;
     }
   return state.joined_to().empty() ? outcome : Reminder::FORWARDED;
+}
+
+/// Answers with the outcome of each item.
+decided<event> queue_reminders(const MailManagerState& state, const MailAlert& alert,
+                               const header& head) {
+  if (state.waiting_size() >= max_waiting_letters)
+    return refuse_full_queue();
+  decision<event> result;
+  letter_maker letters{state, head, result};
+  Reminders reply;
+  MailAlert sent;
+  sent.set_pyramid(alert.pyramid());
+  for (const auto& item : alert.items()) {
+    auto& reminder = *reply.add_reminders();
+    reminder.set_team(item.to_team());
+    reminder.set_outcome(outcome_of_reminder(state, alert.pyramid(), item, head.time_ms));
+    if (reminder.outcome() != Reminder::QUEUED && reminder.outcome() != Reminder::FORWARDED)
+      continue;
+    queue_item(state, alert.pyramid(), item, letters);
+    *sent.add_items() = item;
+    auto& reminded = *result.events.emplace_back().mutable_reminded();
+    *reminded.mutable_item() = item;
+    reminded.set_time_ms(head.time_ms);
+  }
+  forward_items(state, sent, result);
+  return std::move(result.answer_with(reply));
 }
 
 } // namespace
@@ -228,34 +259,33 @@ decided<event> mail_manager::decide(const state& now, const MailRemind& message,
                                     const header& head) {
   if (auto wrong = check_reminder(message))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (now.waiting_size() >= max_waiting_letters)
-    return refuse_full_queue();
-  const std::string pyramid{pyramid_of(message.league())};
-  decision<event> result;
-  letter_maker letters{now, head, result};
-  Reminders reply;
-  MailAlert sent;
-  sent.set_pyramid(pyramid);
+  MailAlert alert;
+  alert.set_pyramid(std::string{pyramid_of(message.league())});
   for (const auto& team : message.teams()) {
-    MailItem item;
+    auto& item = *alert.add_items();
     item.set_topic(MailItem::RESULT_REMINDER);
     item.set_to_team(team);
     item.set_league(message.league());
     item.set_season(message.season());
     item.set_number(message.number());
-    auto& reminder = *reply.add_reminders();
-    reminder.set_team(team);
-    reminder.set_outcome(outcome_of_reminder(now, pyramid, item, head.time_ms));
-    if (reminder.outcome() != Reminder::QUEUED && reminder.outcome() != Reminder::FORWARDED)
-      continue;
-    queue_item(now, pyramid, item, letters);
-    *sent.add_items() = item;
-    auto& reminded = *result.events.emplace_back().mutable_reminded();
-    *reminded.mutable_item() = std::move(item);
-    reminded.set_time_ms(head.time_ms);
   }
-  forward_items(now, sent, result);
-  return std::move(result.answer_with(reply));
+  return queue_reminders(now, alert, head);
+}
+
+decided<event> mail_manager::decide(const state& now, const MailDemand& message,
+                                    const header& head) {
+  MailAlert alert;
+  alert.set_pyramid(message.pyramid());
+  for (const auto& debtor : message.debtors()) {
+    if (debtor.teams().empty())
+      continue;
+    auto& item = *alert.add_items();
+    item.set_topic(MailItem::PAYMENT_DUE);
+    item.set_league(message.pyramid());
+    item.set_to_team(debtor.teams(0));
+    item.mutable_teams()->Add(debtor.teams().begin() + 1, debtor.teams().end());
+  }
+  return queue_reminders(now, alert, head);
 }
 
 decided<event> mail_manager::decide(const state&, const MailJoin& message, const header& head) {

@@ -11,6 +11,7 @@
 #include "messages/league/administration/mail.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/matches/fixtures.hpp"
+#include "messages/league/money/ledger_links.hpp"
 #include "messages/runtime/operations.hpp"
 #include "touchline/detail/entity_adapter.hpp"
 #include "touchline/entity.hpp"
@@ -27,7 +28,7 @@ struct mail_manager {
   using messages
     = message_list<MailSubscribe, MailWrite, InfoFixtureChanged, DeadlinePassed, MailTake,
                    MailReport, MailGet, MailRepeat, InfoTeamCarried, MailAlert, MailNotice,
-                   MailRemind, MailJoin, InfoTimeZoneSet, MailHold, MailCount>;
+                   MailRemind, MailJoin, InfoTimeZoneSet, MailHold, MailCount, MailDemand>;
 
   static decided<event> decide(const state&, const MailSubscribe&, const header&);
 
@@ -44,6 +45,9 @@ struct mail_manager {
 
   /// Answers with the outcome for each team. The match is checked when the email is sent.
   static decided<event> decide(const state&, const MailRemind&, const header&);
+
+  /// Answers with the outcome for each club. Its balance is read when the email is sent.
+  static decided<event> decide(const state&, const MailDemand&, const header&);
 
   static decided<event> decide(const state&, const MailJoin&, const header&);
 

@@ -12,7 +12,7 @@ namespace touchline::actors {
 /// Records the cards in a club's report, if it has any or removes them, and fines the club. Gives
 /// the refusal if the club may not report them.
 std::optional<refusal> take_club_cards(const MatchDeskState& now, const DeskMatch& match,
-                                       const ResultReport& report,
+                                       const ResultReport& report, const header& head,
                                        decision<MatchDeskEvent>& result);
 
 } // namespace touchline::actors

@@ -17,6 +17,7 @@
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/registrations.hpp"
 #include "actors/league/match_desk/served_matches.hpp"
+#include "actors/league/match_desk/tariff.hpp"
 #include "actors/league/match_desk/yellow_cards.hpp"
 #include "actors/league/match_values.hpp"
 #include "actors/league/people/person_index.hpp"
@@ -223,14 +224,8 @@ std::optional<phrase> check_rules(const DeskRules& rules) {
   if (!SuspensionScope_IsValid(rules.suspension_scope()))
     return phrase("sheet.unknown-suspension-scope",
                   "Choose which competitions suspensions apply to.");
-  static constexpr field_name fine_amount{"sheet.fine-amount", "The fine"};
-  for (const auto* fine : {&rules.yellow_card_fine(), &rules.red_card_fine()})
-    if (auto wrong = fine->minor_units() == 0 ? std::nullopt : check_amount(fine_amount, *fine))
-      return wrong;
-  if (rules.yellow_card_fine().minor_units() != 0 && rules.red_card_fine().minor_units() != 0
-      && rules.yellow_card_fine().currency() != rules.red_card_fine().currency())
-    return phrase("sheet.fine-currencies",
-                  "The fines for yellow and red cards must be in the same currency.");
+  if (auto wrong = check_tariff(rules))
+    return wrong;
   if (auto wrong = check_yellow_card_steps(rules.yellow_card_steps()))
     return wrong;
   return check_age_limits(rules.age_limits());
@@ -511,6 +506,7 @@ void match_desk::add_consequences(const state& before, const header& head, decis
   for (auto& fact : made.events)
     apply(after, fact);
   send_desk_alerts(before, after, head, made);
+  apply_tariff(before, after, head, made);
   if (head.allows(3))
     follow_people(after, made);
   if (!is_shared)
@@ -580,6 +576,9 @@ void match_desk::apply(state& now, const event& fact) {
         = fact.fined().amount();
       break;
     }
+    case event::kTariffApplied:
+      *match(fact.tariff_applied().number()).mutable_tariff() = fact.tariff_applied();
+      break;
     case event::kAppointed:
       take_appointment(fact.appointed(), match(fact.appointed().number()));
       break;

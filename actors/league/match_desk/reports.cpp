@@ -1,4 +1,5 @@
 #include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/tariff.hpp"
 #include "actors/league/season_phrases.hpp"
 
 #include "actors/league/age_limits.hpp"
@@ -232,6 +233,10 @@ DeskRules changed_rules(DeskRules rules, const DeskRules& changes) {
     rules.clear_yellow_card_fine();
   if (changes.has_red_card_fine())
     rules.clear_red_card_fine();
+  if (changes.has_walkover_fine())
+    rules.clear_walkover_fine();
+  if (changes.has_late_result_fine())
+    rules.clear_late_result_fine();
   if (changes.has_age_limits())
     rules.clear_age_limits();
   if (changes.has_yellow_card_steps())
@@ -436,7 +441,7 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
   if (head.allows(4))
     *made.mutable_teams() = teams_with_scorers(message);
   decision<event> result;
-  if (auto wrong = take_club_cards(now, match, message, result))
+  if (auto wrong = take_club_cards(now, match, message, head, result))
     return tl::unexpected{*wrong};
   if (auto asked = ask_about_players(now, message, head))
     return std::move(*asked);
@@ -494,14 +499,16 @@ decided<event> match_desk::decide(const state& now, const DeadlinePassed& messag
     settle(match, now, result);
     result.continue_flow(report.flow(), sent);
   }
+  fine_for_late_results(now, message.deadline_ms(), result);
   return result;
 }
 
 int64_t match_desk::deadline_ms(const state& now) {
   auto first = settings_deadline_ms(now);
   for (auto& match : now.matches())
-    if (const auto due = earliest_enough_ms(now, match); due != 0 && (first == 0 || due < first))
-      first = due;
+    for (const auto due : {earliest_enough_ms(now, match), match.tariff().result_due_ms()})
+      if (due != 0 && (first == 0 || due < first))
+        first = due;
   return first;
 }
 

@@ -7,10 +7,6 @@ namespace touchline::actors {
 
 namespace {
 
-Award award_of(const Fixture& match) {
-  return (match.has_score() ? match.score() : match.former_score()).award();
-}
-
 /// `before` is the match before it was awarded.
 ResultNote::Unserved unserved_in(const MatchDeskState& desk, const DeskMatch& before,
                                  const Fixture& told) {
@@ -42,6 +38,10 @@ void add_unserved_teams(const DeskMatch& match, SharedRecord::Match& out) {
 }
 
 } // namespace
+
+Award award_of(const Fixture& match) {
+  return (match.has_score() ? match.score() : match.former_score()).award();
+}
 
 bool has_any_result(const Fixture& match) {
   return match.has_score() || match.has_former_score();

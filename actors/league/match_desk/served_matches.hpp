@@ -13,6 +13,9 @@ namespace touchline::actors {
 /// Whether a desk's match has a result, even one that no longer counts in the table.
 bool has_any_result(const Fixture& match);
 
+/// Who that result was awarded to.
+Award award_of(const Fixture& match);
+
 /// What the desk must remember about a match that it is told of, if anything. The result of a match
 /// without a date takes the date of `time_ms`.
 std::optional<ResultNote> note_for_result(const MatchDeskState& desk, const Fixture& told,

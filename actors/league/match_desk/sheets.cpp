@@ -12,6 +12,7 @@
 #include "actors/league/match_desk/match_desk.hpp"
 #include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
+#include "actors/league/match_desk/tariff.hpp"
 #include "actors/league/match_values.hpp"
 #include "actors/league/revisions.hpp"
 #include "actors/league/season_phrases.hpp"
@@ -92,55 +93,6 @@ std::optional<phrase> check_cards(const Fixture& fixture, const Message& message
                   "The note in a match report can be at most {most} characters long.",
                   {{"most", max_text_code_points}});
   return std::nullopt;
-}
-
-// -- fines ----------------------------------------------------------------------------------------
-
-/// What a club pays for the cards of a match, in the currency of the fines.
-Money fine_for(const DeskRules& rules, const MatchSheet& sheet, const std::string& team) {
-  Money result;
-  for (auto& x : sheet.cards()) {
-    const auto& fine = x.kind() == YELLOW ? rules.yellow_card_fine() : rules.red_card_fine();
-    if (x.team() != team || fine.minor_units() == 0)
-      continue;
-    result.set_currency(fine.currency());
-    result.set_minor_units(result.minor_units() + fine.minor_units());
-  }
-  return result;
-}
-
-TeamFine fine_of(const state& now, const Fixture& match, const std::string& team,
-                 const Money& amount, bool back) {
-  TeamFine result;
-  result.set_league(now.league());
-  result.set_team(team);
-  *result.mutable_amount() = amount;
-  if (back)
-    result.mutable_amount()->set_minor_units(-amount.minor_units());
-  result.set_reason("Cards in the match on " + match.date());
-  return result;
-}
-
-/// A report that is corrected gives back what was paid for the wrong one.
-void charge(const state& now, const DeskMatch& match, const MatchSheet& sheet,
-            decision<event>& result) {
-  for (auto away : {false, true}) {
-    const auto& team = away ? match.fixture().away() : match.fixture().home();
-    const auto& before = away ? match.away_fine() : match.home_fine();
-    const auto fine = fine_for(rules_of(now), sheet, team);
-    if (fine.SerializeAsString() == before.SerializeAsString())
-      continue;
-    if (before.minor_units() != 0)
-      result.send(fine_of(now, match.fixture(), team, before, true));
-    if (fine.minor_units() != 0)
-      result.send(fine_of(now, match.fixture(), team, fine, false));
-    event fact;
-    auto& fined = *fact.mutable_fined();
-    fined.set_number(match.fixture().number());
-    fined.set_away(away);
-    *fined.mutable_amount() = fine;
-    result.record(std::move(fact));
-  }
 }
 
 bool is_referee(const DeskMatch& match, const std::string& account) {
@@ -231,7 +183,8 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
 // -- cards from clubs -----------------------------------------------------------------------------
 
 std::optional<refusal> take_club_cards(const state& now, const DeskMatch& match,
-                                       const ResultReport& report, decision<event>& result) {
+                                       const ResultReport& report, const header& head,
+                                       decision<event>& result) {
   if (report.cards().empty() && !report.without_cards())
     return std::nullopt;
   if (!rules_of(now).cards())
@@ -258,7 +211,7 @@ std::optional<refusal> take_club_cards(const state& now, const DeskMatch& match,
   sheet.mutable_cards()->MergeFrom(report.cards());
   if (auto wrong = check_cards(match.fixture(), sheet))
     return refusal{INVALID_ARGUMENT, *wrong};
-  charge(now, match, sheet, result);
+  fine_for_cards(now, match, sheet, head, result);
   result.record(std::move(fact));
   return std::nullopt;
 }
@@ -313,7 +266,7 @@ decided<event> match_desk::decide(const state& now, const MatchReport& message,
     sheet.set_unread(sheet.text() == match.sheet().text()
                        ? match.sheet().unread()
                        : !sheet.text().empty() && !message.account().empty());
-  charge(now, match, sheet, result);
+  fine_for_cards(now, match, sheet, head, result);
   result.answer_with(sheet);
   return std::move(result.record(std::move(fact)));
 }

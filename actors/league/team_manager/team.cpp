@@ -2,6 +2,7 @@
 
 #include "actors/league/revisions.hpp"
 #include "actors/league/team_manager/ledger.hpp"
+#include "actors/league/team_manager/ledger_reports.hpp"
 #include "actors/league/team_manager/squad.hpp"
 #include "actors/league/team_manager/team_phrases.hpp"
 #include "messages/league/values.hpp"
@@ -320,10 +321,29 @@ decided<event> team::decide(const state& now, const TeamFine& message, const hea
   paid.set_minor_units(-paid.minor_units());
   if (!can_book(details, paid))
     return refuse(CONFLICT, balance_limit_reached(message.team(), amount));
-  event fact;
-  *fact.mutable_fined() = message;
-  fact.mutable_fined()->clear_revision();
-  return forward_balance(now, decision<event>{}.record(std::move(fact)));
+  auto issued = message;
+  issued.clear_revision();
+  if (head.from_outside())
+    issued.clear_cause();
+  decision<event> result;
+  if (!issued.cause().proposed())
+    *result.events.emplace_back().mutable_fined() = issued;
+  report_to_treasury(now, &issued, head, result);
+  return forward_balance(now, std::move(result));
+}
+
+decided<TeamEvent> team::decide(const state& present, const LedgerPost& message,
+                                const header& head) {
+  decision<TeamEvent> result;
+  if (!present.fines_reported())
+    report_to_treasury(present, nullptr, head, result);
+  if (message.has_amount()) {
+    auto& entry = *result.events.emplace_back().mutable_posted();
+    entry.set_kind(message.kind());
+    entry.set_reference(message.document());
+    *entry.mutable_amount() = message.amount();
+  }
+  return forward_balance(present, std::move(result));
 }
 
 void team::apply(state& now, const event& fact) {
@@ -373,6 +393,12 @@ void team::apply(state& now, const event& fact) {
       book(details, "fine", fact.fined().reason(), paid);
       break;
     }
+    case event::kPosted:
+      book(details, fact.posted().kind(), fact.posted().reference(), fact.posted().amount());
+      break;
+    case event::kFinesReported:
+      now.set_fines_reported(true);
+      break;
     case event::kCarried:
       details.set_relegated(true);
       *now.mutable_carried() = fact.carried();

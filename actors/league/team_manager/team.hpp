@@ -12,6 +12,7 @@
 #include "messages/league/competitions/ages.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_sheets.hpp"
+#include "messages/league/money/ledger_links.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -37,7 +38,7 @@ struct team {
                    InfoFixtureListGenerated, InfoFixtureChanged, TeamGet, SquadAdd, SquadUpdate,
                    SquadRemove, TransferReserve, TransferRelease, TransferSign, TransferPay,
                    TransferCancel, SponsorPay, TeamFine, TeamHandOver, BalanceCarry, AgeWatch,
-                   SquadCheck, HideCheck>;
+                   SquadCheck, HideCheck, LedgerPost>;
 
   /// A new team, or a former one that is back: that one keeps its money, its part in transfers, and
   /// its squad when it brings no other.
@@ -80,8 +81,11 @@ struct team {
   /// Books what sponsors pay. Refuses an amount that the ledger cannot hold.
   static decided<event> decide(const state&, const SponsorPay&, const header&);
 
-  /// Books a fine. The league has no ledger: what it gets is not counted.
+  /// Books a fine, unless it is only proposed, and reports it to the treasury.
   static decided<event> decide(const state&, const TeamFine&, const header&);
+
+  /// Books the team's share of an entry in its club's account.
+  static decided<event> decide(const state&, const LedgerPost&, const header&);
 
   /// Sends the squad and the money to the team's new league. The squad also stays here, for the
   /// pages of old seasons.

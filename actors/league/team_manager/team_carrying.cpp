@@ -1,4 +1,5 @@
 // Carrying a team from a joined league into the league that it joined (messages/league/administration/joining.proto).
+#include "actors/league/team_manager/ledger_reports.hpp"
 #include "actors/league/team_manager/squad.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
 #include "actors/league/team_manager/team.hpp"
@@ -175,7 +176,7 @@ decided<TeamManagerEvent> team_manager::decide(const state& now, const CarriedTe
   return decision<event>{}.answer_with(reply);
 }
 
-decided<TeamEvent> team::decide(const state& now, const TeamHandOver& message, const header&) {
+decided<TeamEvent> team::decide(const state& now, const TeamHandOver& message, const header& head) {
   const auto& carry = message.carry();
   auto next = carrying_step<PrivacyHandOver>(carry, message.belongings());
   for (const auto& player : now.details().squad()) {
@@ -187,7 +188,9 @@ decided<TeamEvent> team::decide(const state& now, const TeamHandOver& message, c
   event carried;
   *carried.mutable_carried() = destination_of(carry);
   decision<event> result;
-  return forward_balance(now, std::move(result.record(std::move(carried)).send(std::move(next))));
+  result.record(std::move(carried)).send(std::move(next));
+  report_to_treasury(now, nullptr, head, result);
+  return forward_balance(now, std::move(result));
 }
 
 decided<TeamEvent> team::decide(const state&, const BalanceCarry& message, const header&) {

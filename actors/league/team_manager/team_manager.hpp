@@ -15,6 +15,7 @@
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/competitions/youth.hpp"
 #include "messages/league/matches/fixtures.hpp"
+#include "messages/league/money/ledger_links.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -32,7 +33,7 @@ struct team_manager {
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
                    TeamRetire, CarriedTeamList, TeamSurvey, DivisionConfigure, DivisionRecheck,
                    EnteredCupList, LeagueSizeGet, NeighbourList, YouthMark, YouthGet, TeamMoveLink,
-                   LeagueHold, LeagueAbandon>;
+                   LeagueHold, LeagueAbandon, TeamDirectoryGet>;
   using calls = message_list<SeasonConfigure>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
@@ -57,6 +58,9 @@ struct team_manager {
 
   static decided<event> decide(const state&, const LeagueSizeGet&, const header&);
   static decided<event> decide(const state&, const NeighbourList&, const header&);
+
+  /// TOO_LARGE if the league has more than `max_directory_teams`.
+  static decided<event> decide(const state&, const TeamDirectoryGet&, const header&);
 
   /// Reserves the key of a new league. Refuses the key of a league that exists or that another
   /// attempt has reserved.

@@ -51,7 +51,7 @@ std::string time_as_shown(std::string_view value) {
 }
 
 // Days and times by their values, not as the language of the sheet shows them.
-std::string value_of_cell(const pugi::xml_node& cell) {
+std::string value_of_cell(const pugi::xml_node& cell, bool is_exact) {
   std::string text;
   add_paragraphs(cell, 0, text);
   text = as_cell(std::string{trimmed(text)});
@@ -64,12 +64,14 @@ std::string value_of_cell(const pugi::xml_node& cell) {
   }
   if (type == "time")
     return time_as_shown(cell.attribute("office:time-value").value());
+  if (is_exact && (type == "float" || type == "currency"))
+    return cell.attribute("office:value").value();
   if (type == "float")
     return number_as_shown(stored_number(cell.attribute("office:value").value()).value_or(0), text);
   return type == "boolean" ? cell.attribute("office:boolean-value").value() : text;
 }
 
-void add_cells(const pugi::xml_node& row, std::size_t number, sheet_cells& to) {
+void add_cells(const pugi::xml_node& row, std::size_t number, bool is_exact, sheet_cells& to) {
   std::size_t column = 0;
   for (const auto& cell : row.children()) {
     if (!plain_name(cell).ends_with("table-cell"))
@@ -77,7 +79,8 @@ void add_cells(const pugi::xml_node& row, std::size_t number, sheet_cells& to) {
     const auto first = column;
     column += cell.attribute("table:number-columns-repeated").as_uint(1);
     // A covered cell lies under a merged one.
-    const auto value = plain_name(cell) == "table-cell" ? value_of_cell(cell) : std::string{};
+    const auto value
+      = plain_name(cell) == "table-cell" ? value_of_cell(cell, is_exact) : std::string{};
     for (auto at = first; !value.empty() && at < std::min(column, max_sheet_columns); ++at)
       to.set(at, column == first + 1 ? value : repeated_cell(value));
     constexpr std::string_view reference = "of:=[";
@@ -93,16 +96,17 @@ void add_cells(const pugi::xml_node& row, std::size_t number, sheet_cells& to) {
   }
 }
 
-void add_rows(const pugi::xml_node& parent, int depth, std::size_t& number, sheet_cells& to) {
+void add_rows(const pugi::xml_node& parent, int depth, std::size_t& number, bool is_exact,
+              sheet_cells& to) {
   for (const auto& row : parent.children()) {
     if (plain_name(row) == "table-row" && !to.is_full()) {
       // A sheet ends with a million empty rows in one element; full ones that repeat say no more.
       to.begin_row(number, row.attribute("table:visibility").as_string("visible")
                              != std::string{"visible"});
-      add_cells(row, number, to);
+      add_cells(row, number, is_exact, to);
       number += std::max(row.attribute("table:number-rows-repeated").as_uint(), 1U);
     } else if (depth < deepest_nesting) {
-      add_rows(row, depth + 1, number, to);
+      add_rows(row, depth + 1, number, is_exact, to);
     }
   }
 }
@@ -115,7 +119,8 @@ bool is_open_document(std::string_view bytes) noexcept {
          && bytes.substr(0, first_part).find("opendocument.spreadsheet") != std::string_view::npos;
 }
 
-tl::expected<std::vector<text_table>, phrase> read_open_document(std::string_view bytes) {
+tl::expected<std::vector<text_table>, phrase> read_open_document(std::string_view bytes,
+                                                                 bool is_exact) {
   auto archive = xml_archive::open(bytes);
   const auto content = archive ? archive->part("content.xml") : std::nullopt;
   if (!content)
@@ -133,7 +138,7 @@ tl::expected<std::vector<text_table>, phrase> read_open_document(std::string_vie
       cells.begin_sheet(as_cell(sheet.attribute("table:name").value()),
                         hidden_styles.contains(sheet.attribute("table:style-name").value()));
       std::size_t number = 1;
-      add_rows(sheet, 0, number, cells);
+      add_rows(sheet, 0, number, is_exact, cells);
     }
   return cells.finish();
 }

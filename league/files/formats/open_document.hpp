@@ -16,6 +16,7 @@ namespace touchline::league {
 bool is_open_document(std::string_view bytes) noexcept;
 
 /// Reads the sheets as read_workbook() does.
-tl::expected<std::vector<text_table>, phrase> read_open_document(std::string_view bytes);
+tl::expected<std::vector<text_table>, phrase> read_open_document(std::string_view bytes,
+                                                                 bool is_exact = false);
 
 } // namespace touchline::league

@@ -99,7 +99,7 @@ phrase damaged_workbook() {
 
 class workbook_reader {
 public:
-  explicit workbook_reader(xml_archive& from) : from_{from} {}
+  workbook_reader(xml_archive& from, bool is_exact) : from_{from}, is_exact_{is_exact} {}
 
   tl::expected<std::vector<text_table>, phrase> read() {
     const auto book = from_.part("xl/workbook.xml");
@@ -212,7 +212,7 @@ private:
   std::string shown(double number, const number_format& format) const {
     constexpr double last_day = 120'000;
     if (format.kind == number_format::number || number < 0 || number > last_day)
-      return shown_number(number, format.decimals);
+      return shown_number(number, is_exact_ ? std::nullopt : format.decimals);
     if (format.kind == number_format::duration)
       return shown_duration(number);
     constexpr int days_1900_to_1904 = 1462;
@@ -227,6 +227,7 @@ private:
   }
 
   xml_archive& from_;
+  bool is_exact_;
   bool is_1904_ = false;
   sheet_cells cells_;
   std::vector<std::string> texts_;
@@ -239,11 +240,11 @@ bool is_workbook(std::string_view bytes) noexcept {
   return bytes.starts_with("PK\x03\x04");
 }
 
-tl::expected<std::vector<text_table>, phrase> read_workbook(std::string_view bytes) {
+tl::expected<std::vector<text_table>, phrase> read_workbook(std::string_view bytes, bool is_exact) {
   auto opened = xml_archive::open(bytes);
   if (!opened)
     return tl::unexpected{damaged_workbook()};
-  return workbook_reader{*opened}.read();
+  return workbook_reader{*opened, is_exact}.read();
 }
 
 } // namespace touchline::league

@@ -18,12 +18,13 @@ namespace touchline::league {
 bool is_workbook(std::string_view bytes) noexcept;
 
 /// Reads the sheets of a workbook. Days become YYYY-MM-DD and times HH:MM, whatever format the
-/// cells have. Other numbers are rounded as their format shows them.
+/// cells have. Other numbers are rounded as their format shows them, unless `is_exact`.
 /// @returns the sheets in their order, or what is wrong, as one sentence without the file's name
-tl::expected<std::vector<text_table>, phrase> read_workbook(std::string_view bytes);
+tl::expected<std::vector<text_table>, phrase> read_workbook(std::string_view bytes,
+                                                            bool is_exact = false);
 
 /// What the cells of a column are. Text is never a formula, whatever it begins with.
-enum class cell_kind : std::uint8_t { text, number, day, time };
+enum class cell_kind : std::uint8_t { text, number, day, time, money };
 
 /// A column of a sheet that is written.
 struct sheet_column {

@@ -54,7 +54,7 @@ int serial_of(const calendar_date& day) {
 }
 
 // Styles by their place in styles.xml.
-enum style : int { plain, bold, as_day, as_time };
+enum style : int { plain, bold, as_day, as_time, as_money };
 
 std::string text_cell(const std::string& at, std::string_view text, style how) {
   if (text.empty())
@@ -73,6 +73,9 @@ std::string cell(const std::string& at, const std::string& text, cell_kind kind)
     const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), value);
     if (failed == std::errc{} && end == text.data() + text.size())
       return number_cell(at, text, plain);
+  } else if (kind == cell_kind::money) {
+    if (text.find_first_not_of("-.0123456789") == std::string::npos)
+      return number_cell(at, text, text.find('.') + 3 == text.size() ? as_money : plain);
   } else if (kind == cell_kind::day) {
     const auto day = read_written_day(text, 0);
     if (day && day->certain())
@@ -127,13 +130,15 @@ std::string styles_xml() {
            "<borders "
            "count=\"1\"><border><left/><right/><top/><bottom/><diagonal/></border></borders>"
            "<cellStyleXfs count=\"1\"><xf numFmtId=\"0\" fontId=\"0\" fillId=\"0\" borderId=\"0\"/>"
-           "</cellStyleXfs><cellXfs count=\"4\">"
+           "</cellStyleXfs><cellXfs count=\"5\">"
            "<xf numFmtId=\"0\" fontId=\"0\" fillId=\"0\" borderId=\"0\" xfId=\"0\"/>"
            "<xf numFmtId=\"0\" fontId=\"1\" fillId=\"0\" borderId=\"0\" xfId=\"0\" "
            "applyFont=\"1\"/>"
            "<xf numFmtId=\"14\" fontId=\"0\" fillId=\"0\" borderId=\"0\" xfId=\"0\" "
            "applyNumberFormat=\"1\"/>"
            "<xf numFmtId=\"20\" fontId=\"0\" fillId=\"0\" borderId=\"0\" xfId=\"0\" "
+           "applyNumberFormat=\"1\"/>"
+           "<xf numFmtId=\"4\" fontId=\"0\" fillId=\"0\" borderId=\"0\" xfId=\"0\" "
            "applyNumberFormat=\"1\"/></cellXfs>"
            "<cellStyles count=\"1\"><cellStyle name=\"Normal\" xfId=\"0\" builtinId=\"0\"/>"
            "</cellStyles></styleSheet>";

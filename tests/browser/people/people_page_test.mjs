@@ -146,10 +146,15 @@ test('Money has fines and sponsors, and transfers only in a league that uses the
   const fine = { amount: { minor_units: '2550', currency: 'GBP' }, reason: 'Late' };
   await server.must('op', 'POST', '/v1/leagues/u14/teams/yew/fines', fine);
   await open('money');
+  await sees('Earlier fines may be missing');
+  await front.mustRun('upgrade', 'finish');
+  await page.reload();
   await page
-    .locator('tr', { hasText: 'Yew Albion' })
+    .locator('li', { hasText: 'Yew Albion' })
     .getByText('£25.50', { exact: true })
     .waitFor();
+  assert.doesNotMatch(await page.innerText('main'), /sponsor|wage/iu);
+  await open('money/sponsors');
   await tap('Add sponsor');
   await page.fill('input[name=name]', 'Mill Bakery');
   await page.fill('input[name=amount]', '120.50');

@@ -39,13 +39,14 @@ function addressesOf({ league }, lists) {
     };
   const { pyramid, division, cup, season, team, player } = league;
   const inCompetition = (key, match) => name => {
-    const rest = { match: [match], team: [team], player: [team, player], do: ['season.update'] };
+    const rest = { match: [match], team: [team], statement: [team], player: [team, player], do: ['season.update'] };
     return ['/league', ...[key, season, name, ...(rest[name] ?? [])].map(encodeURIComponent)].join('/');
   };
   const [inDivision, inCup] = [inCompetition(division, league.match), inCompetition(cup, league.cupMatch)];
   const special = {
     home: [`/league/${pyramid}`],
     team: [`/team/${pyramid}/${team}`],
+    enter: [`/#/enter/${pyramid}`],
     search: ['/search?q=a'],
     // These are not for visitors, or lead to another page.
     start: [],

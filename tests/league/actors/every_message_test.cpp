@@ -113,6 +113,15 @@ std::vector<example> league_commands() {
     {"club.update", "pyramid: 'sun' club: 'ash' name: 'Ash FC' add_officials: 'sun/secretary'"},
     {"club.create", "pyramid: 'sun' club: 'bay' name: 'Bay' teams: 'bay' teams: 'elm'"},
     {"club.remove", "pyramid: 'sun' club: 'bay'"},
+    {"money.open", "pyramid: 'sun'"},
+    {"money.configure", "pyramid: 'sun' settings { payment_days: 30 }"},
+    {"charge.create",
+     "pyramid: 'mon' all_teams: true title: 'Fee' amount { minor_units: 9 currency: 'GBP' }"},
+    {"payment.record",
+     "pyramid: 'mon' payments { team: 'ivy' amount { minor_units: 4 currency: 'GBP' } }"},
+    {"money.reverse", "pyramid: 'mon' entry: 1"},
+    {"money.remind", "pyramid: 'mon'"},
+    {"fine.decide", "pyramid: 'mon'"},
     {"ground.create", "pyramid: 'sun' ground_id: 'park' name: 'Park' teams: 'ash'"},
     {"ground.update", "pyramid: 'sun' ground_id: 'park' ground { name: 'Old Park' } mask: 'name'"},
     {"ground.create", "pyramid: 'sun' ground_id: 'marsh' name: 'Marsh'"},
@@ -409,6 +418,9 @@ std::vector<example> reads() {
   return {{"leaguetable.get", season_text},
           {"stats.get", season_text},
           {"hosting.get", "pyramid: 'sun'"},
+          {"treasury.get", "pyramid: 'sun'"},
+          {"team.directory", "pyramid: 'sun'"},
+          {"club.directory", "pyramid: 'sun' directory { teams { team: 'ash' } }"},
           {"mail.count", "pyramid: 'sun'"},
           {"forecast.get", season_text},
           {"forecast.quality", season_text},
@@ -502,14 +514,18 @@ std::string id_of(const example& x, size_t place) {
 }
 
 /// These need a pending call, a workflow or a schedule, so the runtime's own tests and
-/// tests/league/sign_up cover them.
+/// tests/league/sign_up and entries cover them.
 const std::set<std::string> tested_elsewhere{
+  "entry.apply",           "entry.approve",        "entry.claim",
+  "entry.promote",         "entry.reject",         "entry.respond",
+  "entry.settle",          "entryform.remove",     "entryform.save",
   "signup.start",          "signup.get",           "signup.confirm",
   "signup.claim",          "signup.release",       "signup.count",
   "signup.list",           "hosting.enrol",        "league.hold",
   "league.abandon",        "account.signup",       "expiry.review",
   "entity.reply",          "entity.cancel",        "entity.resume",
-  "cluster.effects.retry", "cluster.effects.fail", "cluster.schedules.update"};
+  "cluster.effects.retry", "cluster.effects.fail", "cluster.schedules.update",
+  "renewal.answer"};
 
 /// A node that has taken all commands, with their first answers.
 struct played_node {
@@ -552,6 +568,8 @@ struct played_node {
 
 BOOST_AUTO_TEST_CASE(there_is_an_example_of_every_message_that_comes_from_outside) {
   auto with_example = tested_elsewhere;
+  // These need a code for the current time: see tests/league/people/second_factor_test.mjs.
+  with_example.insert({"account.addfactor", "account.removefactor", "account.resetfactor"});
   for (auto& x : commands())
     with_example.insert(x.message);
   for (auto& x : reads())

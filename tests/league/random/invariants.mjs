@@ -1,4 +1,5 @@
 // The invariants that must hold after every action. Those about one action are in that action's file.
+import { checkMoney } from './actions/money.mjs';
 import { visitor } from './client.mjs';
 import { invariant } from './findings.mjs';
 import { cup } from './league.mjs';
@@ -96,5 +97,6 @@ const noServerErrors = invariant('no response is a server error');
 
 export async function checkInvariants(league) {
   for (const [name, findProblems] of Object.entries(standing)) await league.check(name, () => findProblems(league));
+  await checkMoney(league);
   league.expect(noServerErrors, league.client.serverErrors.splice(0));
 }

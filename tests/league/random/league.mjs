@@ -29,6 +29,10 @@ export class League {
   fewestMeetings = new Map();
   /** The matches that have had a card, each as its season's address and its number. */
   withCards = new Set();
+  /** The fees, payments, refunds and write-offs so far, each as a team and the amount that it adds to its debt. */
+  booked = [];
+  /** The balances of the teams' ledgers, in the same form. They are not in `now`, because an undo leaves them. */
+  ledgers = [];
   /** All reads, as they were after the last command. */
   now = {};
   /** The last season as it ended, and the manual placings, while the start of this one can be undone. */
@@ -40,6 +44,7 @@ export class League {
   /** @param {import('./findings.mjs').Coverage} coverage */
   constructor(seed, server, coverage) {
     this.random = new Random(seed);
+    this.treasurer = new Random(-seed);
     this.server = server;
     this.coverage = coverage;
   }
@@ -108,6 +113,8 @@ export class League {
       Promise.all(this.competitions.map(async key => [key, await this.readCompetition(key)])),
       Promise.all(this.divisions.map(key => this.#readTeams(key)))
     ]);
+    this.ledgers = teams.flat().flatMap(({ team, balances }) => balances.map(x => ({ team, amount: x.minor_units })));
+    for (const team of teams.flat()) for (const field of ['balances', 'ledger', 'totals']) delete team[field];
     this.now = {
       ...only(whole, ['clubs', 'grounds', 'calendar', 'clashes']),
       ...Object.fromEntries(competitions),

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { actions } from './actions/all.mjs';
 import { entriesSince, undoAtOnce } from './actions/history.mjs';
+import { actions as money } from './actions/money.mjs';
 import { invariant } from './findings.mjs';
 import { checkInvariants } from './invariants.mjs';
 import { League } from './league.mjs';
@@ -75,12 +76,13 @@ export class Run {
 
   /** Every second step tries an action that has not been accepted yet, so that rare ones get their turn. */
   async randomSteps(count, fits) {
-    const { random } = this.league;
+    const { random, treasurer } = this.league;
     const names = namesOf(x => x.weight > 0 && fits(x));
     for (let i = 1; i <= count; ++i) {
       const rare = i % 2 === 0 ? random.shuffled(names.filter(x => this.#extraTurns.get(x) > 0)) : [];
       const choices = [...rare, ...random.sample(weighted(names), maxChoices)];
       for (const name of choices) if ((await this.step(name)) !== undefined) break;
+      if (treasurer.chance(0.3)) await this.step(treasurer.pick(Object.keys(money)));
     }
   }
 
@@ -100,6 +102,7 @@ export class Run {
 
   async playSeason() {
     const { random } = this.league;
+    await this.step('charge teams');
     if (!this.league.now.cup.stages) await this.step('create the cup');
     if (random.chance(0.5) && (await this.step('draw a round'))) await this.step('cancel a draw');
     await this.randomSteps(random.below(8), x => x.beforeSeason);

@@ -3,6 +3,7 @@ import { joinedDivision } from './actions/joining.mjs';
 import { addTeam } from './actions/teams.mjs';
 import { secretary } from './client.mjs';
 import { leaguePath } from './league.mjs';
+import { walkoverFine } from './model/money.mjs';
 import { timeZone } from './model/views.mjs';
 
 const teamNames = [
@@ -61,7 +62,8 @@ async function createLeague(league, key, settings, divisions) {
   const { lists } = await client.must('POST', `${path}/seasons/${season}/draft`, { seed: String(random.below(99)) });
   for (const list of lists) {
     await client.must('POST', league.path(list.league, '/fixtures'), list);
-    await client.must('PATCH', league.path(list.league, '/desk'), { rules: { cards: true, yellow_cards: 2 } });
+    const desk = { cards: true, yellow_cards: 2, walkover_fine: { currency: 'GBP', minor_units: walkoverFine } };
+    await client.must('PATCH', league.path(list.league, '/desk'), { rules: desk });
   }
 }
 

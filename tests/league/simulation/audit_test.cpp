@@ -12,6 +12,8 @@
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/competitions/seasons.hpp"
 #include "messages/league/matches/fixtures.hpp"
+#include "messages/league/money/ledger_links.hpp"
+#include "messages/league/money/treasury.hpp"
 #include "messages/league/values.hpp"
 #include "messages/runtime/calls.hpp"
 #include "nodes/records/stored_state.hpp"
@@ -417,6 +419,38 @@ BOOST_AUTO_TEST_CASE(an_entry_that_the_totals_do_not_have_is_found) {
     state.mutable_details()->mutable_ledger(0)->mutable_amount()->set_minor_units(999);
   });
   BOOST_TEST(x.found_problems() == "The entries in the ledger of ash do not add up to its totals.");
+}
+
+BOOST_AUTO_TEST_CASE(a_payment_that_the_clubs_account_does_not_have_is_found) {
+  forgery x;
+  actors::TeamEvent paid;
+  paid.mutable_posted()->set_kind("payment");
+  paid.mutable_posted()->mutable_amount()->set_currency("GBP");
+  paid.mutable_posted()->mutable_amount()->set_minor_units(7);
+  x.add("team/en/ash", paid);
+  x.finds("The ledger of ash and its club's account differ by 7 minor units of GBP in entries of "
+          "the kind \"payment\".");
+}
+
+BOOST_AUTO_TEST_CASE(a_fee_on_its_way_to_a_ledger_adds_up) {
+  stumbling_block block;
+  test_node node{patient_options(), block.seam()};
+  found(node);
+  ChargeCreate charge;
+  charge.set_pyramid("en");
+  charge.set_all_teams(true);
+  charge.set_title("Entry fee");
+  charge.mutable_amount()->set_currency("GBP");
+  charge.mutable_amount()->set_minor_units(120);
+  block.put(number_of<LedgerPost>, 1);
+  send_until_stumbling(node, "fee", charge, block);
+  const auto middle = audit_as_it_lies(node).money.at("GBP");
+  BOOST_TEST(middle.owed_by_clubs == 240);
+  BOOST_TEST(middle.from_accounts > -240);
+  block.remove();
+  node.start();
+  BOOST_TEST(node.settle());
+  BOOST_TEST(audit_as_it_lies(node).money.at("GBP").from_accounts == -240);
 }
 
 BOOST_AUTO_TEST_CASE(a_player_in_two_squads_is_found) {

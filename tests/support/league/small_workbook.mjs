@@ -12,7 +12,7 @@ const numbers = (...fields) =>
   );
 
 /** @param {Record<string, string>} files Stored without compression. */
-function zipOf(files) {
+export function zipOf(files) {
   const [entries, directory] = [[], []];
   let offset = 0;
   for (const [path, text] of Object.entries(files)) {

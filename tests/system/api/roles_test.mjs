@@ -21,11 +21,14 @@ const roles = ['administrator', 'owner', 'sponsor', 'viewer', 'operator'];
 
 /** About whom a role may: "all", only the account's own …, or "-" for nobody. */
 const rights = rowsOf(`
+  account.addfactor    account  account  account   account  account
   account.create       pyramid  -        -         -        all
   account.delete       pyramid  account  account   account  all
   account.get          pyramid  account  account   account  all
   account.invite       pyramid  -        -         -        all
   account.matches      account  account  account   account  account
+  account.removefactor account  account  account   account  account
+  account.resetfactor  pyramid  -        -         -        all
   account.rights       account  account  account   account  account
   account.setpassword  account  account  account   account  account
   account.unlock       pyramid  -        -         -        all
@@ -38,6 +41,18 @@ const rights = rowsOf(`
   calendar.propose     pyramid  -        -         -        all
   calendar.set         pyramid  -        -         -        all
   changes.get          pyramid  -        -         -        all
+  bank.preview         pyramid  -        -         -        all
+  charge.create        pyramid  -        -         -        all
+  fine.decide          pyramid  -        -         -        all
+  money.balances       pyramid  -        -         -        all
+  money.configure      pyramid  -        -         -        all
+  money.open           pyramid  -        -         -        all
+  money.remind         pyramid  -        -         -        all
+  money.reverse        pyramid  -        -         -        all
+  money.summary        pyramid  -        -         -        all
+  payment.record       pyramid  -        -         -        all
+  tariff.get           pyramid  -        -         -        all
+  money.statement      pyramid  teams    -         -        all
   club.create          pyramid  -        -         -        all
   club.list            all      all      all       all      all
   club.remove          pyramid  -        -         -        all
@@ -158,6 +173,13 @@ const rights = rowsOf(`
   season.restore       pyramid  -        -         -        all
   season.update        pyramid  -        -         -        all
   edition.get          all      all      all       all      all
+  entry.approve        pyramid  -        -         -        all
+  entry.list           pyramid  -        -         -        all
+  entry.reject         pyramid  -        -         -        all
+  entryform.remove     pyramid  -        -         -        all
+  entryform.save       pyramid  -        -         -        all
+  renewal.answer       pyramid  teams    -         -        all
+  renewal.list         pyramid  league   -         -        all
   signup.list          -        -        -         -        all
   site.get             all      all      all       all      all
   site.update          pyramid  -        -         -        all
@@ -226,6 +248,7 @@ const ownRights = rowsOf(`
   league.separate      pyramid  -        -         -        all
   link.create          league   league   league    league   league
   link.revoke          all      all      all       all      all
+  money.export         pyramid  -        -         -        all
   person.erase         pyramid  -        -         -        all
   person.export        pyramid  -        -         -        all
   person.export.html   pyramid  -        -         -        all
@@ -259,6 +282,7 @@ const ownRights = rowsOf(`
 const openMessages = ['account.activate', 'token.issue'];
 /** What else is open, and what is answered when there is an account and nothing is sent. */
 const withoutToken = { 'first-account.create': 400, 'first-account.get': 200, 'legal.read': 200, 'team-link.get': 401, 'team-link.ics': 401, 'sign-in': 400 };
+Object.assign(withoutToken, { 'entry.forms': 200, 'entry.send': 400, 'entry.check': 400, 'entry.confirm': 400, 'entry.withdraw': 400 });
 const open = [...openMessages, ...Object.keys(withoutToken)];
 
 function rowsOf(text) {
@@ -384,12 +408,22 @@ function bodyOf(name, scope, n) {
     'account.activate': {},
     'account.create': { account: `${scope.someone}${n}`, name: 'New', role: 'VIEWER' },
     'account.invite': {},
+    'account.addfactor': { password, key: '', code: '' },
+    'account.removefactor': { password, code: '' },
     'account.setpassword': { password, new_password: password },
     'account.update': { name: `Name ${n}` },
     'availability.set': { unavailable: [{ start: `2023-01-${10 + (n % 20)}` }] },
     'calendar.set': {
       calendar: { start: '2022-08-06', end: '2023-05-28', days: [{ weekday: 6 }] }
     },
+    'bank.preview': { currency: 'EUR', file: btoa('Date,Amount\n2022-08-01,5.00\n') },
+    'charge.create': { all_teams: true, title: 'Fee', amount: { minor_units: n, currency: 'EUR' } },
+    'fine.decide': {},
+    'money.configure': { settings: { payment_days: n % 100 } },
+    'money.open': {},
+    'money.remind': {},
+    'money.reverse': {},
+    'payment.record': { payments: [{ team: scope.team, amount: { minor_units: n, currency: 'EUR' } }] },
     'club.create': { club: `club-${n}`, name: `Club ${n}` },
     'cluster.effects.fail': { kind: 'team', key: 'en/a1', call: 1 },
     'cup.create': { league_name: 'A Cup', teams: fixtureList(['c1', 'c2', 'c3', 'c4']).teams },
@@ -527,6 +561,9 @@ async function send(operation, scope, token) {
     date: '2022-08-06',
     person: 999999,
     notice: 1,
+    form: 1,
+    application: 'nothing',
+    entry: 1,
     id: 'nothing',
     link: 'nothing',
     club: 'oak',
@@ -734,7 +771,7 @@ test('every role is refused the rest, and nothing changes', async () => {
 
 /** These need a second division or league, a subscription or a change to undo. Their own tests provide them. */
 const needsMore = operation =>
-  /\/(joined-leagues|rollover|team-moves|restorations|subscriptions|webhooks|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
+  /\/(entries\/{application}|entry-forms|renewal$|joined-leagues|rollover|second-factor|team-moves|restorations|subscriptions|webhooks|changes\/{change})|^\/v1\/pyramids\/.*\/draft$/.test(operation.path);
 
 /** The routes about people read a whole league and share one check, so most are sent once. */
 const isRepeatedScan = ({ operation, caller, what }) =>

@@ -1,5 +1,6 @@
 // The administrator's navigation, by job.
 import { texts } from '../../signed_in/texts/office.js';
+import { committeePages } from '../../signed_in/committee.js';
 
 const calendar = ['M5 5h14v15H5z', 'M9 3v4', 'M15 3v4'];
 
@@ -16,6 +17,7 @@ const jobs = {
     room: 'wide-only',
     drawing: ['M3 5h5v6H3', 'M8 8h5v8H8', 'M3 13h5v6H3', 'M13 12h8']
   },
+  entries: { room: 'wide-only', drawing: ['M6 3h12v18H6z', 'M9 8h6', 'M9 14l2 2 4-4'] },
   people: {
     room: 'wide-only',
     drawing: ['M9 5a3.5 3.5 0 1 0 .01 0', 'M3 20c0-4 2.5-6 6-6s6 2 6 6', 'M17 8v6', 'M14 11h6']
@@ -46,6 +48,19 @@ export const adminEntries = due => [
   }))
 ];
 
+/**
+ * The entries of a treasurer or a competition secretary; none for anyone else.
+ * @param {string} league
+ * @param {any} [due] As for `adminEntries`.
+ */
+export function committeeEntries(league, due) {
+  const pages = committeePages(league);
+  if (pages.length === 0) return [];
+  const entries = adminEntries(due).filter(x => x === due || pages.includes(x.page));
+  // A treasurer's few entries all fit in a phone's bar.
+  return pages[0] === 'money' ? entries.filter(x => x.page !== 'office').map(x => ({ ...x, room: '' })) : entries;
+}
+
 /** The entry of each page that has none of its own. */
 const parents = {
   appointments: 'weekend',
@@ -54,6 +69,7 @@ const parents = {
   mend: 'schedule',
   calendar: 'schedule',
   accounts: 'people',
+  statement: 'money',
   player: 'scorers',
   ...Object.fromEntries(['rules', 'rollover', 'join', 'site', 'do'].map(x => [x, 'settings']))
 };

@@ -5,6 +5,7 @@ import { AppointmentsPage } from '../../referees/appointments_page.js';
 import { CalendarPage } from '../../calendar/calendar_page.js';
 import { CupsPage } from '../../cups/admin/cups_page.js';
 import { DisciplinePage } from '../../discipline/discipline_page.js';
+import { EntriesPage, WaitingApplications } from '../../entries/admin/entries_page.js';
 import { HistoryPage } from '../../history/history_page.js';
 import { JoinPage } from '../../joining/join_page.js';
 import { PartNotice } from '../../signed_in/large_league.js';
@@ -39,10 +40,11 @@ const pages = {
   schedule: ofAll(SchedulePage),
   teams: ofAll(TeamsPage),
   cups: ofAll(CupsPage),
+  entries: EntriesPage,
   people: PeoplePage,
   notices: NoticesPage,
   discipline: ofAll(DisciplinePage),
-  money: ofAll(MoneyPage),
+  money: MoneyPage,
   settings: SettingsPage,
   history: HistoryPage,
   office: MorePage,
@@ -60,6 +62,7 @@ const Banners = properties => [
   el(DeletionBanner, properties),
   el(RetentionBanner, properties),
   el(RemovedSeason, properties),
+  properties.where.page === 'weekend' && el(WaitingApplications, properties),
   properties.where.page === 'weekend' && el(StoppedWebhooks, properties)
 ];
 

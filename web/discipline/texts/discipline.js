@@ -101,7 +101,7 @@ export const texts = translated('discipline', {
     done: (team, amount) => `${team} were fined ${amount}.`,
     list: 'Latest fines',
     older: 'Show older fines',
-    totals: 'See each team’s total, including fines for cards, under Money'
+    totals: 'See each club’s balance, including fines for cards, under Money'
   },
 
   withdrawal: {

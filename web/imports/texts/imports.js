@@ -248,7 +248,6 @@ export const texts = translated('imports', {
     download: 'Download league data',
     downloading: 'Downloading…',
     downloaded: name => `Downloaded ${name}.`,
-    interrupted: 'The connection was interrupted. Try again.',
     loadTitle: 'Move a league to this server',
     loadHelp: 'Choose the file that you downloaded under Settings on the old server.',
     file: 'League data file',

@@ -1,18 +1,16 @@
-// Texts of the Money page.
+// Texts of the Sponsors tab of the Money page.
 import { translated } from '../../components/language.js';
 import { many } from '../../texts/english_grammar.js';
 
 export const texts = translated('money', {
-  title: 'Money',
   theLeague: 'the league',
   theSponsors: 'the sponsors',
   theBalances: 'the balances',
   division: 'Division',
   balances: 'Balances',
   balancesHelp: 'Totals over all seasons. Select a team to see its ledger.',
-  columns: { team: 'Team', fines: 'Fines', wages: 'Weekly wages', balance: 'Balance' },
+  columns: { team: 'Team', wages: 'Weekly wages', balance: 'Balance' },
   total: 'Total',
-  fines: 'Issue a fine under Discipline',
   sponsors: 'Sponsors',
   noSponsors: 'This division has no sponsors.',
   addSponsor: 'Add sponsor',

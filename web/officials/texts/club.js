@@ -38,6 +38,7 @@ export const texts = translated('club', {
     last: 'Latest result',
     earlier: 'Earlier results',
     squad: 'Squad',
+    fees: 'Fees and fines',
     transfers: 'Transfers',
     results: 'All matches',
     people: 'Club officials',

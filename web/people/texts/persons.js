@@ -82,6 +82,7 @@ export const texts = translated('persons', {
     OFFERS: 'Transfer offers',
     SUSPENSIONS: 'Suspensions',
     ADMIN_TASKS: 'Administrators’ tasks',
+    PAYMENT_REMINDERS: 'Payment reminders',
     NOTICES: 'Notices'
   },
   duplicates: 'Possible duplicates',

@@ -21,6 +21,7 @@ export const texts = translated('office', {
     schedule: 'Fixtures',
     teams: 'Teams and clubs',
     cups: 'Cups',
+    entries: 'Entries',
     people: 'People',
     notices: 'Notices',
     discipline: 'Discipline',
@@ -33,10 +34,11 @@ export const texts = translated('office', {
     short: { weekend: 'This week', teams: 'Teams' },
     help: {
       cups: 'Create a cup or a tournament, and make the draws',
+      entries: 'Take applications, and ask clubs about next season',
       people: 'Club officials, referees and invitations',
       notices: 'News for the home page, and emails to all clubs',
       discipline: 'Deductions, suspensions and fines',
-      money: 'Balances and sponsors',
+      money: 'Fees, fines and payments',
       settings: 'Divisions, rules, the public site and next season',
       history: 'See who changed what, and undo mistakes',
       table: 'The league tables',
@@ -108,7 +110,7 @@ export const texts = translated('office', {
       },
       PRIVATE_TEXT: {
         'match.report.text': 'Not published. Only the referee and the league’s administrators see this.',
-        'team.fine.reason': 'Only the club and the league’s administrators see this, unless the league shows finances.',
+        'team.fine.reason': 'Only the club, the treasurer and administrators see this, unless the league shows finances. Do not name a child.',
         'person.hide.name': administrators,
         'text.strike.text': administrators,
         'account.create.account': account,
@@ -297,6 +299,7 @@ export const texts = translated('office', {
       OFFERS: 'Transfer offers',
       SUSPENSIONS: 'Suspensions',
       ADMIN_TASKS: 'Declined appointments, referees’ notes and registrations',
+      PAYMENT_REMINDERS: 'Payment reminders',
       NOTICES: 'Notices from the league'
     },
     choose: 'Email me about',
@@ -427,7 +430,7 @@ export const texts = translated('office', {
     },
     'team.fine': {
       title: 'Issue a fine',
-      help: 'The fine is added to the team’s ledger.',
+      help: 'The fine is added to the club’s account.',
       submit: 'Issue fine'
     },
     'sponsor.create': { title: 'Add a sponsor' },

@@ -8,6 +8,7 @@ export const texts = translated('shared', {
   save: 'Save',
   saving: 'Saving…',
   cancel: 'Cancel',
+  interrupted: 'The connection was interrupted. Try again.',
   failed: 'This was not saved. Try again.',
   part: (shown, all) =>
     `This page shows ${shown} of the league’s ${all} divisions and cups: the chosen one, and those that share its teams or grounds.`,

@@ -69,6 +69,10 @@ export const texts = section('team', {
     sponsor: 'Sponsors',
     transfer: 'Transfers',
     fine: 'Fines',
+    fee: 'Fees',
+    payment: 'Paid by the club',
+    refund: 'Refunded to the club',
+    'write-off': 'Written off',
     carried: 'Carried over'
   },
   emptyLedger: 'No payments yet',

@@ -39,6 +39,7 @@ export const club = {
     last: 'Letztes Ergebnis',
     earlier: 'Frühere Ergebnisse',
     squad: 'Kader',
+    fees: 'Gebühren und Geldstrafen',
     transfers: 'Transfers',
     results: 'Alle Spiele',
     people: 'Vereinsvertreter',

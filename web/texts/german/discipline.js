@@ -106,7 +106,7 @@ export const discipline = {
     done: (team, amount) => `Gegen ${team} wurde eine Geldstrafe von ${amount} verhängt.`,
     list: 'Letzte Geldstrafen',
     older: 'Ältere Geldstrafen anzeigen',
-    totals: 'Summen je Mannschaft samt Geldstrafen für Karten unter „Finanzen“ ansehen'
+    totals: 'Kontostände der Vereine samt Geldstrafen für Karten unter „Finanzen“ ansehen'
   },
 
   withdrawal: {

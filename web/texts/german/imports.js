@@ -258,7 +258,6 @@ export const imports = {
     download: 'Ligadaten herunterladen',
     downloading: 'Wird heruntergeladen …',
     downloaded: name => `${name} wurde heruntergeladen.`,
-    interrupted: 'Die Verbindung wurde unterbrochen. Versuchen Sie es noch einmal.',
     loadTitle: 'Liga auf diesen Server umziehen',
     loadHelp: 'Wählen Sie die Datei, die Sie auf dem alten Server in den Einstellungen heruntergeladen haben.',
     file: 'Datei mit den Ligadaten',

@@ -1,11 +1,10 @@
-// German texts of the Money page.
+// German texts of the Sponsors tab of the Money page.
 import { many } from './grammar.js';
 
 /** @typedef {typeof import('../../money/texts/money.js').texts} English */
 
 /** @type {import('./translation.js').Translation<English>} */
 export const money = {
-  title: 'Finanzen',
   theLeague: 'die Liga',
   theSponsors: 'die Sponsoren',
   theBalances: 'die Kontostände',
@@ -14,12 +13,10 @@ export const money = {
   balancesHelp: 'Summen über alle Saisons. Wählen Sie eine Mannschaft, um ihre Kasse zu sehen.',
   columns: {
     team: 'Mannschaft',
-    fines: 'Geldstrafen',
     wages: 'Gehälter pro Woche',
     balance: 'Kontostand'
   },
   total: 'Summe',
-  fines: 'Geldstrafe unter „Sportgericht“ verhängen',
   sponsors: 'Sponsoren',
   noSponsors: 'Diese Staffel hat keine Sponsoren.',
   addSponsor: 'Sponsor hinzufügen',

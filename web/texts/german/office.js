@@ -23,6 +23,7 @@ export const office = {
     schedule: 'Spielplan',
     teams: 'Mannschaften und Vereine',
     cups: 'Pokale',
+    entries: 'Anmeldungen',
     people: 'Personen',
     notices: 'Mitteilungen',
     discipline: 'Sportgericht',
@@ -35,10 +36,11 @@ export const office = {
     short: { weekend: 'Woche', teams: 'Teams' },
     help: {
       cups: 'Pokal oder Turnier anlegen und auslosen',
+      entries: 'Neue Mannschaften aufnehmen und Rückmeldungen einholen',
       people: 'Vereinsvertreter, Schiedsrichter und Einladungen',
       notices: 'Neuigkeiten für die Startseite und E-Mails an alle Vereine',
       discipline: 'Punktabzüge, Sperren und Geldstrafen',
-      money: 'Kontostände und Sponsoren',
+      money: 'Gebühren, Geldstrafen und Zahlungen',
       settings: 'Staffeln, Regeln, öffentliche Seiten und nächste Saison',
       history: 'Sehen, wer was geändert hat, und Fehler rückgängig machen',
       table: 'Die Tabellen der Liga',
@@ -120,7 +122,7 @@ export const office = {
       PRIVATE_TEXT: {
         'match.report.text': 'Nicht öffentlich. Nur für den Schiedsrichter und die Administratoren der Liga sichtbar.',
         'team.fine.reason':
-          'Nur für den Verein und die Administratoren der Liga sichtbar, sofern die Liga ihre Finanzen nicht anzeigt.',
+          'Nur für Verein, Kassenwart und Administratoren sichtbar, sofern die Liga ihre Finanzen nicht anzeigt. Nennen Sie kein Kind.',
         'person.hide.name': administrators,
         'text.strike.text': administrators,
         'account.create.account': account,
@@ -308,6 +310,7 @@ export const office = {
       OFFERS: 'Transferangebote',
       SUSPENSIONS: 'Sperren',
       ADMIN_TASKS: 'Abgelehnte Ansetzungen, Notizen der Schiedsrichter und Spielberechtigungen',
+      PAYMENT_REMINDERS: 'Zahlungserinnerungen',
       NOTICES: 'Mitteilungen der Liga'
     },
     choose: 'E-Mails zu diesen Themen',
@@ -437,7 +440,7 @@ export const office = {
     },
     'team.fine': {
       title: 'Geldstrafe verhängen',
-      help: 'Die Geldstrafe wird in der Kasse der Mannschaft gebucht.',
+      help: 'Die Geldstrafe wird auf dem Konto des Vereins gebucht.',
       submit: 'Geldstrafe verhängen'
     },
     'sponsor.create': { title: 'Sponsor hinzufügen' },

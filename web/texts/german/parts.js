@@ -1,13 +1,17 @@
 // The German texts of the pages for people who are signed in, by the name of their part.
 import { calendar } from './calendar.js';
 import { club } from './club.js';
+import { committee } from './committee.js';
 import { cups } from './cups.js';
 import { discipline } from './discipline.js';
+import { factor } from './factor.js';
+import { entries } from './entries.js';
 import { history } from './history.js';
 import { imports } from './imports.js';
 import { joining } from './joining.js';
 import { matches } from './matches.js';
 import { money } from './money.js';
+import { treasury } from './treasury.js';
 import { notices } from './notices.js';
 import { office } from './office.js';
 import { people } from './people.js';
@@ -29,13 +33,17 @@ import { webhooks } from './webhooks.js';
 export const parts = {
   calendar,
   club,
+  committee,
   cups,
   discipline,
+  factor,
+  entries,
   history,
   imports,
   joining,
   matches,
   money,
+  treasury,
   notices,
   office,
   people,

@@ -84,6 +84,7 @@ export const persons = {
     OFFERS: 'Transferangebote',
     SUSPENSIONS: 'Sperren',
     ADMIN_TASKS: 'Aufgaben für Administratoren',
+    PAYMENT_REMINDERS: 'Zahlungserinnerungen',
     NOTICES: 'Mitteilungen'
   },
   duplicates: 'Mögliche Doppelerfassungen',

@@ -16,6 +16,7 @@ export const shared = {
   foundDivisions: (shown, all) =>
     `${shown} von ${all} Staffeln werden angezeigt. Weitere finden Sie über den Namen oder die Altersklasse.`,
   cancel: 'Abbrechen',
+  interrupted: 'Die Verbindung wurde unterbrochen. Versuchen Sie es noch einmal.',
   failed: 'Das Speichern ist fehlgeschlagen. Versuchen Sie es erneut.',
   listed,
   remove: name => `${name} entfernen`,

@@ -67,6 +67,10 @@ export const team = {
     sponsor: 'Sponsoren',
     transfer: 'Transfers',
     fine: 'Geldstrafen',
+    fee: 'Gebühren',
+    payment: 'Vom Verein gezahlt',
+    refund: 'Dem Verein erstattet',
+    'write-off': 'Erlassen',
     carried: 'Übertrag'
   },
   emptyLedger: 'Noch keine Zahlungen',

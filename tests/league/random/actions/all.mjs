@@ -6,6 +6,7 @@ import { actions as files } from './files.mjs';
 import { actions as history } from './history.mjs';
 import { actions as joining } from './joining.mjs';
 import { actions as matches } from './matches.mjs';
+import { actions as money } from './money.mjs';
 import { actions as operations } from './operations.mjs';
 import { actions as players } from './players.mjs';
 import { actions as rollover } from './rollover.mjs';
@@ -33,6 +34,7 @@ export const actions = {
   ...history,
   ...joining,
   ...matches,
+  ...money,
   ...operations,
   ...players,
   ...rollover,

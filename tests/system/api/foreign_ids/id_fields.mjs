@@ -10,7 +10,7 @@ const textIds = {
   account: words('account add_officials remove_officials'),
   person: words('person other ids also'),
   team: words(`
-    team teams from_team to_team with home away teams_without_goals add_teams remove_teams
+    team teams from_team to_team other_team with home away teams_without_goals add_teams remove_teams
     cause_team duplicate entrants expelled leave loser merged_team moved order reinstated replaces skipped stay
     winner withdrawn_team`),
   player: words('player players'),
@@ -36,14 +36,20 @@ const otherTexts = words(`
   prefix present_ids preview privacy_notice q reads reason remove remove_name replace round rule_set rules
   search season second_colour seed sender_address sender_name sheet short_name stadium stage start state
   subject team1 team2 text time time_zone times title to undo url user value wage_minor_units wishes
-  cell grid own_team profile rename row status`);
+  application club_name last_day note
+  cell grid own_team profile rename row status
+  bank_details bank_line date_order due payment_link`);
 
 /** A shirt number counts within the team that the request names. */
 const otherNumbers = words(`
-  away from home minute new_shirt_number position revision shirt_number shootout_away shootout_home to`);
+  away form from home minute new_shirt_number position revision shirt_number shootout_away shootout_home to`);
 
 /** Fields whose names mislead, as "operation field". Null for one that holds no ID. */
 const renamed = {
+  // These only narrow what a request or an account can reach: see committee_test.mjs.
+  'account.create duties': null,
+  'account.update duties': null,
+  'schedule.undo leagues': null,
   // A scorer is a typed name.
   'result.report goals.player': null,
   'match.report goals.player': null,
@@ -100,6 +106,7 @@ export const answeredOtherwise = {
   'league.join divisions.promotion.shared_cup': 'league.promotion-to-unknown',
   'pyramid.update divisions.promotion.shared_cup': 'league.promotion-to-unknown',
   // It differs from the league in the address.
+  'bank.preview pyramid': 422,
   'fixturelist.draft league': 422,
   'person.erase pyramid': 422,
   'person.erasure.preview pyramid': 422,

@@ -1,0 +1,187 @@
+#include "actors/league/match_desk/tariff.hpp"
+
+#include "actors/league/calendar.hpp"
+#include "actors/league/local_date.hpp"
+#include "actors/league/match_desk/desk_reports.hpp"
+#include "actors/league/match_desk/served_matches.hpp"
+#include "actors/league/team_manager/squad_rules.hpp"
+#include "messages/league/matches/match_rules.hpp"
+#include "messages/league/matches/match_sheets.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+namespace touchline::actors {
+
+namespace {
+
+/// For the team's ledger. Statements describe a fine from its cause, in the reader's language.
+std::string ledger_reason(FineCause::Offence offence, const std::string& date) {
+  if (offence == FineCause::CARDS)
+    return "Cards in the match on " + date;
+  const std::string what = offence == FineCause::WALKOVER ? "Walkover conceded" : "Late result";
+  return date.empty() ? what : what + " in the match on " + date;
+}
+
+TeamFine tariff_fine(const MatchDeskState& desk, const Fixture& match, const std::string& team,
+                     FineCause::Offence offence, const Money& amount) {
+  TeamFine fine;
+  fine.set_league(desk.league());
+  fine.set_team(team);
+  *fine.mutable_amount() = amount;
+  fine.set_reason(ledger_reason(offence, match.date()));
+  auto& cause = *fine.mutable_cause();
+  cause.set_offence(offence);
+  cause.set_league(desk.league());
+  cause.set_season(desk.season());
+  cause.set_number(match.number());
+  cause.set_date(match.date());
+  cause.set_other_team(team == match.home() ? match.away() : match.home());
+  cause.set_proposed(rules_of(desk).propose_fines());
+  return fine;
+}
+
+TeamFine refund_of(TeamFine fine) {
+  fine.mutable_amount()->set_minor_units(-fine.amount().minor_units());
+  return fine;
+}
+
+Money card_total(const DeskRules& rules, const MatchSheet& sheet, const std::string& team) {
+  Money total;
+  for (const auto& x : sheet.cards()) {
+    const auto& fine = x.kind() == YELLOW ? rules.yellow_card_fine() : rules.red_card_fine();
+    if (x.team() != team || fine.minor_units() == 0)
+      continue;
+    total.set_currency(fine.currency());
+    total.set_minor_units(total.minor_units() + fine.minor_units());
+  }
+  return total;
+}
+
+/// Also true if the result was struck out later, because a team left the competition.
+bool has_conceded(const Fixture& match, const std::string& team) {
+  const auto award = award_of(match);
+  return award != BY_GOALS && match.cause() != TEAM_WITHDREW
+         && ((team == match.home() && award != TO_HOME)
+             || (team == match.away() && award != TO_AWAY));
+}
+
+/// A result was not late if the match turns out not to have been played by that date.
+bool has_cause(const TeamFine& fine, const Fixture& match) {
+  if (fine.cause().offence() == FineCause::WALKOVER)
+    return has_conceded(match, fine.team());
+  return match.date() <= fine.cause().date()
+         && (has_any_result(match) ? award_of(match) == BY_GOALS : is_scheduled(match));
+}
+
+/// A time that has already passed is not set, so that a new tariff or an imported season fines
+/// nobody for the past.
+int64_t result_due_ms(const MatchDeskState& desk, const DeskRules& rules, const DeskMatch& match,
+                      const header& head) {
+  const auto date = parse_date(match.fixture().date());
+  if (rules.late_result_fine().minor_units() == 0 || !date || !is_scheduled(match.fixture()))
+    return 0;
+  const std::chrono::days days{
+    1 + (rules.has_late_result_days() ? rules.late_result_days() : default_late_result_days)};
+  const auto due = start_of_day_ms(std::chrono::sys_days{*date} + days, desk.time_zone());
+  return due == match.tariff().result_due_ms() || due > head.earliest_ms() ? due : 0;
+}
+
+const DeskMatch& match_at(const MatchDeskState& desk, int index) {
+  return index < desk.matches_size() ? desk.matches(index) : DeskMatch::default_instance();
+}
+
+} // namespace
+
+std::optional<phrase> check_tariff(const DeskRules& rules) {
+  static constexpr field_name fine_amount{"sheet.fine-amount", "The fine"};
+  for (const auto* fine : {&rules.yellow_card_fine(), &rules.red_card_fine(),
+                           &rules.walkover_fine(), &rules.late_result_fine()})
+    if (auto wrong = fine->minor_units() == 0 ? std::nullopt : check_amount(fine_amount, *fine))
+      return wrong;
+  if (rules.yellow_card_fine().minor_units() != 0 && rules.red_card_fine().minor_units() != 0
+      && rules.yellow_card_fine().currency() != rules.red_card_fine().currency())
+    return phrase("sheet.fine-currencies",
+                  "The fines for yellow and red cards must be in the same currency.");
+  if (rules.late_result_days() > max_late_result_days)
+    return phrase("sheet.late-result-days",
+                  "The time for reporting a result can be at most {most} days.",
+                  {{"most", max_late_result_days}});
+  return std::nullopt;
+}
+
+void fine_for_cards(const MatchDeskState& desk, const DeskMatch& match, const MatchSheet& sheet,
+                    const header& head, decision<MatchDeskEvent>& result) {
+  const auto rules = rules_of(desk);
+  for (const bool away : {false, true}) {
+    const auto& team = away ? match.fixture().away() : match.fixture().home();
+    const auto& before = away ? match.away_fine() : match.home_fine();
+    const auto total = card_total(rules, sheet, team);
+    if (total.SerializeAsString() == before.SerializeAsString())
+      continue;
+    const auto fine_of = [&](const Money& amount) {
+      auto fine = tariff_fine(desk, match.fixture(), team, FineCause::CARDS, amount);
+      if (!head.allows(4))
+        fine.clear_cause();
+      return fine;
+    };
+    if (before.minor_units() != 0)
+      result.send(refund_of(fine_of(before)));
+    if (total.minor_units() != 0)
+      result.send(fine_of(total));
+    auto& fined = *result.events.emplace_back().mutable_fined();
+    fined.set_number(match.fixture().number());
+    fined.set_away(away);
+    *fined.mutable_amount() = total;
+  }
+}
+
+void fine_for_late_results(const MatchDeskState& desk, int64_t time_ms,
+                           decision<MatchDeskEvent>& result) {
+  for (const auto& match : desk.matches()) {
+    if (const auto due = match.tariff().result_due_ms(); due == 0 || due > time_ms)
+      continue;
+    auto next = match.tariff();
+    next.clear_result_due_ms();
+    const auto& fixture = match.fixture();
+    for (const bool away : {false, true})
+      if (!match.has_referee() && !(away ? match.has_away() : match.has_home()))
+        result.send(*next.add_fines()
+                    = tariff_fine(desk, fixture, away ? fixture.away() : fixture.home(),
+                                  FineCause::LATE_RESULT, rules_of(desk).late_result_fine()));
+    *result.events.emplace_back().mutable_tariff_applied() = std::move(next);
+  }
+}
+
+void apply_tariff(const MatchDeskState& before, const MatchDeskState& after, const header& head,
+                  decision<MatchDeskEvent>& result) {
+  for (int i = after.matches_size(); i < before.matches_size(); ++i)
+    for (const auto& fine : before.matches(i).tariff().fines())
+      result.send(refund_of(fine));
+  const auto rules = rules_of(after);
+  for (int i = 0; i < after.matches_size(); ++i) {
+    const auto& match = after.matches(i);
+    const auto& fixture = match.fixture();
+    const auto sent = result.messages.size();
+    MatchFines next;
+    for (const auto& fine : match.tariff().fines())
+      if (has_cause(fine, fixture))
+        *next.add_fines() = fine;
+      else
+        result.send(refund_of(fine));
+    // A desk that is only now learning its season would fine old walkovers.
+    if (before.known() && rules.walkover_fine().minor_units() != 0 && fixture.has_score())
+      for (const auto& team : {fixture.home(), fixture.away()})
+        if (has_conceded(fixture, team) && !has_conceded(match_at(before, i).fixture(), team))
+          result.send(*next.add_fines() = tariff_fine(after, fixture, team, FineCause::WALKOVER,
+                                                      rules.walkover_fine()));
+    if (next.fines().empty())
+      next.set_result_due_ms(result_due_ms(after, rules, match, head));
+    if (result.messages.size() == sent && next.result_due_ms() == match.tariff().result_due_ms())
+      continue;
+    next.set_number(fixture.number());
+    *result.events.emplace_back().mutable_tariff_applied() = std::move(next);
+  }
+}
+
+} // namespace touchline::actors

@@ -1,0 +1,298 @@
+#include "actors/league/treasury/bookkeeper.hpp"
+
+#include "actors/league/calendar.hpp"
+#include "actors/league/league_values.hpp"
+#include "actors/league/local_date.hpp"
+#include "actors/league/team_manager/team_limits.hpp"
+#include "actors/league/treasury/club_accounts.hpp"
+#include "actors/league/treasury/treasury_limits.hpp"
+#include "messages/league/pyramid.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace touchline::actors {
+
+namespace {
+
+bool is_invoice(const MoneyEntry& x) {
+  return x.reverses() == 0 && entry_amount(x) > 0
+         && (x.kind() == MoneyEntry::FEE || x.kind() == MoneyEntry::FINE);
+}
+
+bool is_receipt(const MoneyEntry& x) {
+  return x.reverses() == 0 && x.kind() == MoneyEntry::PAYMENT;
+}
+
+std::string next_document(const TreasuryState& state, const MoneyEntry& entry) {
+  const auto after = [](const char* prefix, uint32_t last) {
+    constexpr size_t width = 4;
+    const auto digits = std::to_string(last + 1);
+    return prefix + std::string(width - std::min(width, digits.size()), '0') + digits;
+  };
+  if (is_invoice(entry))
+    return after("INV-", state.invoices());
+  return is_receipt(entry) ? after("REC-", state.receipts()) : after("ADJ-", state.adjustments());
+}
+
+/// "PARK107": short and plain enough for any bank's reference field. The number makes it unique.
+std::string payment_reference(const std::string& name, int position) {
+  constexpr size_t most_letters = 4;
+  constexpr int first_number = 101;
+  std::string letters;
+  for (const char c : comparable_name(name))
+    if (c >= 'a' && c <= 'z' && letters.size() < most_letters)
+      letters += static_cast<char>(c - 'a' + 'A');
+  return (letters.size() < 2 ? "CLUB" : letters) + std::to_string(first_number + position);
+}
+
+void apply_entry(TreasuryState& state, const MoneyEntry& entry) {
+  auto& entries = *state.mutable_records()->mutable_entries();
+  *entries.Add() = entry;
+  if (entry.reverses() != 0)
+    entries[static_cast<int>(entry.reverses()) - 1].set_reversed_by(entry.entry());
+  if (is_invoice(entry))
+    state.set_invoices(state.invoices() + 1);
+  else if (is_receipt(entry))
+    state.set_receipts(state.receipts() + 1);
+  else
+    state.set_adjustments(state.adjustments() + 1);
+}
+
+template <class Item, class Key>
+void replace_or_add(google::protobuf::RepeatedPtrField<Item>& all, const Item& item, Key key) {
+  const auto at = std::ranges::find(all, (item.*key)(), key);
+  (at == all.end() ? *all.Add() : *at) = item;
+}
+
+template <class Item, class Value, class Key>
+void remove_first(google::protobuf::RepeatedPtrField<Item>& all, const Value& value, Key key) {
+  if (const auto at = std::ranges::find(all, value, key); at != all.end())
+    all.erase(at);
+}
+
+} // namespace
+
+void apply_treasury_event(TreasuryState& state, const TreasuryEvent& event) {
+  auto& records = *state.mutable_records();
+  switch (event.event_case()) {
+    case TreasuryEvent::kEntered:
+      apply_entry(state, event.entered());
+      break;
+    case TreasuryEvent::kConfigured:
+      *records.mutable_settings() = event.configured();
+      break;
+    case TreasuryEvent::kTeamSaved:
+      replace_or_add(*records.mutable_teams(), event.team_saved(), &TreasuryTeam::team);
+      break;
+    case TreasuryEvent::kProposed:
+      replace_or_add(*records.mutable_proposed(), event.proposed(), &ProposedFine::fine);
+      state.set_proposals(std::max(state.proposals(), event.proposed().fine()));
+      break;
+    case TreasuryEvent::kProposalEnded:
+      remove_first(*records.mutable_proposed(), event.proposal_ended(), &ProposedFine::fine);
+      break;
+    case TreasuryEvent::kFineWithdrawn:
+      records.mutable_entries(static_cast<int>(event.fine_withdrawn()) - 1)->set_withdrawn(true);
+      break;
+    case TreasuryEvent::kWaits:
+      *state.add_waiting() = event.waits();
+      break;
+    case TreasuryEvent::kResumed:
+      remove_first(*state.mutable_waiting(), event.resumed().command(), &TreasuryCommand::command);
+      break;
+    case TreasuryEvent::kTimeZone:
+      state.set_time_zone(event.time_zone());
+      break;
+    case TreasuryEvent::EVENT_NOT_SET:
+      break;
+  }
+}
+
+void add_part(MoneyEntry& entry, const std::string& team, int64_t amount) {
+  auto& parts = *entry.mutable_parts();
+  const auto at = std::ranges::find(parts, team, &MoneyEntry::Part::team);
+  auto& part = at == parts.end() ? *parts.Add() : *at;
+  part.set_team(team);
+  part.set_amount(part.amount() + amount);
+}
+
+MoneyEntry entry_for(MoneyEntry::Kind kind, const std::string& team, const Money& amount) {
+  MoneyEntry entry;
+  entry.set_kind(kind);
+  entry.set_currency(amount.currency());
+  add_part(entry, team, amount.minor_units());
+  return entry;
+}
+
+bookkeeper::bookkeeper(TreasuryState state, const header& head)
+  : state_{std::move(state)},
+    head_{head} {
+  for (int i = 0; i < records().teams_size(); ++i)
+    teams_[records().teams(i).team()] = i;
+  for (const auto& entry : records().entries())
+    add_to_balances(entry);
+}
+
+std::string bookkeeper::today() const {
+  return local_date(head_.time_ms, time_zone());
+}
+
+int64_t bookkeeper::balance(const std::string& team, const std::string& currency) const {
+  const auto at = balances_.find({team, currency});
+  return at == balances_.end() ? 0 : at->second;
+}
+
+void bookkeeper::add_to_balances(const MoneyEntry& entry) {
+  for (const auto& part : entry.parts())
+    balances_[{part.team(), entry.currency()}] += part.amount();
+}
+
+void bookkeeper::record(TreasuryEvent event) {
+  apply_treasury_event(state_, event);
+  result_.record(std::move(event));
+}
+
+TreasuryTeam bookkeeper::enrol(const std::string& team, const std::string& name) {
+  if (!teams_.contains(team)) {
+    TreasuryTeam added;
+    added.set_team(team);
+    added.set_reference(payment_reference(name, records().teams_size()));
+    save(std::move(added));
+  }
+  return records().teams(teams_.at(team));
+}
+
+void bookkeeper::save(TreasuryTeam team) {
+  const auto [at, is_new] = teams_.try_emplace(team.team(), records().teams_size());
+  if (!is_new && records().teams(at->second).SerializeAsString() == team.SerializeAsString())
+    return;
+  TreasuryEvent event;
+  *event.mutable_team_saved() = std::move(team);
+  record(std::move(event));
+}
+
+void bookkeeper::enrol_all(const LeagueTeamList& directory) {
+  if (directory.time_zone() != time_zone()) {
+    TreasuryEvent event;
+    event.set_time_zone(directory.time_zone());
+    record(std::move(event));
+  }
+  for (const auto& x : directory.teams()) {
+    auto team = enrol(x.team(), x.club().empty() ? x.name() : x.club_name());
+    if (!team.reported()) {
+      LedgerPost request;
+      request.set_pyramid(head_.key());
+      request.set_team(x.team());
+      result_.send(std::move(request));
+    }
+    if (!x.left()) {
+      team.clear_to_league();
+      team.clear_to_team();
+      save(std::move(team));
+    }
+  }
+}
+
+void bookkeeper::enter(MoneyEntry entry) {
+  entry.set_entry(static_cast<uint32_t>(records().entries_size()) + 1);
+  entry.set_document(next_document(state_, entry));
+  if (entry.date().empty())
+    entry.set_date(today());
+  const auto& settings = records().settings();
+  const std::chrono::days terms{settings.has_payment_days() ? settings.payment_days()
+                                                            : default_payment_days};
+  const bool is_charge
+    = entry.reverses() == 0 && entry.kind() != MoneyEntry::REFUND && entry_amount(entry) > 0;
+  if (const auto date = parse_date(entry.date()); date && is_charge && entry.due().empty())
+    entry.set_due(to_text(std::chrono::year_month_day{std::chrono::sys_days{*date} + terms}));
+  add_to_balances(entry);
+  if (const auto kind = ledger_kind_of(entry.kind()); !kind.empty())
+    for (const auto& part : entry.parts()) {
+      auto& posted = postings_[{part.team(), kind, entry.currency()}];
+      posted.amount -= part.amount();
+      posted.document = entry.document();
+    }
+  *entered_.add_entries() = entry;
+  TreasuryEvent event;
+  *event.mutable_entered() = std::move(entry);
+  record(std::move(event));
+}
+
+void bookkeeper::reverse(const MoneyEntry& entry, const std::string& reason) {
+  MoneyEntry opposite;
+  opposite.set_kind(entry.kind());
+  opposite.set_currency(entry.currency());
+  opposite.set_reverses(entry.entry());
+  opposite.set_title(reason);
+  // The entry is in the future if the clock was wrong.
+  opposite.set_date(std::max(today(), entry.date()));
+  for (const auto& part : entry.parts())
+    add_part(opposite, part.team(), -part.amount());
+  enter(std::move(opposite));
+}
+
+void bookkeeper::propose(const TeamFine& fine) {
+  TreasuryEvent event;
+  event.mutable_proposed()->set_fine(state_.proposals() + 1);
+  *event.mutable_proposed()->mutable_terms() = fine;
+  record(std::move(event));
+}
+
+void bookkeeper::note_booked_fine(const std::string& team, const Money& amount) {
+  postings_[{team, ledger_kind_of(MoneyEntry::FINE), amount.currency()}].amount
+    += amount.minor_units();
+}
+
+void bookkeeper::forward_carried_balances() {
+  for (const auto& [key, owed] : balances_) {
+    const auto& team = records().teams(teams_.at(key.first));
+    if (owed == 0 || team.to_team().empty())
+      continue;
+    MoneyCarry carry;
+    carry.set_pyramid(std::string{pyramid_of(team.to_league())});
+    carry.set_team(team.to_team());
+    carry.mutable_amount()->set_currency(key.second);
+    carry.mutable_amount()->set_minor_units(owed);
+    auto leaving = carry.amount();
+    leaving.set_minor_units(-owed);
+    enter(entry_for(MoneyEntry::CARRIED, key.first, leaving));
+    result_.send(std::move(carry));
+  }
+}
+
+bool bookkeeper::is_full() const {
+  // Bounding the turnover keeps every sum of entries within 64 bits.
+  auto room = max_balance;
+  for (const auto& entry : records().entries()) {
+    room -= std::abs(entry_amount(entry));
+    if (room < 0)
+      return true;
+  }
+  return records().ByteSizeLong() > max_treasury_bytes;
+}
+
+decided<TreasuryEvent> bookkeeper::finish() {
+  forward_carried_balances();
+  const auto grows = [](const TreasuryEvent& x) { return x.has_entered() || x.has_proposed(); };
+  if (std::ranges::any_of(result_.events, grows) && is_full())
+    return refuse(TOO_LARGE,
+                  phrase("money.full", "The league's accounts are full, so nothing was recorded. "
+                                       "Download the spreadsheet and continue them there."));
+  for (const auto& [key, posted] : postings_) {
+    if (posted.amount == 0)
+      continue;
+    const auto& [team, kind, currency] = key;
+    LedgerPost post;
+    post.set_pyramid(head_.key());
+    post.set_team(team);
+    post.set_kind(kind);
+    post.set_document(posted.document);
+    post.mutable_amount()->set_currency(currency);
+    post.mutable_amount()->set_minor_units(posted.amount);
+    result_.send(std::move(post));
+  }
+  return std::move(result_);
+}
+
+} // namespace touchline::actors

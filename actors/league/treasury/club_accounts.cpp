@@ -1,0 +1,183 @@
+#include "actors/league/treasury/club_accounts.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+namespace touchline::actors {
+
+namespace {
+
+const std::string& due_date_of(const ClubStatement::Line* line) {
+  return line->entry().due().empty() ? line->entry().date() : line->entry().due();
+}
+
+/// Adds the running balance, and finds the unpaid charges, which are those that are due last.
+void settle_statement(ClubStatement& statement) {
+  auto& club = *statement.mutable_club();
+  std::vector<ClubStatement::Line*> charges;
+  for (auto& line : *statement.mutable_lines()) {
+    club.set_balance(club.balance() + line.amount());
+    line.set_balance(club.balance());
+    const auto& entry = line.entry();
+    // A refund reopens the charges that the money had paid.
+    if (line.amount() > 0 && entry.reverses() == 0 && entry.reversed_by() == 0)
+      charges.push_back(&line);
+  }
+  std::ranges::stable_sort(charges, {}, [](const ClubStatement::Line* x) {
+    return std::pair<bool, std::string_view>{x->entry().kind() != MoneyEntry::REFUND,
+                                             due_date_of(x)};
+  });
+  auto rest = club.balance();
+  for (auto at = charges.rbegin(); at != charges.rend() && rest > 0; ++at) {
+    const auto& due = due_date_of(*at);
+    const auto unpaid = std::min(rest, (*at)->amount());
+    (*at)->set_unpaid(unpaid);
+    rest -= unpaid;
+    if (club.due().empty() || due < club.due())
+      club.set_due(due);
+    if (due < statement.date())
+      club.set_overdue(club.overdue() + unpaid);
+  }
+}
+
+} // namespace
+
+std::string ledger_kind_of(MoneyEntry::Kind kind) {
+  switch (kind) {
+    case MoneyEntry::FEE:
+      return "fee";
+    case MoneyEntry::FINE:
+    case MoneyEntry::EARLIER_FINES:
+      return "fine";
+    case MoneyEntry::PAYMENT:
+      return "payment";
+    case MoneyEntry::REFUND:
+      return "refund";
+    case MoneyEntry::WRITE_OFF:
+      return "write-off";
+    default:
+      return {};
+  }
+}
+
+int64_t entry_amount(const MoneyEntry& entry) {
+  int64_t sum = 0;
+  for (const auto& part : entry.parts())
+    sum += part.amount();
+  return sum;
+}
+
+std::vector<std::string> currencies_of(const Treasury& records) {
+  std::vector<std::string> out;
+  if (!records.settings().currency().empty())
+    out.push_back(records.settings().currency());
+  for (const auto& entry : records.entries())
+    if (std::ranges::find(out, entry.currency()) == out.end())
+      out.push_back(entry.currency());
+  return out;
+}
+
+club_accounts::club_accounts(const Treasury& records, const LeagueTeamList& directory)
+  : records_{records} {
+  for (const auto& team : directory.teams())
+    teams_[team.team()] = &team;
+  std::map<std::string, const DirectoryTeam*> merged;
+  for (const auto& x : records.teams())
+    if (const auto kept = teams_.find(x.merged_into()); kept != teams_.end())
+      merged[x.team()] = kept->second;
+
+  std::map<std::pair<bool, std::string>, size_t> owners;
+  const auto add = [&](const DirectoryTeam& team, const DirectoryTeam& owner) {
+    const bool has_club = !owner.club().empty();
+    const auto [at, is_new]
+      = owners.try_emplace({has_club, has_club ? owner.club() : owner.team()}, accounts_.size());
+    if (is_new) {
+      accounts_.emplace_back().set_team(owner.team());
+      accounts_.back().set_name(has_club ? owner.club_name() : owner.name());
+    }
+    *accounts_[at->second].add_teams() = team;
+    positions_[team.team()] = at->second;
+  };
+  for (const auto& team : directory.teams()) {
+    const auto* owner = &team;
+    // The count ends a circle of mergers from different seasons.
+    for (auto n = merged.size(); n > 0 && owner->left() && merged.contains(owner->team()); --n)
+      owner = merged.at(owner->team());
+    add(team, *owner);
+  }
+  for (const auto& x : records.teams()) {
+    // A carried balance can arrive before its team.
+    if (!positions_.contains(x.team())) {
+      DirectoryTeam unknown;
+      unknown.set_team(x.team());
+      unknown.set_name(x.team());
+      unknown.set_left(true);
+      add(unknown, unknown);
+    }
+    auto& account = accounts_[positions_.at(x.team())];
+    if (account.reference().empty())
+      account.set_reference(x.reference());
+    if (x.reminded() > account.reminded())
+      account.set_reminded(x.reminded());
+  }
+}
+
+const ClubBalance* club_accounts::find(const std::string& team) const {
+  const auto at = positions_.find(team);
+  return at == positions_.end() ? nullptr : &accounts_[at->second];
+}
+
+const std::string& club_accounts::name_of(const std::string& team) const {
+  const auto at = teams_.find(team);
+  return at == teams_.end() ? team : at->second->name();
+}
+
+std::vector<ClubStatement> club_accounts::statements(const std::string& currency,
+                                                     const std::string& today) const {
+  return collect(currency, today, nullptr);
+}
+
+ClubStatement club_accounts::statement(const ClubBalance& account, const std::string& currency,
+                                       const std::string& today) const {
+  auto out = std::move(collect(currency, today, &account)[positions_.at(account.team())]);
+  out.set_bank_details(records_.settings().bank_details());
+  auto& link = *out.mutable_payment_link() = records_.settings().payment_link();
+  constexpr std::string_view placeholder = "{reference}";
+  for (auto at = link.find(placeholder); at != std::string::npos; at = link.find(placeholder, at))
+    link.replace(at, placeholder.size(), account.reference());
+  return out;
+}
+
+std::vector<ClubStatement> club_accounts::collect(const std::string& currency,
+                                                  const std::string& today,
+                                                  const ClubBalance* only) const {
+  std::vector<const MoneyEntry*> by_date;
+  for (const auto& entry : records_.entries())
+    if (entry.currency() == currency)
+      by_date.push_back(&entry);
+  std::ranges::stable_sort(by_date, {}, &MoneyEntry::date);
+
+  std::vector<ClubStatement> out(accounts_.size());
+  for (const auto* entry : by_date)
+    for (const auto& part : entry->parts()) {
+      const auto position = positions_.at(part.team());
+      if (only && only != &accounts_[position])
+        continue;
+      auto& lines = *out[position].mutable_lines();
+      if (lines.empty() || lines.rbegin()->entry().entry() != entry->entry())
+        (*lines.Add()->mutable_entry() = *entry).clear_parts();
+      auto& line = *lines.rbegin();
+      (*line.mutable_entry()->add_parts() = part).set_name(name_of(part.team()));
+      line.set_amount(line.amount() + part.amount());
+    }
+  for (size_t i = 0; i < out.size(); ++i) {
+    out[i].set_currency(currency);
+    out[i].set_date(today);
+    *out[i].mutable_club() = accounts_[i];
+    settle_statement(out[i]);
+  }
+  return out;
+}
+
+} // namespace touchline::actors

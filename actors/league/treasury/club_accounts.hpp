@@ -1,0 +1,57 @@
+// Works out the clubs' accounts. Entries belong to teams, so an account is whatever its club's
+// present teams have, and nothing is rebooked when a team changes club (ADR 116).
+#pragma once
+
+#include "messages/league/money/money_reports.pb.h"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace touchline::actors {
+
+/// The kind under which a team's ledger has an entry. Empty if the team books it on its own.
+std::string ledger_kind_of(MoneyEntry::Kind kind);
+
+/// The sum of an entry's parts.
+int64_t entry_amount(const MoneyEntry& entry);
+
+/// The league's currency, followed by any others that it has used.
+std::vector<std::string> currencies_of(const Treasury& records);
+
+/// Groups a league's teams into accounts. The arguments must outlive it.
+class club_accounts {
+public:
+  club_accounts(const Treasury& records, const LeagueTeamList& directory);
+
+  /// The accounts without their amounts.
+  const std::vector<ClubBalance>& all() const { return accounts_; }
+
+  /// Null for an unknown team.
+  const ClubBalance* find(const std::string& team) const;
+
+  /// A team's name, or its key if it is unknown.
+  const std::string& name_of(const std::string& team) const;
+
+  /// The statement of each account in one currency, in the order of `all`. The lines have no text.
+  std::vector<ClubStatement> statements(const std::string& currency,
+                                        const std::string& today) const;
+
+  /// The same for one account of `all`, with how to pay.
+  ClubStatement statement(const ClubBalance& account, const std::string& currency,
+                          const std::string& today) const;
+
+private:
+  /// Only the account `only` gets lines, unless that is null.
+  std::vector<ClubStatement> collect(const std::string& currency, const std::string& today,
+                                     const ClubBalance* only) const;
+
+  const Treasury& records_;
+  std::vector<ClubBalance> accounts_;
+  std::map<std::string, const DirectoryTeam*> teams_;
+  /// Indices into `accounts_`, by team.
+  std::map<std::string, size_t> positions_;
+};
+
+} // namespace touchline::actors

@@ -1,0 +1,227 @@
+#include "actors/league/treasury/treasury.hpp"
+
+#include "actors/league/treasury/bookkeeper.hpp"
+#include "actors/league/treasury/charges_and_payments.hpp"
+#include "actors/league/treasury/money_checks.hpp"
+#include "actors/league/treasury/payment_reminders.hpp"
+#include "actors/league/treasury/treasury_limits.hpp"
+
+#include <algorithm>
+
+namespace touchline::actors {
+
+namespace {
+
+decision<TreasuryEvent> read_directory_for(TreasuryCommand command, const header& head) {
+  decision<TreasuryEvent> result;
+  TeamDirectoryGet get;
+  get.set_pyramid(head.key());
+  result.call(std::move(get), {.tag = command.command()});
+  *result.events.emplace_back().mutable_waits() = std::move(command);
+  return result;
+}
+
+decided<TreasuryEvent> defer_for_directory(const TreasuryState& state, TreasuryCommand command,
+                                           const header& head) {
+  if (state.waiting_size() >= max_treasury_commands)
+    return refuse(OVERLOADED,
+                  phrase("money.busy", "The league's accounts are busy. Try again shortly."));
+  command.set_command(head.id);
+  return std::move(read_directory_for(std::move(command), head).defer());
+}
+
+/// Ends a command's wait, and passes a refusal on to its sender.
+decision<TreasuryEvent> resumed(const std::string& command, decided<TreasuryEvent> made) {
+  decision<TreasuryEvent> result;
+  if (made)
+    result = std::move(*made);
+  else if (!command.empty())
+    result.refuse_later(command, made.error().code, made.error().text);
+  result.events.emplace_back().mutable_resumed()->set_command(command);
+  return result;
+}
+
+decided<TreasuryEvent> request_reminders(const TreasuryCommand& command,
+                                         const club_accounts& accounts, bookkeeper& books) {
+  const bool is_scheduled = command.command().empty();
+  const auto pause_days = is_scheduled ? books.records().settings().reminder_days() : 0;
+  auto demand = choose_debtors(command.remind(), pause_days, accounts, books);
+  if (!demand)
+    return tl::unexpected{demand.error()};
+  auto result = books.finish();
+  if (result && !(is_scheduled && demand->debtors().empty()))
+    result->call(std::move(*demand), {.tag = command.command()});
+  return result;
+}
+
+decided<TreasuryEvent> run_command(const TreasuryCommand& command, const LeagueTeamList& directory,
+                                   bookkeeper books) {
+  books.enrol_all(directory);
+  const club_accounts accounts{books.records(), directory};
+  if (command.has_remind())
+    return request_reminders(command, accounts, books);
+  tl::expected<MoneyEntries, refusal> reply;
+  if (command.has_charge())
+    reply = enter_charge(command.charge(), accounts, books);
+  else if (command.has_payment())
+    reply = enter_payments(command.payment(), accounts, books);
+  if (!reply)
+    return tl::unexpected{reply.error()};
+  auto result = books.finish();
+  if (result)
+    result->answer_later(command.command(), *reply);
+  return result;
+}
+
+} // namespace
+
+decided<TreasuryEvent> treasury::decide(const state& present, const ChargeCreate& message,
+                                        const header& head) {
+  if (auto wrong = check_charge(message, head))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  TreasuryCommand command;
+  *command.mutable_charge() = message;
+  return defer_for_directory(present, std::move(command), head);
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const PaymentRecord& message,
+                                        const header& head) {
+  if (auto wrong = check_payments(message, head))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  TreasuryCommand command;
+  *command.mutable_payment() = message;
+  return defer_for_directory(present, std::move(command), head);
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const MoneyRemind& message,
+                                        const header& head) {
+  TreasuryCommand command;
+  *command.mutable_remind() = message;
+  return defer_for_directory(present, std::move(command), head);
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const MoneyOpen& message,
+                                        const header& head) {
+  TreasuryCommand command;
+  *command.mutable_open() = message;
+  return defer_for_directory(present, std::move(command), head);
+}
+
+decided<TreasuryEvent> treasury::decide(const state&, const replied<TeamDirectoryGet>& reply,
+                                        const header& head) {
+  if (!reply.result)
+    return resumed(reply.tag, tl::unexpected{reply.result.error()});
+  ClubDirectoryGet get;
+  get.set_pyramid(head.key());
+  *get.mutable_directory() = *reply.result;
+  return decision<event>{}.call(std::move(get), {.tag = reply.tag});
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present,
+                                        const replied<ClubDirectoryGet>& reply,
+                                        const header& head) {
+  const auto command = std::ranges::find(present.waiting(), reply.tag, &TreasuryCommand::command);
+  if (command == present.waiting().end())
+    return decision<event>{};
+  if (!reply.result)
+    return resumed(reply.tag, tl::unexpected{reply.result.error()});
+  return resumed(reply.tag, run_command(*command, *reply.result, {present, head}));
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const timer_fired&,
+                                        const header& head) {
+  TreasuryCommand command;
+  command.mutable_remind()->set_only_overdue(true);
+  auto result = read_directory_for(std::move(command), head);
+  schedule_reminders(present.records().settings(), present.time_zone(), head, result);
+  return result;
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const replied<MailDemand>& reply,
+                                        const header& head) {
+  if (!reply.result)
+    return resumed(reply.tag, tl::unexpected{reply.result.error()});
+  bookkeeper books{present, head};
+  for (const auto& x : reply.result->reminders())
+    if (x.outcome() == Reminder::QUEUED || x.outcome() == Reminder::FORWARDED) {
+      auto team = books.enrol(x.team(), x.team());
+      team.set_reminded(books.today());
+      books.save(std::move(team));
+    }
+  auto result = books.finish();
+  if (result && !reply.tag.empty())
+    result->answer_later(reply.tag, *reply.result);
+  return result;
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const MoneyReverse& message,
+                                        const header& head) {
+  const auto& entries = present.records().entries();
+  const auto entry = std::ranges::find(entries, message.entry(), &MoneyEntry::entry);
+  if (entry == entries.end())
+    return refuse(NOT_FOUND, phrase("money.unknown-entry", "The accounts have no entry {number}.",
+                                    {{"number", message.entry()}}));
+  const phrase_parameter document{"document", entry->document()};
+  if (entry->reversed_by() != 0)
+    return refuse(CONFLICT, phrase("money.already-reversed",
+                                   "{document} has already been reversed.", {document}));
+  if (entry->reverses() != 0 || entry->kind() == MoneyEntry::CARRIED)
+    return refuse(CONFLICT,
+                  phrase("money.not-reversible",
+                         "{document} cannot be reversed. Record a new charge or payment instead.",
+                         {document}));
+  if (auto wrong = check_entry_note(message.reason()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  bookkeeper books{present, head};
+  books.reverse(*entry, message.reason());
+  auto result = books.finish();
+  if (result)
+    result->answer_with(books.entered());
+  return result;
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const MoneyConfigure& message,
+                                        const header& head) {
+  if (auto wrong = check_money_settings(message.settings()))
+    return refuse(INVALID_ARGUMENT, *wrong);
+  decision<event> result;
+  auto& settings = *result.events.emplace_back().mutable_configured();
+  settings.set_payment_days(default_payment_days);
+  settings.MergeFrom(present.records().settings());
+  settings.MergeFrom(message.settings());
+  schedule_reminders(settings, present.time_zone(), head, result);
+  return std::move(result.answer_with(settings));
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const TreasuryGet&, const header&) {
+  return decision<event>{}.answer_with(present.records());
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const MoneyCarry& message,
+                                        const header& head) {
+  bookkeeper books{present, head};
+  auto team = books.enrol(message.team(), message.team());
+  // The team may be back in a league that it once left.
+  team.clear_to_league();
+  team.clear_to_team();
+  books.save(std::move(team));
+  books.enter(entry_for(MoneyEntry::CARRIED, message.team(), message.amount()));
+  return books.finish();
+}
+
+decided<TreasuryEvent> treasury::decide(const state& present, const MoneyMerge& message,
+                                        const header& head) {
+  bookkeeper books{present, head};
+  if (!message.team().empty())
+    books.enrol(message.team(), message.team());
+  auto duplicate = books.enrol(message.duplicate(), message.duplicate());
+  duplicate.set_merged_into(message.team());
+  books.save(std::move(duplicate));
+  return books.finish();
+}
+
+void treasury::apply(state& present, const event& change) {
+  apply_treasury_event(present, change);
+}
+
+} // namespace touchline::actors

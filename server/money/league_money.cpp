@@ -1,0 +1,128 @@
+#include "server/money/league_money.hpp"
+
+#include "actors/league/treasury/treasury_limits.hpp"
+#include "server/money/entry_text.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+#include <tuple>
+
+namespace touchline::nodes {
+
+namespace {
+
+bool has_unopened_teams(const league_money& money) {
+  std::set<std::string_view> opened;
+  for (const auto& x : money.records.teams())
+    if (x.reported())
+      opened.insert(x.team());
+  return std::ranges::any_of(money.directory.teams(), [&opened](const DirectoryTeam& x) {
+    return !opened.contains(x.team());
+  });
+}
+
+void add_movement(MoneyEntry::Kind kind, int64_t amount, MoneySummary::Totals& to) {
+  switch (kind) {
+    case MoneyEntry::FEE:
+      return to.set_fees(to.fees() + amount);
+    case MoneyEntry::FINE:
+      return to.set_fines(to.fines() + amount);
+    case MoneyEntry::PAYMENT:
+      return to.set_payments(to.payments() + amount);
+    case MoneyEntry::REFUND:
+      return to.set_refunds(to.refunds() + amount);
+    case MoneyEntry::WRITE_OFF:
+      return to.set_write_offs(to.write_offs() + amount);
+    default:
+      return to.set_carried(to.carried() + amount);
+  }
+}
+
+} // namespace
+
+ClubBalances list_balances(const league_money& money) {
+  const actors::club_accounts accounts{money.records, money.directory};
+  ClubBalances out;
+  out.set_currency(money.currency);
+  for (const auto& currency : actors::currencies_of(money.records))
+    out.add_currencies(currency);
+  out.set_date(money.today);
+  out.mutable_settings()->set_payment_days(actors::default_payment_days);
+  out.mutable_settings()->MergeFrom(money.records.settings());
+  out.set_needs_opening(has_unopened_teams(money));
+  for (const auto& x : accounts.statements(money.currency, money.today))
+    if (!x.lines().empty() || !std::ranges::all_of(x.club().teams(), &DirectoryTeam::left))
+      *out.add_clubs() = x.club();
+  const auto order = [](const ClubBalance* x) {
+    const bool is_overdue = x->overdue() > 0;
+    return std::tuple{!is_overdue, is_overdue ? std::string_view{x->due()} : std::string_view{},
+                      -x->balance(), std::string_view{x->name()}};
+  };
+  std::stable_sort(out.mutable_clubs()->pointer_begin(), out.mutable_clubs()->pointer_end(),
+                   [&order](const auto* a, const auto* b) { return order(a) < order(b); });
+  for (const auto& x : money.records.proposed()) {
+    if (x.dismissed())
+      continue;
+    auto& proposal = *out.add_proposed();
+    proposal.set_fine(x.fine());
+    proposal.set_name(accounts.name_of(x.terms().team()));
+    *proposal.mutable_amount() = x.terms().amount();
+    set_translatable_text(proposal, offence_text(x.terms().cause(), accounts));
+  }
+  return out;
+}
+
+std::optional<ClubStatement> club_statement(const league_money& money, const std::string& team) {
+  const actors::club_accounts accounts{money.records, money.directory};
+  const auto* account = accounts.find(team);
+  if (!account)
+    return std::nullopt;
+  auto out = accounts.statement(*account, money.currency, money.today);
+  for (const auto& currency : actors::currencies_of(money.records))
+    out.add_currencies(currency);
+  for (auto& line : *out.mutable_lines())
+    set_translatable_text(line, money_entry_text(line.entry(), money.records, accounts));
+  return out;
+}
+
+MoneySummary summarise_money(const league_money& money, const money_period& period) {
+  auto statements
+    = actors::club_accounts{money.records, money.directory}.statements(money.currency, money.today);
+  std::ranges::stable_sort(
+    statements, {}, [](const ClubStatement& x) { return std::string_view{x.club().name()}; });
+  MoneySummary out;
+  out.set_currency(money.currency);
+  auto& total = *out.mutable_total();
+  std::map<std::string, int64_t> fees;
+  for (const auto& statement : statements) {
+    MoneySummary::Totals club;
+    bool has_entries = false;
+    for (const auto& line : statement.lines()) {
+      const auto& entry = line.entry();
+      if (period.has_ended_before(entry.date()))
+        break;
+      has_entries = entry.date() >= period.from;
+      for (auto* to : {&club, &total}) {
+        to->set_closing(to->closing() + line.amount());
+        if (has_entries)
+          add_movement(entry.kind(), line.amount(), *to);
+        else
+          to->set_opening(to->opening() + line.amount());
+      }
+      if (has_entries && entry.kind() == MoneyEntry::FEE)
+        fees[original_entry(entry, money.records).title()] += line.amount();
+    }
+    club.set_name(statement.club().name());
+    if (has_entries || club.opening() != 0)
+      *out.add_clubs() = std::move(club);
+  }
+  for (const auto& [title, amount] : fees) {
+    auto& fee = *out.add_fees();
+    fee.set_name(title);
+    fee.set_fees(amount);
+  }
+  return out;
+}
+
+} // namespace touchline::nodes

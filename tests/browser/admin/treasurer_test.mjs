@@ -1,0 +1,148 @@
+// A treasurer's year on a phone, in a league of 22 clubs and 30 teams.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { checkPage, leavePicture, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
+import { Taps } from '../../support/browser/taps.mjs';
+import { HostingSite } from '../../support/league/hosting_site.mjs';
+import { becomes, inDays, MoneyLeague } from '../../support/league/money_league.mjs';
+import { addAccount } from '../../support/league/old_leagues.mjs';
+import { password } from '../../support/league/privacy_league.mjs';
+
+const site = new HostingSite();
+const browser = new RealBrowser();
+let league;
+let page;
+
+const sees = (text, on = page) => on.locator('main').getByText(text).first().waitFor();
+
+async function signedIn(name) {
+  const phone = await browser.open({ viewport: sizes.phone });
+  phone.expectsRefusals = true;
+  await phone.goto(`${site.base}/#/account`);
+  await phone.fill('input[name=account]', `${league.key}/${name}`);
+  await phone.fill('input[name=password]', password);
+  await phone.keyboard.press('Enter');
+  await phone.waitForSelector(`a[aria-label="Account ${league.key}/${name}"]`);
+  return phone;
+}
+
+async function checkBothSizes(name, on = page) {
+  for (const size of ['desktop', 'phone']) {
+    await on.setViewportSize(sizes[size]);
+    await checkPage(on, `treasurer-${name}-${size}`);
+  }
+}
+
+before(async () => {
+  await Promise.all([site.start(), browser.start()]);
+  await site.addOperator();
+  league = await MoneyLeague.open(site);
+  const { key } = league;
+  const places =
+    'Ivybridge Kelham Linton Marden Norwood Oakley Parkside Quarry Redhill Stanway Thorpe Upton Valley Weston Yarm';
+  for (const [i, place] of places.split(' ').entries()) {
+    const teams = [];
+    for (const name of [`${place} Rovers`, ...(i < 7 ? [`${place} Reserves`] : [])])
+      teams.push((await league.send('POST', `/v1/leagues/${key}.2/teams`, { name })).team);
+    await league.send('POST', `/v1/pyramids/${key}/clubs`, { name: `${place} Rovers`, teams });
+    await league.send('POST', '/v1/accounts', {
+      account: `${key}/o${i}`,
+      name: place,
+      role: 'TEAM_OWNER',
+      teams,
+      mail: `o${i}@club.test`
+    });
+  }
+  await addAccount(site, 'op', `${key}/tess`, 'VIEWER', { duties: ['treasurer'] });
+  await addAccount(site, 'op', `${key}/jo`, 'TEAM_OWNER', { teams: ['elm'], mail: 'jo@club.test' });
+  page = await signedIn('tess');
+});
+
+after(() => Promise.all([browser.stop(), site.stop()]));
+
+test('charging every team, recording three payments and reminding the rest takes at most 20 taps', async t => {
+  const taps = new Taps(page);
+  await taps.tap('Charge teams');
+  await taps.fill('Amount per team', 120);
+  await checkBothSizes('charge');
+  await taps.tap('Charge 30 teams');
+  for (const [club, part] of [['Kelham Rovers'], ['Bay'], ['Ashford', 100]]) {
+    await taps.tap(`Record payment from ${club}`);
+    if (part) await taps.fill('Amount', part);
+    if (part) await checkPage(page, 'treasurer-payment-phone');
+    await taps.tap('Record payment');
+    await sees(`from ${club}.`);
+  }
+  await taps.tap('Remind clubs');
+  await taps.tap('Email 20 clubs');
+  await sees(/Reminded 15 clubs\. There is no email address for/u);
+  taps.assertAtMost(20);
+  t.diagnostic(`${taps.count} taps`);
+  await sees('£3,140.00');
+  await checkBothSizes('list');
+  await becomes(() => site.mail.emails().filter(x => /INV-/u.test(x.text)).length, 15);
+});
+
+test('only the ticked lines of a bank statement are recorded', async () => {
+  const taps = new Taps(page);
+  const rows = ['LINTON ROVERS FC,240.00', 'BAY FC,120.00', '<b>MRS K PATEL</b>,55.00'].map(x => `${inDays(-1)},${x}`);
+  const file = {
+    name: 'bank.csv',
+    mimeType: 'text/csv',
+    buffer: Buffer.from(['Date,Description,Amount', ...rows].join('\n'))
+  };
+  await taps.tap('Bank');
+  await page.setInputFiles('input[type=file]', file);
+  await sees('This may be REC-0002');
+  await sees('<b>MRS K PATEL</b>');
+  await taps.choose('club-4', 'Cove');
+  await checkBothSizes('bank');
+  await taps.tap('Record 2 payments');
+  await sees('Recorded 2 payments.');
+  await page.setInputFiles('input[type=file]', file);
+  await sees('Already recorded: 2 payments.');
+  assert.equal((await league.owed()).Cove, 65);
+});
+
+test('the treasurer sets the tariff and the bank details, approves a fine and downloads the year', async () => {
+  const taps = new Taps(page);
+  await taps.tap('Fines');
+  await taps.fill('Walkover', 25);
+  await taps.tick('propose');
+  await taps.tap('Save tariff');
+  await sees('The tariff applies from now on.');
+  await league.send('POST', `${league.at(2)}/results`, { number: 1, score: { award: 'TO_AWAY' } });
+  await league.settle();
+  await page.reload();
+  await sees('Walkover conceded to Fir');
+  await checkBothSizes('fines');
+  await taps.tap('Issue fine');
+  await taps.tap('Set-up');
+  await taps.fill('bank_details', 'Town League\nSort code 12-34-56\nAccount 12345678');
+  await taps.fill('payment_link', 'https://pay.test/{reference}');
+  await taps.tap('Save');
+  await sees('Clubs see these details');
+  await checkBothSizes('details');
+  await taps.tap('Summary');
+  await sees('£2,870.00');
+  await checkBothSizes('summary');
+  const [download] = await Promise.all([page.waitForEvent('download'), taps.tap('Download spreadsheet')]);
+  assert.equal(download.suggestedFilename(), `${league.key}-accounts.xlsx`);
+});
+
+test("a reminder's link opens the club's statement, and an invoice prints without buttons", async () => {
+  const phone = await signedIn('jo');
+  await phone.goto(/\S+\/statement/u.exec(site.emailsTo('jo@club.test', /INV-/u)[0].text)[0]);
+  await sees('£165.00', phone);
+  assert.deepEqual(await phone.locator('main button').allInnerTexts(), ['Print']);
+  await checkBothSizes('statement', phone);
+  await phone.getByRole('link', { name: /^Entry fee/u }).click();
+  await sees('Still to pay', phone);
+  await checkBothSizes('invoice', phone);
+  await phone.setViewportSize({ width: 690, height: 900 });
+  await phone.emulateMedia({ media: 'print' });
+  await leavePicture(phone, 'treasurer-invoice-paper');
+  assert.match(await phone.innerText('body'), /Town League\s+Invoice INV-00\d\d.*£240\.00.*12-34-56.*ASHF1\d\d/su);
+  assert.equal(await phone.locator('.button:visible').count(), 0);
+  assert.deepEqual(browser.watched.complaints, []);
+});

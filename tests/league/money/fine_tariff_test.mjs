@@ -1,0 +1,112 @@
+// The tariff's fines, and what undoing their causes does.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { day } from '../../support/cluster/shifted_clock.mjs';
+import { HostingSite } from '../../support/league/hosting_site.mjs';
+import { becomes, inDays, MoneyLeague, pounds } from '../../support/league/money_league.mjs';
+
+const tariff = { cards: true, yellow_card_fine: pounds(12), walkover_fine: pounds(25), late_result_fine: pounds(10) };
+
+async function leagueWith(t, rules, settings) {
+  const site = await HostingSite.open(t, undefined, settings);
+  const x = await MoneyLeague.open(site);
+  x.post = (path, body) => x.send('POST', `${x.at(1)}/${path}`, body);
+  x.change = (number, body) => x.send('PATCH', `${x.at(1)}/fixtures/${number}`, body);
+  x.setRules = changes => x.send('PATCH', `${x.at(1)}/desk`, { rules: changes });
+  x.award = (number, award = 'TO_HOME') => x.post('results', { number, score: { award } });
+  x.owes = async expected => {
+    await x.settle();
+    await becomes(x.owed, expected);
+  };
+  if (rules) await x.setRules(rules);
+  return { site, x };
+}
+
+test('a walkover is fined, and undoing it reverses the fine once', async t => {
+  const { site, x } = await leagueWith(t);
+  await x.award(12);
+  await x.setRules(tariff);
+  await x.award(1);
+  await x.award(2, 'TO_NOBODY');
+  await x.owes({ Bay: 25, Cove: 25, Dale: 25 });
+  assert.match((await x.lines('bay'))[0], /^INV-000\d Fine: Walkover conceded to Ash, 2099-09-06: 25$/u);
+  await x.setRules({ walkover_fine: pounds(40) });
+  await x.pay('bay', 25);
+  await x.reverse((await x.statement('cove')).lines[0].entry.entry);
+  for (const number of [1, 2]) await x.post('undo', { number });
+  await x.owes({ Bay: -25 });
+
+  await x.createCup('ash bay cove dale', [8, 9]);
+  await x.draw('ash:cove bay:dale');
+  await x.settle();
+  await x.send('POST', `${x.cup}/results`, { number: 1, score: { award: 'TO_AWAY' } });
+  await x.award(4, 'TO_AWAY');
+  await x.post('withdrawals', { team: 'dale' });
+  await x.owes({ Ashford: 40, Bay: -25, Dale: 40 });
+  await x.audit({ mustRun: site.command.bind(site) });
+});
+
+test('proposed fines are issued or dismissed, and go with their causes', async t => {
+  const { site, x } = await leagueWith(t, { ...tariff, propose_fines: true });
+  const proposed = async () => (await x.get(x.money)).proposed;
+  const cards = more => x.post('reports', { team: 'ash', number: 3, score: { home: 1, away: 0 }, ...more });
+  await x.change(3, { date: inDays(-1) });
+  await x.award(1);
+  await x.award(2);
+  await x.settle();
+  await cards({ cards: [{ team: 'ash', name: 'Kim Child', kind: 'YELLOW' }] });
+  await becomes(async () => (await proposed()).map(y => y.name).sort(), ['Ash', 'Bay', 'Dale']);
+  await x.owes({});
+  const numbers = Object.fromEntries((await proposed()).map(y => [y.name, y.fine]));
+  const decision = ['POST', `${x.money}/fine-decisions`, { issue: [numbers.Ash], dismiss: [numbers.Bay] }];
+  await x.send(...decision);
+  assert.equal((await x.refusal(...decision)).phrase.code, 'money.fine-not-proposed');
+  assert.deepEqual(await x.lines('ash'), [`INV-0001 Fine: Cards against Cove, ${(await x.matches(1))[2].date}: 12`]);
+  await x.audit({ mustRun: site.command.bind(site) });
+  await x.setRules({ propose_fines: false });
+  await cards({ without_cards: true });
+  for (const number of [1, 2]) await x.post('undo', { number });
+  await x.owes({});
+  assert.deepEqual(await proposed(), []);
+  await x.audit({ mustRun: site.command.bind(site) });
+});
+
+test('teams that have not reported in time are fined, unless the match was not played', async t => {
+  const { site, x } = await leagueWith(t, { ...tariff, one_report_hours: 0 });
+  await x.change(3, { date: inDays(-20) });
+  for (const number of [1, 2, 4]) await x.change(number, { date: inDays(0), time: `0${number}:00` });
+  await x.settle();
+  await x.post('reports', { team: 'ash', number: 1, score: { home: 1, away: 0 } });
+  await x.post('results', { number: 4, score: { home: 1, away: 0 } });
+  await x.owes({});
+  await site.travel(4 * day);
+  await x.owes({ Bay: 10, Cove: 10, Dale: 10 });
+  await x.post('results', { number: 1, score: { home: 1, away: 0 } });
+  await x.change(2, { date: inDays(30) });
+  await x.owes({ Bay: 10 });
+  await x.audit({ mustRun: site.command.bind(site) });
+});
+
+test('a clock that is in doubt fines nobody for a late result', async t => {
+  const { site, x } = await leagueWith(t, tariff, '');
+  await x.change(1, { date: inDays(0) });
+  await x.settle();
+  await site.travel(30 * day);
+  await site.untilLogged('is in doubt');
+  await x.award(2);
+  await x.owes({ Dale: 25 });
+});
+
+test('undoing a fine in the history reverses its invoice', async t => {
+  const { x } = await leagueWith(t);
+  await x.send('POST', x.teamPath('bay', '/fines'), { amount: pounds(25), reason: 'No nets' });
+  await x.owes({ Bay: 25 });
+  await x.pay('bay', 5);
+  await x.settle();
+  const { undo } = (await x.get(`${x.season}/history`)).entries.find(y => y.kind === 'FINE');
+  await x.send(undo.method, undo.path, JSON.parse(undo.body));
+  await becomes(
+    () => x.lines('bay'),
+    ['INV-0001 Fine: No nets: 25', 'REC-0001 Payment: -5', 'ADJ-0001 Reversal of INV-0001: -25']
+  );
+});
