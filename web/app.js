@@ -68,7 +68,7 @@ function show() {
   if (served) return;
   const title = titleOf(where);
   if (document.title !== title) document.title = title;
-  if (!['account', 'start', 'first', 'invitation', 'sign-up'].includes(where.area))
+  if (!['account', 'start', 'first', 'invitation', 'sign-up', 'entry'].includes(where.area))
     notePage(addressNow(), isSignedInPage(where) || Boolean(root.querySelector('main a[href="#/account"]')));
 }
 

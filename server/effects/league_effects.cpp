@@ -2,6 +2,7 @@
 
 #include "messages/league/administration/league_effects.hpp"
 #include "server/deletion/deletion_effect.hpp"
+#include "server/entries/entry_email.hpp"
 #include "server/mail/mail_effect.hpp"
 #include "server/retention/retention_effect.hpp"
 #include "server/settings/league_settings.hpp"
@@ -46,13 +47,22 @@ public:
   tl::expected<void, refusal> run(const SignUpMail& request, const std::stop_token& stop) const {
     if (!mail_settings_ || !mail_metrics_)
       return try_again(no_mail_server);
-    return mail::sign_up_emails{host_, *mail_settings_, *mail_metrics_, stop}.send_link(request);
+    return mail::sign_up_emails{{host_, *mail_settings_, *mail_metrics_, stop}}.send_link(request);
+  }
+
+  tl::expected<void, refusal> run(const EntryMail& request, const std::stop_token& stop) const {
+    if (!mail_settings_ || !mail_metrics_)
+      return try_again(no_mail_server);
+    const auto settings = mail_settings_for(host_, *mail_settings_, request.details().pyramid());
+    if (!settings)
+      return try_again(settings.error().text);
+    return mail::send_entry_email({host_, *settings, *mail_metrics_, stop}, request);
   }
 
   tl::expected<void, refusal> run(const ExpiryRun& request, const std::stop_token& stop) const {
     if (!mail_settings_ || !mail_metrics_)
       return try_again(no_mail_server);
-    return run_expiry(request, {host_, *mail_settings_, *mail_metrics_, stop},
+    return run_expiry(request, {{host_, *mail_settings_, *mail_metrics_, stop}},
                       hosting_.delete_unused_ms);
   }
 
@@ -82,6 +92,8 @@ public:
       return job_options{.name = "email"};
     if (number == number_of<SignUpMail>)
       return job_options{.name = "sign-up"};
+    if (number == number_of<EntryMail>)
+      return job_options{.name = "entries"};
     if (number == number_of<ExpiryRun>)
       return job_options{.name = "expiry"};
     if (number == number_of<DeletionRun>)
@@ -101,6 +113,8 @@ public:
       return "sending email";
     if (number == number_of<SignUpMail>)
       return "sending a sign-up link";
+    if (number == number_of<EntryMail>)
+      return "emailing an applicant";
     if (number == number_of<ExpiryRun>)
       return "the check for unused leagues";
     return (number == number_of<DeletionRun> ? "the deletion of " : "the retention check of ")
@@ -160,6 +174,7 @@ void add_effects(application& app) {
   // Longer than a turn with the longest SMTP timeout and the lowest rate limit.
   add_league_effect<MailSend>(app, {.timeout = 10min, .first_delay = 2s, .longest_delay = 1min});
   add_league_effect<SignUpMail>(app, {.timeout = 6min, .first_delay = 2s, .longest_delay = 5min});
+  add_league_effect<EntryMail>(app, {.timeout = 6min, .first_delay = 2s, .longest_delay = 5min});
   add_league_effect<ExpiryRun>(app, {.timeout = 10min, .longest_delay = 1h});
   add_league_effect<DeletionRun>(app, {.timeout = 1h, .longest_delay = 5s});
   add_league_effect<RetentionRun>(app, {.timeout = 1h, .longest_delay = 1h});

@@ -100,7 +100,7 @@ private:
     person out;
     out.id = id;
     out.ids = {id};
-    out.roles = {"player"};
+    out.roles = {trace.first->address->starts_with("entry/") ? "official" : "player"};
     for (const auto& [name, time_ms] : trace.last_named_ms) {
       out.earlier_names.emplace(name);
       if (time_ms >= out.left_ms) {

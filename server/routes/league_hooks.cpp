@@ -3,6 +3,7 @@
 #include "actors/league/pyramid/league_description.hpp"
 #include "messages/league/administration/imports.hpp"
 #include "messages/league/administration/joining.hpp"
+#include "messages/league/privacy/committee.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/site/site.hpp"
 #include "messages/runtime/queries.hpp"
@@ -13,6 +14,7 @@
 #include "server/exports/accept_header.hpp"
 #include "server/exports/renderings.hpp"
 #include "server/routes/access/link_keys.hpp"
+#include "server/routes/entries/entry_routes.hpp"
 #include "server/routes/league_query.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/seasons/clash_warnings.hpp"
@@ -117,6 +119,7 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
   if (services_.base.config.sends_mail)
     add_mail_routes(routes, services_.base);
   add_sign_up_routes(routes, services_.base);
+  add_entry_routes(routes, services_);
   add_manifest_route(routes, services_);
   add_league_page_routes(routes, services_);
   refuse_reads_during_load(routes, services_);
@@ -217,6 +220,8 @@ void league_hooks::when_writable(const shared_exchange& x, std::function<void()>
     return x->refuse(
       wrong(INVALID_ARGUMENT,
             "To undo an import, use POST /v1/imports?undo=ID&into=LEAGUE&season=SEASON."));
+  if (const auto why = check_entry_command(*x))
+    return x->refuse(problem_of(*why));
   services_.writes.admit_command(x, std::move(then));
 }
 
@@ -311,7 +316,7 @@ void league_hooks::conceal_answer(const shared_exchange& x, const answer& reply,
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 bool league_hooks::may_follow(const Grant& who, const std::string& address) {
-  return services_.is_shown(who, address);
+  return !sees_no_players(who) && services_.is_shown(who, address);
 }
 
 entity_view league_hooks::view_of(const std::string& address) {
@@ -319,7 +324,7 @@ entity_view league_hooks::view_of(const std::string& address) {
     for_events(services_.published.wait_for(address), address));
   const auto pyramid = pyramid_of_address(address);
   return {[rules, pyramid, is_public = services_.base.config.public_reads](const Grant& who) {
-            return may_read_entity(who, pyramid, *rules, is_public);
+            return !sees_no_players(who) && may_read_entity(who, pyramid, *rules, is_public);
           },
           [rules, pyramid, team = team_of_address(address)](const Grant& who,
                                                             google::protobuf::Message& event) {

@@ -3,9 +3,7 @@
 #include "messages/runtime/account_name.hpp"
 #include "nodes/security/sealed_text.hpp"
 #include "server/mail/email_language.hpp"
-#include "server/mail/header_text.hpp"
 #include "server/mail/match_text.hpp"
-#include "server/mail/smtp_connection.hpp"
 #include "touchline/effect.hpp"
 
 namespace touchline::mail {
@@ -65,27 +63,6 @@ tl::expected<void, refusal> sign_up_emails::send_warning(const AccountDetails& t
            "{site} sent you this email because this is the address of your account, {account}.",
            {site, {"account", to.account()}}));
   return send(std::move(email), language.tag);
-}
-
-tl::expected<void, refusal> sign_up_emails::send(letter email,
-                                                 const std::string& language_tag) const {
-  email.league = email.from_name = settings.name;
-  email.from_address = settings.from;
-  email.id += settings.from.substr(settings.from.rfind('@'));
-  email.date = date_text(host.runtime.time().now_ms(), {});
-  email.language = language_tag;
-  email.translation_note = language_tagged(language_tag).translation_note();
-  const auto sent = smtp_connection{settings, [this] { return stop.stop_requested(); }}.send(email);
-  if (sent.outcome == DELIVERED) {
-    metrics.delivered->inc();
-    return {};
-  }
-  if (sent.outcome == BOUNCED) {
-    metrics.refused->inc();
-    return refuse(CONFLICT, sent.reason);
-  }
-  metrics.put_off->inc();
-  return try_again(sent.reason);
 }
 
 } // namespace touchline::mail

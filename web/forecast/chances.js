@@ -1,6 +1,9 @@
 // How a forecast's chances are written and coloured.
 import { number } from '../components/formats.js';
 import { texts } from '../components/language.js';
+import { loadStyle } from '../components/load_style.js';
+
+loadStyle('/page/forecast/forecast.css');
 
 /**
  * "34%". Never 0% or 100%, which a simulation cannot prove.

@@ -96,6 +96,10 @@ function tableCard(division) {
   );
 }
 
+/** @param {Api.LeagueHome} home An earlier release's has no `entry_forms`. */
+const entryCard = ({ pyramid, entry_forms: titles = [] }) =>
+  titles.length > 0 && card(texts.entriesOpen, p({}, titles.join(' · ')), more(to('enter', pyramid), texts.enter));
+
 /** @param {Api.HomeCompetition} cup */
 const cupLine = cup =>
   li(
@@ -140,6 +144,7 @@ export function HomePage({ where, office }) {
     { class: 'league-home' },
     // Clubs may have notices that are not public.
     heading(withoutSeason(name), who && notices.length === 0 && toNotices),
+    entryCard(source.data),
     notices.length > 0 &&
       card(
         texts.notices,

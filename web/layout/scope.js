@@ -49,8 +49,9 @@ export function currentScope() {
   const named = where.area === 'due' ? office?.ownLeague() : where.pyramid;
   // Somebody who is creating their own league must not see another one's name and menus.
   const own = where.area === 'office' && office?.ownLeague();
-  if (where.area === 'sign-up') lastCompetition = undefined;
-  const pyramid = where.area === 'sign-up' ? '' : named || own || last || defaultLeague(office);
+  const isOutside = ['sign-up', 'entry'].includes(where.area);
+  if (isOutside) lastCompetition = undefined;
+  const pyramid = isOutside ? '' : named || own || last || defaultLeague(office);
   const entries = entriesOf(pyramid);
   setLeagueZone(entries.find(x => x.pyramid === pyramid)?.time_zone);
   const competition = pyramid === last ? lastCompetition : firstCompetition(entries, pyramid);

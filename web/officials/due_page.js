@@ -2,6 +2,7 @@
 import { action, buttonRow, linkRow, rowList } from '../components/controls.js';
 import { Component, div, el, h2 } from '../components/elements.js';
 import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
+import { ownRenewal, RenewalCard } from '../entries/renewals.js';
 import { entriesOf } from '../shared/league_data.js';
 import { readMatches } from '../signed_in/account_matches.js';
 import { isOfficial, me } from '../signed_in/catalogue.js';
@@ -142,14 +143,16 @@ export function DuePage() {
   // An empty list would say that there are no more matches, below a task about one.
   const hasComingTask = tasks.some(x => x.date >= today() && !x.item.match.score);
   const managed = isOfficial(me(), pyramid) && firstCompetition(entriesOf(pyramid), pyramid);
+  const renewal = ownRenewal(pyramid, teams);
   return page(
     managed &&
       div(
         { class: 'card' },
         linkRow({ title: words.admin, detail: words.adminHelp, href: toLeague(managed, 'weekend') })
       ),
-    tasks.length === 0 && nothing(hasRoles ? words.allDone : words.noRoles),
+    tasks.length === 0 && !renewal?.isDue && nothing(hasRoles ? words.allDone : words.noRoles),
     el(Tasks, { tasks }),
+    renewal && el(RenewalCard, renewal),
     hasRoles && (coming.length > 0 || !hasComingTask) && el(ComingMatches, { items: coming }),
     recentCards(teams, appointments),
     ownPages(teams, appointments),

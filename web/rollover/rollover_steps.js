@@ -5,6 +5,7 @@ import { Component, details, div, el, p, summary } from '../components/elements.
 import { read } from '../components/data.js';
 import { instead, notice } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
+import { OpenEntries } from '../entries/admin/rollover_note.js';
 import { refreshLeagueList } from '../shared/league_data.js';
 import { usualMeetings } from '../shared/match_rules.js';
 import { note } from '../signed_in/audience.js';
@@ -41,6 +42,8 @@ const mostDrafted = 64;
 export class Rollover extends Component {
   constructor(properties) {
     super(properties);
+    /** @type {Api.Placement[]} Those of the entry forms, which are not the secretary's own changes. */
+    this.entered = [];
     this.state = {
       step: 0,
       request: { next_season: '', placements: [] },
@@ -62,7 +65,7 @@ export class Rollover extends Component {
     this.begin();
   }
 
-  /** Starts from the choices of an attempt that was undone, if there is one. */
+  /** Starts from the entry forms, and from the choices of an attempt that was undone. */
   async begin() {
     const path = /** @type {const} */ (`${seasonPath(this.props.where)}/rollover/choices`);
     const choices = await ask({ method: 'GET', path });
@@ -72,15 +75,21 @@ export class Rollover extends Component {
     // The page itself saves dates in the calendar, which the undo keeps.
     this.setState({ meetings, dates: { ...(start && { start }), ...(end && { end }) } });
     const outcome = await this.preview({ next_season, placements });
-    if (outcome.ok) return this.setState({ earlier: placements.length > 0 ? texts.remembered : '' });
+    if (outcome.ok && !next_season) this.entered = placements;
+    const origin = next_season ? texts.remembered : texts.fromEntries;
+    if (outcome.ok) return this.setState({ earlier: placements.length > 0 ? origin : '' });
     if (placements.length === 0) return this.setState({ wrong: outcome.body.detail });
     this.setState({ earlier: texts.notRemembered(outcome.body.detail) });
     return this.show({ next_season });
   }
 
+  hasOwnPlacements() {
+    return JSON.stringify(this.state.request.placements) !== JSON.stringify(this.entered);
+  }
+
   reset() {
-    this.setState({ earlier: '' });
-    this.show({ placements: [] });
+    this.setState({ earlier: this.entered.length > 0 ? texts.fromEntries : '' });
+    this.show({ placements: this.entered });
   }
 
   /** Previews a changed request, and keeps it if the server accepts it. */
@@ -245,6 +254,7 @@ export class Rollover extends Component {
       problem(wrong),
       p({ class: 'quiet setup-lead' }, texts.teamsHelp),
       earlier && hint(earlier),
+      el(OpenEntries, { where: this.props.where }),
       el(RolloverTeams, {
         season: this.props.season,
         plan,
@@ -263,7 +273,7 @@ export class Rollover extends Component {
       !isDrafted && hint(texts.basicFixtures, ' ', texts.cannotBeUndone),
       buttonRow(
         action(isDrafted ? texts.toDates : start, proceed, 'main', { disabled: blocking.length > 0 || Boolean(busy) }),
-        request.placements.length > 0 && action(texts.reset, () => this.reset())
+        this.hasOwnPlacements() && action(texts.reset, () => this.reset())
       )
     ];
   }
@@ -313,8 +323,8 @@ export class Rollover extends Component {
   }
 
   /** @param {this['props']} _ */
-  render(_, { step, request, dates, isDone, plan }) {
-    const hasChanges = step > 1 || request.placements.length > 0 || Object.keys(dates).length > 0;
+  render(_, { step, dates, isDone, plan }) {
+    const hasChanges = step > 1 || this.hasOwnPlacements() || Object.keys(dates).length > 0;
     return div(
       unsaved(hasChanges && !isDone),
       (!plan || playing(plan).length <= mostDrafted) &&

@@ -37,10 +37,10 @@ export function current() {
     const isHome = second && !season && pyramidOf(second) === second;
     return isHome ? at('home', { pyramid: second }) : at(first, { league: second, season, page, rest });
   }
-  if (leagueAreas.includes(first) && second) return at(first, { pyramid: second, rest: more });
+  if ([...leagueAreas, 'enter'].includes(first) && second) return at(first, { pyramid: second, rest: more });
   if (first === 'cluster') return at(first, { page: second || 'overview', rest: more });
   if (first === 'office') return at(first, { page: second, rest: more });
-  if (['account', 'search', 'due', 'sign-up'].includes(first))
+  if (['account', 'search', 'due', 'sign-up', 'entry'].includes(first))
     return at(first, { page: first, rest: names.slice(1) });
   // A code may contain slashes.
   if (first === 'first' || first === 'invitation') return at(first, { rest: [names.slice(1).join('/')] });

@@ -3,7 +3,6 @@
 #include "server/routes/route_groups.hpp"
 
 #include "actors/league/sign_up/sign_up_register.hpp"
-#include "actors/runtime/identity/email_index.hpp"
 #include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/access/ask_entity.hpp"
@@ -14,6 +13,7 @@
 #include "nodes/front/http/json_response.hpp"
 #include "nodes/security/sealed_text.hpp"
 #include "server/mail/email_language.hpp"
+#include "server/routes/access/link_request_limits.hpp"
 #include "server/routes/league_query.hpp"
 #include "server/settings/league_settings.hpp"
 #include "server/sign_up/free_keys.hpp"
@@ -50,19 +50,6 @@ refusal invalid_sign_up_link() {
            "your league, sign in or reset your password. Otherwise, ask for a new link.")};
 }
 
-/// The same for "Jo.Smith+cup@example.org" and "josmith@example.org", which often share an inbox.
-/// It is too short to identify an address.
-uint32_t mailbox_hash(const nodes::identity_key& key, const std::string& address) {
-  auto local = address.substr(0, address.find_first_of("+@"));
-  std::erase(local, '.');
-  const auto signature = key.sign("touchline sign-up mailbox",
-                                  actors::email_digest(local + address.substr(address.rfind('@'))));
-  uint32_t hash = 0;
-  for (const char byte : signature.substr(0, sizeof(hash)))
-    hash = (hash << 8U) | static_cast<unsigned char>(byte);
-  return hash;
-}
-
 std::optional<problem> check_sign_up_details(const nlohmann::json& body) {
   constexpr field_name league_name{"sign-up.league-name", "The league's name"};
   constexpr field_name own_name{"sign-up.own-name", "Your name"};
@@ -81,9 +68,7 @@ public:
   explicit sign_up_handler(gateway& services)
     : services_{services},
       settings_{nodes::league_settings_in(services.config.application).hosting},
-      by_ip_address_{settings_.sign_ups_per_hour.per_ip_address, std::chrono::hours{1}},
-      by_recipient_{settings_.sign_ups_per_hour.per_recipient, std::chrono::hours{1}},
-      in_total_{settings_.sign_ups_per_hour.total, std::chrono::hours{1}} {}
+      limits_{services, settings_.sign_ups_per_hour} {}
 
   http_response start(const exchange& x) {
     const auto body = read_credentials(sign_up_fields, x.request);
@@ -95,7 +80,7 @@ public:
       return response_of(wrong(INVALID_ARGUMENT, *why, "mail"));
     if (auto why = check_open())
       return response_of(problem_of(*why));
-    if (auto why = check_rates(x, message.mail()))
+    if (auto why = limits_.take(x, message.mail()))
       return response_of(*why);
     constexpr size_t attempt_bytes = 16;
     message.set_attempt(nodes::random_hex(attempt_bytes));
@@ -171,26 +156,6 @@ private:
     return std::nullopt;
   }
 
-  /// In this order, so that one caller's refused requests do not use up the others' share.
-  std::optional<problem> check_rates(const exchange& x, const std::string& address) {
-    constexpr int64_t minute_ms = 60'000;
-    const auto now_ms = services_.time.steady_ms();
-    auto wait = by_ip_address_.take(own_network(x.request.peer), now_ms);
-    if (wait == 0)
-      wait = by_recipient_.take(std::to_string(mailbox_hash(services_.key, address)), now_ms);
-    if (wait == 0)
-      wait = in_total_.take({}, now_ms);
-    if (wait == 0)
-      return std::nullopt;
-    auto why = wrong(OVERLOADED,
-                     phrase("sign-up.too-many-requests",
-                            "Too many links have been requested. Check your inbox and spam folder, "
-                            "or try again in {minutes, plural, one {# minute} other {# minutes}}.",
-                            {{"minutes", (wait + minute_ms - 1) / minute_ms}}));
-    why.retry_after_ms = wait;
-    return why;
-  }
-
   /// Empty if the code is not genuine.
   std::string attempt_in(const nlohmann::json& body) const {
     return nodes::unseal_text(services_.key, mail::sign_up_code_purpose, body.value("code", ""))
@@ -254,9 +219,7 @@ private:
 
   gateway& services_;
   const nodes::hosting_settings& settings_;
-  rate_limiter by_ip_address_;
-  rate_limiter by_recipient_;
-  rate_limiter in_total_;
+  link_request_limits limits_;
 };
 
 } // namespace

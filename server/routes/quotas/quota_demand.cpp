@@ -8,6 +8,7 @@
 #include "messages/league/competitions/cups.hpp"
 #include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/competitions/seasons.hpp"
+#include "messages/league/entries/entry_applications.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/privacy/link_accounts.hpp"
 
@@ -55,6 +56,13 @@ struct demand_reader {
   void add(const TeamCreate& x) {
     add_team(x);
     out.players = static_cast<uint32_t>(x.squad_size());
+  }
+
+  /// The keys of a new team and account are not known yet, and no real key is "?".
+  void add(const EntryApprove& x) {
+    out.teams.insert(x.same_team() ? league::team_key(x.name()) : "?");
+    if (!x.without_account())
+      out.account = "?";
   }
 
   void add(const PyramidCreate& x) {
@@ -116,7 +124,8 @@ struct demanding_commands {
 using counted_commands
   = demanding_commands<AccountCreate, PlayerAdd, TransferIn, FixtureListGenerate, CupCreate,
                        CupUpdate, SeasonReopen, DecisionUndo, TeamCreate, PyramidCreate,
-                       PyramidUpdate, SeasonNext, RolloverConfirm, RolloverUndo, SeasonRestore>;
+                       PyramidUpdate, SeasonNext, RolloverConfirm, RolloverUndo, SeasonRestore,
+                       EntryApprove>;
 
 struct counted_change {
   int64_t limit = 0;

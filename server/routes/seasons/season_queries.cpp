@@ -4,6 +4,9 @@
 #include "messages/league/competitions/rollover_preview.hpp"
 #include "messages/league/competitions/rollover_undo.hpp"
 #include "messages/league/matches/schedules.hpp"
+#include "messages/league/privacy/committee.hpp"
+#include "messages/league/pyramid.hpp"
+#include "server/entries/entry_placements.hpp"
 #include "server/routes/league_query.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/seasons/clashes.hpp"
@@ -15,6 +18,24 @@ namespace touchline::front {
 
 namespace {
 
+/// A competition secretary needs the other competitions' matches and referees to avoid double
+/// bookings, but not what clubs and referees have written about them.
+void limit_to_secretary(LeagueSeason& season, const league_query& query) {
+  for (auto& club : *season.mutable_clubs())
+    club.clear_officials();
+  for (auto& entry : *season.mutable_divisions()) {
+    if (is_secretary_of(query.who, entry.division().league()))
+      continue;
+    const std::string pyramid{pyramid_of(entry.division().league())};
+    entry.mutable_list()->clear_requests();
+    filter_message(query.who, pyramid, query.services.published.wait_for_league(pyramid),
+                   *entry.mutable_list());
+    entry.clear_declined();
+    for (auto& appointment : *entry.mutable_referees())
+      appointment.clear_reason();
+  }
+}
+
 query_result<LeagueSeasonRequest> serve_league_season(const LeagueSeasonRequest& asked,
                                                       const league_query& query) {
   nodes::season_focus focus{.lists_all = asked.all_divisions()};
@@ -24,6 +45,8 @@ query_result<LeagueSeasonRequest> serve_league_season(const LeagueSeasonRequest&
   if (season && season->divisions().empty())
     return tl::unexpected{
       refusal{NOT_FOUND, phrase("route.league-not-found", "This league does not exist.")}};
+  if (season && !sees_all(query.who, asked.pyramid()))
+    limit_to_secretary(*season, query);
   return season;
 }
 
@@ -57,7 +80,9 @@ void add_season_queries(application& app) {
   add_whole_league_query<MatchdayRequest>(app, serve_matchday);
   add_whole_league_query<RolloverPreview>(app, serve_rollover_preview);
   add_whole_league_query<RolloverChoicesRequest>(app, [](auto& asked, const league_query& query) {
-    return nodes::read_rollover_choices(query.access, asked);
+    return nodes::read_rollover_choices(query.access, asked).and_then([&](const auto& choices) {
+      return nodes::with_entry_placements(query.access, query.current.views(), asked, choices);
+    });
   });
 }
 

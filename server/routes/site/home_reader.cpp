@@ -13,6 +13,7 @@
 #include "messages/league/site/site.hpp"
 #include "server/seasons/optional_reads.hpp"
 #include "server/seasons/planned_league.hpp"
+#include "server/views/entry_views.hpp"
 #include "server/views/league_structure.hpp"
 
 #include <algorithm>
@@ -224,8 +225,15 @@ tl::expected<home_material, refusal> read_home_material(gateway& runtime, view_r
       reads.of_league<League, PyramidDescribe>(structure.league.pyramid());
     return home_reading{structure, reads}.read();
   });
-  if (out)
-    out->changed_ms = changed_ms;
+  if (!out)
+    return out;
+  out->changed_ms = changed_ms;
+  // The page is still useful without the link to the forms.
+  if (const auto forms
+      = nodes::read_entry_forms(views, out->league.pyramid(), runtime.time.now_ms()))
+    for (const auto& form : *forms)
+      if (nodes::is_public_form(form))
+        out->league.add_entry_forms(form.terms().title());
   return out;
 }
 

@@ -78,7 +78,7 @@ export async function choose(page, prompt, option) {
   found.add(prompt);
 }
 
-const underMore = ['Cups', 'Notices', 'People', 'Discipline', 'Money', 'Settings', 'History'];
+const underMore = ['Cups', 'Entries', 'Notices', 'People', 'Discipline', 'Money', 'Settings', 'History'];
 
 /** Opens a page from the menu at the bottom, and then taps `labels` on it. */
 export async function open(page, entry, ...labels) {

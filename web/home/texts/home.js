@@ -6,6 +6,8 @@ export const texts = section('home', {
   notices: 'Notices',
   allNotices: 'All notices',
   writeNotice: 'Write a notice',
+  entriesOpen: 'Entries are open',
+  enter: 'Enter a team',
   findTeam: 'Find your team',
   next: 'Next matches',
   results: 'Latest results',

@@ -76,6 +76,7 @@ export const texts = translated('rollover', {
   meetingsIn: division => `${division}: teams play each other`,
   confirm: season => `Start ${season}`,
   confirming: 'Starting…',
+  fromEntries: 'The clubs’ answers and the approved new teams are included.',
   remembered: 'Your changes from the last time you started this season are included. Check them against the tables.',
   notRemembered: problem => `Your changes from last time no longer fit, so they are left out. ${problem}`,
 

@@ -6,6 +6,8 @@ export const home = {
   notices: 'Mitteilungen',
   allNotices: 'Alle Mitteilungen',
   writeNotice: 'Mitteilung schreiben',
+  entriesOpen: 'Die Anmeldung ist geöffnet',
+  enter: 'Mannschaft anmelden',
   findTeam: 'Mannschaft finden',
   next: 'Nächste Spiele',
   results: 'Letzte Ergebnisse',

@@ -80,6 +80,7 @@ export const rollover = {
   meetingsIn: division => `${division}: Jeder spielt gegen jeden`,
   confirm: season => `Saison ${season} starten`,
   confirming: 'Wird gestartet …',
+  fromEntries: 'Die Antworten der Vereine und die angenommenen neuen Mannschaften sind übernommen.',
   remembered: 'Ihre Änderungen vom letzten Start dieser Saison sind übernommen. Prüfen Sie sie anhand der Tabellen.',
   notRemembered: problem => `Ihre Änderungen vom letzten Mal passen nicht mehr und wurden nicht übernommen. ${problem}`,
 

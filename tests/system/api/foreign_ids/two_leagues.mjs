@@ -100,6 +100,7 @@ function membersRequests(own, token, link) {
     'player.register': { body: { team: 'ash', players: [ann] } },
     'lineup.report': { body: { ...ours, players: [ann] } },
     'person.hide': { body: { team: 'ash', ...ann } },
+    'renewal.answer': { body: { form: 1 } },
     'team.update': { body: { stadium: 'Ash Lane' } },
     'player.add': { body: { player: { name: 'Cleo', shirt_number: 9 } } },
     'player.update': { path: { shirt_number: 1 }, body: { player: { position: 'GK' } } },
@@ -195,6 +196,8 @@ export async function createTwoLeagues(server) {
   const home = await new ClubLeague(server, 'home').create();
   await switchOn(home);
   await home.official('ash');
+  const renewal = { kind: 'RENEWAL', season, title: 'Next season', last_day: '2099-01-01' };
+  await home.op('POST', '/v1/pyramids/home/entry-forms', { terms: renewal });
   await addAccount(server, sponsor, { role: 'SPONSOR', sponsors: ['ash-sponsor'] });
   await addAccount(server, referee, { role: 'VIEWER' });
   await home.op('PUT', home.path(home.first, '/fixtures/1/referee'), { account: referee, name: 'Rita' });

@@ -1,0 +1,41 @@
+// A league's entry forms, their places, and its clubs' answers. Address: entries/PYRAMID. It stores
+// only an application's ID, so deleting the application removes all of the applicant's data.
+#pragma once
+
+#include "actors/league/entries/entry_register.pb.h"
+#include "messages/league/entries/entry_forms.hpp"
+#include "messages/league/money/ledger_links.hpp"
+#include "touchline/entity.hpp"
+
+namespace touchline::actors {
+
+/// A stored form with its time zone and its numbers of applications.
+EntryForm counted_form(const EntryRegisterState& all, EntryForm form);
+
+/// The context "entries".
+struct entry_register {
+  static constexpr std::string_view kind = "entries";
+  using state = EntryRegisterState;
+  using event = EntryRegisterEvent;
+  using messages = message_list<EntryFormSave, EntryFormRemove, EntryFormGet, EntryClaim,
+                                EntrySettle, RenewalAnswer>;
+  using calls = message_list<TeamDirectoryGet>;
+
+  /// Answers once it has read the league's time zone. New places go to the waiting list.
+  static decided<event> decide(const state&, const EntryFormSave&, const header&);
+  static decided<event> decide(const state&, const replied<TeamDirectoryGet>&, const header&);
+
+  static decided<event> decide(const state&, const EntryFormRemove&, const header&);
+  static decided<event> decide(const state&, const EntryFormGet&, const header&);
+
+  /// Ignores the closing date, because the application was sent before it.
+  static decided<event> decide(const state&, const EntryClaim&, const header&);
+  static decided<event> decide(const state&, const EntrySettle&, const header&);
+
+  /// After the closing date, only administrators can answer.
+  static decided<event> decide(const state&, const RenewalAnswer&, const header&);
+
+  static void apply(state&, const event&);
+};
+
+} // namespace touchline::actors

@@ -1,0 +1,18 @@
+// Turns clubs' answers and approved applications into choices for a rollover.
+#pragma once
+
+#include "messages/league/administration/leagues.hpp"
+#include "messages/league/competitions/rollover_undo.hpp"
+#include "nodes/access/league_access.hpp"
+#include "touchline/view.hpp"
+
+namespace touchline::nodes {
+
+/// Adds placements for the teams that leave, change their names or join. A team that `choices`
+/// already places is left alone. Blocks.
+tl::expected<RolloverConfirm, refusal> with_entry_placements(league_access& access,
+                                                             view_reader& views,
+                                                             const RolloverChoicesRequest& asked,
+                                                             RolloverConfirm choices);
+
+} // namespace touchline::nodes

@@ -1,0 +1,31 @@
+// The routes and queries of entry forms.
+#pragma once
+
+#include "server/routes/league_services.hpp"
+
+#include <optional>
+
+namespace touchline::front {
+
+/// Applications that one gateway accepts in an hour. A club may enter many teams at once.
+inline constexpr uint32_t max_entries_per_ip_address = 20;
+inline constexpr uint32_t max_entries_per_recipient = 10;
+inline constexpr uint32_t max_entries_per_league = 120;
+
+/// A league's unconfirmed applications, unless its daily email quota is lower, and its other ones.
+inline constexpr uint32_t max_unconfirmed_entries = 500;
+inline constexpr uint32_t max_confirmed_entries = 2'000;
+
+/// Undecided applications from one mailbox in one form.
+inline constexpr int max_entries_per_mailbox = 5;
+
+/// The routes for applicants. `services` must outlive them.
+void add_entry_routes(route_list& routes, league_services& services);
+
+/// The lists for administrators and clubs.
+void add_entry_queries(application& app);
+
+/// Refuses a new public form on a server without email, and a reason that cannot be emailed.
+std::optional<refusal> check_entry_command(const exchange& x);
+
+} // namespace touchline::front

@@ -1,0 +1,3 @@
+# Entry forms, applications, and clubs' answers for next season.
+touchline_node_test(entry_applications_test applications_test.mjs LABELS api)
+touchline_node_test(entry_approval_test approval_test.mjs LABELS api)

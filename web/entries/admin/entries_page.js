@@ -1,0 +1,180 @@
+// Entries: the league's forms, with their applications and the clubs' answers.
+import { action, buttonRow, hint, row, rowList } from '../../components/controls.js';
+import { read } from '../../components/data.js';
+import { a, Component, div, el, p } from '../../components/elements.js';
+import { badge, card, empty, instead, linkButton } from '../../components/pieces.js';
+import { copy } from '../../shared/clipboard.js';
+import { to, toLeague } from '../../shared/route.js';
+import { day } from '../../shared/words.js';
+import { Form, openAfterSave } from '../../signed_in/forms.js';
+import { pyramidFor, pyramidPath, readLeagueSeason } from '../../signed_in/league_season.js';
+import { send } from '../../signed_in/outbox.js';
+import { InlineEditor, page } from '../../signed_in/setup_pieces.js';
+import { mayDiscard } from '../../signed_in/unsaved.js';
+import { awaitsDecision, readEntries, readRenewals, refreshed } from '../entry_data.js';
+import { entryText } from '../entry_text.js';
+import { answerRow, RenewalForm } from '../renewals.js';
+import { texts } from '../texts/entries.js';
+import { ApprovalForm, RejectionForm } from './decisions.js';
+import { divisionOptions, FormEditor } from './form_editor.js';
+
+/** @typedef {import('../../signed_in/league_season.js').Where} Where */
+
+const stageColours = { PENDING: 'under-way', UNFINISHED: 'bad', APPROVED: 'good' };
+const stageOrder = ['UNFINISHED', 'PENDING', 'WAITING', 'APPROVED', 'REJECTED', 'WITHDRAWN'];
+
+/** @type {(x: Api.EntryForm, y: Api.EntryForm) => number} */
+const applicationsFirst = (x, y) =>
+  Number(x.terms.kind === 'RENEWAL') - Number(y.terms.kind === 'RENEWAL') || y.form - x.form;
+
+/** @param {{where: Where, form: Api.EntryForm, close: () => void}} properties */
+function RemovalForm({ where, form, close }) {
+  const path = /** @type {const} */ (`${pyramidPath(where)}entry-forms/${form.form}`);
+  const save = () => send({ method: 'DELETE', path, label: form.terms.title }).then(refreshed);
+  return el(Form, { save, done: close, cancel: close, submit: texts.remove }, p({}, texts.removeHelp));
+}
+
+/** @extends {Component<{where: Where}>} */
+export class EntriesPage extends Component {
+  constructor(properties) {
+    super(properties);
+    this.state = { open: '', copied: 0 };
+  }
+
+  /** The button for the editor `id`. `about` tells screen readers which row it is in. */
+  opener(id, words, about = '', kind = 'small') {
+    const open = () => mayDiscard(document.querySelector('main')) && this.setState({ open: id });
+    return this.state.open !== id && action(words, open, kind, about ? { 'aria-label': `${words}: ${about}` } : {});
+  }
+
+  editor(id, component, more = {}) {
+    if (this.state.open !== id) return null;
+    const { where } = this.props;
+    const close = () => this.setState({ open: openAfterSave(this.state.open, id) });
+    const season = readLeagueSeason(where, true).data;
+    return el(InlineEditor, {}, el(component, { where, season, close, done: close, cancel: close, ...more }));
+  }
+
+  /**
+   * @param {Api.EntryForm} form
+   * @param {Api.EntryApplication} entry
+   */
+  application(form, entry) {
+    const { application: id, applicant, stage, team_name: title } = entry;
+    const clubs = read(`${pyramidPath(this.props.where)}clubs`).data?.clubs;
+    const canReject = stage === 'PENDING' || stage === 'WAITING';
+    const detail = [entry.club_name, entry.stadium].filter(x => x && x !== title).join(' · ');
+    return div(
+      { class: 'entry-item' },
+      row({ title, detail }, badge(texts.stages[stage], stageColours[stage])),
+      entryText([applicant.name, applicant.mail, applicant.contact].filter(Boolean).join(' · ')),
+      entryText(canReject ? applicant.text : entry.reason),
+      entry.outcome?.needs_matches && hint(texts.needsMatches),
+      (canReject || awaitsDecision(entry)) &&
+        buttonRow(
+          awaitsDecision(entry) && this.opener(`approve ${id}`, texts.approve, title, 'small main'),
+          canReject && this.opener(`reject ${id}`, texts.reject, title)
+        ),
+      clubs && this.editor(`approve ${id}`, ApprovalForm, { form, entry, clubs }),
+      this.editor(`reject ${id}`, RejectionForm, { entry })
+    );
+  }
+
+  /** @param {Api.EntryForm} form */
+  answers(form) {
+    const { data } = readRenewals(pyramidFor(this.props.where));
+    if (data?.form?.form !== form.form) return null;
+    /** @param {Api.RenewalTeam} x */
+    const line = x =>
+      div(
+        {},
+        answerRow(x, this.opener(`answer ${x.team}`, texts.renewal.edit, x.name)),
+        entryText(x.answer?.note),
+        this.editor(`answer ${x.team}`, RenewalForm, { form, teams: [x] })
+      );
+    const teams = [...data.teams].sort((x, y) => x.name.localeCompare(y.name));
+    return [
+      p({}, texts.renewal.count(teams.filter(x => x.answer).length, teams.length)),
+      rowList(teams, line, x => x.team)
+    ];
+  }
+
+  /**
+   * @param {Api.EntryForm} form
+   * @param {Api.EntryApplication[]} all
+   */
+  formCard(form, all) {
+    const { terms, form: number } = form;
+    const isPublic = terms.kind !== 'RENEWAL';
+    const link = `${location.origin}/${to('enter', pyramidFor(this.props.where), number)}`;
+    const copyLink = () => copy(link).then(() => this.setState({ copied: number }));
+    const entries = stageOrder.flatMap(stage => all.filter(x => x.form === number && x.stage === stage));
+    return card(
+      terms.title,
+      div(
+        { class: 'stack' },
+        p(
+          {},
+          (form.open ? texts.openUntil : texts.closedOn)(day(terms.last_day)),
+          ' ',
+          isPublic && texts.places(form.taken, terms.capacity, form.waiting)
+        ),
+        buttonRow(
+          isPublic &&
+            form.open && [
+              action(this.state.copied === number ? texts.copied : texts.copy, copyLink, 'small'),
+              a({ class: 'button small', href: link }, texts.view)
+            ],
+          this.opener(`edit ${number}`, texts.edit),
+          this.opener(`remove ${number}`, texts.remove)
+        ),
+        this.editor(`edit ${number}`, FormEditor, { form }),
+        this.editor(`remove ${number}`, RemovalForm, { form }),
+        entries.length > 0 &&
+          rowList(
+            entries,
+            x => this.application(form, x),
+            x => x.application
+          ),
+        !isPublic && this.answers(form)
+      )
+    );
+  }
+
+  /** @param {this['props']} properties */
+  render({ where }) {
+    const source = readEntries(where);
+    const season = readLeagueSeason(where, true);
+    if (!source.data || !season.data) return page(texts.title, instead(source.data ? season : source, texts.theForms));
+    const { forms, applications, sends_email } = source.data;
+    const hasRenewal = forms.some(x => x.terms.kind === 'RENEWAL' && x.terms.season === where.season);
+    return page(
+      texts.title,
+      div(
+        { class: 'card stack' },
+        !sends_email && hint(texts.noEmail),
+        buttonRow(
+          sends_email && this.opener('new', texts.create, '', 'main'),
+          !hasRenewal && divisionOptions(season.data).length > 0 && this.opener('renewal', texts.renewal.ask, '', '')
+        ),
+        this.editor('new', FormEditor),
+        this.editor('renewal', FormEditor, { isRenewal: true })
+      ),
+      forms.length === 0 && !this.state.open && empty(texts.none, texts.noneHelp),
+      [...forms].sort(applicationsFirst).map(x => div({ key: x.form }, this.formCard(x, applications)))
+    );
+  }
+}
+
+/**
+ * Tells an administrator about applications that await a decision.
+ * @param {{where: Where}} properties
+ */
+export function WaitingApplications({ where }) {
+  const count = readEntries(where).data?.applications.filter(awaitsDecision).length;
+  if (!count) return null;
+  return div(
+    { class: 'card' },
+    row({ title: texts.toDecide(count) }, linkButton(texts.review, toLeague(where, 'entries')))
+  );
+}

@@ -1,0 +1,90 @@
+// Texts of Entries, and of the form in which clubs confirm their teams.
+import { translated } from '../../components/language.js';
+
+export const texts = translated('entries', {
+  title: 'Entries',
+  theForms: 'the entry forms',
+  none: 'No entry forms yet',
+  noneHelp: 'Let new teams apply for the league or a tournament, or ask your clubs which teams will play next season.',
+  noEmail:
+    'This server cannot send email, so new teams cannot apply. Ask the server administrator to set up email. Your clubs can still confirm their teams.',
+  create: 'Create entry form',
+  open: 'Open form',
+  edit: 'Edit form',
+  view: 'View form',
+  copy: 'Copy link',
+  copied: 'Link copied',
+  remove: 'Remove form',
+  removeHelp:
+    'Approved teams stay registered, but Start next season will no longer use this form’s teams or answers. To stop applications, change the closing date instead.',
+  usualTitle: name => `${name} entry`,
+  kinds: {
+    NEXT_SEASON: 'Next season',
+    THIS_SEASON: 'This season'
+  },
+  fields: {
+    purpose: 'Entries for',
+    title: 'Title',
+    text: 'Information (optional)',
+    last_day: 'Closing date',
+    league: 'Division',
+    capacity: 'Places',
+    waiting_list: 'Waiting list places',
+    amount: 'Entry fee (optional)',
+    currency: 'Currency',
+    name: 'Team name',
+    same_team: 'This is the same team, and it stays in its club',
+    club: 'Club',
+    club_name: 'Club name',
+    replaces: 'Takes the place of',
+    reason: 'Reason (optional)'
+  },
+  publicNote: 'Anyone can see the form, even if the league is private.',
+  closingNote: 'The form closes at the end of this day, in the league’s time zone.',
+  divisionNote: 'You can choose another division for each team.',
+  openUntil: date => `Open until ${date}.`,
+  closedOn: date => `Closed on ${date}.`,
+  places: (taken, all, waiting) => `Places taken: ${taken} of ${all}. Waiting list: ${waiting}.`,
+  stages: {
+    PENDING: 'To decide',
+    WAITING: 'Waiting list',
+    UNFINISHED: 'Approval incomplete',
+    APPROVED: 'Approved',
+    REJECTED: 'Rejected',
+    WITHDRAWN: 'Withdrawn'
+  },
+  toDecide: count => `Applications awaiting your decision: ${count}`,
+  review: 'Review applications',
+  approve: 'Approve',
+  approveEntry: 'Approve application',
+  reject: 'Reject',
+  rejectEntry: 'Reject application',
+  reasonNote: 'The reason is emailed to the applicant. The application is deleted after 30 days.',
+  newClub: 'New club',
+  replacesNobody: 'No team (add a place)',
+  invite: name => `Invite ${name} as a club official`,
+  gainsRights:
+    'This person will be able to act for all of the club’s teams and see their players. Check that they belong to the club.',
+  charge: amount => `Charge the entry fee of ${amount}`,
+  needsMatches: 'The team is registered, but its matches could not be added. Add them on the page for teams and clubs.',
+  renewal: {
+    ask: 'Ask clubs to confirm teams',
+    title: 'Teams for next season',
+    help: 'Club officials see the form on their to-do list. Post a notice to tell them about it.',
+    due: date => `Confirm your teams by ${date}.`,
+    saved: date => `The league has your answers. You can change them until ${date}.`,
+    plays: team => `${team} will play next season`,
+    leaves: 'This team will leave the league at the end of the season.',
+    name: 'Name next season',
+    note: 'Message to the league (optional)',
+    submit: 'Confirm teams',
+    change: 'Change answers',
+    edit: 'Edit',
+    playing: 'Playing',
+    leaving: 'Leaving',
+    unanswered: 'No answer',
+    renamed: name => `New name: ${name}`,
+    count: (answered, all) => `Teams that have answered: ${answered} of ${all}.`,
+    silent: count => `Teams that have not answered: ${count}. They stay in the league unless you remove them.`
+  }
+});
