@@ -1,6 +1,5 @@
 #include "server/money/league_money.hpp"
 
-#include "actors/league/treasury/treasury_limits.hpp"
 #include "server/money/entry_text.hpp"
 
 #include <algorithm>
@@ -48,8 +47,7 @@ ClubBalances list_balances(const league_money& money) {
   for (const auto& currency : actors::currencies_of(money.records))
     out.add_currencies(currency);
   out.set_date(money.today);
-  out.mutable_settings()->set_payment_days(actors::default_payment_days);
-  out.mutable_settings()->MergeFrom(money.records.settings());
+  *out.mutable_settings() = actors::money_settings_of(money.records);
   out.set_needs_opening(has_unopened_teams(money));
   for (const auto& x : accounts.statements(money.currency, money.today))
     if (!x.lines().empty() || !std::ranges::all_of(x.club().teams(), &DirectoryTeam::left))

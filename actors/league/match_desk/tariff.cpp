@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 namespace touchline::actors {
 
@@ -58,6 +59,64 @@ Money card_total(const DeskRules& rules, const MatchSheet& sheet, const std::str
   return total;
 }
 
+/// The numbers of yellow and red cards. The team's key may be that of a merged duplicate.
+std::pair<int, int> cards_against(const MatchSheet& sheet, const std::string& opponents) {
+  std::pair<int, int> counts;
+  for (const auto& x : sheet.cards())
+    if (x.team() != opponents)
+      ++(x.kind() == YELLOW ? counts.first : counts.second);
+  return counts;
+}
+
+/// Refunds one side's fine for cards, and issues `total` instead. Returns the event for that.
+MatchDeskEvent replace_card_fine(const MatchDeskState& desk, const DeskMatch& match, bool away,
+                                 const Money& total, const header& head,
+                                 decision<MatchDeskEvent>& result) {
+  const auto& fixture = match.fixture();
+  const auto fine_of = [&](const Money& amount) {
+    auto fine = tariff_fine(desk, fixture, away ? fixture.away() : fixture.home(), FineCause::CARDS,
+                            amount);
+    if (!head.allows(4))
+      fine.clear_cause();
+    return fine;
+  };
+  if (const auto& before = away ? match.away_fine() : match.home_fine(); before.minor_units() != 0)
+    result.send(refund_of(fine_of(before)));
+  if (total.minor_units() != 0)
+    result.send(fine_of(total));
+  MatchDeskEvent fined;
+  fined.mutable_fined()->set_number(fixture.number());
+  fined.mutable_fined()->set_away(away);
+  *fined.mutable_fined()->mutable_amount() = total;
+  return fined;
+}
+
+/// A side whose cards are the same in both sheets keeps its fine.
+void follow_cards(const MatchDeskState& desk, const DeskMatch& match, const MatchSheet& before,
+                  const MatchSheet& after, const header& head, decision<MatchDeskEvent>& result) {
+  const auto& fixture = match.fixture();
+  for (const bool away : {false, true}) {
+    const auto& opponents = away ? fixture.home() : fixture.away();
+    const auto total = card_total(rules_of(desk), after, away ? fixture.away() : fixture.home());
+    if (cards_against(before, opponents) != cards_against(after, opponents)
+        && total.SerializeAsString()
+             != (away ? match.away_fine() : match.home_fine()).SerializeAsString())
+      result.record(replace_card_fine(desk, match, away, total, head, result));
+  }
+}
+
+/// The cards of a removed match are not fined.
+const MatchSheet& fined_sheet(const DeskMatch& match) {
+  return match.fixture().state() == REMOVED ? MatchSheet::default_instance() : match.sheet();
+}
+
+/// A merger, or its undo, puts another key in a team's place.
+std::string key_in(const Fixture& match, const std::string& team, const std::string& opponents) {
+  if (match.home() == opponents)
+    return match.away();
+  return match.away() == opponents ? match.home() : team;
+}
+
 /// Also true if the result was struck out later, because a team left the competition.
 bool has_conceded(const Fixture& match, const std::string& team) {
   const auto award = award_of(match);
@@ -69,7 +128,7 @@ bool has_conceded(const Fixture& match, const std::string& team) {
 /// A result was not late if the match turns out not to have been played by that date.
 bool has_cause(const TeamFine& fine, const Fixture& match) {
   if (fine.cause().offence() == FineCause::WALKOVER)
-    return has_conceded(match, fine.team());
+    return has_conceded(match, key_in(match, fine.team(), fine.cause().other_team()));
   return match.date() <= fine.cause().date()
          && (has_any_result(match) ? award_of(match) == BY_GOALS : is_scheduled(match));
 }
@@ -112,28 +171,7 @@ std::optional<phrase> check_tariff(const DeskRules& rules) {
 
 void fine_for_cards(const MatchDeskState& desk, const DeskMatch& match, const MatchSheet& sheet,
                     const header& head, decision<MatchDeskEvent>& result) {
-  const auto rules = rules_of(desk);
-  for (const bool away : {false, true}) {
-    const auto& team = away ? match.fixture().away() : match.fixture().home();
-    const auto& before = away ? match.away_fine() : match.home_fine();
-    const auto total = card_total(rules, sheet, team);
-    if (total.SerializeAsString() == before.SerializeAsString())
-      continue;
-    const auto fine_of = [&](const Money& amount) {
-      auto fine = tariff_fine(desk, match.fixture(), team, FineCause::CARDS, amount);
-      if (!head.allows(4))
-        fine.clear_cause();
-      return fine;
-    };
-    if (before.minor_units() != 0)
-      result.send(refund_of(fine_of(before)));
-    if (total.minor_units() != 0)
-      result.send(fine_of(total));
-    auto& fined = *result.events.emplace_back().mutable_fined();
-    fined.set_number(match.fixture().number());
-    fined.set_away(away);
-    *fined.mutable_amount() = total;
-  }
+  follow_cards(desk, match, match.sheet(), sheet, head, result);
 }
 
 void fine_for_late_results(const MatchDeskState& desk, int64_t time_ms,
@@ -155,13 +193,21 @@ void fine_for_late_results(const MatchDeskState& desk, int64_t time_ms,
 
 void apply_tariff(const MatchDeskState& before, const MatchDeskState& after, const header& head,
                   decision<MatchDeskEvent>& result) {
-  for (int i = after.matches_size(); i < before.matches_size(); ++i)
+  if (!head.allows(4))
+    return;
+  for (int i = after.matches_size(); i < before.matches_size(); ++i) {
     for (const auto& fine : before.matches(i).tariff().fines())
       result.send(refund_of(fine));
+    for (const bool away : {false, true})
+      replace_card_fine(before, before.matches(i), away, {}, head, result);
+  }
   const auto rules = rules_of(after);
   for (int i = 0; i < after.matches_size(); ++i) {
     const auto& match = after.matches(i);
     const auto& fixture = match.fixture();
+    const auto& was = match_at(before, i);
+    if ((was.fixture().state() == REMOVED) != (fixture.state() == REMOVED))
+      follow_cards(after, match, fined_sheet(was), fined_sheet(match), head, result);
     const auto sent = result.messages.size();
     MatchFines next;
     for (const auto& fine : match.tariff().fines())
@@ -171,8 +217,10 @@ void apply_tariff(const MatchDeskState& before, const MatchDeskState& after, con
         result.send(refund_of(fine));
     // A desk that is only now learning its season would fine old walkovers.
     if (before.known() && rules.walkover_fine().minor_units() != 0 && fixture.has_score())
-      for (const auto& team : {fixture.home(), fixture.away()})
-        if (has_conceded(fixture, team) && !has_conceded(match_at(before, i).fixture(), team))
+      for (const auto& [team, opponents] :
+           {std::pair{fixture.home(), fixture.away()}, std::pair{fixture.away(), fixture.home()}})
+        if (has_conceded(fixture, team)
+            && !has_conceded(was.fixture(), key_in(was.fixture(), team, opponents)))
           result.send(*next.add_fines() = tariff_fine(after, fixture, team, FineCause::WALKOVER,
                                                       rules.walkover_fine()));
     if (next.fines().empty())

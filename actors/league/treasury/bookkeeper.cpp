@@ -46,6 +46,13 @@ std::string payment_reference(const std::string& name, int position) {
   return (letters.size() < 2 ? "CLUB" : letters) + std::to_string(first_number + position);
 }
 
+MoneyCarry carry_of(const TreasuryTeam& team) {
+  MoneyCarry carry;
+  carry.set_pyramid(std::string{pyramid_of(team.to_league())});
+  carry.set_team(team.to_team());
+  return carry;
+}
+
 void apply_entry(TreasuryState& state, const MoneyEntry& entry) {
   auto& entries = *state.mutable_records()->mutable_entries();
   *entries.Add() = entry;
@@ -199,9 +206,7 @@ void bookkeeper::enter(MoneyEntry entry) {
   entry.set_document(next_document(state_, entry));
   if (entry.date().empty())
     entry.set_date(today());
-  const auto& settings = records().settings();
-  const std::chrono::days terms{settings.has_payment_days() ? settings.payment_days()
-                                                            : default_payment_days};
+  const std::chrono::days terms{money_settings_of(records()).payment_days()};
   const bool is_charge
     = entry.reverses() == 0 && entry.kind() != MoneyEntry::REFUND && entry_amount(entry) > 0;
   if (const auto date = parse_date(entry.date()); date && is_charge && entry.due().empty())
@@ -220,6 +225,34 @@ void bookkeeper::enter(MoneyEntry entry) {
 }
 
 void bookkeeper::reverse(const MoneyEntry& entry, const std::string& reason) {
+  enter_opposite(entry, reason);
+  for (const auto& part : entry.parts())
+    release_write_offs(entry.entry(), entry.currency(), part);
+}
+
+void bookkeeper::release_write_offs(uint32_t after_entry, const std::string& currency,
+                                    const MoneyEntry::Part& charged) {
+  auto credit = std::min(charged.amount(), -balance(charged.team(), currency));
+  for (int i = records().entries_size() - 1; credit > 0 && std::cmp_greater_equal(i, after_entry);
+       --i) {
+    const auto& old = records().entries(i);
+    const auto share = std::ranges::find(old.parts(), charged.team(), &MoneyEntry::Part::team);
+    if (old.kind() != MoneyEntry::WRITE_OFF || old.reverses() != 0 || old.reversed_by() != 0
+        || old.currency() != currency || share == old.parts().end())
+      continue;
+    const auto released = std::min(credit, -share->amount());
+    credit -= released;
+    auto reduced = old;
+    reduced.clear_date();
+    add_part(reduced, charged.team(), released);
+    remove_first(*reduced.mutable_parts(), 0, &MoneyEntry::Part::amount);
+    enter_opposite(old, {});
+    if (!reduced.parts().empty())
+      enter(std::move(reduced));
+  }
+}
+
+void bookkeeper::enter_opposite(const MoneyEntry& entry, const std::string& reason) {
   MoneyEntry opposite;
   opposite.set_kind(entry.kind());
   opposite.set_currency(entry.currency());
@@ -249,16 +282,36 @@ void bookkeeper::forward_carried_balances() {
     const auto& team = records().teams(teams_.at(key.first));
     if (owed == 0 || team.to_team().empty())
       continue;
-    MoneyCarry carry;
-    carry.set_pyramid(std::string{pyramid_of(team.to_league())});
-    carry.set_team(team.to_team());
-    carry.mutable_amount()->set_currency(key.second);
-    carry.mutable_amount()->set_minor_units(owed);
-    auto leaving = carry.amount();
-    leaving.set_minor_units(-owed);
-    enter(entry_for(MoneyEntry::CARRIED, key.first, leaving));
-    result_.send(std::move(carry));
+    auto carry = carry_of(team);
+    auto& amount = *carry.mutable_amount();
+    amount.set_currency(key.second);
+    amount.set_minor_units(owed);
+    if (owed < 0)
+      result_.send(carry);
+    // Without clubs, each team has its own account.
+    const club_accounts accounts{records(), LeagueTeamList::default_instance()};
+    const auto statement = accounts.statement(*accounts.find(key.first), key.second, {});
+    for (const auto& line : statement.lines())
+      if (line.unpaid() > 0) {
+        amount.set_minor_units(line.unpaid());
+        carry.set_due(line.entry().due());
+        result_.send(carry);
+      }
+    amount.set_minor_units(-owed);
+    enter(entry_for(MoneyEntry::CARRIED, key.first, amount));
   }
+}
+
+void bookkeeper::forward_bank_details(const TreasuryTeam& team) {
+  auto carry = carry_of(team);
+  *carry.mutable_references() = team.former_references();
+  carry.add_references(team.reference());
+  *carry.mutable_bank_lines() = team.former_bank_lines();
+  for (const auto& entry : records().entries())
+    if (!entry.bank_line().empty() && entry.reversed_by() == 0
+        && entry.parts(0).team() == team.team())
+      carry.add_bank_lines(entry.bank_line());
+  result_.send(std::move(carry));
 }
 
 bool bookkeeper::is_full() const {
@@ -269,7 +322,11 @@ bool bookkeeper::is_full() const {
     if (room < 0)
       return true;
   }
-  return records().ByteSizeLong() > max_treasury_bytes;
+  const bool uses_reserve = std::ranges::none_of(entered_.entries(), [](const MoneyEntry& x) {
+    return x.reverses() == 0 && (x.kind() == MoneyEntry::FEE || x.kind() == MoneyEntry::PAYMENT);
+  });
+  return records().ByteSizeLong()
+         > max_treasury_bytes + (uses_reserve ? treasury_reserve_bytes : 0);
 }
 
 decided<TreasuryEvent> bookkeeper::finish() {

@@ -50,11 +50,16 @@ public:
 
   /// Adds an entry, with today's date and the usual due date unless it has its own.
   void enter(MoneyEntry entry);
+
+  /// If a charge was written off, that is reduced too, so that the club does not gain credit.
   void reverse(const MoneyEntry& entry, const std::string& reason);
   void propose(const TeamFine& fine);
 
   /// The team has booked this fine already, so only the difference from the entries is posted.
   void note_booked_fine(const std::string& team, const Money& amount);
+
+  /// Tells a team's new league how to recognise its payments on bank statements.
+  void forward_bank_details(const TreasuryTeam& team);
 
   /// TOO_LARGE if the new entries do not fit.
   decided<TreasuryEvent> finish();
@@ -66,6 +71,9 @@ private:
   };
 
   void add_to_balances(const MoneyEntry& entry);
+  void enter_opposite(const MoneyEntry& entry, const std::string& reason);
+  void release_write_offs(uint32_t after_entry, const std::string& currency,
+                          const MoneyEntry::Part& charged);
   void forward_carried_balances();
   bool is_full() const;
 

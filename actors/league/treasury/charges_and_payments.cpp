@@ -112,6 +112,8 @@ tl::expected<MoneyEntries, refusal> enter_payments(const PaymentRecord& record,
                                                    const club_accounts& accounts,
                                                    bookkeeper& books) {
   std::set<std::string> bank_lines;
+  for (const auto& team : books.records().teams())
+    bank_lines.insert(team.former_bank_lines().begin(), team.former_bank_lines().end());
   paid_totals paid;
   for (const auto& entry : books.records().entries()) {
     add_paid(entry, accounts, paid);

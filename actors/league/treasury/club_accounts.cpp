@@ -1,5 +1,8 @@
 #include "actors/league/treasury/club_accounts.hpp"
 
+#include "actors/league/treasury/treasury_limits.hpp"
+#include "messages/runtime/person_matcher.hpp"
+
 #include <algorithm>
 #include <string_view>
 #include <utility>
@@ -66,6 +69,17 @@ int64_t entry_amount(const MoneyEntry& entry) {
   for (const auto& part : entry.parts())
     sum += part.amount();
   return sum;
+}
+
+MoneySettings money_settings_of(const Treasury& records) {
+  auto settings = records.settings();
+  if (!settings.has_payment_days())
+    settings.set_payment_days(default_payment_days);
+  if (settings.bank_details().find(struck_text) != std::string::npos)
+    settings.clear_bank_details();
+  if (settings.payment_link().find(struck_text) != std::string::npos)
+    settings.clear_payment_link();
+  return settings;
 }
 
 std::vector<std::string> currencies_of(const Treasury& records) {
@@ -141,8 +155,9 @@ std::vector<ClubStatement> club_accounts::statements(const std::string& currency
 ClubStatement club_accounts::statement(const ClubBalance& account, const std::string& currency,
                                        const std::string& today) const {
   auto out = std::move(collect(currency, today, &account)[positions_.at(account.team())]);
-  out.set_bank_details(records_.settings().bank_details());
-  auto& link = *out.mutable_payment_link() = records_.settings().payment_link();
+  const auto settings = money_settings_of(records_);
+  out.set_bank_details(settings.bank_details());
+  auto& link = *out.mutable_payment_link() = settings.payment_link();
   constexpr std::string_view placeholder = "{reference}";
   for (auto at = link.find(placeholder); at != std::string::npos; at = link.find(placeholder, at))
     link.replace(at, placeholder.size(), account.reference());

@@ -17,6 +17,9 @@ std::string ledger_kind_of(MoneyEntry::Kind kind);
 /// The sum of an entry's parts.
 int64_t entry_amount(const MoneyEntry& entry);
 
+/// The settings with their defaults, and without payment details that an erasure has removed.
+MoneySettings money_settings_of(const Treasury& records);
+
 /// The league's currency, followed by any others that it has used.
 std::vector<std::string> currencies_of(const Treasury& records);
 

@@ -21,10 +21,15 @@ std::optional<phrase> check_entry_amount(const Money& amount) {
   return check_amount(what, amount, max_entry_amount);
 }
 
+/// A date field stores the year 26 if only two digits are typed.
+bool is_account_date(const std::string& date) {
+  return parse_date(date) && date >= "1900";
+}
+
 std::optional<phrase> check_entry_date(const std::string& date, const header& head) {
   if (date.empty())
     return std::nullopt;
-  if (!parse_date(date))
+  if (!is_account_date(date))
     return not_a_date(date);
   if (date > latest_day(head.latest_ms(), {}))
     return phrase("money.future-date",
@@ -61,7 +66,7 @@ std::optional<phrase> check_charge(const ChargeCreate& charge, const header& hea
     return wrong;
   if (auto wrong = check_entry_date(charge.date(), head))
     return wrong;
-  if (!charge.due().empty() && !parse_date(charge.due()))
+  if (!charge.due().empty() && !is_account_date(charge.due()))
     return not_a_date(charge.due());
   static constexpr field_name what{"money.description", "The description"};
   return check_name(what, charge.title());

@@ -186,8 +186,7 @@ decided<TreasuryEvent> treasury::decide(const state& present, const MoneyConfigu
     return refuse(INVALID_ARGUMENT, *wrong);
   decision<event> result;
   auto& settings = *result.events.emplace_back().mutable_configured();
-  settings.set_payment_days(default_payment_days);
-  settings.MergeFrom(present.records().settings());
+  settings = money_settings_of(present.records());
   settings.MergeFrom(message.settings());
   schedule_reminders(settings, present.time_zone(), head, result);
   return std::move(result.answer_with(settings));
@@ -204,8 +203,14 @@ decided<TreasuryEvent> treasury::decide(const state& present, const MoneyCarry& 
   // The team may be back in a league that it once left.
   team.clear_to_league();
   team.clear_to_team();
+  team.mutable_former_references()->MergeFrom(message.references());
+  team.mutable_former_bank_lines()->MergeFrom(message.bank_lines());
   books.save(std::move(team));
-  books.enter(entry_for(MoneyEntry::CARRIED, message.team(), message.amount()));
+  if (message.has_amount()) {
+    auto entry = entry_for(MoneyEntry::CARRIED, message.team(), message.amount());
+    entry.set_due(message.due());
+    books.enter(std::move(entry));
+  }
   return books.finish();
 }
 

@@ -18,15 +18,21 @@ MoneyEntry entry_of_fine(const TeamFine& fine) {
   return entry;
 }
 
+bool is_same_or_merged(const std::string& fined, const std::string& team, const Treasury& records) {
+  return fined == team || std::ranges::any_of(records.teams(), [&](const TreasuryTeam& x) {
+           return x.team() == fined && x.merged_into() == team;
+         });
+}
+
 /// A match's date and opponents can change between a fine and its refund.
-bool is_refund_of(const MoneyEntry& refund, const MoneyEntry& fine) {
+bool is_refund_of(const MoneyEntry& refund, const MoneyEntry& fine, const Treasury& records) {
   const auto& a = refund.cause();
   const auto& b = fine.cause();
   return fine.kind() == MoneyEntry::FINE && fine.reverses() == 0 && !fine.withdrawn()
-         && refund.parts(0).team() == fine.parts(0).team() && refund.title() == fine.title()
-         && refund.currency() == fine.currency() && entry_amount(refund) == -entry_amount(fine)
-         && a.offence() == b.offence() && a.league() == b.league() && a.season() == b.season()
-         && a.number() == b.number();
+         && refund.title() == fine.title() && refund.currency() == fine.currency()
+         && entry_amount(refund) == -entry_amount(fine) && a.offence() == b.offence()
+         && a.league() == b.league() && a.season() == b.season() && a.number() == b.number()
+         && is_same_or_merged(fine.parts(0).team(), refund.parts(0).team(), records);
 }
 
 void end_proposal(uint32_t number, bookkeeper& books) {
@@ -37,11 +43,11 @@ void end_proposal(uint32_t number, bookkeeper& books) {
 
 void refund_fine(MoneyEntry refund, bookkeeper& books) {
   for (const auto& proposal : books.records().proposed())
-    if (is_refund_of(refund, entry_of_fine(proposal.terms())))
+    if (is_refund_of(refund, entry_of_fine(proposal.terms()), books.records()))
       return end_proposal(proposal.fine(), books);
   const MoneyEntry* fine = nullptr;
   for (const auto& entry : books.records().entries())
-    if (is_refund_of(refund, entry) && (!fine || entry.reversed_by() == 0))
+    if (is_refund_of(refund, entry, books.records()) && (!fine || entry.reversed_by() == 0))
       fine = &entry;
   // It refunds part of a fine, or one from an earlier release.
   if (!fine)
@@ -70,9 +76,12 @@ decided<TreasuryEvent> treasury::decide(const state& present, const LedgerReport
                                         const header& head) {
   bookkeeper books{present, head};
   auto team = books.enrol(message.team(), message.name());
+  const bool has_just_moved = team.to_team().empty() && !message.to_team().empty();
   team.set_reported(true);
   team.set_to_league(message.to_league());
   team.set_to_team(message.to_team());
+  if (has_just_moved && !present.records().entries().empty())
+    books.forward_bank_details(team);
   books.save(std::move(team));
   for (const auto& amount : message.earlier_fines()) {
     books.note_booked_fine(message.team(), amount);

@@ -6,8 +6,10 @@
 
 namespace touchline::actors {
 
-/// The size of a league's entries, which is about 80,000 typical ones. Further ones are refused.
+/// The size of a league's entries, which is about 60,000 typical ones. Further ones are refused.
 inline constexpr size_t max_treasury_bytes = size_t{8} << 20U;
+/// Further room for fines, carried balances and reversals.
+inline constexpr size_t treasury_reserve_bytes = size_t{2} << 20U;
 /// One team's fee, or one payment, in minor units.
 inline constexpr int64_t max_entry_amount = 100'000'000'000;
 /// Payments in one command.

@@ -154,6 +154,53 @@ test('overlapping bank statements record nothing twice', async () => {
   assert.equal(outcomes(await preview(rows.slice(0, 1))), 'BY_REFERENCE');
 });
 
+const previewOf = (league, ...rows) =>
+  league.send('POST', `${league.money}/bank-statement`, {
+    file: btoa(['Date,Description,Amount', ...rows.map(x => `2026-09-14,${x}`)].join('\n'))
+  });
+
+test('a doubtful match is marked, and a bounced payment is pointed out', async () => {
+  const x = await MoneyLeague.open(server);
+  for (const team of ['dale', 'cove']) await x.charge(120, { teams: [team] });
+  const { lines, notes } = await previewOf(
+    x,
+    'GLEN FC INV-0001,120',
+    'COVE FC,70',
+    'COVE FC,70',
+    'UNPAID CHEQUE BAY FC,-5'
+  );
+  assert.deepEqual(
+    lines.map(y => y.outcome),
+    ['OTHER_NAME', 'BY_NAME', 'MORE_THAN_OWED']
+  );
+  assert.match(notes.at(-1).text, /went out to Bay/u);
+});
+
+test("a joined league's teams keep their due dates, references and bank lines", async () => {
+  const [host, guest] = [await MoneyLeague.open(server), await MoneyLeague.open(server)];
+  for (const team of 'ash bay cove dale elm fir glen holt'.split(' '))
+    await guest.send('PATCH', `/v1/leagues/${guest.key}.${team < 'e' ? 1 : 2}/teams/${team}`, { name: `West ${team}` });
+  await guest.charge(100, { teams: ['bay'], due: '2026-09-01' });
+  await guest.charge(5, { teams: ['bay'], due: inDays(9) });
+  const row = `${(await guest.statement('bay')).club.reference},30.00`;
+  const [{ bank_line }] = (await previewOf(guest, row)).lines;
+  await guest.pay('bay', 30, { bank_line });
+  const divisions = [1, 2].map(n => ({ league: `${guest.key}.${n}`, name: `West ${n}`, tier: 2 + n }));
+  await host.send('POST', `/v1/pyramids/${host.key}/joined-leagues`, { joining: guest.key, divisions });
+  for (const league of [host, guest])
+    for (const n of [1, 2]) await league.send('POST', `${league.at(n)}/end`, { how: 'WITHOUT_RESULT' });
+  await host.settle();
+  await host.send('POST', `${host.season}/rollover`, {});
+  await becomes(host.owed, { 'West bay': 75 });
+  assert.equal((await host.get(host.money)).clubs[0].overdue, '7000');
+  assert.deepEqual(
+    (await previewOf(host, row, row)).lines.map(y => y.outcome),
+    ['RECORDED', 'BY_REFERENCE']
+  );
+  assert.deepEqual(await guest.owed(), {});
+  await host.audit(front);
+});
+
 test('a spreadsheet that hides the pence is read exactly', async () => {
   const text = x => `<c t="inlineStr"><is><t>${x}</t></is></c>`;
   const cell = (x, more = '') => `<table:table-cell ${more}><text:p>${x}</text:p></table:table-cell>`;

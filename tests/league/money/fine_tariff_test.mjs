@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { day } from '../../support/cluster/shifted_clock.mjs';
 import { HostingSite } from '../../support/league/hosting_site.mjs';
 import { becomes, inDays, MoneyLeague, pounds } from '../../support/league/money_league.mjs';
+import { teamsOf } from '../../support/league/town_league.mjs';
 
 const tariff = { cards: true, yellow_card_fine: pounds(12), walkover_fine: pounds(25), late_result_fine: pounds(10) };
 
@@ -109,4 +110,52 @@ test('undoing a fine in the history reverses its invoice', async t => {
     () => x.lines('bay'),
     ['INV-0001 Fine: No nets: 25', 'REC-0001 Payment: -5', 'ADJ-0001 Reversal of INV-0001: -25']
   );
+});
+
+test('a fine for cards keeps its amount, and goes with its match or season', async t => {
+  const { x } = await leagueWith(t, { ...tariff, one_report_hours: 0 });
+  await x.post('fixtures/extra', { home: 'ash', away: 'bay', date: inDays(-1) });
+  await x.settle();
+  const book = (team, home) =>
+    x.post('reports', { team, number: 13, score: { home, away: 0 }, cards: [{ team, name: 'Kim', kind: 'YELLOW' }] });
+  await book('ash', 1);
+  await x.setRules({ yellow_card_fine: pounds(20) });
+  await book('bay', 2);
+  await x.owes({ Ashford: 12, Bay: 20 });
+  await x.send('DELETE', `${x.at(1)}/fixtures/13`);
+  await x.owes({});
+  await x.post('undo', { number: 13 });
+  await x.owes({ Ashford: 20, Bay: 20 });
+  await x.send('DELETE', x.at(1), { with_results: true });
+  await x.owes({});
+});
+
+test('a merger does not repeat a waived fine', async t => {
+  const { x } = await leagueWith(t);
+  const path = x.at(3);
+  const fixtures = ['gum', 'gumfc'].map((team, i) => ({
+    number: i + 1,
+    date: inDays(7 + i),
+    ...(i ? { home: 'ivy', away: team } : { home: team, away: 'ivy' })
+  }));
+  await x.send('POST', `${path}/fixtures`, { league_name: 'Two', teams: teamsOf('gum gumfc ivy'), fixtures });
+  await x.send('PATCH', `${path}/desk`, { rules: tariff });
+  await x.settle();
+  await x.send('POST', `${path}/results`, { number: 2, score: { award: 'TO_HOME' } });
+  await x.owes({ Gumfc: 25 });
+  await x.reverse(1);
+  await x.charge(3, { teams: ['gumfc'] });
+  await x.send('POST', `${path}/merges`, { team: 'gum', duplicate: 'gumfc' });
+  await x.owes({ Gum: 3 });
+});
+
+test('undoing a fine that was written off gives no credit', async t => {
+  const { x } = await leagueWith(t, tariff);
+  await x.charge(10, { teams: ['bay'] });
+  await x.award(1);
+  await x.owes({ Bay: 35 });
+  await x.pay('bay', 35, { kind: 'WRITE_OFF' });
+  await x.post('undo', { number: 1 });
+  await x.owes({});
+  assert.equal((await x.get(`${x.money}/summary`)).total.write_offs, '-1000');
 });

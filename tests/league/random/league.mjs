@@ -29,7 +29,7 @@ export class League {
   fewestMeetings = new Map();
   /** The matches that have had a card, each as its season's address and its number. */
   withCards = new Set();
-  /** The fees, payments, refunds and write-offs so far, each as a team and the amount that it adds to its debt. */
+  /** The fees, payments and refunds so far, each as a team and the amount that it adds to its debt. */
   booked = [];
   /** The balances of the teams' ledgers, in the same form. They are not in `now`, because an undo leaves them. */
   ledgers = [];

@@ -70,7 +70,7 @@ export const texts = translated('treasury', {
   reversed: 'Reversed',
   remind: 'Remind clubs',
   remindOne: 'Send reminder',
-  remindHelp: 'The officials get an email with their club’s unpaid invoices and how to pay.',
+  remindHelp: 'The officials get an email with their club’s unpaid invoices and how to pay. If a club has no email address, an administrator can add one.',
   onlyOverdue: 'Only clubs with an overdue amount',
   remindCount: count => `Email ${many(count, 'club')}`,
   reminded: count => `Reminded ${many(count, 'club')}.`,
@@ -99,7 +99,7 @@ export const texts = translated('treasury', {
   payOnline: 'Pay online',
   bank: {
     title: 'Import a bank statement',
-    help: 'Download a CSV file from your online banking. You confirm each payment, and none is recorded twice. The file is not stored.',
+    help: 'Download a CSV file from your online banking. You confirm each payment, and statements may overlap. The file is not stored.',
     file: 'Bank statement',
     reading: 'Reading the statement…',
     tooLarge: 'The file is larger than 1 MB. Download a shorter period.',
@@ -107,6 +107,8 @@ export const texts = translated('treasury', {
       UNMATCHED: 'No match. Choose a club, or leave it out',
       BY_REFERENCE: 'Matched by reference',
       BY_NAME: 'Matched by name',
+      MORE_THAN_OWED: 'The club owes less. Tick it only if it is not recorded yet',
+      OTHER_NAME: 'The name and reference disagree. Check the club, and tick it',
       BY_AMOUNT: 'Only the amount matches. Tick it if the club is right'
     },
     possiblyRecorded: number => `This may be ${number}. Tick it only if it is another payment`,

@@ -73,7 +73,7 @@ export const treasury = {
   remind: 'Vereine erinnern',
   remindOne: 'Erinnerung senden',
   remindHelp:
-    'Die Verantwortlichen erhalten eine E-Mail mit den offenen Rechnungen ihres Vereins und den Zahlungsangaben.',
+    'Die Verantwortlichen erhalten eine E-Mail mit den offenen Rechnungen ihres Vereins und den Zahlungsangaben. Fehlende Adressen kann ein Administrator eintragen.',
   onlyOverdue: 'Nur Vereine mit überfälligen Beträgen',
   remindCount: count => `E-Mail an ${many(count, 'Verein', 'Vereine')} senden`,
   reminded: count => `${many(count, 'Verein', 'Vereine')} erinnert.`,
@@ -102,7 +102,7 @@ export const treasury = {
   payOnline: 'Online bezahlen',
   bank: {
     title: 'Bankumsätze einlesen',
-    help: 'Laden Sie im Online-Banking eine CSV-Datei herunter. Sie bestätigen jede Zahlung, und keine wird doppelt gebucht. Die Datei wird nicht gespeichert.',
+    help: 'Laden Sie im Online-Banking eine CSV-Datei herunter. Sie bestätigen jede Zahlung, und Zeiträume dürfen sich überschneiden. Die Datei wird nicht gespeichert.',
     file: 'Datei der Bank',
     reading: 'Die Datei wird gelesen …',
     tooLarge: 'Die Datei ist größer als 1 MB. Laden Sie einen kürzeren Zeitraum herunter.',
@@ -110,6 +110,8 @@ export const treasury = {
       UNMATCHED: 'Nicht erkannt. Verein wählen oder auslassen',
       BY_REFERENCE: 'Am Verwendungszweck erkannt',
       BY_NAME: 'Am Namen erkannt',
+      MORE_THAN_OWED: 'Der Verein schuldet weniger. Nur ankreuzen, wenn noch nicht gebucht',
+      OTHER_NAME: 'Name und Verwendungszweck passen nicht zusammen. Verein prüfen und ankreuzen',
       BY_AMOUNT: 'Nur der Betrag passt. Ankreuzen, wenn der Verein stimmt'
     },
     possiblyRecorded: number => `Das könnte ${number} sein. Nur ankreuzen, wenn es eine weitere Zahlung ist`,

@@ -73,7 +73,7 @@ async function record(league, { pyramid, club }, item) {
   if (!ok) return false;
   const parts = json.entries.flatMap(x => x.parts).filter(x => club.teams.some(y => y.team === x.team));
   league.expect(isDivided, differences(item.amount.minor_units * (item.kind === 'REFUND' ? 1 : -1), sumOf(parts)));
-  league.booked.push(...parts);
+  if (item.kind !== 'WRITE_OFF') league.booked.push(...parts);
   return true;
 }
 
@@ -90,8 +90,8 @@ async function importStatement(league) {
   const file = btoa(`Date;Description;Amount\n${date};${club.reference};${league.step},50\n`);
   const preview = async () =>
     (await league.client.must('POST', moneyPath(pyramid, '/bank-statement'), { file })).lines[0];
-  const { team, bank_line, amount } = await preview();
-  const payment = { team, bank_line, amount };
+  const { bank_line, amount } = await preview();
+  const payment = { team: club.team, bank_line, amount };
   if (!(await record(league, statement, payment))) return false;
   const again = await league.sendValid('POST', moneyPath(pyramid, '/payments'), { payments: [payment] });
   const found = [Number(amount.minor_units), again.json.skipped, (await preview()).outcome];
@@ -106,7 +106,8 @@ async function reverse(league) {
   const { entry, kind } = league.treasurer.pick(entries);
   const { ok } = await league.send('POST', moneyPath(pyramid, `/entries/${entry}/reversal`), {});
   const parts = entries.filter(x => x.entry === entry).flatMap(x => x.parts);
-  if (ok && kind !== 'FINE') league.booked.push(...parts.map(x => ({ team: x.team, amount: -x.amount })));
+  if (ok && !['FINE', 'WRITE_OFF'].includes(kind))
+    league.booked.push(...parts.map(x => ({ team: x.team, amount: -x.amount })));
   return ok;
 }
 

@@ -14,14 +14,16 @@ export function byTeam(parts) {
   return Object.fromEntries(Object.entries(sums).filter(([, sum]) => sum !== 0));
 }
 
-/** @param {{team: string, amount: number}[]} booked Everything but fines. */
+/** @param {{team: string, amount: number}[]} booked Fees, payments and refunds. */
 export function balanceFaults(statements, booked) {
   const entries = entriesOf(statements);
   const fines = entries
     .filter(x => x.cause && !x.reversed_by)
     .map(x => ({ team: x.parts[0].team, amount: walkoverFine }));
+  // Reversing a charge can reduce its write-off, so those are checked only when they are recorded.
+  const writeOffs = entries.filter(x => x.kind === 'WRITE_OFF' && !x.reverses && !x.reversed_by).flatMap(x => x.parts);
   return [
-    ...differences(byTeam([...booked, ...fines]), byTeam(entries.flatMap(x => x.parts))),
+    ...differences(byTeam([...booked, ...fines, ...writeOffs]), byTeam(entries.flatMap(x => x.parts))),
     ...statements.flatMap(x => {
       const sum = sumOf(entriesOf([x]).flatMap(entry => entry.parts));
       return unless(
@@ -42,6 +44,11 @@ export function fineFaults(statements, { league, season, fixtures, rules }) {
     .filter(x => !(x.withdrawn && x.reversed_by) && counting.some(y => y.number === x.cause.number));
   return listDifferences(
     counting.filter(x => x.cause !== 'TEAM_WITHDREW').flatMap(x => losers(x).map(team => `${x.number} ${team}`)),
-    fines.map(x => `${x.cause.number} ${x.parts[0].team}`)
+    fines.map(({ cause, parts }) => {
+      // A fine stays with its team when a merger puts another one in the match.
+      const { home, away } = counting.find(x => x.number === cause.number);
+      const isMerged = ![home, away].includes(parts[0].team);
+      return `${cause.number} ${isMerged ? [home, away].find(x => x !== cause.other_team) : parts[0].team}`;
+    })
   );
 }
