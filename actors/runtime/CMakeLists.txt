@@ -14,4 +14,4 @@ touchline_batch(warm actors/runtime/identity actors/runtime/operations)
 touchline_protos(built_in_protos ${protos})
 target_link_libraries(touchline_built_in_protos PUBLIC touchline_runtime_protos)
 touchline_library(built_in_contexts HEADERS protobuf LEVEL warm FOLDERS ${contexts}
-  LINKS touchline_built_in_protos touchline_runtime_messages PkgConfig::sodium)
+  LINKS touchline_built_in_protos touchline_runtime_messages PkgConfig::sodium OpenSSL::Crypto)

@@ -46,8 +46,9 @@ const role_info* access_policy::find_role(int role) const {
 }
 
 bool access_policy::uses_field(const google::protobuf::FieldDescriptor& field) const {
-  constexpr std::array<std::string_view, 7> of_league{"language", "teams", "sponsors",    "league",
-                                                      "notices",  "mail",  "without_mail"};
+  constexpr std::array<std::string_view, 9> of_league{"duties",  "without_duties", "language",
+                                                      "teams",   "sponsors",       "league",
+                                                      "notices", "mail",           "without_mail"};
   return field.file() != AccountDetails::descriptor()->file()
          || std::ranges::find(of_league, field.name()) == of_league.end();
 }
@@ -73,6 +74,17 @@ std::optional<phrase> access_policy::check_rights(const std::string&, Role, cons
   if (teams.empty() && sponsors.empty())
     return std::nullopt;
   return "This application does not use the fields `teams` and `sponsors`. Leave them out.";
+}
+
+std::optional<phrase> access_policy::check_duties(const std::string&, Role,
+                                                  const key_list& duties) const {
+  if (duties.empty())
+    return std::nullopt;
+  return "This application does not use the field `duties`. Leave it out.";
+}
+
+bool access_policy::is_duty_of(const Grant&, const message_info&, const Message&) const {
+  return false;
 }
 
 access_policy::about_words access_policy::words_for(int about) const {

@@ -73,6 +73,11 @@ public:
   virtual std::optional<phrase> check_rights(const std::string& account, Role role,
                                              const key_list& teams, const key_list& sponsors) const;
 
+  /// What is wrong with the duties of an account in a role, if anything. Duties add rights to a
+  /// role, and only the policy knows what they mean. By default there are none.
+  virtual std::optional<phrase> check_duties(const std::string& account, Role role,
+                                             const key_list& duties) const;
+
   // -- sending; see check_permission --------------------------------------------------------------
 
   /// How `about` of a permission reads in documents ("own account") and in refusals ("itself").
@@ -85,6 +90,10 @@ public:
 
   /// Whether a message is about what `about` names for this account.
   virtual bool is_about(const Grant& who, int about, const google::protobuf::Message& body) const;
+
+  /// Whether the account's duties permit a message, whatever its `allow` options say.
+  virtual bool is_duty_of(const Grant& who, const message_info& info,
+                          const google::protobuf::Message& body) const;
 
   /// Whether the message's fields `account` and `role` name an account that it acts on.
   virtual bool acts_on_accounts(const message_info& info) const;

@@ -47,6 +47,11 @@ phrase not_permitted(const Grant& who, const message_info& what,
     return phrase("permission.sign-in-first", "You must sign in to do this ({command}).",
                   {{"command", what.name}});
   const auto account = excerpt(who.account());
+  if (!who.duties().empty())
+    return phrase("permission.beyond-duties",
+                  "You do not have permission to do this. The duties of the account {account} do "
+                  "not include this use of {command}. Ask an administrator.",
+                  {{"account", account}, {"command", what.name}});
   if (!scopes.empty()) {
     std::vector<phrase> list;
     list.reserve(scopes.size());
@@ -105,6 +110,8 @@ std::optional<refusal> check_permission(const Grant& who, const message_info& wh
                                 + excerpt(who.account()) + " is not an operator."};
   if (is_from_service)
     return rules.check_consent(who, body);
+  if (rules.is_duty_of(who, what, body))
+    return std::nullopt;
   std::vector<field_name> scopes;
   for (const auto& permission : what.allowed) {
     if (permission.role != who.role() || who.role() == ROLE_UNSPECIFIED)

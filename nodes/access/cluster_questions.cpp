@@ -40,14 +40,15 @@ cluster_questions::cluster_questions(cluster_access& access, std::string claimed
 // -- who asks -------------------------------------------------------------------------------------
 
 tl::expected<Grant, refusal> cluster_questions::log_in(const std::string& account,
-                                                       std::string_view password) {
+                                                       std::string_view password,
+                                                       const std::function<std::string()>& code) {
   actors::client client{access_.system(), access_.routes(), actors::system_clock(),
                         access_.sending()};
   auto signer = access_.signer(client);
   if (!signer)
     return tl::unexpected{signer.error()};
   authentication door{client, **signer};
-  auto token = door.log_in(account, password);
+  auto token = door.log_in(account, password, 0, code);
   if (!token)
     return tl::unexpected{token.error()};
   return door.authenticate(*token);

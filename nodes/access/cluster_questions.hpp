@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -51,8 +52,9 @@ public:
   // Each takes whatever else this program sends to the cluster for the same one's.
 
   /// Logs in with a password and asks as the account from now on. After about fifteen minutes the
-  /// token is over: UNAUTHENTICATED, log in again.
-  tl::expected<Grant, refusal> log_in(const std::string& account, std::string_view password);
+  /// token is over: UNAUTHENTICATED, log in again. `code` supplies the second factor, if needed.
+  tl::expected<Grant, refusal> log_in(const std::string& account, std::string_view password,
+                                      const std::function<std::string()>& code = {});
 
   /// Asks as the holder of a token of an account.
   tl::expected<Grant, refusal> use_token(const std::string& token);

@@ -88,6 +88,9 @@ int update_account(const common_options& options, const account_request& request
 int show_account(const common_options& options, const account_request& request);
 int unlock_account(const common_options& options, const account_request& request);
 
+/// Removes a second sign-in factor that its holder has lost.
+int reset_second_factor(const common_options& options, const account_request& request);
+
 int delete_account(const common_options& options, const account_request& request);
 
 int revoke_tokens(const common_options& options, const account_request& request);

@@ -151,8 +151,15 @@ tl::expected<invitation, refusal> read_invitation(const identity_key& key, std::
 
 // -- through a client -----------------------------------------------------------------------------
 
+std::string factor_wrapping_key(const identity_key& key, const std::string& account) {
+  return key.sign("touchline second factor", account);
+}
+
 tl::expected<std::string, refusal> key_signer::issue(const TokenIssue& what) {
-  auto grant = reply_of<Grant>(client_.ask(new_id(), what));
+  auto request = what;
+  if (!request.code().empty())
+    request.set_wrapping_key(factor_wrapping_key(key_, request.account()));
+  auto grant = reply_of<Grant>(client_.ask(new_id(), request));
   if (!grant)
     return tl::unexpected<refusal>{grant.error()};
   // Nothing is signed but what was asked for.
@@ -214,6 +221,7 @@ tl::expected<std::string, refusal> authentication::prove(const std::string& acco
   if (!parameters)
     return tl::unexpected<refusal>{parameters.error()};
   wait_ms_ = parameters->wait_ms();
+  needs_code_ = parameters->needs_code();
   // It would not be looked at, and is costly to derive.
   if (wait_ms_ > 0)
     return tl::unexpected<refusal>{actors::too_many_guesses(wait_ms_)};
@@ -222,7 +230,8 @@ tl::expected<std::string, refusal> authentication::prove(const std::string& acco
 
 tl::expected<std::string, refusal> authentication::log_in(const std::string& account,
                                                           std::string_view password,
-                                                          int64_t lifetime_ms) {
+                                                          int64_t lifetime_ms,
+                                                          const code_source& code) {
   auto proof = prove(account, password);
   if (!proof)
     return tl::unexpected<refusal>{proof.error()};
@@ -231,6 +240,8 @@ tl::expected<std::string, refusal> authentication::log_in(const std::string& acc
   issue.set_proof(*proof);
   issue.set_token(random_hex(actors::token_id_digits / 2));
   issue.set_lifetime_ms(lifetime_ms);
+  if (needs_code_ && code)
+    issue.set_code(code());
   return signer_.issue(issue);
 }
 

@@ -7,6 +7,7 @@
 #include "nodes/security/identity_key.hpp"
 #include "nodes/security/password.hpp"
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -103,6 +104,12 @@ private:
   const actors::clock& time_;
 };
 
+/// The key that encrypts an account's second factor in the store.
+std::string factor_wrapping_key(const identity_key& key, const std::string& account);
+
+/// Supplies a code from an authenticator app or a recovery code. Empty if there is none.
+using code_source = std::function<std::string()>;
+
 /// Authenticates through a client; each call waits for its answers.
 class authentication {
 public:
@@ -114,8 +121,9 @@ public:
 
   /// The text of a new token, good for `lifetime_ms`, 0 for the default. The same refusal for a
   /// wrong password and for an account that is not there or not activated, after the same work.
+  /// `code` is called only for an account with a second factor.
   tl::expected<std::string, refusal> log_in(const std::string& account, std::string_view password,
-                                            int64_t lifetime_ms = 0);
+                                            int64_t lifetime_ms = 0, const code_source& code = {});
 
   /// What the holder of a token may do now.
   tl::expected<Grant, refusal> authenticate(std::string_view token);
@@ -130,14 +138,19 @@ public:
   /// How long the last password would have had to wait, in milliseconds; 0 for not at all.
   int64_t wait_ms() const noexcept { return wait_ms_; }
 
-private:
+  /// Derives the proof of a password, without checking it.
   tl::expected<std::string, refusal> prove(const std::string& account, std::string_view password);
 
+  /// The client for messages that carry such a proof.
+  actors::client& client() const noexcept { return client_; }
+
+private:
   actors::client& client_;
   std::optional<key_signer> own_;
   credential_signer& signer_;
   password_cost cost_;
   int64_t wait_ms_ = 0;
+  bool needs_code_ = false;
 };
 
 } // namespace touchline::nodes

@@ -133,4 +133,8 @@ tl::expected<std::string, std::string> read_new_password(const std::string& prom
   return again;
 }
 
+std::string read_sign_in_code() {
+  return read_password("Authenticator or recovery code: ").value_or("");
+}
+
 } // namespace touchline::nodes

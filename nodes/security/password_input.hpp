@@ -18,4 +18,7 @@ tl::expected<std::string, std::string> read_password(const std::string& prompt);
 /// Reads a password that is to be set: on a terminal twice, as nobody sees what is typed.
 tl::expected<std::string, std::string> read_new_password(const std::string& prompt);
 
+/// Reads a code for the second sign-in factor like a password. Empty if there is none.
+std::string read_sign_in_code();
+
 } // namespace touchline::nodes

@@ -9,6 +9,7 @@
 #include "nodes/access/query_client.hpp"
 #include "nodes/reports/record_source.hpp"
 #include "nodes/security/authentication.hpp"
+#include "nodes/security/password_input.hpp"
 #include "nodes/shell/gateway_names.hpp"
 #include "nodes/shell/shell_extension.hpp"
 #include "nodes/shell/terminal.hpp"
@@ -109,7 +110,7 @@ session::session(const nodes::common_options& common, const session_options& opt
 
 tl::expected<void, std::string> session::log_in(const std::string& account,
                                                 const std::string& password) {
-  return be(questions_->log_in(account, password));
+  return be(questions_->log_in(account, password, nodes::read_sign_in_code));
 }
 
 tl::expected<void, std::string> session::use_token(const std::string& token) {

@@ -56,6 +56,8 @@ public:
           ->allow_extra_args(false);
       };
       add_list("--team", "teams", "Key of a team that the account manages (repeatable)");
+      add_list("--duty", "duties",
+               "A committee role: treasurer or secretary:COMPETITION (repeatable)");
       add_list("--sponsor", "sponsors",
                "Key of a sponsor that the account represents (repeatable)");
     }

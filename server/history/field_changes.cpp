@@ -7,6 +7,7 @@
 #include "messages/league/competitions/cup_values.hpp"
 #include "messages/league/matches/grounds.hpp"
 #include "messages/league/matches/match_desk.hpp"
+#include "messages/league/privacy/committee.hpp"
 #include "server/history/field_labels.hpp"
 
 #include <google/protobuf/text_format.h>
@@ -31,6 +32,13 @@ phrase steps_text(const YellowCardSteps& steps) {
                            {{"matches", x.matches()}, {"cards", x.cards()}}));
   return items.empty() ? phrase{}
                        : phrase("history.yellow-card-steps", "{steps}", {{"steps", items}});
+}
+
+phrase duty_text(const std::string& duty) {
+  if (!duty.starts_with(secretary_duty_prefix))
+    return phrase("history.duty-treasurer", "Treasurer");
+  return phrase("history.duty-secretary", "Secretary for {competition, division}",
+                {{"competition", duty.substr(secretary_duty_prefix.size())}});
 }
 
 /// `index` is -1 for a field that is not repeated. Nothing for a value without a short text.
@@ -61,6 +69,8 @@ std::optional<phrase> item_text(const history_fact& fact, const proto_message& v
     const auto text = index < 0 ? access.GetString(value, &field)
                                 : access.GetRepeatedString(value, &field, index);
     const auto& name = field.name();
+    if (name == "duties")
+      return duty_text(text);
     if (name == "dates")
       return spoken_date(text);
     const auto is_team

@@ -48,7 +48,8 @@ void set_obstacle(const phrase& why, HistoryEntry& out) {
 
 tl::expected<LeagueHistory, refusal> read_league_history(history_reader& reader,
                                                          const League& league,
-                                                         const HistoryRequest& request) {
+                                                         const HistoryRequest& request,
+                                                         const history_scope& scope) {
   if (auto wrong = check_key(field_names::season_key, request.season()))
     return refuse(INVALID_ARGUMENT, *wrong);
   if (request.limit() > max_league_history_entries)
@@ -95,7 +96,9 @@ tl::expected<LeagueHistory, refusal> read_league_history(history_reader& reader,
                   phrase("history.no-division", "This league has no division \"{division}\".",
                          {{"division", excerpt(only)}}));
   query.is_wanted_group = [&](const entry_group& group) {
-    return group.is_listed && (kinds->empty() || kinds->contains(group.kind))
+    const auto is_in_scope = [&](const std::string& key) { return scope(group.kind, key); };
+    return group.is_listed && (!scope || std::ranges::any_of(group.leagues, is_in_scope))
+           && (kinds->empty() || kinds->contains(group.kind))
            && (only.empty() || std::ranges::count(group.leagues, only, present_key) > 0);
   };
   const auto page = reader.read(query);

@@ -9,6 +9,8 @@
 #include <tl/expected.hpp>
 
 #include <cstddef>
+#include <functional>
+#include <string>
 
 namespace touchline::nodes {
 
@@ -16,10 +18,14 @@ namespace touchline::nodes {
 inline constexpr std::size_t max_league_history_entries = 200;
 inline constexpr std::size_t usual_league_history_entries = 100;
 
+/// Limits a history to some kinds of entry in some competitions. Empty for no limit.
+using history_scope = std::function<bool(HistoryEntry::Kind, const std::string& competition)>;
+
 /// One page. Matches, decisions and the calendar are those of the request's season. Teams, players,
 /// money, accounts and settings belong to no season, and all of their changes are listed.
 tl::expected<LeagueHistory, refusal> read_league_history(history_reader& reader,
                                                          const League& league,
-                                                         const HistoryRequest& request);
+                                                         const HistoryRequest& request,
+                                                         const history_scope& scope = {});
 
 } // namespace touchline::nodes

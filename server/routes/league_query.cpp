@@ -3,6 +3,7 @@
 #include "messages/league/administration/division_history.hpp"
 #include "messages/league/administration/leagues.hpp"
 #include "messages/league/field_names.hpp"
+#include "messages/league/privacy/committee.hpp"
 #include "messages/league/privacy/query_subject.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/permissions.hpp"
@@ -22,7 +23,9 @@ std::optional<refusal> league_query::check_whole_league() const {
   nodes::optional_reads reads{access};
   const auto own = reads.of_league<League, PyramidDescribe>(
     subject_of(*x.where.found->info, *x.message).pyramid);
-  if (own.joined_to().empty() || sees_all(who, own.joined_to()))
+  // The query's permissions have already decided which committee role may send it.
+  if (own.joined_to().empty() || keeps_accounts(who, own.joined_to())
+      || is_secretary_in(who, own.joined_to()))
     return reads.failure();
   return refusal{FORBIDDEN, for_administrators_only()};
 }

@@ -92,7 +92,8 @@ tl::expected<std::set<scheduling::index>, refusal> named_matches(
 
 tl::expected<scheduling::open_matches, refusal> open_matches_of(
   const planned_league& planned, const RearrangeRequest& asked,
-  const std::set<match_address>& changed, scheduling::date today) {
+  const std::set<match_address>& changed, scheduling::date today,
+  const std::set<std::string>& fixed) {
   const auto named = named_matches(planned, asked, changed);
   if (!named)
     return tl::unexpected{named.error()};
@@ -108,7 +109,8 @@ tl::expected<scheduling::open_matches, refusal> open_matches_of(
       out.placed.push_back(number);
     else if (named->contains(number))
       own.push_back(open_match_of(planned, number, true));
-    else if (!can_be_rearranged(entry.list(), x) || is_replay || tournament_of(entry.list()))
+    else if (!can_be_rearranged(entry.list(), x) || is_replay || tournament_of(entry.list())
+             || fixed.contains(entry.division().league()))
       continue;
     else if (wants_all || !entry.division().cup())
       (wants_all ? own : out.yielding).push_back(open_match_of(planned, number, false));
@@ -226,7 +228,8 @@ void add_rearrangement_problems(const planned_league& planned,
 tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
                                                         const RearrangeRequest& asked,
                                                         scheduling::date today,
-                                                        const intended_changes& intended) {
+                                                        const intended_changes& intended,
+                                                        const std::set<std::string>& fixed) {
   const auto start
     = asked.start().empty() ? today + std::chrono::days{1} : plan_date(asked.start());
   if (!start)
@@ -254,7 +257,7 @@ tl::expected<Rearrangement, refusal> rearrange_schedule(LeagueSeason season,
   }
   const auto changed = put_intended(asked, intended, season);
   const planned_league planned{season};
-  const auto open = open_matches_of(planned, asked, changed, today);
+  const auto open = open_matches_of(planned, asked, changed, today, fixed);
   if (!open)
     return tl::unexpected{open.error()};
   const auto found

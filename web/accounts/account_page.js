@@ -39,7 +39,7 @@ export function AccountPage({ entered }) {
     { class: 'narrow' },
     heading(words.title),
     accountCard(
-      office?.me() && p({}, office.texts.roles[office.me().role]),
+      office?.me() && p({}, office.roleNames(office.me())),
       office?.me()?.role === 'OPERATOR' && p({}, a({ href: '#/office/leagues' }, words.leagues)),
       runsCluster(office) && p({}, a({ href: '#/cluster' }, words.machines))
     ),
@@ -49,6 +49,7 @@ export function AccountPage({ entered }) {
         h2({}, words.another),
         el(office.PasswordForm, { key: now.account, account: now.account, entered: redraw })
       ),
+    office && el(office.SecondFactorCard, { key: 'factor of ' + now.account, account: now.account }),
     office && el(office.MailForm, { key: 'mail of ' + now.account, account: now.account }),
     office && el(office.OwnAccountDeletion, {}),
     el(InstallHint, {})

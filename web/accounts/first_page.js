@@ -3,7 +3,8 @@ import { div, el, input, p } from '../components/elements.js';
 import { isInstalled } from '../components/account.js';
 import { postSecret, signIn } from '../components/credentials.js';
 import { heading } from '../components/pieces.js';
-import { fewestLetters, field, makeFirst, passwordField, SecretForm } from '../components/secret_form.js';
+import { codeField, fewestLetters, field, makeFirst, passwordField, SecretForm } from '../components/secret_form.js';
+import { me } from '../signed_in/catalogue.js';
 import { texts } from '../signed_in/texts/office.js';
 
 const newPassword = () => passwordField(texts.first.password, texts.first.passwordHelp(fewestLetters));
@@ -71,13 +72,13 @@ export function InvitationPage({ code, entered }) {
 
 /** A new password in the place of the old one; the account stays signed in here. */
 export function PasswordForm({ account, entered }) {
-  const send = async ({ old, password }) => {
+  const send = async ({ old, password, second }) => {
     await postSecret(
       `/v1/accounts/${encodeURIComponent(account)}/password`,
       { password: old.value, new_password: password.value },
       'PUT'
     );
-    await signIn(account, password.value);
+    await signIn(account, password.value, undefined, second?.value);
   };
   return el(
     SecretForm,
@@ -87,6 +88,7 @@ export function PasswordForm({ account, entered }) {
       autocomplete: 'current-password',
       maxlength: 1024
     }),
-    newPassword()
+    newPassword(),
+    me()?.second_factor && codeField()
   );
 }

@@ -127,17 +127,28 @@ export const newLink = account =>
     label: account
   });
 
+/** @param {string} account */
+export const resetSecondFactor = account =>
+  sendAboutAccounts({ method: 'DELETE', path: `${accountPath(account)}/second-factor`, label: account });
+
 /** @param {Person} person */
 export async function handOver(account, person) {
-  const updated = await updatePerson(account, person);
-  return updated.ok ? newLink(account) : updated;
+  let updated = await updatePerson(account, person);
+  // A club's next official does not inherit a seat on the league's committee.
+  if (updated.ok && updated.body.role === 'TEAM_OWNER' && updated.body.duties?.length > 0)
+    updated = await sendAboutAccounts({ method: 'PATCH', path: accountPath(account), body: { without_duties: true }, label: account });
+  const invited = updated.ok ? await newLink(account) : updated;
+  if (!invited.ok || !invited.body.second_factor) return invited;
+  // The successor does not have the former holder's authenticator app.
+  const reset = await resetSecondFactor(account);
+  return reset.ok ? invited : reset;
 }
 
 /**
  * Creates an account with a new user name.
  * @param {string} pyramid
  * @param {Person} person
- * @param {{role: string, teams?: string[]}} rights
+ * @param {{role: string, teams?: string[], duties?: string[]}} rights
  * @param {Api.AccountDetails[]} accounts Those that exist.
  */
 export async function createAccount(pyramid, person, rights, accounts) {

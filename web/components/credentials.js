@@ -26,19 +26,23 @@ export async function postSecret(path, body, method = 'POST') {
     body: JSON.stringify(body)
   });
   const answer = await bodyOf(reply);
-  if (!reply.ok) throw new Error(answer.detail, { cause: reply.status });
+  if (!reply.ok)
+    throw Object.assign(new Error(answer.detail, { cause: reply.status }), {
+      needsCode: reply.status === 401 && answer.field === 'code'
+    });
   return answer;
 }
 
 /**
- * Gets a token for a password. Throws an Error with a sentence.
+ * Gets a token for a password. Throws an Error with a sentence. If a second factor is missing or
+ * incorrect, the error has `needsCode`, and `withCode(code)` tries again.
  * @param {string} user An email address or a user name.
  * @returns {Promise<{account: string, name: string}[]>} Empty once signed in. Otherwise the password
  *   fits these accounts, and the person must choose one.
  */
-export async function signIn(user, password, stays = holder()?.account === user && holder().stays) {
+export async function signIn(user, password, stays = holder()?.account === user && holder().stays, code = '') {
   const forHours = async hours => {
-    const body = { password, lifetime_ms: hours * hour };
+    const body = { password, lifetime_ms: hours * hour, ...(code && { code }) };
     try {
       return await postSecret('/v1/tokens', { user, ...body });
     } catch (/** @type {any} */ why) {
@@ -50,6 +54,7 @@ export async function signIn(user, password, stays = holder()?.account === user 
   const answer = await forHours(stays ? 30 * 24 : 12).catch(why => {
     // Such a node may also grant no more than an hour.
     if (why.cause === 422) return forHours(1);
+    if (why.needsCode) why.withCode = typed => signIn(user, password, stays, typed);
     throw why;
   });
   if (answer.token) keep(answer.account, answer.token, answer.id, stays);

@@ -4,6 +4,7 @@ import { button, Component, form, input, label, p, span } from './elements.js';
 import { keep } from './account.js';
 import { postSecret, signIn } from './credentials.js';
 import { clear } from './data.js';
+import { texts } from './language.js';
 
 export const fewestLetters = 8;
 
@@ -29,14 +30,28 @@ export const passwordField = (words, help) =>
     help
   );
 
+/** The field `second`, for the code of a second sign-in factor. */
+export const codeField = (more = {}) =>
+  field('second', texts.account.code, {
+    autocomplete: 'one-time-code',
+    autocapitalize: 'none',
+    spellcheck: false,
+    ...more
+  });
+
+/** As a field's `ref`, moves the focus to it when it appears. */
+export const takeFocus = element => void queueMicrotask(() => element?.focus());
+
 /**
  * A form that sends secrets, and says why they were not taken. `send` gets its fields. `words` has
- * `submit`, `busy`, `done` and `notReached`.
+ * `submit`, `busy`, `done` and `notReached`. If `send` ends with a sign-in that needs a second factor,
+ * the form asks for the code and repeats only the sign-in.
  */
 export class SecretForm extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { busy: false, wrong: '', isDone: false };
+    /** @type {{busy: boolean, wrong: string, isDone: boolean, withCode: ((code: string) => any) | null}} */
+    this.state = { busy: false, wrong: '', isDone: false, withCode: null };
   }
 
   async submit(event) {
@@ -44,23 +59,25 @@ export class SecretForm extends Component {
     const whole = event.currentTarget;
     this.setState({ busy: true, wrong: '', isDone: false });
     try {
-      await this.props.send(whole.elements);
+      const { withCode } = this.state;
+      await (withCode ? withCode(whole.elements.second.value) : this.props.send(whole.elements));
       whole.reset();
-      this.setState({ busy: false, isDone: true });
+      this.setState({ busy: false, isDone: true, withCode: null });
       clear();
       this.props.entered();
     } catch (/** @type {any} */ why) {
       this.setState({
         busy: false,
+        withCode: why.withCode ?? this.state.withCode,
         wrong: why instanceof TypeError ? this.props.words.notReached : why.message
       });
     }
   }
 
-  render({ children, words }, { busy, wrong, isDone }) {
+  render({ children, words }, { busy, wrong, isDone, withCode }) {
     return form(
       { class: 'stack', onSubmit: event => this.submit(event) },
-      children,
+      withCode ? codeField({ ref: takeFocus }) : children,
       problem(wrong),
       isDone && p({ role: 'status' }, words.done),
       button({ class: 'button main', type: 'submit', disabled: busy }, busy ? words.busy : words.submit)

@@ -6,7 +6,7 @@ import { action, problem, row, rowList } from './controls.js';
 import { clear } from './data.js';
 import { texts } from './language.js';
 import { heading } from './pieces.js';
-import { field } from './secret_form.js';
+import { codeField, field, takeFocus } from './secret_form.js';
 
 /** The field `account`, for an email address or a user name. */
 export const userField = () =>
@@ -46,17 +46,18 @@ function tokenForm(help, done) {
 export class SignInPage extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { busy: false, wrong: '', choices: [] };
+    this.state = { busy: false, wrong: '', choices: [], codeFor: '' };
   }
 
   /** @param {any} fields Of the form. @param {string} user */
   async enter(fields, user) {
     this.setState({ busy: true, wrong: '' });
     try {
-      const choices = await signIn(user, fields.password.value, fields.stays.checked);
+      const choices = await signIn(user, fields.password.value, fields.stays.checked, fields.second?.value);
       this.setState({ busy: false, choices });
       if (!choices.length) this.done();
     } catch (/** @type {any} */ why) {
+      if (why.needsCode) this.setState({ codeFor: user, choices: [] });
       this.setState({ busy: false, wrong: why instanceof TypeError ? texts.notReached : why.message });
     }
   }
@@ -79,14 +80,15 @@ export class SignInPage extends Component {
     return div({ role: 'status' }, h2({}, words.choose), rowList(this.state.choices, choice));
   }
 
-  render({ children, tokenHelp }, { busy, wrong, choices }) {
+  render({ children, tokenHelp }, { busy, wrong, choices, codeFor }) {
     const words = texts.account;
     const onSubmit = event => {
       event.preventDefault();
       const fields = event.currentTarget.elements;
-      this.enter(fields, fields.account.value);
+      this.enter(fields, codeFor || fields.account.value);
     };
-    const onInput = event => event.target.name !== 'stays' && this.setState({ choices: [] });
+    const onInput = event =>
+      !['stays', 'second'].includes(event.target.name) && this.setState({ choices: [], codeFor: '' });
     const password = { type: 'password', maxlength: 1024, autocomplete: 'current-password' };
     return div(
       { class: 'narrow' },
@@ -97,6 +99,7 @@ export class SignInPage extends Component {
           { class: 'stack', onSubmit, onInput },
           userField(),
           field('password', words.password, password),
+          codeFor && codeField({ ref: takeFocus }),
           label(
             { class: 'check' },
             input({ name: 'stays', type: 'checkbox', defaultChecked: isInstalled() }),

@@ -42,6 +42,7 @@ export const common = {
     choose: 'Choose an account',
     signInAs: name => `Sign in as ${name}`,
     password: 'Password',
+    code: 'Authenticator or recovery code',
     busy: 'Signing in…',
     withToken: 'Advanced: use an access token',
     ofToken: 'a token holder',

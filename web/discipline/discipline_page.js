@@ -14,9 +14,10 @@ import { AwardForm, FineForm, PointsForm, SuspensionForm } from './discipline_fo
 import { openAfterSave } from '../signed_in/forms.js';
 import { HistoryEntry, readHistory } from '../history/history_entry.js';
 import { line, matchesOf, outcomeOf, titleOf } from '../fixtures/league_matches.js';
-import { competitionsOf, readLeagueSeason } from '../signed_in/league_season.js';
+import { readLeagueSeason } from '../signed_in/league_season.js';
 import { MergerForm, WithdrawalForm } from './leaving_forms.js';
 import { texts } from './texts/discipline.js';
+import { administers, managedCompetitions } from '../signed_in/committee.js';
 
 /** @import { DivisionView } from '../signed_in/league_season.js' */
 
@@ -29,6 +30,8 @@ const forms = {
   withdrawal: WithdrawalForm,
   merger: MergerForm
 };
+
+const secretaryForms = ['points', 'award', 'suspension'];
 
 /**
  * @param {DivisionView} division
@@ -205,7 +208,7 @@ export class DisciplinePage extends Component {
     const season = readLeagueSeason(where);
     const missing = instead(season, texts.theLeague);
     if (missing) return div({ class: 'middle' }, heading(texts.title), missing);
-    const divisions = competitionsOf(season.data).filter(x => x.isCup || x.fixtures.length > 0);
+    const divisions = managedCompetitions(season.data).filter(x => x.isCup || x.fixtures.length > 0);
     return div(
       { class: 'middle' },
       heading(texts.title),
@@ -225,7 +228,9 @@ export class DisciplinePage extends Component {
           )
         : div(
             { class: 'discipline-actions' },
-            ...Object.keys(forms).map(x => action(texts[x].open, () => this.open(x)))
+            ...(administers(where) ? Object.keys(forms) : secretaryForms).map(x =>
+              action(texts[x].open, () => this.open(x))
+            )
           ),
       this.inForce(divisions)
     );

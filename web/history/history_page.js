@@ -11,6 +11,7 @@ import { grouped } from '../fixtures/league_matches.js';
 import { readLeagueSeason } from '../signed_in/league_season.js';
 import { texts } from './texts/history.js';
 import { texts as shared } from '../signed_in/texts/shared.js';
+import { managesMatches } from '../signed_in/committee.js';
 
 /**
  * @param {Api.HistoryEntry[]} entries
@@ -53,7 +54,7 @@ export class HistoryPage extends Component {
   render({ where }, { league = '' }) {
     const season = readLeagueSeason(where);
     const { divisions = [], cups = [] } = season.data?.league ?? {};
-    const names = new Map([...divisions, ...cups].map(x => [x.league, x.name]));
+    const names = new Map([...divisions, ...cups].filter(managesMatches).map(x => [x.league, x.name]));
     return div(
       { class: 'middle' },
       heading(texts.title),

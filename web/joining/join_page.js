@@ -12,6 +12,7 @@ import { readLeagueSeason } from '../signed_in/league_season.js';
 import { joinedPath, JoinForm, nameOf, namesOf } from './join_form.js';
 import { PublicSwitch } from './public_switch.js';
 import { texts } from './texts/joining.js';
+import { codeField, takeFocus } from '../components/secret_form.js';
 
 /** @import { Candidate } from './join_form.js' */
 
@@ -45,10 +46,11 @@ async function fetchEntries(pyramid, token) {
 }
 
 /** Signs in as the other league's administrator, beside the present account. Gives an outcome. */
-async function findCandidate(account, password, own) {
+async function findCandidate(account, { password, code }, own) {
   try {
     const { token } = await postSecret(`${accountPath(account)}/tokens`, {
       password,
+      ...(code && { code }),
       lifetime_ms: secondTokenMs
     });
     const leagues = await fetchEntries(pyramidOfAccount(account), token);
@@ -57,8 +59,8 @@ async function findCandidate(account, password, own) {
       ok: Boolean(found),
       body: found ? { ...found, token } : { detail: texts.noOtherLeague }
     };
-  } catch (error) {
-    return { ok: false, body: { detail: failureText(error) } };
+  } catch (/** @type {any} */ error) {
+    return { ok: false, needsCode: error.needsCode, body: { detail: failureText(error) } };
   }
 }
 
@@ -66,14 +68,21 @@ async function findCandidate(account, password, own) {
 class SecondSignIn extends Component {
   constructor(properties) {
     super(properties);
-    this.state = { account: '', password: '' };
+    this.state = { account: '', password: '', code: '', needsCode: false };
   }
 
-  render({ pyramid, done }, { account, password }) {
+  async signIn() {
+    const { account, password, code } = this.state;
+    const outcome = await findCandidate(account.trim().toLowerCase(), { password, code }, this.props.pyramid);
+    if (outcome.needsCode) this.setState({ needsCode: true });
+    return outcome;
+  }
+
+  render({ done }, { account, password, needsCode }) {
     return el(
       Form,
       {
-        save: () => findCandidate(account.trim().toLowerCase(), password, pyramid),
+        save: () => this.signIn(),
         done,
         submit: texts.next
       },
@@ -96,7 +105,13 @@ class SecondSignIn extends Component {
         required: true,
         autocomplete: 'off',
         change: value => this.setState({ password: value })
-      })
+      }),
+      needsCode &&
+        codeField({
+          ref: takeFocus,
+          required: false,
+          onInput: event => this.setState({ code: event.currentTarget.value })
+        })
     );
   }
 }

@@ -70,6 +70,8 @@ function entriesOf(scope) {
   const adapted = all => (hasBracket ? all.map(x => inCup(x, cup || null)) : all);
   const own = office?.ownEntries(pyramid) ?? [];
   if (isAdmin) return adapted(office.adminEntries(own[0]));
+  const committee = office?.committeeEntries(pyramid, own[0]) ?? [];
+  if (competition && committee.length > 0) return adapted(committee);
   if (!competition) return own.slice(0, 1);
   const followed = own.length === 0 && followedTeam();
   const hasResults = !hidesResults(competition);
@@ -96,7 +98,7 @@ function entriesOf(scope) {
  */
 function currentPage({ where, office, isAdmin, pyramid }, entries, isBar) {
   if (where.area !== 'league') return where.area === 'notices' ? 'home' : where.area;
-  if (isAdmin) return office.adminEntryOf(where.page, entries, isBar);
+  if (isAdmin || office?.committeePages(pyramid).length) return office.adminEntryOf(where.page, entries, isBar);
   const own = where.page === 'team' && isFollowed({ pyramid, team: where.rest[0] }) ? 'myTeam' : where.page;
   return entries.some(x => x.page === own) ? own : parents[where.page];
 }

@@ -44,7 +44,7 @@ export function rolesIn(pyramid) {
   const referees = appointments.some(
     x => !isOfficial(who, pyramid) || isOpen(x.match) || needsMatchReport(x) || awaitsLeague(x)
   );
-  return { hasClub, referees, awaitsAppointment: !referees && who.role === 'VIEWER', due };
+  return { hasClub, referees, awaitsAppointment: !referees && who.role === 'VIEWER' && !who.duties?.length, due };
 }
 
 /** @param {string} pyramid */

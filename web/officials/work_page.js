@@ -3,9 +3,10 @@ import { to, toLeague } from '../shared/route.js';
 import { firstCompetition, usualLeague } from '../shared/start.js';
 import { isOfficial, me } from '../signed_in/catalogue.js';
 import { ownLeague, rolesIn } from './roles.js';
+import { committeePages, managesMatches } from '../signed_in/committee.js';
 
 /** @param {Api.LeagueEntry[]} entries */
-const managedOf = entries => entries.filter(x => isOfficial(me(), x.league));
+const managedOf = entries => entries.filter(x => isOfficial(me(), x.league) || committeePages(x.league).length > 0);
 
 /**
  * The league that they run; '' for none.
@@ -25,7 +26,8 @@ export function workPage(entries) {
   if (!roles) return undefined;
   if (roles.hasClub || roles.referees) return to('due');
   const managed = managedOf(entries);
-  const first = firstCompetition(managed, usualLeague(managed));
-  if (first) return toLeague(first, 'weekend');
+  const league = usualLeague(managed);
+  const first = firstCompetition(managed.filter(managesMatches), league) ?? firstCompetition(managed, league);
+  if (first) return toLeague(first, committeePages(first.league)[0] ?? 'weekend');
   return !managed.length && isOfficial(me()) ? '#/office/new' : '';
 }

@@ -7,6 +7,7 @@ import { begin, read, startReading } from '../components/data.js';
 import { accountIcon, Banner, Guard, oncePerFrame } from '../components/frame.js';
 import { texts } from '../components/language.js';
 import { heading, icon, instead } from '../components/pieces.js';
+import { SecondFactorCard } from '../components/second_factor.js';
 import { SignInPage } from '../components/sign_in.js';
 import { ClusterPage } from './cluster_pages.js';
 import { EventsPage } from './events_page.js';
@@ -38,7 +39,13 @@ function SignedOut({ area, rest }) {
 function Page() {
   const [area, ...rest] = currentAddress().names;
   if (!holder()) return el(SignedOut, { area, rest });
-  if (area === 'account') return div({ class: 'narrow' }, heading(texts.account.title), accountCard());
+  if (area === 'account')
+    return div(
+      { class: 'narrow' },
+      heading(texts.account.title),
+      accountCard(),
+      el(SecondFactorCard, { account: holder().account })
+    );
   const [page = 'overview', ...more] = area === 'cluster' ? rest : [];
   return el(ClusterPage, {
     where: { page, rest: more },

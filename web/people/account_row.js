@@ -14,17 +14,21 @@ import {
   accountPath,
   handOver,
   newLink,
+  resetSecondFactor,
   sendAboutAccounts,
   setOfficial,
   updatePerson
 } from '../accounts/invitations.js';
+import { texts as factor } from '../components/texts/factor.js';
+import { texts as committee } from '../signed_in/texts/committee.js';
+import { DutiesForm } from './duty_fields.js';
 import { texts } from './texts/people.js';
 
 /**
  * Properties: those of `Form`, but `save` gets a Person. Optional: `person` to start from,
- * `nameLabel`, `isNameOptional`.
+ * `nameLabel`, `isNameOptional`. Its children are further fields.
  * @extends {Component<{save: Function, done: Function, cancel: Function, submit?: string, nameLabel?: string,
- *   isNameOptional?: boolean, person?: Api.AccountDetails}>}
+ *   isNameOptional?: boolean, person?: Api.AccountDetails, children?: any}>}
  */
 export class PersonForm extends Component {
   constructor(properties) {
@@ -33,7 +37,7 @@ export class PersonForm extends Component {
   }
 
   /** @param {this['props']} properties */
-  render({ save, done, cancel, submit, nameLabel = texts.name, isNameOptional }, { name, contact }) {
+  render({ save, done, cancel, submit, nameLabel = texts.name, isNameOptional, children }, { name, contact }) {
     return el(
       Form,
       { save: () => save({ name: name.trim(), contact: contact.trim() }), done, cancel, submit },
@@ -56,7 +60,8 @@ export class PersonForm extends Component {
         autocomplete: 'off',
         change: value => this.setState({ contact: value }),
         note: note(office.audience.people)
-      })
+      }),
+      children
     );
   }
 }
@@ -118,12 +123,18 @@ export class AccountRow extends Component {
           },
           texts.rights
         ),
+      ['VIEWER', 'TEAM_OWNER'].includes(account.role) &&
+        pyramidOfAccount(key) &&
+        action(committee.change, () => this.setState({ open: 'duties' }), 'small'),
+      account.second_factor &&
+        action(factor.reset, () => confirm(factor.confirmReset(name)) && this.run(resetSecondFactor(key)), 'small'),
       action(
         account.suspended ? texts.restore : texts.suspend,
         command('PATCH', path, { suspended: !account.suspended }),
         'small'
       ),
-      account.locks.length > 0 && action(texts.unlock, command('DELETE', path + '/locks'), 'small'),
+      (account.locks.length > 0 || account.second_factor?.failures > 0) &&
+        action(texts.unlock, command('DELETE', path + '/locks'), 'small'),
       canBeDeleted(account) && action(office.deleteAccount.open, () => this.setState({ open: 'delete' }), 'small')
     );
   }
@@ -143,7 +154,10 @@ export class AccountRow extends Component {
           strong({}, name),
           ' ',
           stateTag(account),
-          p({ class: 'quiet' }, [remark, key, account.contact].filter(Boolean).join(' · '))
+          p(
+            { class: 'quiet' },
+            [remark, key, account.contact, account.second_factor && factor.title].filter(Boolean).join(' · ')
+          )
         ),
         action(texts.manage, manage, 'small', {
           'aria-label': texts.manageAccount(name),
@@ -166,6 +180,7 @@ export class AccountRow extends Component {
             save: x => handOver(key, x)
           })
         ),
+      open === 'duties' && panel(el(DutiesForm, { ...form, where, account })),
       open === 'delete' &&
         panel(
           el(

@@ -9,6 +9,7 @@ import { nextStep } from '../shared/next_step.js';
 import { go, toLeague } from '../shared/route.js';
 import { AccountRow, linkPanel, PersonForm } from './account_row.js';
 import { ClubOfficials, officialsOf } from './club_officials.js';
+import { CommitteeCard } from './committee_card.js';
 import { Duplicates } from './duplicates.js';
 import { clubsOf, createAccount, isReadingLink, isUnclaimed, tenantsOf } from '../accounts/invitations.js';
 import { competitionsByTeam, readLeagueSeason } from '../signed_in/league_season.js';
@@ -45,7 +46,7 @@ class RoleCard extends Component {
       help && p({ class: 'quiet' }, help),
       accountList(
         where,
-        accounts.filter(x => x.role === role && !isReadingLink(x))
+        accounts.filter(x => x.role === role && !isReadingLink(x) && !x.duties?.length)
       ),
       link && linkPanel(link, () => this.setState({ link: null })),
       isOpen
@@ -117,6 +118,7 @@ function officialsTab(where, season, { accounts, next }) {
       title: texts.administrators,
       invite: texts.inviteAdministrator
     }),
+    el(CommitteeCard, { where, pyramid, accounts }),
     otherAccounts(where, accounts, listed),
     next && hint(texts.notAll(accounts.length)),
     details(

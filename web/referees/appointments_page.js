@@ -18,6 +18,7 @@ import { RefereeField } from './referee_choice.js';
 import { RefereeList } from './referee_list.js';
 import { suggestReferees } from './referee_plan.js';
 import { texts } from './texts/referees.js';
+import { administers, managesMatches } from '../signed_in/committee.js';
 
 /** @import { Matchday } from './matchday.js' */
 
@@ -110,7 +111,7 @@ class MatchdayForm extends Component {
     const unfilled = open.filter(x => !choices.get(x.key)).length;
     const covered = open.length - unfilled;
     const hasReferees = matchday.referees.some(x => x.isRegular);
-    const invite = linkButton(texts.invite, toLeague(where, 'people', 'referees'), 'main');
+    const invite = administers(where) && linkButton(texts.invite, toLeague(where, 'people', 'referees'), 'main');
     return div(
       unsaved(changed.length > 0),
       !hasReferees && empty(texts.noReferees, texts.noRefereesHelp, invite),
@@ -171,7 +172,9 @@ function content(where) {
   const season = source.data;
   if (!season) return instead(source, texts.theMatchday);
   const all = matchesOf(competitionsOf(season));
-  const dates = [...new Set(all.filter(x => isScheduled(x.match)).map(x => x.match.date))].sort();
+  const dates = [
+    ...new Set(all.filter(x => isScheduled(x.match) && managesMatches(x.division.where)).map(x => x.match.date))
+  ].sort();
   const date = dates.find(x => x >= (where.rest[0] ?? today())) ?? dates.at(-1);
   if (!date)
     return empty(texts.noMatches, texts.noMatchesHelp, linkButton(texts.toFixtures, toLeague(where, 'schedule')));

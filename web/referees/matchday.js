@@ -10,6 +10,7 @@ import { actsFor, clubsOf, isReadingLink, isUnclaimed, tenantsOf } from '../acco
 import { matchKey, refereeOf, titleOf } from '../fixtures/league_matches.js';
 import { seasonPath, teamId } from '../signed_in/league_season.js';
 import { texts } from './texts/referees.js';
+import { isOnlyTreasurer, managesMatches } from '../signed_in/committee.js';
 
 /** @typedef {import('../fixtures/league_matches.js').LeagueMatch} LeagueMatch */
 /** @typedef {import('./referee_plan.js').PlanMatch & {item: LeagueMatch, ground: string}} MatchdayMatch */
@@ -22,7 +23,7 @@ import { texts } from './texts/referees.js';
  */
 
 /** Referees have accounts that can only read. */
-const isRefereeAccount = x => x.role === 'VIEWER';
+const isRefereeAccount = x => x.role === 'VIEWER' && !x.duties?.length;
 
 /**
  * The accounts that can be appointed, as `read` gives them.
@@ -33,7 +34,7 @@ function readCandidates(season) {
   const sources = tenantsOf(season.league).map(accountsOf);
   const data = sources
     .flatMap(x => x.data?.accounts ?? [])
-    .filter(x => !x.suspended && !isReadingLink(x) && !isUnclaimed(x));
+    .filter(x => !x.suspended && !isReadingLink(x) && !isUnclaimed(x) && !isOnlyTreasurer(x));
   return /** @type {any} */ (sources.find(x => !x.data)) ?? { data, problem: null };
 }
 
@@ -142,7 +143,7 @@ export function readMatchday(season, all, date, also) {
       key: item.key,
       item,
       ground: known?.ground ?? '',
-      isOpen: isScheduled(item.match),
+      isOpen: isScheduled(item.match) && managesMatches(item.division.where),
       overlaps: known?.overlaps.map(i => keys[i]) ?? [],
       declined: declinedBy(item),
       connected: officialsAt(item, pyramid, clubs)

@@ -10,6 +10,7 @@ import { competitionsOf } from '../signed_in/league_season.js';
 import { appointment, readMatchday, switchOnReferees } from './matchday.js';
 import { findingsOf, matchesToday } from './referee_plan.js';
 import { texts } from './texts/referees.js';
+import { administers } from '../signed_in/committee.js';
 
 /**
  * @typedef {object} RefereeFieldProperties
@@ -97,6 +98,7 @@ export function RefereeChoice({ season, item, done }) {
     { class: 'referee-choice' },
     el(RefereeField, { matchday, match, choices: matchday.saved, change, title: texts.label }),
     !matchday.referees.some(x => x.isRegular) &&
+      administers(where) &&
       a({ class: 'more', href: toLeague(where, 'people', 'referees') }, texts.invite)
   );
 }

@@ -7,6 +7,7 @@ import { mayDiscard } from '../signed_in/unsaved.js';
 import { toLeague } from '../shared/route.js';
 import { matchesToday } from './referee_plan.js';
 import { texts } from './texts/referees.js';
+import { administers } from '../signed_in/committee.js';
 
 /** @import { Matchday } from './matchday.js' */
 
@@ -33,10 +34,11 @@ export class RefereeList extends Component {
           title: [name, ' ', isUnavailable && badge(texts.unavailable, 'bad')],
           detail: texts.load(count, count + elsewhere)
         },
-        action(texts.editDates, toggle, 'small', {
-          'aria-label': texts.editDatesOf(name),
-          'aria-expanded': String(isOpen)
-        })
+        administers(this.props.where) &&
+          action(texts.editDates, toggle, 'small', {
+            'aria-label': texts.editDatesOf(name),
+            'aria-expanded': String(isOpen)
+          })
       ),
       isOpen && panel(el(UnavailableDates, { account, pyramid: season.league.pyramid }))
     );
@@ -52,7 +54,7 @@ export class RefereeList extends Component {
         x => this.refereeRow(x),
         x => x.account
       ),
-      buttonRow(linkButton(texts.invite, toLeague(where, 'people', 'referees')))
+      administers(where) && buttonRow(linkButton(texts.invite, toLeague(where, 'people', 'referees')))
     );
   }
 }

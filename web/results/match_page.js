@@ -215,7 +215,7 @@ export function MatchPage({ where }) {
     el(Summary, shown),
     office && el(office.RefereeOutcome, { where, number: match.number }),
     el(Ground, shown),
-    office?.isOfficial(office.me(), where.league) && el(MatchAdmin, { where, number: match.number }),
+    office?.managesMatches(where) && el(MatchAdmin, { where, number: match.number }),
     match.score && el(GoalsAndLineUps, shown),
     el(OtherMeetings, shown)
   );

@@ -17,7 +17,7 @@ import { drawTask } from './cup_tasks.js';
 import { readDuplicates } from '../people/duplicates.js';
 import { WeekImport } from '../imports/week_import.js';
 import { clashingKeys, grouped, matchesOf } from '../fixtures/league_matches.js';
-import { competitionsOf, readLeagueSeason } from '../signed_in/league_season.js';
+import { readLeagueSeason } from '../signed_in/league_season.js';
 import { linkedKey, RevealLinked } from './linked_match.js';
 import { MatchRow, typedLeague } from './match_row.js';
 import { appointedTo, usesReferees } from '../referees/matchday.js';
@@ -29,6 +29,7 @@ import { texts as personTexts } from '../people/texts/persons.js';
 import { texts as refereeTexts } from '../referees/texts/referees.js';
 import { closedNotice } from '../rollover/undo_offer.js';
 import { Ties } from '../rules/ties.js';
+import { administers, managedCompetitions, managesMatches } from '../signed_in/committee.js';
 
 /** @import { LeagueMatch } from '../fixtures/league_matches.js' */
 /** @import { DivisionView } from '../signed_in/league_season.js' */
@@ -70,6 +71,7 @@ function duplicatesTask(where) {
  */
 function Attention({ where, season, divisions, all, otherWeeks }) {
   const { attention } = texts;
+  const isAdmin = administers(where);
   const playing = divisions.filter(x => x.fixtures.length > 0);
   const cups = divisions.filter(x => x.isCup);
   const isOver = [...playing, ...cups].every(x => x.entry.list.complete) && !hasLaterSeason(where);
@@ -77,13 +79,14 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
   const isLate = x => isDue(x.match);
   const late = otherWeeks.flatMap(x => x.items).filter(isLate);
   const undated = all.filter(x => needsDate(x.match));
-  const clashes = season.clashes.filter(x => x.date >= today());
+  const clashes = season.clashes.filter(x => x.date >= today() && (isAdmin || x.matches.some(managesMatches)));
   const closed = playing.find(x => x.entry.list.next_season);
   const schedule = toLeague(where, 'schedule');
   const findDates = link(texts.rearrange.title, toLeague(where, 'schedule', 'rearrange'));
   const tasks = [
-    publishingTask(where, season),
-    isOver &&
+    isAdmin && publishingTask(where, season),
+    isAdmin &&
+      isOver &&
       task(
         'over',
         attention.seasonOver,
@@ -93,7 +96,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
     ...cups.map(drawTask),
     ...playing.flatMap(x => tasksOf(season, x, all)),
     appointmentTask(where, all),
-    duplicatesTask(where),
+    isAdmin && duplicatesTask(where),
     clashes.length > 0 &&
       task(
         'clashes',
@@ -120,8 +123,8 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
   ].filter(Boolean);
   return div(
     {},
-    closed && closedNotice(closed),
-    ...playing.filter(x => !x.isCup).map(x => el(Ties, { where: x.where, key: x.where.league })),
+    isAdmin && closed && closedNotice(closed),
+    ...playing.filter(x => isAdmin && !x.isCup).map(x => el(Ties, { where: x.where, key: x.where.league })),
     tasks.length > 0 &&
       section({ class: 'card tasks', 'aria-label': attention.title }, h2({}, attention.title), ul({}, ...tasks))
   );
@@ -186,7 +189,7 @@ class Matchday extends Component {
             season,
             kind: 'postpone',
             chosen: open,
-            closedDate: date,
+            closedDate: administers(where) ? date : undefined,
             close: () => this.setState({ isPostponing: false })
           })
         ),
@@ -237,14 +240,18 @@ export function WeekPage({ where }) {
   const absent = instead(source, texts.theMatches, 8);
   if (absent) return div({}, heading(words.title), absent);
   const season = source.data;
-  const divisions = competitionsOf(season);
+  const divisions = managedCompetitions(season);
   const all = matchesOf(divisions);
   const weeks = weeksOf(all);
   if (!weeks.length)
     return div(
       {},
       heading(words.title),
-      empty(texts.noFixtures, texts.noFixturesHelp, link(texts.toTeams, toLeague(where, 'teams'), 'main')),
+      empty(
+        texts.noFixtures,
+        texts.noFixturesHelp,
+        administers(where) && link(texts.toTeams, toLeague(where, 'teams'), 'main')
+      ),
       el(WeekImport, { where })
     );
   const now = currentWeek(weeks);

@@ -5,6 +5,7 @@ import { linkButton, notice } from '../components/pieces.js';
 import { divisionEntries } from '../shared/league_data.js';
 import { toLeague } from '../shared/route.js';
 import { divisionsOf, readLeagueSeason } from '../signed_in/league_season.js';
+import { administers } from '../signed_in/committee.js';
 import { texts } from './texts/rollover.js';
 
 /**
@@ -48,7 +49,7 @@ export const undoButton = (where, next, match) =>
 export function closedNotice({ where, entry }, match) {
   const next = entry.list?.next_season;
   if (!next) return null;
-  const button = undoButton(where, next, match);
+  const button = administers(where) && undoButton(where, next, match);
   const { closed, closedHelp, closedForGood } = texts.undo;
   return notice('warn', closed(where.season), button ? closedHelp(next) : closedForGood(next), button);
 }

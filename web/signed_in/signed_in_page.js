@@ -6,8 +6,9 @@ import { texts as frameTexts } from '../components/language.js';
 import { empty, heading, instead, linkButton, notice } from '../components/pieces.js';
 import { readLeague } from '../shared/league_data.js';
 import { readUsualLeagues } from '../shared/start.js';
-import { catalogue, isOfficial } from './catalogue.js';
+import { catalogue } from './catalogue.js';
 import { texts } from './texts/office.js';
+import { administers, mayOpen } from './committee.js';
 
 /** @param {{where: any, page: any, banner?: any, isForAdmins?: boolean}} properties */
 export function SignedInPage({ where, page, banner, isForAdmins }) {
@@ -23,9 +24,9 @@ export function SignedInPage({ where, page, banner, isForAdmins }) {
   if (!catalogue().size || !own.data) return only(instead(own.data ? read('/openapi.json') : own, words.theOffice, 8));
   // The list says which league a division has joined, and so who runs it.
   if (!leagues.data && !leagues.problem) return only(instead(leagues, words.theOffice, 8));
-  if (isForAdmins && !isOfficial(own.data, where.league))
+  if (isForAdmins && !mayOpen(where))
     return only(
       empty(texts.form.notAllowed, texts.form.askOfficial, linkButton(frameTexts.missing.another, '#/account'))
     );
-  return [banner && el(banner, { where }), el(page, { where })];
+  return [banner && administers(where) && el(banner, { where }), el(page, { where })];
 }

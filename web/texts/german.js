@@ -439,6 +439,7 @@ export const german = {
     choose: 'Wählen Sie ein Konto',
     signInAs: name => `Anmelden als ${name}`,
     password: 'Passwort',
+    code: 'Code aus der App oder Wiederherstellungscode',
     busy: 'Anmeldung läuft …',
     withToken: 'Erweitert: Zugriffstoken verwenden',
     ofToken: 'Inhaber eines Tokens',

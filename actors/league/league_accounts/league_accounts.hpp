@@ -22,7 +22,8 @@ struct league_accounts : identity {
                    AccountInvite, AccountUnlock, AccountActivate, AccountSetPassword,
                    AccountSetMail, AccountLosePassword, AccountChallenge, AccountGet, TokenIssue,
                    TokenRevoke, TokenCheck, InfoTeamCarried, InfoClubTeams, AccountDelete,
-                   EntityDelete, WebhookPaused, AccountSignUp>;
+                   EntityDelete, WebhookPaused, AccountAddFactor, AccountRemoveFactor,
+                   AccountResetFactor, AccountSignUp>;
 
   using identity::decide;
 

@@ -18,7 +18,7 @@ namespace {
 
 /// The players of a command that their teams have to vouch for.
 struct named_players {
-  /// Null for a registration.
+  /// Null for a registration, or a suspension that starts on a date.
   const Fixture* match = nullptr;
   std::map<std::string, std::vector<NamedPlayer>> by_team;
 
@@ -79,7 +79,18 @@ named_players new_players_in(const MatchDeskState& desk, const PlayerRegister& r
   return out;
 }
 
+/// Lifting a suspension needs no check, because the player may have left since.
+named_players new_players_in(const MatchDeskState& desk, const PlayerSuspend& suspension) {
+  const auto match = find_match(desk, suspension.number());
+  named_players out{match ? &(*match)->fixture() : nullptr, {}};
+  if (suspension.matches() > 0)
+    out.add(suspension.team(), suspension);
+  return out;
+}
+
 named_players players_named_in(const MatchDeskState& desk, const CheckedCommand& x) {
+  if (x.has_suspension())
+    return new_players_in(desk, x.suspension());
   if (x.has_result_report())
     return new_cards_in(desk, x.result_report(), true);
   if (x.has_match_report())
@@ -198,6 +209,8 @@ phrase not_in_squad(const std::string& team, const NamedPlayer& x, bool is_for_m
 decided<MatchDeskEvent> decide_checked(const MatchDeskState& desk, const CheckedCommand& x,
                                        header head) {
   head.id = x.command();
+  if (x.has_suspension())
+    return match_desk::decide(desk, x.suspension(), head);
   if (x.has_result_report())
     return match_desk::decide(desk, x.result_report(), head);
   if (x.has_match_report())
@@ -230,6 +243,12 @@ std::optional<decision<MatchDeskEvent>> ask_about_players(const MatchDeskState& 
                                                           const PlayerRegister& message,
                                                           const header& head) {
   return ask_first_team(desk, message, head, &CheckedCommand::mutable_registration);
+}
+
+std::optional<decision<MatchDeskEvent>> ask_about_players(const MatchDeskState& desk,
+                                                          const PlayerSuspend& message,
+                                                          const header& head) {
+  return ask_first_team(desk, message, head, &CheckedCommand::mutable_suspension);
 }
 
 decided<MatchDeskEvent> match_desk::decide(const state& now, const SquadChecked& message,

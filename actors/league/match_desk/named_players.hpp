@@ -21,6 +21,8 @@ std::optional<decision<MatchDeskEvent>> ask_about_players(const MatchDeskState& 
                                                           const LineUpReport&, const header&);
 std::optional<decision<MatchDeskEvent>> ask_about_players(const MatchDeskState& desk,
                                                           const PlayerRegister&, const header&);
+std::optional<decision<MatchDeskEvent>> ask_about_players(const MatchDeskState& desk,
+                                                          const PlayerSuspend&, const header&);
 /// @}
 
 } // namespace touchline::actors

@@ -16,6 +16,7 @@
 #include "actors/league/match_values.hpp"
 #include "actors/league/revisions.hpp"
 #include "actors/league/season_phrases.hpp"
+#include "actors/league/squad_checks.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/runtime/text.hpp"
@@ -97,6 +98,21 @@ std::optional<phrase> check_cards(const Fixture& fixture, const Message& message
 
 bool is_referee(const DeskMatch& match, const std::string& account) {
   return match.appointment().account() == account && match.appointment().state() != REFUSED;
+}
+
+/// A competition secretary must not suspend the players of other competitions' teams.
+std::optional<refusal> check_suspended_team(const MatchDeskState& desk,
+                                            const PlayerSuspend& message, const header& head) {
+  const auto plays = [&team = message.team()](const DeskMatch& x) {
+    return x.fixture().home() == team || x.fixture().away() == team;
+  };
+  if (!needs_squad_check(head)
+      || (!message.team().empty() && std::ranges::any_of(desk.matches(), plays)))
+    return std::nullopt;
+  return refusal{FORBIDDEN, phrase("sheet.suspension-for-other-team",
+                                   "{team, team} has no match in this competition. Ask an "
+                                   "administrator to suspend the player.",
+                                   {{"team", excerpt(message.team())}})};
 }
 
 } // namespace
@@ -301,6 +317,8 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
     return refuse(INVALID_ARGUMENT, *wrong);
   if (auto wrong = check_decision({}, message.date()))
     return refuse(INVALID_ARGUMENT, *wrong);
+  if (auto wrong = check_suspended_team(now, message, head))
+    return tl::unexpected{*wrong};
   if (message.number() > 0 && !message.date().empty())
     return refuse(INVALID_ARGUMENT, "Give either `number` or `date`, but not both.");
   if (message.matches() > max_suspended_matches)
@@ -316,6 +334,8 @@ decided<event> match_desk::decide(const state& now, const PlayerSuspend& message
       phrase("sheet.too-many-suspensions",
              "The league can impose at most {most} suspensions in a division in one season.",
              {{"most", max_suspensions}}));
+  if (auto asked = ask_about_players(now, message, head))
+    return std::move(*asked);
   event fact;
   auto& made = *fact.mutable_suspended();
   made.set_team(message.team());

@@ -230,6 +230,14 @@ decided<CalendarEvent> season_calendar::decide(const state& now, const ScheduleU
     return refuse(NOT_FOUND, phrase("calendar.cannot-undo",
                                     "This schedule change cannot be undone: it has already been "
                                     "undone, is too old, or does not exist."));
+  const auto is_listed = [&message](const ChangedMatch& x) {
+    return std::ranges::count(message.leagues(), x.league()) > 0;
+  };
+  if (!message.leagues().empty()
+      && (!change->closed().empty() || !std::ranges::all_of(change->matches(), is_listed)))
+    return refuse(FORBIDDEN, phrase("calendar.undo-beyond-competitions",
+                                    "This change also affects other competitions. Ask an "
+                                    "administrator to undo it."));
   if (std::ranges::count(now.operations(), message.change(), &ScheduleOperation::undoes) > 0)
     return refuse(CONFLICT, phrase("calendar.undo-in-progress",
                                    "This schedule change is already being undone."));

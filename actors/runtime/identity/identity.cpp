@@ -1,6 +1,7 @@
 #include "actors/runtime/identity/identity.hpp"
 
 #include "actors/runtime/identity/email_index.hpp"
+#include "actors/runtime/identity/factor_codes.hpp"
 #include "actors/runtime/subscriptions/webhook_rules.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/account_name.hpp"
@@ -76,6 +77,8 @@ std::optional<phrase> check_rights(const std::string& account, const AccountRigh
   if (!policy().find_role(rights.role()))
     return phrase("account.invalid-role", "The account must have one of these roles: {roles}.",
                   {{"roles", role_names()}});
+  if (auto wrong = policy().check_duties(account, rights.role(), rights.duties()))
+    return wrong;
   return policy().check_rights(account, rights.role(), rights.teams(), rights.sponsors());
 }
 
@@ -208,6 +211,44 @@ decided<event> count_failure(const header& head) {
   return std::move(result.record(std::move(fact)));
 }
 
+/// Checks a password. The result is the refusal, or nothing if the holder may go on.
+std::optional<decided<event>> refuse_stranger(const IdentityState& now, const std::string& account,
+                                              const std::string& proof, const header& head) {
+  if (auto wrong = check_proof(account, proof))
+    return decided<event>{tl::unexpected{*wrong}};
+  if (auto locked = check_lock(now, head))
+    return decided<event>{tl::unexpected{*locked}};
+  if (!proof_fits(now, proof))
+    return count_failure(head);
+  if (auto wrong = check_standing(now, account))
+    return decided<event>{tl::unexpected{*wrong}};
+  return std::nullopt;
+}
+
+/// Lets a decision stand if the account has no second factor, or if the message's code is correct.
+template <class Message>
+decided<event> require_code(const IdentityState& now, const Message& message, const header& head,
+                            decision<event> result) {
+  if (!now.has_second_factor())
+    return result;
+  auto attempt
+    = try_factor_code(now.second_factor(), message.code(), message.wrapping_key(), head.time_ms);
+  if (!attempt)
+    return tl::unexpected{attempt.error()};
+  if (attempt->has_wrong_code_ms()) {
+    result = decision<event>{};
+    result.refused = wrong_code();
+  }
+  result.events.insert(result.events.begin(), std::move(*attempt));
+  return result;
+}
+
+refusal no_second_factor(const std::string& account) {
+  return {CONFLICT,
+          phrase("account.no-second-factor", "The account {account} does not use two-step sign-in.",
+                 {{"account", account}})};
+}
+
 /// Who becomes an operator, or is none any more, is told to the audit.
 OperatorAppointed appointment(const std::string& account, bool appointed) {
   OperatorAppointed message;
@@ -269,6 +310,7 @@ Grant grant_of(const IdentityState& now, const std::string& account, const OpenG
   result.set_role(now.rights().role());
   *result.mutable_teams() = now.rights().teams();
   *result.mutable_sponsors() = now.rights().sponsors();
+  *result.mutable_duties() = now.rights().duties();
   return result;
 }
 
@@ -366,6 +408,12 @@ AccountDetails account_details(const IdentityState& now, const std::string& acco
   result.set_role(now.rights().role());
   *result.mutable_teams() = now.rights().teams();
   *result.mutable_sponsors() = now.rights().sponsors();
+  *result.mutable_duties() = now.rights().duties();
+  if (now.has_second_factor()) {
+    auto& status = *result.mutable_second_factor();
+    status.set_recovery_codes(static_cast<uint32_t>(now.second_factor().recovery_hashes_size()));
+    status.set_failures(now.second_factor().failures());
+  }
   result.set_invitation(now.invitation());
   result.set_active(now.has_password());
   result.set_suspended(now.rights().suspended());
@@ -438,6 +486,7 @@ decided<event> identity::decide(const state& now, const AccountCreate& message,
   rights.set_role(message.role());
   *rights.mutable_teams() = message.teams();
   *rights.mutable_sponsors() = message.sponsors();
+  *rights.mutable_duties() = message.duties();
   rights.set_contact(message.contact());
   if (auto wrong = set_language(rights, message.language()))
     return refuse(INVALID_ARGUMENT, *wrong);
@@ -471,6 +520,10 @@ decided<event> identity::decide(const state& now, const AccountUpdate& message,
     *rights.mutable_teams() = message.teams();
   if (!message.sponsors().empty() || rights.role() != SPONSOR)
     *rights.mutable_sponsors() = message.sponsors();
+  if (message.without_duties() && !message.duties().empty())
+    return refuse(INVALID_ARGUMENT, "Send either `duties` or `without_duties`, not both.");
+  if (!message.duties().empty() || message.without_duties() || rights.role() != now.rights().role())
+    *rights.mutable_duties() = message.duties();
   if (message.has_suspended())
     rights.set_suspended(message.suspended());
   if (message.has_contact())
@@ -539,6 +592,7 @@ decided<event> identity::decide(const state& now, const AccountChallenge& messag
     return refuse(INVALID_ARGUMENT, *wrong);
   auto reply = now.password().parameters();
   reply.set_wait_ms(wait_of(now, head));
+  reply.set_needs_code(now.has_second_factor());
   if (now.has_password())
     return decision<event>{}.answer_with(reply);
   reply.set_salt(hash_of("touchline salt of no password", message.account(), salt_bytes));
@@ -553,19 +607,63 @@ decided<event> identity::decide(const state& now, const AccountGet& message, con
   return decision<event>{}.answer_with(account_details(now, message.account()));
 }
 
+// -- second factor --------------------------------------------------------------------------------
+
+decided<event> identity::decide(const state& now, const AccountAddFactor& message,
+                                const header& head) {
+  if (auto refused = refuse_stranger(now, message.account(), message.proof(), head))
+    return std::move(*refused);
+  if (now.has_second_factor())
+    return refuse(CONFLICT, phrase("account.second-factor-exists",
+                                   "Two-step sign-in is already on. To use another app, turn it "
+                                   "off first."));
+  auto factor = enrol_factor(message, head.time_ms);
+  if (!factor)
+    return tl::unexpected{factor.error()};
+  decision<event> result;
+  *result.events.emplace_back().mutable_factor_added() = std::move(*factor);
+  for (const auto& grant : now.grants())
+    if (grant.token() != message.token())
+      result.events.emplace_back().mutable_revoked()->set_token(grant.token());
+  return result;
+}
+
+decided<event> identity::decide(const state& now, const AccountRemoveFactor& message,
+                                const header& head) {
+  if (auto refused = refuse_stranger(now, message.account(), message.proof(), head))
+    return std::move(*refused);
+  if (!now.has_second_factor())
+    return tl::unexpected{no_second_factor(message.account())};
+  decision<event> result;
+  result.events.emplace_back().set_factor_removed(true);
+  return require_code(now, message, head, std::move(result));
+}
+
+decided<event> identity::decide(const state& now, const AccountResetFactor& message,
+                                const header& head) {
+  if (!exists(now))
+    return tl::unexpected{no_such_account(message.account())};
+  if (!now.has_second_factor())
+    return tl::unexpected{no_second_factor(message.account())};
+  if (head.by.account == message.account())
+    return refuse(FORBIDDEN, phrase("account.own-factor-reset",
+                                    "You cannot reset your own two-step sign-in. Turn it off with "
+                                    "your password and a code, or ask another administrator."));
+  event removed;
+  removed.set_factor_removed(true);
+  auto result = record_and_show(now, message.account(), std::move(removed));
+  // A lost phone may still be signed in.
+  result->events.emplace_back().mutable_revoked();
+  return result;
+}
+
 // -- tokens ---------------------------------------------------------------------------------------
 
 decided<event> identity::decide(const state& now, const TokenIssue& message, const header& head) {
-  if (auto wrong = check_proof(message.account(), message.proof()))
-    return tl::unexpected{*wrong};
   if (auto wrong = check_token_request(message))
     return refuse(INVALID_ARGUMENT, *wrong);
-  if (auto locked = check_lock(now, head))
-    return tl::unexpected{*locked};
-  if (!proof_fits(now, message.proof()))
-    return count_failure(head);
-  if (auto wrong = check_standing(now, message.account()))
-    return tl::unexpected{*wrong};
+  if (auto refused = refuse_stranger(now, message.account(), message.proof(), head))
+    return std::move(*refused);
   if (find_grant(now, message.token(), head.time_ms))
     return refuse(CONFLICT, "This token ID is already in use. Generate a new one.");
   event fact;
@@ -579,7 +677,8 @@ decided<event> identity::decide(const state& now, const TokenIssue& message, con
     head.time_ms + (message.lifetime_ms() > 0 ? message.lifetime_ms() : default_token_lifetime_ms));
   decision<event> result;
   result.answer_with(grant_of(now, message.account(), open));
-  return std::move(result.record(std::move(fact)));
+  result.record(std::move(fact));
+  return require_code(now, message, head, std::move(result));
 }
 
 decided<event> identity::decide(const state& now, const TokenRevoke& message, const header& head) {
@@ -645,7 +744,18 @@ void identity::apply(state& now, const event& fact) {
       return;
     case event::kWrongPassword:
       return apply_wrong_password(now, fact.wrong_password());
+    case event::kFactorAdded:
+      *now.mutable_second_factor() = fact.factor_added();
+      return;
+    case event::kFactorRemoved:
+      return now.clear_second_factor();
+    case event::kCodeUsed:
+    case event::kRecoveryCodeUsed:
+    case event::kWrongCodeMs:
+      return apply_code_attempt(*now.mutable_second_factor(), fact);
     case event::kUnlocked:
+      if (now.has_second_factor())
+        now.mutable_second_factor()->clear_failures();
       return now.clear_guessers();
     case event::kPasswordLost:
       if (fact.password_lost().number() == 0)

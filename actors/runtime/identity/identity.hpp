@@ -11,6 +11,7 @@
 #include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/accounts.hpp"
 #include "messages/runtime/deletion.hpp"
+#include "messages/runtime/second_factor.hpp"
 #include "messages/runtime/webhooks.hpp"
 #include "touchline/entity.hpp"
 
@@ -78,7 +79,8 @@ struct identity {
   using messages
     = message_list<AccountCreate, AccountUpdate, AccountInvite, AccountUnlock, AccountActivate,
                    AccountSetPassword, AccountChallenge, AccountGet, TokenIssue, TokenRevoke,
-                   TokenCheck, AccountDelete, EntityDelete, WebhookPaused>;
+                   TokenCheck, AccountDelete, EntityDelete, WebhookPaused, AccountAddFactor,
+                   AccountRemoveFactor, AccountResetFactor>;
 
   /// Refuses bad names, roles that do not fit their teams and sponsors, and an account that is
   /// there already.
@@ -124,6 +126,15 @@ struct identity {
 
   /// The same for an account that exists. The sender calls `check_last_administrator` first.
   static decided<event> decide(const state&, const AccountDelete&, const header&);
+
+  /// Needs the password and a code that matches the new key. Refuses to replace a factor.
+  static decided<event> decide(const state&, const AccountAddFactor&, const header&);
+
+  /// Needs the password and a code, which are checked and counted as in token.issue.
+  static decided<event> decide(const state&, const AccountRemoveFactor&, const header&);
+
+  /// Refuses the account's own holder, so that a stolen token cannot remove the factor.
+  static decided<event> decide(const state&, const AccountResetFactor&, const header&);
 
   /// Adds a notice to an account that exists.
   static decided<event> decide(const state&, const WebhookPaused&, const header&);

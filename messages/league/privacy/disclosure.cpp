@@ -1,5 +1,6 @@
 #include "messages/league/privacy/disclosure.hpp"
 
+#include "messages/league/privacy/committee.hpp"
 #include "messages/league/privacy/query_subject.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
@@ -64,6 +65,8 @@ public:
 
 private:
   bool is_open(const FieldDescriptor& field) const {
+    if (sees_no_players(who_))
+      return false;
     return std::ranges::find(shown_.opened(), static_cast<int>(confidence_of(field)))
            != shown_.opened().end();
   }

@@ -3,6 +3,8 @@
 #include "messages/league/administration/league_deletion.hpp"
 #include "messages/league/clubs/sponsors.hpp"
 #include "messages/league/clubs/transfers.hpp"
+#include "messages/league/privacy/committee.hpp"
+#include "messages/league/privacy/committee_messages.hpp"
 #include "messages/league/privacy/link_accounts.hpp"
 #include "messages/league/privacy/publication.hpp"
 #include "messages/league/privacy/query_subject.hpp"
@@ -233,6 +235,29 @@ std::optional<phrase> league_policy::check_rights(const std::string& account, Ro
   return check_sponsors(sponsors, role == SPONSOR);
 }
 
+std::optional<phrase> league_policy::check_duties(const std::string& account, Role role,
+                                                  const key_list& duties) const {
+  if (duties.empty())
+    return std::nullopt;
+  if ((role != VIEWER && role != TEAM_OWNER) || tenant_of_account(account).empty())
+    return phrase("access.duties-for-other-role",
+                  "Only a viewer or a club official of a league can be given a committee role. "
+                  "Administrators already have these rights.");
+  if (duties.size() > max_account_duties)
+    return phrase("access.too-many-duties",
+                  "An account can have at most {most} committee roles and competitions.",
+                  {{"most", max_account_duties}});
+  for (const auto& duty : duties) {
+    const bool is_known = duty == treasurer_duty
+                          || (duty.starts_with(secretary_duty_prefix)
+                              && !check_key("", duty.substr(secretary_duty_prefix.size())));
+    if (!is_known || std::ranges::count(duties, duty) > 1)
+      return "The duty \"" + excerpt(duty)
+             + R"(" is unknown or listed twice. Use "treasurer", or "secretary:" and a competition's key.)";
+  }
+  return std::nullopt;
+}
+
 access_policy::about_words league_policy::words_for(int about) const {
   switch (about) {
     case OWN_LEAGUE:
@@ -260,6 +285,12 @@ bool league_policy::is_about(const Grant& who, int about, const Message& body) c
   }
 }
 
+bool league_policy::is_duty_of(const Grant& who, const message_info& info,
+                               const Message& body) const {
+  return is_committee_work(who, info, body) && !tenant_of_account(who.account()).empty()
+         && is_about_own_league(who, body);
+}
+
 bool league_policy::acts_on_accounts(const message_info&) const {
   return true;
 }
@@ -272,6 +303,8 @@ std::string_view league_policy::operators_accounts() const {
 std::optional<refusal> league_policy::check_consent(const Grant& who, const Message& body) const {
   if (needs_administrator(who, body))
     return refusal{FORBIDDEN, for_administrators_only()};
+  if (auto withheld = check_treasurer_privacy(who, body))
+    return withheld;
   const auto* sale = dynamic_cast<const TransferOut*>(&body);
   if (who.role() == TEAM_OWNER && sale && sale->to_team().empty() && sale->fee().minor_units() > 0)
     return refusal{FORBIDDEN,
@@ -337,7 +370,7 @@ bool league_policy::has_live_events(std::string_view kind) const {
 
 bool league_policy::may_follow(const Grant& who, std::string_view address) const {
   const auto pyramid = pyramid_of_address(address);
-  return sees_all(who, pyramid) || may_read(who, pyramid, {}, false);
+  return sees_all(who, pyramid) || (may_read(who, pyramid, {}, false) && !sees_no_players(who));
 }
 
 bool league_policy::filter_event(const Grant& who, std::string_view address, Message& event) const {

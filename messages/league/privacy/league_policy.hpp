@@ -24,9 +24,12 @@ public:
   phrase deleted_tenant_text(const std::string& tenant) const override;
   std::optional<phrase> check_rights(const std::string& account, Role role, const key_list& teams,
                                      const key_list& sponsors) const override;
+  std::optional<phrase> check_duties(const std::string& account, Role role,
+                                     const key_list& duties) const override;
 
   about_words words_for(int about) const override;
   bool is_about(const Grant& who, int about, const message& body) const override;
+  bool is_duty_of(const Grant& who, const message_info& info, const message& body) const override;
   bool acts_on_accounts(const message_info& info) const override;
   std::string_view operators_accounts() const override;
   std::optional<refusal> check_consent(const Grant& who, const message& body) const override;

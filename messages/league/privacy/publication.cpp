@@ -1,6 +1,8 @@
 #include "messages/league/privacy/publication.hpp"
 
+#include "messages/league/clubs/teams.hpp"
 #include "messages/league/matches/match_sheets.hpp"
+#include "messages/league/privacy/committee.hpp"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -87,13 +89,16 @@ bool may_filter_answer(const message_info& info) {
 void filter_answer(const Grant& who, const message_info& info, const message_subject& about,
                    const publication& rules, std::string& reply) {
   const auto* type = info.reply_descriptor;
-  if (!type || sees_all(who, about.pyramid))
+  if (!type || sees_all(who, about.pyramid)
+      || (rules.is_season && is_secretary_of(who, rules.competition)))
     return;
+  const bool hides_players = sees_no_players(who);
   const bool checks_fields = may_be_confidential(*type);
-  const bool checks_people
-    = (rules.people.shown() != FULL_NAMES || !rules.people.hidden().empty() || rules.youth.league)
-      && may_name_people(*type) && !is_answer_to_referee(info);
-  const bool checks_text = has_public_answer(info) && may_conceal_text(*type, rules.texts());
+  const bool checks_people = (hides_players || rules.people.shown() != FULL_NAMES
+                              || !rules.people.hidden().empty() || rules.youth.league)
+                             && may_name_people(*type) && !is_answer_to_referee(info);
+  const bool checks_text
+    = has_public_answer(info) && (hides_players || may_conceal_text(*type, rules.texts()));
   const bool checks_results
     = (!rules.knows_choices || !rules.disclosure.competitions().empty()) && may_hold_results(*type);
   if (!checks_fields && !checks_people && !checks_text && !checks_results)
@@ -105,7 +110,9 @@ void filter_answer(const Grant& who, const message_info& info, const message_sub
     return reply.clear();
   bool changed = checks_fields && conceal(who, about.pyramid, rules.disclosure, *body, about.team);
   changed |= checks_results && conceal_results_by(who, about.pyramid, rules, *body);
-  changed |= checks_people
+  // A secretary must be able to name every player in their division, including hidden ones.
+  const auto* team = dynamic_cast<const TeamDetails*>(body.get());
+  changed |= checks_people && !(team && is_secretary_of(who, team->league()))
              && conceal_people(who, about.pyramid, rules.people, *body, about.team, rules.youth);
   changed |= checks_text && conceal_text(who, about.pyramid, rules.texts(), *body, about.team);
   if (changed)

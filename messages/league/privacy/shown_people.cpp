@@ -1,5 +1,6 @@
 #include "messages/league/privacy/shown_people.hpp"
 
+#include "messages/league/privacy/committee.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 
@@ -69,6 +70,8 @@ public:
       rules_{rules},
       youth_{is_insider(who, pyramid) ? youth_scope{} : youth} {
     shown_ = is_insider(who, pyramid) ? FULL_NAMES : rules.shown();
+    if (sees_no_players(who))
+      shown_ = NO_NAMES;
     for (auto& x : rules.hidden())
       if (!is_removed_name(x.name()))
         hidden_.emplace(folded_name(x.name()), &x);

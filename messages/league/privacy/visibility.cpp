@@ -1,6 +1,7 @@
 #include "messages/league/privacy/visibility.hpp"
 
 #include "messages/league/matches/fixtures.hpp"
+#include "messages/league/privacy/committee.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 
 #include <google/protobuf/descriptor.h>
@@ -23,6 +24,10 @@ using google::protobuf::Message;
 constexpr std::array<std::string_view, 16> key_and_date_fields{
   "league", "season",  "pyramid",  "team",     "home", "away", "from_team", "to_team",
   "with",   "sponsor", "transfer", "proposal", "date", "time", "start",     "end"};
+
+/// Published text that describes a place. Any other can mention a player.
+constexpr std::array<std::string_view, 5> place_fields{"address", "ground", "grounds", "name",
+                                                       "stadium"};
 
 /// A text field that not everybody may always read.
 struct guarded_field {
@@ -138,6 +143,8 @@ public:
 
 private:
   bool may_see(const Message& message, const guarded_field& text, bool is_own) const {
+    if (sees_no_players(who_) && std::ranges::count(place_fields, text.field->name()) == 0)
+      return false;
     if (text.kind == PUBLIC_TEXT)
       return rules_.site && !is_copied_from_others(message, *text.field);
     return is_about_own(who_, pyramid_, message).value_or(is_own)

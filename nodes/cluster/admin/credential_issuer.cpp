@@ -43,6 +43,8 @@ credential_request<TokenIssue> credential_issuer::log_in(const std::string& log_
   TokenIssue issue;
   if (!issue.ParseFromString(log_in) || check_account(issue.account()).has_value())
     return invalid("The token request cannot be parsed.");
+  if (!issue.code().empty())
+    issue.set_wrapping_key(nodes::factor_wrapping_key(key_, issue.account()));
   auto reply = [key = key_, account = issue.account(), token = issue.token()](const answer& x) {
     auto grant = read_identity<Grant>(x);
     if (!grant)

@@ -68,6 +68,8 @@ void add_administration(CLI::App& account, arguments& args, chosen_command& chos
     ->excludes(suspend);
   add("show", "Show an account's details", show_account);
   with_id(add("unlock", "Clear the delay caused by failed sign-in attempts", unlock_account));
+  with_id(
+    add("reset-factor", "Remove an account's lost second sign-in factor", reset_second_factor));
   with_id(add("delete", "Permanently delete an account", delete_account))
     ->add_flag("--yes", args.account.yes, "Confirm the deletion, which cannot be undone");
   auto* revoke = with_id(add("revoke", "Revoke an account's access tokens", revoke_tokens));
@@ -94,7 +96,8 @@ void add_account_commands(CLI::App& app, arguments& args, chosen_command& chosen
   });
   auto* login = add_account_command(*account, "login", "Sign in and print an access token", log_in,
                                     args, chosen);
-  login->footer("The password is read from the terminal or from standard input.");
+  login->footer("The password is read from the terminal or from standard input, followed by a code "
+                "if the account has a second sign-in factor.");
   login->add_option("--minutes", args.account.minutes, "How long the token is valid (default: 15)")
     ->check(CLI::Range(1, 60));
   login->add_option("--token-file", args.account.token_file,

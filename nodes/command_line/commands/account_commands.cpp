@@ -1,5 +1,6 @@
 #include "messages/runtime/account_deletion.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "messages/runtime/second_factor.hpp"
 #include "nodes/access/league_session.hpp"
 #include "nodes/command_line/commands.hpp"
 #include "nodes/records/message_json.hpp"
@@ -130,6 +131,14 @@ int unlock_account(const common_options& options, const account_request& request
   });
 }
 
+int reset_second_factor(const common_options& options, const account_request& request) {
+  AccountResetFactor message;
+  message.set_account(request.account);
+  return with_session(options, request.token, [&](league_session& session) {
+    return send_and_show(session, id_of(request), message);
+  });
+}
+
 int show_account(const common_options& options, const account_request& request) {
   AccountGet message;
   message.set_account(request.account);
@@ -181,8 +190,8 @@ int log_in(const common_options& options, const account_request& request) {
   if (!password)
     return fail(password.error());
   return with_session(options, {}, [&](league_session& session) {
-    auto token
-      = session.door().log_in(request.account, *password, int64_t{request.minutes} * 60'000);
+    auto token = session.door().log_in(request.account, *password,
+                                       int64_t{request.minutes} * 60'000, read_sign_in_code);
     if (!token)
       return fail(token.error().text);
     return request.token_file.empty() ? print(*token) : write_token(request.token_file, *token);

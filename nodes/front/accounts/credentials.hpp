@@ -24,7 +24,7 @@ struct credential_field {
 };
 
 /// The fields of the body of a message; empty for a message that has its fields from the catalogue.
-/// token.issue, account.activate and account.setpassword have some.
+/// Every message that carries the proof of a password has some.
 std::span<const credential_field> credential_fields(uint32_t number);
 
 /// The body of such an operation: with the fields that it must have, each of its type, and no
@@ -44,9 +44,9 @@ problem password_problem(const refusal& why, const nodes::authentication& door);
 http_response token_response(const std::string& token, const nodes::identity_key& key);
 
 /// Logs in, for `lifetime_ms` or, with 0, as long as usual: the token with its id, by which it is
-/// revoked.
+/// revoked. `code` is for the second factor, and may be empty.
 http_response issue_token(const std::string& account, const std::string& password,
-                          int64_t lifetime_ms, nodes::authentication& door,
+                          const std::string& code, int64_t lifetime_ms, nodes::authentication& door,
                           const nodes::identity_key& key);
 
 /// Does the operation for the account of the path; waits for the identity context, and as long as a

@@ -146,7 +146,7 @@ http_response first_account::create(const http_request& request, actors::client&
   if (auto done = door.activate(code, password); !done)
     return response_of(problem_of(done.error()));
   over_ = true;
-  return issue_token(account, password, 0, door, key_);
+  return issue_token(account, password, {}, 0, door, key_);
 }
 
 std::string first_account_code(const nodes::identity_key& key, const std::string& node) {

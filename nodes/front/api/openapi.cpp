@@ -4,6 +4,7 @@
 #include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/queries.hpp"
 #include "messages/runtime/query_options.pb.h"
+#include "messages/runtime/second_factor.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/field_texts.hpp"
 #include "nodes/front/api/gateway_extension.hpp"
@@ -218,6 +219,12 @@ json answer_schema(const message_info& info, schema_set& schemas) {
   // A token comes as text, not as the grant that it stands for.
   if (info.number == number_of<TokenIssue>)
     return reference("Token");
+  if (info.number == number_of<AccountAddFactor>) {
+    auto codes = json_schema::list_of(json_schema::text());
+    codes["description"] = "Single-use codes for signing in without the app. They are shown once.";
+    return json_schema::object_of({{"account", json_schema::text("The account's user name.")},
+                                   {"recovery_codes", std::move(codes)}});
+  }
   if (!credential_fields(info.number).empty())
     return reference("Holder");
   const auto* type = info.reply_descriptor;

@@ -7,6 +7,7 @@
 #include "messages/runtime/queries.hpp"
 #include "messages/runtime/query_options.pb.h"
 #include "messages/runtime/record.pb.h"
+#include "messages/runtime/second_factor.hpp"
 #include "nodes/access/last_administrator.hpp"
 #include "nodes/front/accounts/credentials.hpp"
 #include "nodes/front/api/message_body.hpp"
@@ -171,7 +172,8 @@ void message_handler::finish_command(const shared_exchange& x, const answer& rep
   out.set("Touchline-Position", std::to_string(reply.position));
   // This gateway applies changed rights at once.
   constexpr std::array changes_of_rights{number_of<TokenRevoke>, number_of<AccountInvite>,
-                                         number_of<AccountUpdate>, number_of<AccountDelete>};
+                                         number_of<AccountUpdate>, number_of<AccountDelete>,
+                                         number_of<AccountResetFactor>};
   if (std::ranges::count(changes_of_rights, number) > 0)
     services_.tokens.forget(touchline::text_field(*x->message, "account"));
   // The invitation is signed here, where the key is.

@@ -1,6 +1,7 @@
 #include "nodes/front/dispatch/password_messages.hpp"
 
 #include "messages/runtime/account_name.hpp"
+#include "messages/runtime/catalogue_check.hpp"
 #include "messages/runtime/permissions.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/credentials.hpp"
@@ -58,7 +59,8 @@ void serve_password_message(gateway& services, const shared_exchange& x) {
     if (info.number == number_of<TokenIssue>)
       return x->refuse(email_address_in_url("POST /v1/tokens"));
   }
-  if (info.number == number_of<AccountSetPassword>) {
+  if (!is_sign_in(*info.descriptor)) {
+    // These messages are all about the sender's own account, so any message that names it will do.
     AccountSetPassword message;
     message.set_account(named);
     if (auto forbidden = check_permission(*x->holder, info, message))

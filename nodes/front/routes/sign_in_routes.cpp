@@ -27,12 +27,16 @@ namespace {
 constexpr std::array sign_in_fields{
   credential_field{"user", "string", true, "An email address or a user name, in any letter case"},
   credential_field{"password", "string", true, "The account's password"},
+  credential_field{
+    "code", "string", false,
+    "For an account with a second factor: a code from the authenticator app, or a recovery code"},
   credential_field{"lifetime_ms", "integer", false,
                    "How long the token stays valid, in milliseconds"}};
 
 struct sign_in_request {
   std::string user;
   std::string password;
+  std::string code;
   int64_t lifetime_ms = 0;
 };
 
@@ -40,7 +44,8 @@ struct sign_in_request {
 struct password_outcome {
   struct match {
     AccountDetails account;
-    std::string token;
+    /// The problem if the password is correct but the second factor is missing or incorrect.
+    tl::expected<std::string, problem> token;
   };
 
   std::vector<match> matches;
@@ -88,11 +93,14 @@ private:
     for (const auto& account : accounts) {
       const auto client = services_.client_for(email_origin(x, account.account()));
       nodes::authentication door{*client, services_.key, services_.time};
-      auto token = door.log_in(account.account(), request.password, request.lifetime_ms);
+      auto token = door.log_in(account.account(), request.password, request.lifetime_ms,
+                               [&request] { return request.code; });
       if (token)
         out.matches.push_back({account, std::move(*token)});
-      else if (token.error().code != UNAUTHENTICATED)
-        out.refused = password_problem(token.error(), door);
+      else if (auto why = password_problem(token.error(), door); why.field == "code")
+        out.matches.push_back({account, tl::unexpected{std::move(why)}});
+      else if (why.code != UNAUTHENTICATED)
+        out.refused = std::move(why);
     }
     return out;
   }
@@ -102,7 +110,7 @@ private:
     auto choices = nlohmann::json::array();
     for (const auto& [account, token] : outcome.matches) {
       choices.push_back({{"account", account.account()}, {"name", account.name()}});
-      if (const auto grant = nodes::read_token(services_.key, token, 0)) {
+      if (const auto grant = nodes::read_token(services_.key, token.value_or(""), 0)) {
         TokenRevoke revoke;
         revoke.set_account(account.account());
         revoke.set_token(grant->token());
@@ -121,8 +129,9 @@ private:
     if (matches.size() > 1)
       return x->respond(offer_choice(*x, outcome));
     if (matches.size() == 1) {
-      log_password_use(*x, matches.front().account.account(), true);
-      return x->respond(token_response(matches.front().token, services_.key));
+      const auto& [account, token] = matches.front();
+      log_password_use(*x, account.account(), token.has_value());
+      return x->respond(token ? token_response(*token, services_.key) : response_of(token.error()));
     }
     spdlog::info("{} for an email address from {}: refused", x->operation,
                  excerpt(x->request.peer));
@@ -149,8 +158,8 @@ private:
 void sign_in_by_name(gateway& services, const shared_exchange& x, const sign_in_request& request) {
   serve_password(services, x, typed_user_name(request.user),
                  [&services, request](const std::string& account, nodes::authentication& door) {
-                   return issue_token(account, request.password, request.lifetime_ms, door,
-                                      services.key);
+                   return issue_token(account, request.password, request.code, request.lifetime_ms,
+                                      door, services.key);
                  });
 }
 
@@ -175,9 +184,9 @@ void add_sign_in_routes(route_list& routes, gateway& services) {
         const auto body = read_credentials(sign_in_fields, x->request);
         if (!body)
           return x->refuse(body.error());
-        const sign_in_request request{body->at("user").get<std::string>(),
-                                      body->at("password").get<std::string>(),
-                                      body->value("lifetime_ms", int64_t{0})};
+        const sign_in_request request{
+          body->at("user").get<std::string>(), body->at("password").get<std::string>(),
+          body->value("code", ""), body->value("lifetime_ms", int64_t{0})};
         if (is_email_address(request.user))
           return by_email->serve(x, request);
         sign_in_by_name(services, x, request);

@@ -1,6 +1,7 @@
 #include "server/routes/access/joined_leagues.hpp"
 
 #include "actors/league/pyramid/league_description.hpp"
+#include "messages/league/privacy/committee.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/http/common_phrases.hpp"
@@ -18,6 +19,8 @@ struct organisation {
   carried_places carried;
   /// The teams whose officials have lost their rights, as "PYRAMID/TEAM".
   std::set<std::string> left;
+  /// The present and former keys of each division whose key changed when its league was joined.
+  std::vector<std::vector<std::string>> division_keys;
   bool has_unknown_rules = false;
 };
 
@@ -55,6 +58,10 @@ tl::expected<organisation, problem> read_organisation(lookup_source& from,
         out.left.insert(std::string{key}.append("/").append(team));
   };
   add(league.pyramid(), head);
+  for (const auto& x : league.divisions())
+    if (!x.former_keys().empty())
+      out.division_keys.emplace_back(x.former_keys().begin(), x.former_keys().end())
+        .push_back(x.league());
   for (const auto& key : members) {
     const auto member = rules_for_rights(from, key, out);
     if (member.league().joined_to() != league.pyramid())
@@ -76,13 +83,25 @@ tl::expected<Grant, problem> grant_in(const organisation& x, Grant grant) {
   const auto teams = present_teams(grant, x.joined, x.carried);
   const auto has_left
     = [&x](const team_place& y) { return x.left.contains(y.pyramid + '/' + y.team); };
-  if (grant.role() == TEAM_OWNER && !teams.empty() && std::ranges::all_of(teams, has_left))
+  const bool has_no_team
+    = grant.role() == TEAM_OWNER && !teams.empty() && std::ranges::all_of(teams, has_left);
+  if (has_no_team && grant.duties().empty())
     return tl::unexpected{
       wrong(FORBIDDEN, phrase("route.teams-have-left",
                               "The account {account} no longer has access, because its teams have "
                               "left the league. Contact a league administrator.",
                               {{"account", grant.account()}}))};
+  // A committee role does not depend on the holder's club.
+  if (has_no_team) {
+    grant.set_role(VIEWER);
+    grant.clear_teams();
+  }
   extend_rights(grant, x.joined, x.carried);
+  const auto is_own = [&grant](const std::string& key) { return is_secretary_of(grant, key); };
+  for (const auto& keys : x.division_keys)
+    if (std::ranges::any_of(keys, is_own))
+      for (const auto& key : keys)
+        grant.add_duties(std::string{secretary_duty_prefix}.append(key));
   return grant;
 }
 

@@ -2,6 +2,8 @@
 
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/field_names.hpp"
+#include "messages/league/privacy/committee.hpp"
+#include "messages/league/privacy/committee_messages.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/privacy/link_accounts.hpp"
 #include "messages/league/pyramid.hpp"
@@ -204,6 +206,9 @@ tl::expected<AccountDetails, problem> place_link(AccountCreate wanted, const std
 
 http_response add_link(const http_request& request, const Grant& holder,
                        const link_services& services) {
+  // A link shows the names that the league publishes.
+  if (sees_no_players(holder))
+    return response_of(problem_of(withheld_from_treasurer()));
   auto body = read_credentials(link_fields, request);
   if (!body)
     return response_of(body.error());

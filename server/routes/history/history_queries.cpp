@@ -3,6 +3,7 @@
 #include "messages/league/administration/history.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "server/history/league_history.hpp"
+#include "server/routes/history/secretary_history.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/views/league_structure.hpp"
 
@@ -15,7 +16,10 @@ query_result<HistoryRequest> list_league_history(const HistoryRequest& asked,
   wait_for_all_records(query.access);
   return nodes::read_joined_structure(query.current.views(), asked.pyramid())
     .and_then([&](const auto& found) {
-      return nodes::read_league_history(query.services.histories.history, found.league, asked);
+      auto& reader = query.services.histories.history;
+      return sees_all(query.who, asked.pyramid())
+               ? nodes::read_league_history(reader, found.league, asked)
+               : read_secretary_history(reader, found.league, asked, query.who);
     });
 }
 

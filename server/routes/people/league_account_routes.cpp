@@ -1,6 +1,8 @@
 // Routes about a league's accounts, and about links, each of which is an account that only reads.
 #include "server/routes/route_groups.hpp"
 
+#include "messages/league/privacy/committee.hpp"
+#include "messages/league/privacy/link_accounts.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/accounts/account_list.hpp"
@@ -38,11 +40,28 @@ bool show_to_colleague(const Grant& holder, AccountDetails& x) {
   if (x.account() != holder.account()) {
     x.clear_mail();
     x.clear_without_mail();
+    x.clear_second_factor();
   }
   // A link for parents has a team too.
   return x.role() != VIEWER && std::ranges::any_of(x.teams(), [&](const std::string& team) {
            return acts_for(holder, tenant_of_account(x.account()), team);
          });
+}
+
+/// A competition secretary sees the names of the people who can be appointed as referees.
+bool show_to_secretary(const Grant& holder, AccountDetails& x) {
+  if (show_to_colleague(holder, x))
+    return true;
+  AccountDetails shown;
+  shown.set_account(x.account());
+  shown.set_name(x.name());
+  shown.set_role(x.role());
+  shown.set_active(x.active());
+  shown.set_suspended(x.suspended());
+  *shown.mutable_teams() = x.teams();
+  *shown.mutable_duties() = x.duties();
+  x.Swap(&shown);
+  return x.account().find(link_account_part) == std::string::npos;
 }
 
 void serve_account_list(gateway& services, const shared_exchange& x) {
@@ -56,6 +75,9 @@ void serve_account_list(gateway& services, const shared_exchange& x) {
   // The colleagues of an official of no league belong to no league either.
   if (holder.role() == TEAM_OWNER && query->tenant.empty())
     query->is_global = true;
+  if (is_secretary_in(holder, query->tenant))
+    return list_accounts(services, x, *query,
+                         std::bind_front(show_to_secretary, std::cref(holder)));
   if (holder.role() == TEAM_OWNER && belongs_to(holder, query->tenant))
     return list_accounts(services, x, *query,
                          std::bind_front(show_to_colleague, std::cref(holder)));

@@ -32,10 +32,10 @@ bool is_always_accepted(const exchange& x) {
   if (const auto* update = dynamic_cast<const AccountUpdate*>(x.message.get()))
     return update->suspended();
   static constexpr auto all = std::to_array<std::string_view>(
-    {"account.delete", "account.setmail", "account.unlock", "deletion.cancel", "link.revoke",
-     "person.erase", "person.hide", "pyramid.delete", "retention.extend",
-     "subscriptions.acknowledge", "subscriptions.delete", "text.strike", "token.revoke",
-     "webhooks.delete"});
+    {"account.delete", "account.resetfactor", "account.setmail", "account.unlock",
+     "deletion.cancel", "link.revoke", "person.erase", "person.hide", "pyramid.delete",
+     "retention.extend", "subscriptions.acknowledge", "subscriptions.delete", "text.strike",
+     "token.revoke", "webhooks.delete"});
   return std::ranges::count(all, x.operation) > 0;
 }
 

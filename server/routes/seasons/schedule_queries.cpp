@@ -1,5 +1,6 @@
 // Drafts, rearrangements and proposed calendars of whole leagues. They store nothing.
 #include "messages/league/matches/schedules.hpp"
+#include "messages/league/privacy/committee.hpp"
 #include "server/routes/league_query.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/routes/seasons/fixture_draft.hpp"
@@ -9,6 +10,9 @@
 #include "server/seasons/planned_league.hpp"
 #include "server/seasons/schedule_draft.hpp"
 #include "server/seasons/schedule_rearrangement.hpp"
+
+#include <set>
+#include <string>
 
 namespace touchline::front {
 
@@ -80,7 +84,12 @@ query_result<RearrangeRequest> serve_rearrangement(const RearrangeRequest& asked
   if (!intended)
     return tl::unexpected{intended.error()};
   const auto today = nodes::today_in(season->league().settings().time_zone());
-  return nodes::rearrange_schedule(std::move(*season), asked, today, *intended);
+  std::set<std::string> fixed;
+  if (!sees_all(query.who, asked.pyramid()))
+    for (const auto& x : season->divisions())
+      if (!is_secretary_of(query.who, x.division().league()))
+        fixed.insert(x.division().league());
+  return nodes::rearrange_schedule(std::move(*season), asked, today, *intended, fixed);
 }
 
 } // namespace

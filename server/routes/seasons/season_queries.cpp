@@ -33,6 +33,9 @@ void limit_to_secretary(LeagueSeason& season, const league_query& query) {
     entry.clear_declined();
     for (auto& appointment : *entry.mutable_referees())
       appointment.clear_reason();
+    for (auto& ground : *entry.mutable_closed())
+      for (auto& days : *ground.mutable_days())
+        days.clear_reason();
   }
 }
 

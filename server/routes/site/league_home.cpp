@@ -1,5 +1,6 @@
 #include "server/routes/site/league_home.hpp"
 
+#include "messages/league/privacy/committee.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/front/http/common_phrases.hpp"
@@ -87,6 +88,8 @@ LeagueHome compose_home(const home_material& material, const std::string& asked,
       out.set_season(out.competitions(0).season());
     }
   }
+  if (sees_no_players(who))
+    out.clear_notices();
   keep_newest_notices(out);
   keep_nearest_matches(out);
   list_teams_once(out);

@@ -3,6 +3,7 @@ touchline_test(retention_test SOURCES retention_test.cpp LINKS touchline_install
 
 touchline_node_test(account_deletion_test account_deletion_test.mjs LABELS api)
 touchline_node_test(blocked_erasure_test blocked_erasure_test.mjs LABELS api)
+touchline_node_test(committee_test committee_test.mjs LABELS api)
 touchline_node_test(erasure_caches_test erasure_caches_test.mjs LABELS api)
 touchline_node_test(joining_test joining_test.mjs LABELS api)
 touchline_node_test(lasting_safeguards_test lasting_safeguards_test.mjs LABELS cluster)
@@ -14,3 +15,4 @@ touchline_node_test(people_own_players_test own_players_test.mjs LABELS cluster)
 touchline_node_test(people_shown_names_test shown_names_test.mjs LABELS cluster)
 touchline_node_test(people_withdrawals_test withdrawals_test.mjs LABELS cluster)
 touchline_node_test(person_routes_test person_routes_test.mjs)
+touchline_node_test(second_factor_test second_factor_test.mjs LABELS api)

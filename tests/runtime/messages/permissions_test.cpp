@@ -41,7 +41,7 @@ const about league_or_self{"league", "self"};
 const std::vector<std::string>& expected_row::of(size_t role) const {
   if (role < by_role.size())
     return by_role[role];
-  if (message == "signup.list")
+  if (message == "signup.list" || message == "treasury.get")
     return any;
   if ((message.starts_with("hosting.") && message != "hosting.enrol") || message == "usage.list"
       || message == "mail.hold" || message == "mail.count")
@@ -375,7 +375,7 @@ const std::vector<expected_row> table{
   {"money.summary", {league, nobody, nobody, nobody}},
   {"payment.record", {league, nobody, nobody, nobody}},
   {"tariff.get", {league, nobody, nobody, nobody}},
-  {"treasury.get", {league, nobody, nobody, nobody}},
+  {"treasury.get", {}},
   {"team.directory", {league, nobody, nobody, nobody}},
   {"club.directory", {league, nobody, nobody, nobody}},
   {"money.statement", {league, about{"team"}, nobody, nobody}},

@@ -55,6 +55,7 @@ BOOST_AUTO_TEST_CASE(only_what_proves_who_somebody_is_may_hold_secrets) {
   std::vector<std::string> expected{
     "account.activate",         "account.setpassword",  "token.issue",
     "feed.subscribe",           "webhook.change",       "entity.reply",
-    "cluster.schedules.update", "token.service.create", "token.service.check"};
+    "cluster.schedules.update", "token.service.create", "token.service.check",
+    "account.addfactor",        "account.removefactor"};
   BOOST_TEST(names == expected, boost::test_tools::per_element());
 }

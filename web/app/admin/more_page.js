@@ -7,6 +7,7 @@ import { pyramidFor } from '../../shared/league_data.js';
 import { adminEntries } from './navigation.js';
 import { texts } from '../../signed_in/texts/office.js';
 import { toLeague } from '../../shared/route.js';
+import { administers, committeePages } from '../../signed_in/committee.js';
 
 /** @param {{where: import('../../signed_in/league_season.js').Where}} properties */
 export const MorePage = ({ where }) =>
@@ -16,13 +17,15 @@ export const MorePage = ({ where }) =>
     div(
       { class: 'card' },
       rowList(
-        adminEntries(hasOwnMatches(pyramidFor(where)) && dueEntry(0)).filter(x => x.room === 'wide-only'),
+        adminEntries(hasOwnMatches(pyramidFor(where)) && dueEntry(0)).filter(
+          x => x.room === 'wide-only' && (administers(where) || committeePages(where.league).includes(x.page))
+        ),
         ({ page, words, drawing }) =>
           linkRow({
             href: toLeague(where, page),
             before: icon(...drawing),
             title: words,
-            detail: texts.navigation.help[page]
+            detail: administers(where) && texts.navigation.help[page]
           })
       )
     )

@@ -16,6 +16,7 @@ import { outcomeOf, whenOf } from '../../fixtures/league_matches.js';
 import { cupsOf } from '../../signed_in/league_season.js';
 import { clashesWithRemedy, page, showFromTop } from '../../signed_in/setup_pieces.js';
 import { texts } from './texts/cups.js';
+import { administers } from '../../signed_in/committee.js';
 
 const link = (words, href, kind = '') => a({ class: 'button small ' + kind, href }, words);
 
@@ -173,7 +174,7 @@ export class CupPage extends Component {
         link(texts.toCups, toLeague(where, 'cups'))
       ),
       ...cup.stages.map(x => this.round(x)),
-      this.wholeCup()
+      administers(where) && this.wholeCup()
     );
   }
 }

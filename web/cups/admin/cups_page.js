@@ -14,6 +14,7 @@ import { cupsOf, readLeagueSeason } from '../../signed_in/league_season.js';
 import { readCalendar, teamsOf } from '../../signed_in/league_teams.js';
 import { page } from '../../signed_in/setup_pieces.js';
 import { texts } from './texts/cups.js';
+import { administers, managesMatches } from '../../signed_in/committee.js';
 
 loadStyle('/page/cups/admin/cups.css');
 
@@ -39,11 +40,11 @@ function cupList(where, season) {
     const detail = line(texts.teamCount(teams.length), cup && progressOf(cup));
     return linkRow({ title: name, detail, href: toCupAdmin(own) });
   };
-  const cups = cupsOf(season);
+  const cups = cupsOf(season).filter(x => managesMatches(x.where));
   return div(
     { class: 'card stack' },
     cups.length ? rowList(cups, row) : p({}, texts.none),
-    buttonRow(linkButton(texts.create, toLeague(where, 'cups', 'new'), 'main'))
+    administers(where) && buttonRow(linkButton(texts.create, toLeague(where, 'cups', 'new'), 'main'))
   );
 }
 
