@@ -44,6 +44,22 @@ tl::expected<season_entries, refusal> read_season_entries(view_reader& views,
   return out;
 }
 
+/// A club may have changed its answer since a rollover was undone, so answers come before the
+/// departures and names that are remembered from it.
+void add_earlier_placements(const season_entries& entries, const RolloverConfirm& earlier,
+                            RolloverRequest& request) {
+  for (auto placement : earlier.placements()) {
+    const auto at = entries.answers.find(placement.team());
+    if (at != entries.answers.end() && pyramid_of(placement.from_league()) == request.pyramid()) {
+      if (at->second.leaves() || placement.to_league().empty())
+        continue;
+      if (!at->second.name().empty())
+        placement.set_name(at->second.name());
+    }
+    *request.add_placements() = std::move(placement);
+  }
+}
+
 /// Places the planned teams that leave, or else those that stay under a new name.
 void place_answered_teams(const season_entries& entries, const RolloverPlan& plan, bool leaves,
                           RolloverRequest& request) {
@@ -104,7 +120,7 @@ tl::expected<RolloverConfirm, refusal> with_entry_placements(league_access& acce
   request.set_season(asked.season());
   // The name does not affect the teams, and not every season has a default for it.
   request.set_next_season(asked.season() == "next" ? "later" : "next");
-  *request.mutable_placements() = choices.placements();
+  add_earlier_placements(*entries, choices, request);
   // Departures come first, because they can change where the other teams go.
   for (const auto leaves : {true, false}) {
     const auto plan = preview_rollover(access, request);

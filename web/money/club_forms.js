@@ -77,7 +77,7 @@ export class ClubFineForm extends Component {
           options: club.teams.map(x => [x.team, x.name])
         }),
       amountField({ ...bound(this, 'amount', texts.amount), required: true }),
-      textField({ ...bound(this, 'reason', texts.reason), required: true, maxlength: 100, note: texts.clubSees })
+      textField({ ...bound(this, 'reason', texts.reason), required: true, maxlength: 100, note: texts.reasonHelp })
     );
   }
 }

@@ -9,6 +9,7 @@ declare namespace Api {
         account: string;
         active: boolean;
         contact: string;
+        duties: string[];
         invitation: string | number;
         language: string;
         league: string;
@@ -17,10 +18,11 @@ declare namespace Api {
         name: string;
         notices: string[];
         role: "ROLE_UNSPECIFIED" | "LEAGUE_ADMINISTRATOR" | "TEAM_OWNER" | "SPONSOR" | "VIEWER" | "OPERATOR";
+        second_factor: SecondFactorStatus;
         sponsors: string[];
         suspended: boolean;
         teams: string[];
-        without_mail: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES")[];
+        without_mail: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES" | "PAYMENT_REMINDERS")[];
     };
     type AccountMatches = {
         competitions: AccountMatches_Competition[];
@@ -71,6 +73,26 @@ declare namespace Api {
         player: string;
         team: string;
     };
+    type Applicant = {
+        contact: string;
+        language: string;
+        mail: string;
+        name: string;
+        text: string;
+    };
+    type ApplicationLink = {
+        code: string;
+    };
+    type ApplicationRequest = {
+        club_name: string;
+        contact: string;
+        language: string;
+        mail: string;
+        name: string;
+        stadium: string;
+        team_name: string;
+        text: string;
+    };
     type Appointment = {
         account: string;
         name: string;
@@ -86,6 +108,34 @@ declare namespace Api {
         account: string;
         revision: number;
         unavailable: UnavailableDates[];
+    };
+    type BankMatches = {
+        columns: string[];
+        lines: BankMatches_Line[];
+        notes: BankMatches_Note[];
+        question: "NO_QUESTION" | "DATE_ORDER" | "COLUMNS";
+    };
+    type BankMatches_Line = {
+        amount: Money;
+        bank_line: string;
+        date: string;
+        document: string;
+        line: number;
+        outcome: "UNMATCHED" | "BY_REFERENCE" | "BY_NAME" | "BY_AMOUNT" | "RECORDED" | "POSSIBLY_RECORDED" | "MORE_THAN_OWED" | "OTHER_NAME";
+        team: string;
+        text: string;
+    };
+    type BankMatches_Note = {
+        phrase: string;
+        text: string;
+    };
+    type BankPreview = {
+        amount_column: number;
+        currency: string;
+        date_column: number;
+        date_order: string;
+        file: string;
+        pyramid: string;
     };
     type Bonus = {
         goals: number;
@@ -174,10 +224,53 @@ declare namespace Api {
         revision: number;
         teams: string[];
     };
+    type ClubBalance = {
+        balance: string | number;
+        due: string;
+        name: string;
+        overdue: string | number;
+        reference: string;
+        reminded: string;
+        team: string;
+        teams: DirectoryTeam[];
+    };
+    type ClubBalances = {
+        clubs: ClubBalance[];
+        currencies: string[];
+        currency: string;
+        date: string;
+        needs_opening: boolean;
+        proposed: ClubBalances_Proposal[];
+        settings: MoneySettings;
+    };
+    type ClubBalances_Proposal = {
+        amount: Money;
+        fine: number;
+        name: string;
+        phrase: string;
+        text: string;
+    };
     type ClubReport = {
         goals: Goal[];
         reported_ms: string | number;
         score: Score;
+    };
+    type ClubStatement = {
+        bank_details: string;
+        club: ClubBalance;
+        currencies: string[];
+        currency: string;
+        date: string;
+        lines: ClubStatement_Line[];
+        payment_link: string;
+    };
+    type ClubStatement_Line = {
+        amount: string | number;
+        balance: string | number;
+        entry: MoneyEntry;
+        phrase: string;
+        text: string;
+        unpaid: string | number;
     };
     type Clubs = {
         clubs: Club[];
@@ -645,14 +738,18 @@ declare namespace Api {
         age_limits: AgeLimits;
         cards: boolean;
         conceded_walkovers_serve: boolean;
+        late_result_days: number;
+        late_result_fine: Money;
         line_ups: boolean;
         one_report_hours: number;
+        propose_fines: boolean;
         red_card_fine: Money;
         red_card_matches: number;
         referees: boolean;
         refuse_barred: boolean;
         registration: boolean;
         suspension_scope: "ALL_COMPETITIONS" | "RED_CARDS_IN_ALL" | "EACH_COMPETITION";
+        walkover_fine: Money;
         yellow_card_fine: Money;
         yellow_card_reset: YellowCardReset;
         yellow_card_steps: YellowCardSteps;
@@ -661,6 +758,15 @@ declare namespace Api {
     type DifferentPeople = {
         other: string;
         person: string;
+    };
+    type DirectoryTeam = {
+        club: string;
+        club_name: string;
+        guest: boolean;
+        league: string;
+        left: boolean;
+        name: string;
+        team: string;
     };
     type Disclosure = {
         audience: "BY_FRONT" | "OWN_ACCOUNTS" | "ALL_ACCOUNTS" | "EVERYBODY";
@@ -790,6 +896,58 @@ declare namespace Api {
         pending: number;
         running: number;
     };
+    type EntryApplication = {
+        applicant: Applicant;
+        application: string;
+        club_name: string;
+        clubs: string[];
+        confirmed_ms: string | number;
+        expires_ms: string | number;
+        form: number;
+        outcome: EntryOutcome;
+        pyramid: string;
+        reason: string;
+        stadium: string;
+        stage: "UNCONFIRMED" | "PENDING" | "WAITING" | "UNFINISHED" | "APPROVED" | "REJECTED" | "WITHDRAWN" | "EXPIRED";
+        team_name: string;
+        title: string;
+    };
+    type EntryForm = {
+        form: number;
+        open: boolean;
+        taken: number;
+        terms: EntryTerms;
+        time_zone: string;
+        waiting: number;
+    };
+    type EntryForms = {
+        forms: EntryForm[];
+        sends_email: boolean;
+    };
+    type EntryOutcome = {
+        club: string;
+        fee: Money;
+        invited: boolean;
+        league: string;
+        needs_matches: boolean;
+        team: string;
+    };
+    type EntryOverview = {
+        applications: EntryApplication[];
+        forms: EntryForm[];
+        sends_email: boolean;
+    };
+    type EntryTerms = {
+        capacity: number;
+        fee: Money;
+        kind: "NEXT_SEASON" | "THIS_SEASON" | "CUP" | "RENEWAL";
+        last_day: string;
+        league: string;
+        season: string;
+        text: string;
+        title: string;
+        waiting_list: number;
+    };
     type EventPage = {
         complete: boolean;
         events: {
@@ -811,6 +969,15 @@ declare namespace Api {
     type FairPlay = {
         points: number;
         team: string;
+    };
+    type FineCause = {
+        date: string;
+        league: string;
+        number: number;
+        offence: "CARDS" | "WALKOVER" | "LATE_RESULT";
+        other_team: string;
+        proposed: boolean;
+        season: string;
     };
     type FirstAccount = {
         account: string;
@@ -1447,6 +1614,7 @@ declare namespace Api {
     };
     type LeagueHome = {
         competitions: HomeCompetition[];
+        entry_forms: string[];
         fixtures: HomeMatch[];
         more_competitions: number;
         more_notices: boolean;
@@ -1663,13 +1831,14 @@ declare namespace Api {
         request: number;
         season: string;
         team: string;
+        teams: string[];
         text: string;
         title: string;
         to_account: string;
         to_administrators: boolean;
         to_clubs: boolean;
         to_team: string;
-        topic: "TOPIC_UNSPECIFIED" | "APPOINTMENT_CHANGED" | "APPOINTMENT_DECLINED" | "REFEREE_NOTE" | "REGISTRATIONS_PENDING" | "REQUEST_OPEN" | "SCORE_UNCONFIRMED" | "SCORE_REMINDER" | "SCORE_DISPUTED" | "TRANSFER_OFFER" | "SUSPENSION" | "RESULT_REMINDER" | "NOTICE" | "REQUEST_ANSWERED" | "ERASURES_DUE" | "WEBHOOK_PAUSED" | "SCORE_DECIDED" | "SUSPENDED_SIGNING";
+        topic: "TOPIC_UNSPECIFIED" | "APPOINTMENT_CHANGED" | "APPOINTMENT_DECLINED" | "REFEREE_NOTE" | "REGISTRATIONS_PENDING" | "REQUEST_OPEN" | "SCORE_UNCONFIRMED" | "SCORE_REMINDER" | "SCORE_DISPUTED" | "TRANSFER_OFFER" | "SUSPENSION" | "RESULT_REMINDER" | "NOTICE" | "REQUEST_ANSWERED" | "ERASURES_DUE" | "WEBHOOK_PAUSED" | "SCORE_DECIDED" | "SUSPENDED_SIGNING" | "PAYMENT_DUE";
         webhook: string;
     };
     type MailLetter = {
@@ -1679,7 +1848,7 @@ declare namespace Api {
         from: string;
         invitation: string | number;
         items: MailItem[];
-        kind: "MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES";
+        kind: "MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES" | "PAYMENT_REMINDERS";
         letter: string | number;
         made_ms: string | number;
         matches: LeagueMatch[];
@@ -1769,6 +1938,54 @@ declare namespace Api {
         currency: string;
         minor_units: string | number;
     };
+    type MoneyEntries = {
+        entries: MoneyEntry[];
+        skipped: number;
+    };
+    type MoneyEntry = {
+        bank_line: string;
+        cause: FineCause;
+        currency: string;
+        date: string;
+        document: string;
+        due: string;
+        entry: number;
+        kind: "KIND_UNSPECIFIED" | "FEE" | "FINE" | "PAYMENT" | "REFUND" | "WRITE_OFF" | "EARLIER_FINES" | "CARRIED";
+        parts: MoneyEntry_Part[];
+        reversed_by: number;
+        reverses: number;
+        title: string;
+        withdrawn: boolean;
+    };
+    type MoneyEntry_Part = {
+        amount: string | number;
+        name: string;
+        team: string;
+    };
+    type MoneySettings = {
+        bank_details: string;
+        currency: string;
+        payment_days: number;
+        payment_link: string;
+        reminder_days: number;
+    };
+    type MoneySummary = {
+        clubs: MoneySummary_Totals[];
+        currency: string;
+        fees: MoneySummary_Totals[];
+        total: MoneySummary_Totals;
+    };
+    type MoneySummary_Totals = {
+        carried: string | number;
+        closing: string | number;
+        fees: string | number;
+        fines: string | number;
+        name: string;
+        opening: string | number;
+        payments: string | number;
+        refunds: string | number;
+        write_offs: string | number;
+    };
     type NamedPlayer = {
         name: string;
         player: string;
@@ -1833,6 +2050,14 @@ declare namespace Api {
         position: number;
         season: string;
         team: string;
+    };
+    type PaymentRecord_Item = {
+        amount: Money;
+        bank_line: string;
+        date: string;
+        kind: "KIND_UNSPECIFIED" | "FEE" | "FINE" | "PAYMENT" | "REFUND" | "WRITE_OFF" | "EARLIER_FINES" | "CARRIED";
+        team: string;
+        title: string;
     };
     type PeopleList = {
         next: string;
@@ -2131,6 +2356,24 @@ declare namespace Api {
     type Reminders = {
         reminders: Reminder[];
     };
+    type RenewalAnswer = {
+        form: number;
+        league: string;
+        leaves: boolean;
+        name: string;
+        note: string;
+        team: string;
+    };
+    type RenewalTeam = {
+        answer: RenewalAnswer;
+        league: string;
+        name: string;
+        team: string;
+    };
+    type Renewals = {
+        form: EntryForm;
+        teams: RenewalTeam[];
+    };
     type ReportedMatch = {
         away: ClubReport;
         enough_ms: string | number;
@@ -2373,7 +2616,15 @@ declare namespace Api {
         time_zone: string;
         withdrawn: Withdrawal[];
     };
+    type SecondFactorStatus = {
+        failures: number;
+        recovery_codes: number;
+    };
+    type SentApplication = {
+        mail: string;
+    };
     type SignIn = {
+        code: string;
         lifetime_ms: number;
         password: string;
         user: string;
@@ -2736,6 +2987,7 @@ declare namespace Api {
             request: {
                 account: string;
                 contact: string;
+                duties: string[];
                 language: string;
                 mail: string;
                 name: string;
@@ -2747,6 +2999,7 @@ declare namespace Api {
                 account: string;
                 active: boolean;
                 contact: string;
+                duties: string[];
                 invitation: string | number;
                 invitation_code: string;
                 language: string;
@@ -2756,10 +3009,11 @@ declare namespace Api {
                 name: string;
                 notices: string[];
                 role: "ROLE_UNSPECIFIED" | "LEAGUE_ADMINISTRATOR" | "TEAM_OWNER" | "SPONSOR" | "VIEWER" | "OPERATOR";
+                second_factor: SecondFactorStatus;
                 sponsors: string[];
                 suspended: boolean;
                 teams: string[];
-                without_mail: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES")[];
+                without_mail: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES" | "PAYMENT_REMINDERS")[];
             };
         };
         "DELETE /v1/accounts/{}": {
@@ -2773,6 +3027,7 @@ declare namespace Api {
         "PATCH /v1/accounts/{}": {
             request: {
                 contact: string;
+                duties: string[];
                 mail: string;
                 name: string;
                 revision: number;
@@ -2780,6 +3035,7 @@ declare namespace Api {
                 sponsors: string[];
                 suspended: boolean;
                 teams: string[];
+                without_duties: boolean;
             };
             reply: AccountDetails;
         };
@@ -2796,6 +3052,7 @@ declare namespace Api {
                 account: string;
                 active: boolean;
                 contact: string;
+                duties: string[];
                 invitation: string | number;
                 invitation_code: string;
                 language: string;
@@ -2805,10 +3062,11 @@ declare namespace Api {
                 name: string;
                 notices: string[];
                 role: "ROLE_UNSPECIFIED" | "LEAGUE_ADMINISTRATOR" | "TEAM_OWNER" | "SPONSOR" | "VIEWER" | "OPERATOR";
+                second_factor: SecondFactorStatus;
                 sponsors: string[];
                 suspended: boolean;
                 teams: string[];
-                without_mail: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES")[];
+                without_mail: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES" | "PAYMENT_REMINDERS")[];
             };
         };
         "DELETE /v1/accounts/{}/locks": {
@@ -2823,8 +3081,8 @@ declare namespace Api {
             request: {
                 language: string;
                 mail: string;
-                off: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES")[];
-                on: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES")[];
+                off: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES" | "PAYMENT_REMINDERS")[];
+                on: ("MAIL_KIND_UNSPECIFIED" | "INVITATIONS" | "LOST_PASSWORDS" | "MOVED_MATCHES" | "MISSING_RESULTS" | "WEEKLY_SHEET" | "APPOINTMENTS" | "CHANGE_REQUESTS" | "UNCONFIRMED_REPORTS" | "DISPUTED_REPORTS" | "OFFERS" | "SUSPENSIONS" | "ADMIN_TASKS" | "NOTICES" | "PAYMENT_REMINDERS")[];
             };
             reply: AccountDetails;
         };
@@ -2839,8 +3097,31 @@ declare namespace Api {
             request: Record<string, any>;
             reply: Rights;
         };
+        "DELETE /v1/accounts/{}/second-factor": {
+            request: Record<string, any>;
+            reply: AccountDetails;
+        };
+        "PUT /v1/accounts/{}/second-factor": {
+            request: {
+                code: string;
+                key: string;
+                password: string;
+            };
+            reply: {
+                account: string;
+                recovery_codes: string[];
+            };
+        };
+        "POST /v1/accounts/{}/second-factor/removal": {
+            request: {
+                code: string;
+                password: string;
+            };
+            reply: Holder;
+        };
         "POST /v1/accounts/{}/tokens": {
             request: {
+                code: string;
                 lifetime_ms: number;
                 password: string;
             };
@@ -2925,6 +3206,18 @@ declare namespace Api {
         "GET /v1/cluster/workflows": {
             request: Record<string, any>;
             reply: ClusterWorkflows;
+        };
+        "POST /v1/entry/check": {
+            request: ApplicationLink;
+            reply: EntryApplication;
+        };
+        "POST /v1/entry/confirmation": {
+            request: ApplicationLink;
+            reply: EntryApplication;
+        };
+        "POST /v1/entry/withdrawal": {
+            request: ApplicationLink;
+            reply: EntryApplication;
         };
         "GET /v1/events": {
             request: Record<string, any>;
@@ -3503,6 +3796,10 @@ declare namespace Api {
             request: Record<string, any>;
             reply: Record<string, any>;
         };
+        "GET /v1/leagues/{}/seasons/{}/tariff": {
+            request: Record<string, any>;
+            reply: DeskRules;
+        };
         "PUT /v1/leagues/{}/seasons/{}/teams/{}/closed-days": {
             request: {
                 days: ClosedDays[];
@@ -3647,6 +3944,7 @@ declare namespace Api {
         "POST /v1/leagues/{}/teams/{}/fines": {
             request: {
                 amount: Money;
+                cause: FineCause;
                 reason: string;
                 revision: number;
             };
@@ -3676,6 +3974,19 @@ declare namespace Api {
                 without_position: boolean;
             };
             reply: Player;
+        };
+        "PUT /v1/leagues/{}/teams/{}/renewal": {
+            request: {
+                form: number;
+                leaves: boolean;
+                name: string;
+                note: string;
+            };
+            reply: Committed;
+        };
+        "GET /v1/leagues/{}/teams/{}/statement": {
+            request: Record<string, any>;
+            reply: ClubStatement;
         };
         "POST /v1/leagues/{}/teams/{}/transfers/in": {
             request: {
@@ -3845,6 +4156,45 @@ declare namespace Api {
             request: Record<string, any>;
             reply: Edition;
         };
+        "GET /v1/pyramids/{}/entries": {
+            request: Record<string, any>;
+            reply: EntryOverview;
+        };
+        "POST /v1/pyramids/{}/entries/{}/approval": {
+            request: {
+                club: string;
+                club_name: string;
+                confirm: boolean;
+                league: string;
+                name: string;
+                replaces: string;
+                same_team: boolean;
+                without_account: boolean;
+                without_fee: boolean;
+            };
+            reply: EntryApplication;
+        };
+        "POST /v1/pyramids/{}/entries/{}/rejection": {
+            request: {
+                reason: string;
+            };
+            reply: EntryApplication;
+        };
+        "POST /v1/pyramids/{}/entry-forms": {
+            request: {
+                form: number;
+                terms: EntryTerms;
+            };
+            reply: EntryForm;
+        };
+        "DELETE /v1/pyramids/{}/entry-forms/{}": {
+            request: Record<string, any>;
+            reply: Committed;
+        };
+        "POST /v1/pyramids/{}/entry-forms/{}/applications": {
+            request: ApplicationRequest;
+            reply: SentApplication;
+        };
         "GET /v1/pyramids/{}/grounds": {
             request: Record<string, any>;
             reply: Grounds;
@@ -3939,6 +4289,69 @@ declare namespace Api {
             request: Record<string, any>;
             reply: MailLetter;
         };
+        "GET /v1/pyramids/{}/money": {
+            request: Record<string, any>;
+            reply: ClubBalances;
+        };
+        "GET /v1/pyramids/{}/money/accounts.xlsx": {
+            request: Record<string, any>;
+            reply: Record<string, any>;
+        };
+        "POST /v1/pyramids/{}/money/bank-statement": {
+            request: BankPreview;
+            reply: BankMatches;
+        };
+        "POST /v1/pyramids/{}/money/charges": {
+            request: {
+                all_teams: boolean;
+                amount: Money;
+                date: string;
+                due: string;
+                teams: string[];
+                title: string;
+            };
+            reply: MoneyEntries;
+        };
+        "POST /v1/pyramids/{}/money/entries/{}/reversal": {
+            request: {
+                reason: string;
+            };
+            reply: MoneyEntries;
+        };
+        "POST /v1/pyramids/{}/money/fine-decisions": {
+            request: {
+                dismiss: number[];
+                issue: number[];
+            };
+            reply: MoneyEntries;
+        };
+        "POST /v1/pyramids/{}/money/opening": {
+            request: Record<string, any>;
+            reply: MoneyEntries;
+        };
+        "POST /v1/pyramids/{}/money/payments": {
+            request: {
+                payments: PaymentRecord_Item[];
+            };
+            reply: MoneyEntries;
+        };
+        "POST /v1/pyramids/{}/money/reminders": {
+            request: {
+                only_overdue: boolean;
+                teams: string[];
+            };
+            reply: Reminders;
+        };
+        "PATCH /v1/pyramids/{}/money/settings": {
+            request: {
+                settings: MoneySettings;
+            };
+            reply: MoneySettings;
+        };
+        "GET /v1/pyramids/{}/money/summary": {
+            request: Record<string, any>;
+            reply: MoneySummary;
+        };
         "GET /v1/pyramids/{}/notices": {
             request: Record<string, any>;
             reply: Notices;
@@ -3967,6 +4380,10 @@ declare namespace Api {
                 title: string;
             };
             reply: Notice;
+        };
+        "GET /v1/pyramids/{}/open-entry-forms": {
+            request: Record<string, any>;
+            reply: EntryForms;
         };
         "GET /v1/pyramids/{}/people": {
             request: Record<string, any>;
@@ -4017,6 +4434,10 @@ declare namespace Api {
             };
             reply: Availability;
         };
+        "GET /v1/pyramids/{}/renewals": {
+            request: Record<string, any>;
+            reply: Renewals;
+        };
         "GET /v1/pyramids/{}/retention": {
             request: Record<string, any>;
             reply: Retention;
@@ -4063,7 +4484,9 @@ declare namespace Api {
             reply: ChangedMatches;
         };
         "POST /v1/pyramids/{}/seasons/{}/changes/{}/undo": {
-            request: Record<string, any>;
+            request: {
+                leagues: string[];
+            };
             reply: ChangedMatches;
         };
         "POST /v1/pyramids/{}/seasons/{}/draft": {

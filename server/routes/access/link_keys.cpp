@@ -1,5 +1,6 @@
 #include "server/routes/access/link_keys.hpp"
 
+#include "messages/league/privacy/committee.hpp"
 #include "messages/league/privacy/disclosure.hpp"
 #include "messages/runtime/account_name.hpp"
 #include "nodes/front/http/common_phrases.hpp"
@@ -37,6 +38,14 @@ std::optional<std::string> content_of_key(const nodes::identity_key& key, std::s
       if (key.verify(purpose_of(scope), *content, *signature, link_signature_bytes))
         return content;
   return std::nullopt;
+}
+
+/// A link shows names, so it stops working when its maker becomes the treasurer.
+bool may_keep_links(const AccountDetails& maker) {
+  Grant rights;
+  rights.set_role(maker.role());
+  *rights.mutable_duties() = maker.duties();
+  return !sees_no_players(rights);
 }
 
 using link_callback = std::function<void(tl::expected<checked_link, problem>)>;
@@ -121,12 +130,12 @@ void check_link(guarded_client& client, publications& records, const nodes::iden
   uint64_t number = 0;
   std::from_chars(content->data() + last + 1, content->data() + content->size(), number);
   const auto with_maker = [&client, &records, account, number, done](const AccountDetails& maker) {
-    with_account(client, account, done,
-                 [&records, maker, number, done](const AccountDetails& link) {
-                   if (link.invitation() != number || link.role() != VIEWER)
-                     return done(tl::unexpected{revoked_link()});
-                   check_not_handed_on(records, {maker, link}, done);
-                 });
+    with_account(
+      client, account, done, [&records, maker, number, done](const AccountDetails& link) {
+        if (link.invitation() != number || link.role() != VIEWER || !may_keep_links(maker))
+          return done(tl::unexpected{revoked_link()});
+        check_not_handed_on(records, {maker, link}, done);
+      });
   };
   with_account(client, content->substr(0, first), done, with_maker);
 }

@@ -9,7 +9,9 @@
 #include "messages/league/money/ledger_links.hpp"
 #include "messages/league/money/money_reports.hpp"
 #include "messages/league/money/treasury.hpp"
+#include "messages/league/privacy/account_rights.hpp"
 #include "messages/league/privacy/committee.hpp"
+#include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/pyramid.hpp"
 #include "server/mail/email_language.hpp"
 #include "server/money/bank_preview.hpp"
@@ -22,9 +24,22 @@ namespace touchline::front {
 
 namespace {
 
+const Grant& caller_of(query_context& query) {
+  return league_query{dynamic_cast<gateway_query&>(query)}.who;
+}
+
+/// The reason that someone typed for a fine often names a player.
+void withhold_fine_reasons(Treasury& records) {
+  for (auto& entry : *records.mutable_entries())
+    if (entry.kind() == MoneyEntry::FINE)
+      entry.clear_title();
+}
+
+/// `team` is given if the reply is only about its club.
 tl::expected<nodes::league_money, refusal> read_money(query_context& query,
                                                       const std::string& pyramid,
-                                                      std::string currency) {
+                                                      std::string currency,
+                                                      const std::string& team = {}) {
   if (auto wrong = currency.empty() ? std::nullopt : actors::check_currency(currency))
     return refuse(INVALID_ARGUMENT, *wrong);
   TreasuryGet get;
@@ -32,6 +47,8 @@ tl::expected<nodes::league_money, refusal> read_money(query_context& query,
   auto records = query.ask(get);
   if (!records)
     return tl::unexpected{records.error()};
+  if (const auto& who = caller_of(query); !sees_all(who, pyramid) && !acts_for(who, pyramid, team))
+    withhold_fine_reasons(*records);
   TeamDirectoryGet teams;
   teams.set_pyramid(pyramid);
   auto directory = query.ask(teams).and_then([&](LeagueTeamList listed) {
@@ -63,7 +80,8 @@ query_result<BalanceList> get_balances(const BalanceList& asked, query_context& 
 }
 
 query_result<StatementGet> get_statement(const StatementGet& asked, query_context& query) {
-  const auto money = read_money(query, std::string{pyramid_of(asked.league())}, asked.currency());
+  const auto money
+    = read_money(query, std::string{pyramid_of(asked.league())}, asked.currency(), asked.team());
   if (!money)
     return tl::unexpected{money.error()};
   auto statement = nodes::club_statement(*money, asked.team());
@@ -104,7 +122,7 @@ query_result<TariffGet> get_tariff(const TariffGet& asked, query_context& query)
 
 route_result serve_money_workbook(const route_request& request, query_context& query) {
   const auto pyramid = request.parameter("pyramid");
-  if (!keeps_accounts(league_query{dynamic_cast<gateway_query&>(query)}.who, pyramid))
+  if (!keeps_accounts(caller_of(query), pyramid))
     return refuse(FORBIDDEN, phrase("money.treasurer-only",
                                     "Only the league's treasurer and administrators can download "
                                     "its accounts."));

@@ -120,7 +120,17 @@ test("the rollover starts from clubs' answers and approved teams", async () => {
   };
   await start();
   await x.must('POST', `${rollover}/undo`, {});
+  await answer('lyme', {}, x.admin);
+  await answer('kingsley', { leaves: true }, x.admin);
+  const leaving = (await x.must('GET', `${rollover}/choices`)).placements.filter(y => !y.to_league);
+  assert.equal(leaving.map(y => y.team).join(), 'kingsley');
+  await answer('lyme', { leaves: true }, x.admin);
+  await answer('kingsley', { name: 'Kingsley Town' }, x.admin);
+  await addAccount(site, 'op', 'glen/tess', 'TEAM_OWNER', { teams: ['lyme'], duties: ['treasurer'] });
   await start();
+  // The treasurer's own team has left.
+  await becomes(async () => (await x.ask('GET', '/renewals', undefined, 'glen/tess')).status, 403);
+  await x.must('GET', '/money', undefined, 'glen/tess');
   await approved(x, late);
   assert.equal((await playing(2)).fixtures.filter(y => [y.home, y.away].includes('fir')).length, 4);
 });

@@ -117,6 +117,18 @@ test("an official sees their club's statement and how to pay, and nobody else's 
   }
 });
 
+test("a treasurer sees a fine's reason only for their own club", async () => {
+  const x = await MoneyLeague.open(server);
+  const treasurer = `${x.key}/tess`;
+  await addAccount(server, 'op', treasurer, 'TEAM_OWNER', { teams: ['cove'], duties: ['treasurer'] });
+  for (const team of ['bay', 'cove'])
+    await x.send('POST', x.teamPath(team, '/fines'), { amount: pounds(5), reason: 'Kim swore' });
+  await becomes(x.owed, { Bay: 5, Cove: 5 });
+  const paths = [x.teamPath('bay', '/statement'), `${x.money}/accounts.xlsx`, x.teamPath('cove', '/statement')];
+  const replies = await Promise.all(paths.map(path => server.ask(treasurer, 'GET', path)));
+  assert.equal(replies.map(y => `${y.status} ${y.text.includes('Kim')}`).join(), '200 false,200 false,200 true');
+});
+
 test('overlapping bank statements record nothing twice', async () => {
   const x = await MoneyLeague.open(server);
   await x.charge(120);

@@ -33,7 +33,8 @@ function replacementOptions(terms) {
 /** @param {Decision} properties */
 export function ApprovalForm({ where, season, clubs, form: { terms }, entry, close }) {
   const isNew = entry.stage === 'PENDING';
-  const namesake = clubs.find(x => comparable(x.name) === comparable(entry.club_name));
+  // Anyone can type a club's name, so it is preselected only for one of its officials.
+  const namesake = clubs.find(x => entry.clubs.includes(x.club) && comparable(x.name) === comparable(entry.club_name));
   const initial = {
     ...{ name: entry.team_name, club_name: entry.club_name, league: terms.league, replaces: '' },
     ...{ club: entry.outcome?.club ?? namesake?.club ?? '', same_team: !isNew, charges: true }

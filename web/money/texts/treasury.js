@@ -58,6 +58,7 @@ export const texts = translated('treasury', {
   date: 'Date',
   note: 'Note (optional)',
   reason: 'Reason',
+  reasonHelp: 'Only the club and the league’s administrators see this.',
   clubSees: 'The club sees this on its statement.',
   club: 'Club',
   team: 'Team',

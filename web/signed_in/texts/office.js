@@ -110,7 +110,7 @@ export const texts = translated('office', {
       },
       PRIVATE_TEXT: {
         'match.report.text': 'Not published. Only the referee and the league’s administrators see this.',
-        'team.fine.reason': 'Only the club, the treasurer and administrators see this, unless the league shows finances. Do not name a child.',
+        'team.fine.reason': 'Only the club and the league’s administrators see this, unless the league shows finances.',
         'person.hide.name': administrators,
         'text.strike.text': administrators,
         'account.create.account': account,

@@ -122,7 +122,7 @@ export const office = {
       PRIVATE_TEXT: {
         'match.report.text': 'Nicht öffentlich. Nur für den Schiedsrichter und die Administratoren der Liga sichtbar.',
         'team.fine.reason':
-          'Nur für Verein, Kassenwart und Administratoren sichtbar, sofern die Liga ihre Finanzen nicht anzeigt. Nennen Sie kein Kind.',
+          'Nur für den Verein und die Administratoren der Liga sichtbar, sofern die Liga ihre Finanzen nicht anzeigt.',
         'person.hide.name': administrators,
         'text.strike.text': administrators,
         'account.create.account': account,

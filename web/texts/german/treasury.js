@@ -60,6 +60,7 @@ export const treasury = {
   date: 'Datum',
   note: 'Notiz (optional)',
   reason: 'Grund',
+  reasonHelp: 'Nur für den Verein und die Administratoren der Liga sichtbar.',
   clubSees: 'Der Verein sieht dies auf seinem Kontoauszug.',
   club: 'Verein',
   team: 'Mannschaft',
