@@ -21,7 +21,8 @@ phrase offence_against(FineCause::Offence offence, const phrase_parameter& oppon
 } // namespace
 
 const MoneyEntry& original_entry(const MoneyEntry& entry, const Treasury& records) {
-  return entry.reverses() == 0 ? entry : records.entries(static_cast<int>(entry.reverses()) - 1);
+  const auto number = entry.reverses() == 0 ? entry.entry() : entry.reverses();
+  return records.entries(static_cast<int>(number) - 1);
 }
 
 phrase money_kind_text(MoneyEntry::Kind kind) {

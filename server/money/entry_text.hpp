@@ -6,7 +6,7 @@
 
 namespace touchline::nodes {
 
-/// The entry that `entry` reverses, or else `entry` itself.
+/// The stored entry that `entry` reverses, or else the one with its number.
 const MoneyEntry& original_entry(const MoneyEntry& entry, const Treasury& records);
 
 /// "Fee", "Payment" and so on.

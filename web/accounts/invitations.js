@@ -136,7 +136,12 @@ export async function handOver(account, person) {
   let updated = await updatePerson(account, person);
   // A club's next official does not inherit a seat on the league's committee.
   if (updated.ok && updated.body.role === 'TEAM_OWNER' && updated.body.duties?.length > 0)
-    updated = await sendAboutAccounts({ method: 'PATCH', path: accountPath(account), body: { without_duties: true }, label: account });
+    updated = await sendAboutAccounts({
+      method: 'PATCH',
+      path: accountPath(account),
+      body: { without_duties: true },
+      label: account
+    });
   const invited = updated.ok ? await newLink(account) : updated;
   if (!invited.ok || !invited.body.second_factor) return invited;
   // The successor does not have the former holder's authenticator app.

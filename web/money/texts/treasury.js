@@ -71,7 +71,8 @@ export const texts = translated('treasury', {
   reversed: 'Reversed',
   remind: 'Remind clubs',
   remindOne: 'Send reminder',
-  remindHelp: 'The officials get an email with their club’s unpaid invoices and how to pay. If a club has no email address, an administrator can add one.',
+  remindHelp:
+    'The officials get an email with their club’s unpaid invoices and how to pay. If a club has no email address, an administrator can add one.',
   onlyOverdue: 'Only clubs with an overdue amount',
   remindCount: count => `Email ${many(count, 'club')}`,
   reminded: count => `Reminded ${many(count, 'club')}.`,
