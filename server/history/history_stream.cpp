@@ -2,6 +2,7 @@
 
 #include "nodes/front/http/percent_encoding.hpp"
 #include "nodes/records/direct_json.hpp"
+#include "touchline/options.pb.h"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/fmt/fmt.h>
@@ -51,6 +52,14 @@ void offer_undo(history_entry& entry, uint32_t number, const google::protobuf::M
   auto path = info.http.substr(space + 1);
   // Fields with default values are written too: the server reads a missing one as "leave it".
   auto body = nlohmann::json::parse(direct_json(command));
+  // Unused fields of this release are left out, because an older gateway would refuse them.
+  const auto& values = *command.GetReflection();
+  for (int i = 0; i < info.descriptor->field_count(); ++i)
+    if (const auto* field = info.descriptor->field(i);
+        field->options().GetExtension(since) >= 4
+        && (field->is_repeated() ? values.FieldSize(command, field) == 0
+                                 : !values.HasField(command, field)))
+      body.erase(field->name());
   for (auto open = path.find('{'); open != std::string::npos; open = path.find('{')) {
     const auto length = path.find('}', open) - open + 1;
     const auto name = path.substr(open + 1, length - 2);

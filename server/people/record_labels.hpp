@@ -169,7 +169,7 @@ inline constexpr std::string_view unshown_fields
     "MailLetter.from MailLetter.to new_proof officials ordered_by ordered_ms other other_ids "
     "owner person person_ids phrase plain_json player players proof proposal pseudonym pyramid "
     "queue_ms referee removed replacement Reported.away request requested_by revision "
-    "searches_accounts squad_min stage Subscription.position tenant time_zone "
+    "searches_accounts squad_min stage Subscription.position tenant time_zone without_duties "
     "to_account to_administrators to_clubs token transfer unlinked unlisted webhook "
     "WebhookPaused.feed WebhookPaused.pause attempt only_if_unused";
 

@@ -56,6 +56,9 @@ MoneyCarry carry_of(const TreasuryTeam& team) {
 void apply_entry(TreasuryState& state, const MoneyEntry& entry) {
   auto& entries = *state.mutable_records()->mutable_entries();
   *entries.Add() = entry;
+  state.set_entry_bytes(state.entry_bytes() + entry.ByteSizeLong());
+  state.set_turnover(std::min<uint64_t>(state.turnover(), max_balance)
+                     + static_cast<uint64_t>(std::abs(entry_amount(entry))));
   if (entry.reverses() != 0)
     entries[static_cast<int>(entry.reverses()) - 1].set_reversed_by(entry.entry());
   if (is_invoice(entry))
@@ -202,7 +205,7 @@ void bookkeeper::enrol_all(const LeagueTeamList& directory) {
 }
 
 void bookkeeper::enter(MoneyEntry entry) {
-  entry.set_entry(static_cast<uint32_t>(records().entries_size()) + 1);
+  entry.set_entry(state_.invoices() + state_.receipts() + state_.adjustments() + 1);
   entry.set_document(next_document(state_, entry));
   if (entry.date().empty())
     entry.set_date(today());
@@ -316,17 +319,15 @@ void bookkeeper::forward_bank_details(const TreasuryTeam& team) {
 
 bool bookkeeper::is_full() const {
   // Bounding the turnover keeps every sum of entries within 64 bits.
-  auto room = max_balance;
-  for (const auto& entry : records().entries()) {
-    room -= std::abs(entry_amount(entry));
-    if (room < 0)
-      return true;
-  }
+  if (std::cmp_greater(state_.turnover(), max_balance))
+    return true;
+  auto bytes = state_.entry_bytes();
+  for (const auto& proposal : records().proposed())
+    bytes += proposal.ByteSizeLong();
   const bool uses_reserve = std::ranges::none_of(entered_.entries(), [](const MoneyEntry& x) {
     return x.reverses() == 0 && (x.kind() == MoneyEntry::FEE || x.kind() == MoneyEntry::PAYMENT);
   });
-  return records().ByteSizeLong()
-         > max_treasury_bytes + (uses_reserve ? treasury_reserve_bytes : 0);
+  return bytes > max_treasury_bytes + (uses_reserve ? treasury_reserve_bytes : 0);
 }
 
 decided<TreasuryEvent> bookkeeper::finish() {

@@ -70,11 +70,29 @@ void take_reported_fine(const TeamFine& fine, bookkeeper& books) {
     books.enter(entry_of_fine(fine));
 }
 
+/// A new fine does not depend on earlier entries, so its cost must not grow with them.
+TreasuryState state_for_report(const TreasuryState& whole, const LedgerReport& report) {
+  if (report.fine().amount().minor_units() < 0 || !report.to_team().empty())
+    return whole;
+  TreasuryState part;
+  *part.mutable_records()->mutable_settings() = whole.records().settings();
+  *part.mutable_records()->mutable_teams() = whole.records().teams();
+  *part.mutable_records()->mutable_proposed() = whole.records().proposed();
+  part.set_time_zone(whole.time_zone());
+  part.set_invoices(whole.invoices());
+  part.set_receipts(whole.receipts());
+  part.set_adjustments(whole.adjustments());
+  part.set_proposals(whole.proposals());
+  part.set_entry_bytes(whole.entry_bytes());
+  part.set_turnover(whole.turnover());
+  return part;
+}
+
 } // namespace
 
 decided<TreasuryEvent> treasury::decide(const state& present, const LedgerReport& message,
                                         const header& head) {
-  bookkeeper books{present, head};
+  bookkeeper books{state_for_report(present, message), head};
   auto team = books.enrol(message.team(), message.name());
   const bool has_just_moved = team.to_team().empty() && !message.to_team().empty();
   team.set_reported(true);

@@ -1,8 +1,8 @@
 #include "messages/league/privacy/committee.hpp"
 
 #include "messages/league/privacy/account_rights.hpp"
-#include "messages/league/privacy/disclosure.hpp"
 #include "messages/league/pyramid.hpp"
+#include "messages/runtime/access_policy.hpp"
 
 #include <algorithm>
 #include <string>
@@ -23,7 +23,8 @@ bool has_competitions(const Grant& who) {
 } // namespace
 
 bool keeps_accounts(const Grant& who, std::string_view pyramid) {
-  return sees_all(who, pyramid) || (has_duty(who, treasurer_duty) && belongs_to(who, pyramid));
+  return policy().sees_all(who, pyramid)
+         || (has_duty(who, treasurer_duty) && belongs_to(who, pyramid));
 }
 
 bool is_secretary_of(const Grant& who, std::string_view competition) {

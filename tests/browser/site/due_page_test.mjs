@@ -191,7 +191,7 @@ test('a link opens on its item after signing in, and says when it is done', asyn
   await signIn(page, jo);
   await opens('', 'School trip');
   await checkPage(page, 'club-link-request-phone');
-  await button(linked, 'Agree').click();
+  await Promise.all([page.waitForResponse('**/consent'), button(linked, 'Agree').click()]);
   await linked.getByText('nothing more to do').waitFor();
   await x.op('POST', x.path(u13, 'requests/1/answer'), { granted: true });
   await opens(request, 'The league approved the request');

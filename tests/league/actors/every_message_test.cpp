@@ -516,6 +516,8 @@ std::string id_of(const example& x, size_t place) {
 /// These need a pending call, a workflow or a schedule, so the runtime's own tests and
 /// tests/league/sign_up and entries cover them.
 const std::set<std::string> tested_elsewhere{
+  // The first three need a code for the current time: see second_factor_test.mjs.
+  "account.addfactor",     "account.removefactor", "account.resetfactor",
   "entry.apply",           "entry.approve",        "entry.claim",
   "entry.promote",         "entry.reject",         "entry.respond",
   "entry.settle",          "entryform.remove",     "entryform.save",
@@ -568,8 +570,6 @@ struct played_node {
 
 BOOST_AUTO_TEST_CASE(there_is_an_example_of_every_message_that_comes_from_outside) {
   auto with_example = tested_elsewhere;
-  // These need a code for the current time: see tests/league/people/second_factor_test.mjs.
-  with_example.insert({"account.addfactor", "account.removefactor", "account.resetfactor"});
   for (auto& x : commands())
     with_example.insert(x.message);
   for (auto& x : reads())

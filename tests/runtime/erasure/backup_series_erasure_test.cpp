@@ -153,7 +153,8 @@ BOOST_FIXTURE_TEST_CASE(a_backup_starts_again_if_a_person_is_erased_meanwhile, b
   fine("oak", "Late");
   const auto third = back_up();
   BOOST_TEST(!third.head.is_full_again());
-  BOOST_TEST(third.head.records() == 1U);
+  // The team's record of the fine, and the treasury's.
+  BOOST_TEST(third.head.records() == 2U);
   const auto events = restored(third.head.moment_ms());
   BOOST_TEST(!has_wren(events));
   BOOST_TEST(contains(events, "Late"));
@@ -219,7 +220,8 @@ BOOST_FIXTURE_TEST_CASE(a_later_namesake_survives_merges_purges_and_expiry, back
   BOOST_TEST(series().front().head.earliest_ms() == after_ms);
   check_namesake();
   fine("oak", "Late");
-  BOOST_TEST(back_up().head.records() == 1U);
+  // The team's record of the fine, and the treasury's.
+  BOOST_TEST(back_up().head.records() == 2U);
   output_of({"backup", "verify", backups});
 }
 

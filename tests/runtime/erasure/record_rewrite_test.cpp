@@ -312,7 +312,7 @@ BOOST_FIXTURE_TEST_CASE(a_closed_store_is_erased_with_its_dead_letters, youth_le
   for (uint64_t position = 1; position <= 50; ++position)
     batch.append("team/u12/long", position, record.SerializeAsString());
   BOOST_TEST_REQUIRE(copy.commit({&batch, 1}).has_value());
-  BOOST_TEST(erase_in_store(copy, {&erasure, 1}).value() == 4U);
+  BOOST_TEST(erase_in_store(copy, {&erasure, 1}).value() == 5U);
   for (const auto* text : {"Larkspur", "Tpyo", "2015-03-04"})
     BOOST_TEST(traces_of(copy, text) == 0U, text);
   BOOST_TEST(copy.last_position("team/u12/long").value() == 50U);

@@ -47,7 +47,7 @@ test('the secretary has the menu that the guide describes, and work to do', asyn
   const page = await secretary();
   await read(page.locator('nav.bottom'), 'This week', 'Fixtures', 'Teams', 'Table', 'More');
   await open(page, 'Money');
-  await sees(page, 'Balances');
+  await sees(page, 'Who owes what');
   await open(page, 'Discipline');
   await sees(page, '3 points deducted');
   await read(page, 'Issue a fine', 'Merge two teams');

@@ -859,6 +859,31 @@ async function pushEvents(client: League, url: string) {
   await done(client.DELETE('/v1/webhooks/{name}', { params }));
 }
 
+/** Returns what the team's club owes in the end, as each of the reports has it. */
+async function keepAccounts(client: League) {
+  const money = '/v1/pyramids/{pyramid}/money';
+  const params = { path: { pyramid: 'en' } };
+  await done(client.POST(`${money}/opening`, { params }));
+  await done(client.PATCH(`${money}/settings`, { params, body: { settings: { currency: 'GBP' } } }));
+  const fee = { teams: ['ash'], title: 'Entry fee', amount: pounds(12000) };
+  await done(client.POST(`${money}/charges`, { params, body: fee }));
+  const entry = (await done(client.POST(`${money}/charges`, { params, body: fee }))).entries?.[0].entry ?? 0;
+  await done(client.POST(`${money}/entries/{entry}/reversal`, { params: { path: { ...params.path, entry } }, body: {} }));
+  const file = btoa('Date,Description,Amount\n2022-08-14,INV-0001,20.00\n');
+  const { lines = [] } = await done(client.POST(`${money}/bank-statement`, { params, body: { file } }));
+  const payments = lines.map(({ team, amount, bank_line }) => ({ team, amount, bank_line }));
+  await done(client.POST(`${money}/payments`, { params, body: { payments } }));
+  await done(client.POST(`${money}/reminders`, { params, body: {} }));
+  await done(client.POST(`${money}/fine-decisions`, { params, body: {} }));
+  await done(client.GET('/v1/leagues/{league}/seasons/{season}/tariff', { params: { path: cup } }));
+  await done(client.GET(`${money}/accounts.xlsx`, { params, parseAs: 'blob' }));
+  return [
+    (await done(client.GET(money, { params }))).clubs?.[0].balance,
+    (await done(client.GET(`${money}/summary`, { params }))).total?.closing,
+    (await done(client.GET('/v1/leagues/{league}/teams/{team}/statement', { params: { path: team } }))).club?.balance
+  ];
+}
+
 /** All of it; `answers` gets every response. */
 export async function useLeague(
   baseUrl: string,
@@ -908,11 +933,12 @@ export async function useLeague(
     cluster: await seeCluster(client)
   };
   await agreeOnTransfer(client);
+  const owed = await keepAccounts(client);
   await decideSeason(client);
   const rethought = await rethinkSeason(client);
   const clubs = await nameClubs(client);
   await erasePlayer(client);
   await consumeEvents(client);
   await pushEvents(client, webhookUrl);
-  return { ...told, rethought, clubs, town: await runDivisions(client), cup: await runCup(client) };
+  return { ...told, owed, rethought, clubs, town: await runDivisions(client), cup: await runCup(client) };
 }

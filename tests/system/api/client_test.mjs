@@ -7,6 +7,10 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { RealCluster } from '../../support/cluster/real_cluster.mjs';
 import { Receiver } from '../../support/front/webhook_receiver.mjs';
+import { codeAt } from '../../support/front/authenticator.mjs';
+import { EntryLeague } from '../../support/league/entry_league.mjs';
+import { HostingSite } from '../../support/league/hosting_site.mjs';
+import { password as sitePassword } from '../../support/league/old_leagues.mjs';
 import { Described, operationsOf } from './document.mjs';
 import { fetched, folder } from '../../support/packages.mjs';
 
@@ -153,6 +157,43 @@ test('the program looks into the cluster', () => {
   const ofCluster = { nodes: 1, partitions: 6, supervised: 1, letters: 0 };
   assert.deepEqual(seen, { ...ofCluster, actors: 2, more: true, flows: 3 });
   assert.ok(counted >= 4);
+});
+
+test("the program keeps a club's account", () => {
+  assert.deepEqual(told.owed, ['10000', '10000', '10000']);
+});
+
+test('the operations that need a mailbox or an authenticator app are called on a server with email', async t => {
+  const site = await HostingSite.open(t);
+  const league = await EntryLeague.create(site, 'vale');
+  const values = { pyramid: 'vale', league: 'vale.1', team: 'ash', form: 1, account: league.admin };
+  const call = async (operation, body, more = {}) => {
+    const [method, pattern] = operation.split(' ');
+    const target = pattern.replace(/\{(\w+)\}/gu, (_, x) => encodeURIComponent(more[x] ?? values[x]));
+    const headers = { authorization: `Bearer ${site.tokens[more.as ?? league.admin]}`, 'content-type': 'application/json' };
+    const response = await fetch(site.base + target, { method, headers, body: JSON.stringify(body) });
+    answers.push({ operation, response: response.clone() });
+    const text = await response.text();
+    assert.ok(response.ok, `${operation}: ${text}`);
+    return text && JSON.parse(text);
+  };
+  const at = '/v1/pyramids/{pyramid}';
+  for (const more of [{}, { kind: 'RENEWAL', league: '' }]) await call(`POST ${at}/entry-forms`, { terms: league.terms(more) });
+  await call(`POST ${at}/entry-forms/{form}/applications`, { team_name: 'Yew', name: 'Pat', mail: 'pat@yew.test' });
+  const { code } = await league.enter('Oak');
+  for (const step of ['check', 'confirmation', 'withdrawal']) await call(`POST /v1/entry/${step}`, { code });
+  await call(`POST ${at}/entries/{application}/approval`, {}, await league.enter('Elm'));
+  await call(`POST ${at}/entries/{application}/rejection`, {}, await league.enter('Fir'));
+  await call('PUT /v1/leagues/{league}/teams/{team}/renewal', { form: 2 });
+  for (const list of ['entries', 'open-entry-forms', 'renewals']) await call(`GET ${at}/${list}`);
+  await call(`DELETE ${at}/entry-forms/{form}`);
+
+  const factor = '/v1/accounts/{account}/second-factor';
+  const key = 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ';
+  const add = () => call(`PUT ${factor}`, { password: sitePassword, key, code: codeAt(key) });
+  await call(`POST ${factor}/removal`, { password: sitePassword, code: (await add()).recovery_codes[0] });
+  await add();
+  await call(`DELETE ${factor}`, undefined, { as: 'op' });
 });
 
 test('every operation of the document was called, and did what it is for', () => {

@@ -45,7 +45,9 @@ const std::map<std::string, std::set<std::string>> may_know{
   {"libxml/", {"league/files"}},
   {"lmdb.h", {"storage"}},
   {"pugixml.hpp", {"league", "nodes/backup"}},
-  {"openssl/", {"storage", "nodes/security", "nodes/cluster", "nodes/backup"}},
+  // Authenticator apps use HMAC-SHA1, which libsodium does not have.
+  {"openssl/",
+   {"storage", "actors/runtime/identity", "nodes/security", "nodes/cluster", "nodes/backup"}},
   {"raft", {"nodes/consensus"}},
   {"sodium.h", {"storage", "actors", "nodes", "server"}},
   {"spdlog/", {"actors/runtime", "nodes", "server"}},

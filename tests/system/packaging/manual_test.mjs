@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
+import { codeAt } from '../../support/front/authenticator.mjs';
 import { blocksOf, read } from '../documents/pages.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { BootedRoot, whyNoContainer } from './booted_root.mjs';
@@ -200,6 +201,26 @@ step('Prometheus gets a token', async () => {
   type('monitoring', section);
   const header = 'Authorization: Bearer $(cat /etc/prometheus/touchline.token)';
   assert.match(server.run(`curl --fail --header "${header}" https://league.example.org/v1/accounts/prometheus`), /prometheus/);
+});
+
+step('an account becomes the treasurer, and its second factor is reset', () => {
+  const fill = { NAME: 'town/tess' };
+  const code = server.run(`sudo touchline account create ${fill.NAME} --role viewer ${config}`).trim();
+  server.run(`sudo touchline account activate ${code} ${config}`, `${password}\n`);
+  type('accounts', 'Committee roles', /^sudo/, { fill });
+  const send = (method, rest, body, options = '') =>
+    JSON.parse(
+      server.run(
+        `curl -sS -X ${method} ${options} --json @- https://league.example.org/v1/accounts/town%2Ftess/${rest}`,
+        JSON.stringify({ password, ...body })
+      )
+    );
+  const key = 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ';
+  send('PUT', 'second-factor', { key, code: codeAt(key) }, `--oauth2-bearer ${send('POST', 'tokens').token}`);
+  assert.equal(send('POST', 'tokens').field, 'code');
+  type('accounts', 'Two-step sign-in', /^sudo/, { fill });
+  const { token } = send('POST', 'tokens');
+  server.run(`curl --fail --oauth2-bearer ${token} https://league.example.org/v1/pyramids/town/money`);
 });
 
 step('backups by hand, by schedule and with a key', async () => {

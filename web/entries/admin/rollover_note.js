@@ -12,5 +12,5 @@ export function OpenEntries({ where }) {
   const undecided = data.applications.filter(x => awaitsDecision(x) && forms.some(y => y.form === x.form)).length;
   const renewals = readRenewals(pyramidFor(where)).data;
   const silent = renewals?.form?.terms.season === where.season ? renewals.teams.filter(x => !x.answer).length : 0;
-  return [undecided > 0 && hint(texts.toDecide(undecided)), silent > 0 && hint(texts.renewal.silent(silent))];
+  return [undecided > 0 && hint(texts.toDecide(undecided)), silent > 0 && hint(texts.renewal.notAnsweredCount(silent))];
 }

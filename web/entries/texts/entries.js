@@ -85,6 +85,6 @@ export const texts = translated('entries', {
     unanswered: 'No answer',
     renamed: name => `New name: ${name}`,
     count: (answered, all) => `Teams that have answered: ${answered} of ${all}.`,
-    silent: count => `Teams that have not answered: ${count}. They stay in the league unless you remove them.`
+    notAnsweredCount: count => `Teams that have not answered: ${count}. They stay in the league unless you remove them.`
   }
 });
