@@ -73,7 +73,8 @@ test('a competition secretary works on their own division’s pages', async () =
   await page.goto(`${base}weekend?match=${coming.number}`);
   await press(page, 'Postpone all');
   await page.locator('.postpone-all button[type=submit]').click();
-  await press(page, 'Undo');
+  const [undone] = await Promise.all([page.waitForResponse('**/undo'), press(page.locator('.last-change'), 'Undo')]);
+  assert.ok(undone.ok(), await undone.text());
   await page.locator('.last-change[role=status]', { hasText: /undone/iu }).waitFor();
   for (const name of ['schedule', 'schedule/rearrange', 'appointments', 'discipline', 'history', 'office', 'match/1']) {
     await page.goto(base + name);

@@ -107,5 +107,15 @@ export function tracesIn(folder, words) {
   return paths
     .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
     .sort()
-    .flatMap((path) => tracesInBytes(readFileSync(path), words, relative(folder, path) || path));
+    .flatMap((path) => tracesInBytes(bytesUnlessRemoved(path), words, relative(folder, path) || path));
+}
+
+/** A purge can remove a file after its folder was listed. */
+function bytesUnlessRemoved(path) {
+  try {
+    return readFileSync(path);
+  } catch (error) {
+    if (error.code === 'ENOENT') return Buffer.alloc(0);
+    throw error;
+  }
 }

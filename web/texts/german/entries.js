@@ -89,6 +89,7 @@ export const entries = {
     unanswered: 'Keine Antwort',
     renamed: name => `Neuer Name: ${name}`,
     count: (answered, all) => `Mannschaften mit Antwort: ${answered} von ${all}.`,
-    notAnsweredCount: count => `Mannschaften ohne Antwort: ${count}. Sie bleiben in der Liga, sofern Sie sie nicht entfernen.`
+    notAnsweredCount: count =>
+      `Mannschaften ohne Antwort: ${count}. Sie bleiben in der Liga, sofern Sie sie nicht entfernen.`
   }
 };
