@@ -8,13 +8,13 @@
 # be installed: see version_page.cmake.
 cmake_minimum_required(VERSION 3.25)
 
-# The bytes of a file as a string literal, which compiles far faster than a list of numbers.
-function(read_bytes file out_bytes out_size)
-  file(SIZE ${file} size)
-  file(READ ${file} bytes HEX)
-  string(REGEX REPLACE "(..)" "\\\\x\\1" bytes "${bytes}")
-  set(${out_bytes} "\"${bytes}\"" PARENT_SCOPE)
-  set(${out_size} ${size} PARENT_SCOPE)
+# Sets OUT to the declaration of SYMBOL, which holds the bytes of FILE. The assembler reads the file, because CMake needs many
+# seconds to write megabytes as literals.
+function(included_file symbol file out)
+  string(REGEX REPLACE "[\"\\]" "\\\\\\0" quoted "${file}")
+  set(${out} "extern \"C\" [[gnu::visibility(\"hidden\")]] const char ${symbol}[];
+asm(R\"page(.pushsection .rodata; .globl ${symbol}; ${symbol}: .incbin \"${quoted}\"; .byte 0; .popsection)page\");
+" PARENT_SCOPE)
 endfunction()
 
 set(work ${OUTPUT}.page)
@@ -38,8 +38,10 @@ if(service_worker.js IN_LIST FILES)
   list(APPEND written index.html shell.html service_worker.js version.txt)
 endif()
 
-set(arrays "")
-set(table "")
+# Copies, so that the sizes and hashes stay right if a source changes before the compiler runs.
+set(served ${OUTPUT}.files)
+file(REMOVE_RECURSE ${served})
+file(MAKE_DIRECTORY ${served})
 set(number 0)
 list(SORT FILES)
 foreach(name IN LISTS FILES)
@@ -47,19 +49,32 @@ foreach(name IN LISTS FILES)
   if(name IN_LIST written OR (ESBUILD AND name MATCHES "\\.css$"))
     set(file ${work}/${name})
   endif()
+  file(COPY_FILE ${file} ${served}/${number})
+  math(EXPR number "${number} + 1")
+endforeach()
+if(GZIP)
+  # -n leaves out the name and the time, so that the same file gives the same bytes.
+  execute_process(COMMAND ${GZIP} -9nkr ${served} COMMAND_ERROR_IS_FATAL ANY)
+endif()
+
+set(arrays "")
+set(table "")
+set(number 0)
+foreach(name IN LISTS FILES)
+  set(file ${served}/${number})
+  set(symbol ${FUNCTION}_${number})
   file(SHA256 ${file} hash)
   string(SUBSTRING ${hash} 0 16 etag)
-  read_bytes(${file} bytes size)
-  string(APPEND arrays "const char plain_${number}[] = ${bytes};\n")
+  file(SIZE ${file} size)
+  included_file(${symbol} ${file} declaration)
+  string(APPEND arrays "${declaration}")
   set(compressed "{}")
   if(GZIP)
-    # -n: neither name nor time, so that the same file gives the same bytes.
-    execute_process(COMMAND ${GZIP} -9nc ${file} OUTPUT_FILE ${OUTPUT}.gz COMMAND_ERROR_IS_FATAL ANY)
-    read_bytes(${OUTPUT}.gz packed packed_size)
-    file(REMOVE ${OUTPUT}.gz)
+    file(SIZE ${file}.gz packed_size)
     if(packed_size LESS size)
-      string(APPEND arrays "const char packed_${number}[] = ${packed};\n")
-      set(compressed "{packed_${number}, ${packed_size}}")
+      included_file(${symbol}_gzip ${file}.gz declaration)
+      string(APPEND arrays "${declaration}")
+      set(compressed "{${symbol}_gzip, ${packed_size}}")
     endif()
   endif()
   set(path "/page/${name}")
@@ -69,21 +84,15 @@ foreach(name IN LISTS FILES)
     # A service worker controls only the addresses below its own folder.
     set(path "/${name}")
   endif()
-  string(APPEND table "  {\"${path}\", {plain_${number}, ${size}}, ${compressed}, \"${etag}\"},\n")
+  string(APPEND table "  {\"${path}\", {${symbol}, ${size}}, ${compressed}, \"${etag}\"},\n")
   math(EXPR number "${number} + 1")
 endforeach()
 
 file(WRITE ${OUTPUT} "// Made of web by cmake/embed_page.cmake.
 #include \"nodes/front/page_files.hpp\"
 
-#pragma GCC diagnostic ignored \"-Woverlength-strings\"
-
-namespace touchline::front {
-
-namespace {
-
 ${arrays}
-} // namespace
+namespace touchline::front {
 
 std::span<const page_file> ${FUNCTION}() {
   static const page_file files[] = {
