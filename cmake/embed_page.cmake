@@ -17,6 +17,10 @@ asm(R\"page(.pushsection .rodata; .globl ${symbol}; ${symbol}: .incbin \"${quote
 " PARENT_SCOPE)
 endfunction()
 
+include(${CMAKE_CURRENT_LIST_DIR}/page_texts.cmake)
+prepare_page_texts(${FOLDER} ${OUTPUT}.source)
+set(FOLDER ${OUTPUT}.source)
+
 set(work ${OUTPUT}.page)
 file(REMOVE_RECURSE ${work})
 if(ESBUILD)

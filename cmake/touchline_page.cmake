@@ -26,7 +26,7 @@ function(touchline_page output_variable)
     COMMAND ${CMAKE_COMMAND} -D FOLDER=${folder} -D OUTPUT=${output} -D "FILES=${page_FILES}" -D INDEX=${page_INDEX}
       -D FUNCTION=${page_FUNCTION} -D "ESBUILD=${esbuild}" -D "GZIP=$<$<BOOL:${TOUCHLINE_GZIP}>:${TOUCHLINE_GZIP}>"
       -P ${scripts}/embed_page.cmake
-    DEPENDS ${sources} ${scripts}/embed_page.cmake
+    DEPENDS ${sources} ${scripts}/embed_page.cmake ${scripts}/page_texts.cmake
     COMMENT "Embedding web/${page_INDEX} and its files" VERBATIM)
   set(${output_variable} ${output} PARENT_SCOPE)
 endfunction()

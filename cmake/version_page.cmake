@@ -10,7 +10,7 @@ include(${CMAKE_CURRENT_LIST_DIR}/page_imports.cmake)
 
 # Visitors do not download these files in advance, nor those that only they lead to.
 set(signed_in_entries app/admin/pages.js app/office.js rules/ties.js signed_in/ officials/ operator/
-  "texts/[a-z]+/(parts|server)\\." vendor/uplot)
+  vendor/uplot vendor/uqr)
 list(JOIN signed_in_entries | signed_in_entries)
 
 # Sets OUT to the files that the page may load, relative to FOLDER, and OUT_SIGNED_IN to those among them that visitors skip.
@@ -24,6 +24,8 @@ function(list_page_files source folder out out_signed_in)
     string(JSON bundles GET "${bundles}" outputs)
   endif()
   reachable_page_files(${source} index.html "(['\"])((\\.\\.?|/page)/[^'\"]+)" "^(${signed_in_entries})" public)
+  file(GLOB translations RELATIVE ${source} ${source}/texts/*/public.json)
+  list(APPEND public ${translations})
   set(all "")
   set(signed_in "")
   foreach(name IN LISTS names)

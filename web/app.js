@@ -19,8 +19,7 @@ setLoaders({
   comingMatches: () => import('./officials/offline/coming_matches.js'),
   admin: () => import('./app/admin/pages.js'),
   office: () => import('./app/office.js'),
-  translations: { de: () => import('./texts/german/parts.js') },
-  pageTexts: () => import('./texts/english_pages.js')
+  pageTexts: () => import('./texts/pages.js')
 });
 
 const root = document.createElement('div');

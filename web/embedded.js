@@ -15,7 +15,7 @@ import { isPlayed, isScheduled } from './shared/match_rules.js';
 import { empty, instead } from './components/pieces.js';
 import { leaguePath, toLeague } from './shared/route.js';
 import './shared/phrase_rules.js';
-import './texts/english_pages.js';
+import './texts/pages.js';
 import { translations } from './texts/translations.js';
 import { dayOfSeason, withoutSeason } from './shared/words.js';
 

@@ -7,7 +7,7 @@ import { abortAfter } from './components/timeout.js';
 import { Footer } from './layout/footer.js';
 import { FixturesPage, pageTitle } from './parents/fixtures_page.js';
 import './shared/phrase_rules.js';
-import './texts/english_pages.js';
+import './texts/pages.js';
 import { translations } from './texts/translations.js';
 
 const refreshMs = 60000;

@@ -19,7 +19,6 @@ export default [
   { files: ['web/**/*.js'], languageOptions: { globals: globals.browser }, rules: faults },
   {
     files: ['web/**/*.js'],
-    ignores: ['web/**/texts/**', 'web/**/texts.js'],
     rules: {
       'max-lines-per-function': ['error', { max: 80 }],
       'max-lines': ['error', { max: 300, skipBlankLines: true, skipComments: true }]

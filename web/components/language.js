@@ -1,87 +1,143 @@
-// The language of the page: the one that was chosen, else the first of the browser's languages that
-// the page has texts for.
-import { common } from './texts.js';
+// The language of the page, and its texts. docs/developer/web.md describes the files.
+import { formatPhrase } from './phrase_format.js';
+import common from './texts/common.json' with { type: 'json' };
 
-/** @type {Record<string, any>} */
-let all = { en: common };
-const key = 'touchline.language';
+/** @typedef {import('./phrase_format.js').Kinds} Kinds */
+/** @typedef {Record<string, {name: string, folder?: string}>} Languages By tag. */
 
-/** The languages there are: [['en', 'English'], …]. */
+const storageKey = 'touchline.language';
+
+/** @type {Languages} */
+const all = { en: common };
+/** @type {Record<string, any>} What has been loaded of the language: its parts, and "@and". */
+let translation = {};
+/** @type {(() => void)[]} Each writes one part's texts in the current language. */
+const updates = [];
+/** @type {Promise<void> | undefined} */
+let signedInParts;
+
+/** A tag, such as "de". */
+export let language = 'en';
+
+/** @type {any} The texts that all pages share. */
+export const texts = {};
+
+/**
+ * Writes texts to `target`. A key such as "won(team, points)" becomes a function.
+ * @param {object} english
+ * @param {object | undefined} own The same keys, or some of them, in the page's language.
+ * @param {Kinds} kinds
+ */
+function fill(target, english, own, kinds) {
+  for (const [code, pattern] of Object.entries(english)) {
+    const [name, ...names] = code.split(/[(,)] ?/u);
+    const text = own?.[code];
+    if (typeof pattern === 'object') fill((target[name] ??= Array.isArray(pattern) ? [] : {}), pattern, text, kinds);
+    else if (!code.endsWith(')')) target[code] = text ?? pattern;
+    else
+      target[name] = (...values) =>
+        formatPhrase(
+          { code, pattern, parameters: Object.fromEntries(names.map((x, i) => [x, values[i]])) },
+          text ? { '@language': language, '@and': translation['@and'], [code]: text } : {},
+          kinds
+        );
+  }
+}
+
+/**
+ * A part's texts, which follow the language of the page.
+ * @template {object} T
+ * @param {string} part Its file in a language's folder, without ".json".
+ * @param {T} english
+ * @param {Kinds} [kinds]
+ * @param {any} [target] The object that gets the texts.
+ * @returns {Texts<T>}
+ */
+export function translated(part, english, kinds, target = {}) {
+  const update = () => fill(target, english, translation[part], { ordinal: x => texts.ordinal(x), ...kinds });
+  updates.push(update);
+  update();
+  return target;
+}
+
+/** @type {(part: string, english: object) => void} Adds a part to `texts`. */
+export const addTexts = (part, english) => translated(part, english, {}, texts);
+
+addTexts('public/common', common);
+
+/** The languages on offer: [['en', 'English'], …]. */
 export const languages = () => Object.entries(all).map(([tag, x]) => [tag, x.name]);
 
-const isKnown = tag => Object.hasOwn(all, tag);
+/** The address of a file of a language. English has none. */
+export const languageFile = (name, tag = language) => all[tag].folder && `${all[tag].folder}/${name}.json`;
 
+/** The browser's region decides how dates are written: "de-AT". */
+export const localeOf = () =>
+  language === 'en' ? texts.locale : (navigator.languages.find(x => x.startsWith(language + '-')) ?? texts.locale);
+
+/** The language in the address, else the saved choice, else the first of the browser's that is on offer. */
 function wanted() {
   const asked = new URLSearchParams(location.search).get('language');
   let chosen = null;
   try {
-    chosen = localStorage.getItem(key);
+    chosen = localStorage.getItem(storageKey);
   } catch {
     // Nothing was chosen.
   }
-  const first = navigator.languages.map(x => x.slice(0, 2).toLowerCase()).find(isKnown);
-  return [asked, chosen, first].find(x => x && isKnown(x)) ?? 'en';
+  const preferred = navigator.languages.map(x => x.slice(0, 2).toLowerCase());
+  return [asked, chosen, ...preferred].find(x => x && Object.hasOwn(all, x)) ?? 'en';
 }
 
-/** "de". */
-export let language = 'en';
-/** The texts of the language: whoever uses them reads them anew each time. */
-export let texts = all[language];
+/** @param {string | undefined} file */
+async function download(file) {
+  if (!file) return {};
+  const reply = await fetch(file);
+  if (!reply.ok) throw new Error(`${file}: ${reply.status}`);
+  return reply.json();
+}
 
-/** What the browser has of a language says how its region writes days: "de-AT". */
-export const localeOf = () =>
-  language === 'en' ? texts.locale : (navigator.languages.find(x => x.startsWith(language + '-')) ?? texts.locale);
+function setTranslation(parts) {
+  translation = parts;
+  for (const update of updates) update();
+}
 
 /** @param {string} tag If its texts cannot be loaded, the language stays as it is. */
 async function use(tag) {
-  const loaded = all[tag].load ? await all[tag].load().catch(() => null) : all[tag];
-  if (!loaded) return;
-  language = tag;
-  texts = loaded;
-  document.documentElement.lang = tag;
+  const parts = await download(languageFile('public', tag)).catch(() => null);
+  if (!parts) return;
+  language = document.documentElement.lang = tag;
+  setTranslation(parts);
 }
 
 /**
- * Replaces the common English texts. Wait for it before anything is drawn.
- * @param {Record<string, object>} translations By language tag. Each has every name of `common`, or
- *   only `name` and a function `load` that fetches them.
+ * Chooses the language. Wait for it before anything is drawn.
+ * @param {Languages} translations The languages besides English.
  */
 export function offerLanguages(translations) {
-  all = translations;
-  texts = all[language];
+  Object.assign(all, translations);
   return use(wanted());
 }
 
-/** @type {Record<string, any> | null} The texts of code that is loaded later, by part. */
-let parts = null;
+/** Loads the signed-in pages' texts. Wait for it before importing those pages. */
+export const loadParts = () =>
+  (signedInParts ??= download(languageFile('signed_in')).then(
+    parts => setTranslation({ ...translation, ...parts }),
+    error => {
+      signedInParts = undefined;
+      throw error;
+    }
+  ));
 
-/**
- * Loads the texts of the code that is about to be imported, which then calls `translated`.
- * @param {Record<string, () => Promise<{parts: object}>>} loaders By language tag; none for English.
- */
-export async function loadParts(loaders) {
-  parts ??= (await loaders[language]?.())?.parts ?? {};
-}
-
-/**
- * A part's texts in the language of the page.
- * @template T
- * @param {string} part
- * @param {T} english
- * @returns {T}
- */
-export const translated = (part, english) => parts?.[part] ?? english;
-
-/** Everything is said in another language from now on. */
+/** Changes the language, and saves the choice. */
 export async function speak(tag) {
   await use(tag);
   try {
-    localStorage.setItem(key, tag);
+    localStorage.setItem(storageKey, tag);
   } catch {
     // Then it lasts until the page is loaded again.
   }
-  // Modules that called `translated` keep their texts until they are loaded again.
-  if (parts) {
+  // The signed-in pages copy some texts when they are imported.
+  if (signedInParts) {
     const address = new URL(location.href);
     address.searchParams.delete('language');
     history.replaceState(history.state, '', address);

@@ -1,4 +1,4 @@
-// Fills in the pattern of a phrase from the server, as text/phrase_format.cpp does.
+// Fills in the pattern of a phrase or of one of the page's texts, as text/phrase_format.cpp does.
 // include/touchline/phrase.hpp describes the patterns.
 
 /**
@@ -10,7 +10,7 @@
 
 /** @typedef {string | number | Phrase | (string | Phrase)[]} Value */
 
-/** @typedef {Record<string, (value: string) => string>} Kinds How to show `{x, KIND}`. */
+/** @typedef {Record<string, (value: any) => string>} Kinds How to show `{x, KIND}`. */
 
 /**
  * Where the brace at `open` is closed; the end of the text if nowhere.
@@ -42,6 +42,20 @@ function chosenBranch(branches, names) {
   return other;
 }
 
+/** @type {Record<string, Intl.PluralRules>} Two for each language. They are slow to make. */
+const pluralRules = {};
+
+/**
+ * "one", "few" and so on. Anything but a whole number in digits is "other".
+ * @param {string} number
+ * @param {string} tag Of the language.
+ * @param {Intl.PluralRuleType} type
+ */
+const categoryOf = (number, tag, type) =>
+  /^-?\d+$/u.test(number)
+    ? (pluralRules[tag + type] ??= new Intl.PluralRules(tag, { type })).select(Number(number))
+    : 'other';
+
 /**
  * @param {Phrase} phrase
  * @param {Record<string, string>} [patterns] Replace the English ones, by code.
@@ -50,6 +64,7 @@ function chosenBranch(branches, names) {
  */
 export function formatPhrase(phrase, patterns = {}, kinds = {}) {
   const parameters = phrase.parameters ?? {};
+  const tag = (patterns[phrase.code] && patterns['@language']) || 'en';
 
   /** @type {(value: Value, kind: string) => string} */
   const textOf = (value, kind) => {
@@ -59,8 +74,9 @@ export function formatPhrase(phrase, patterns = {}, kinds = {}) {
         ? `${items.slice(0, -1).join(', ')} ${patterns['@and'] ?? 'and'} ${items.at(-1)}`
         : items.join(', ');
     }
-    if (typeof value === 'object') return formatPhrase(value, patterns, kinds);
-    return Object.hasOwn(kinds, kind) ? kinds[kind](String(value)) : String(value);
+    const isObject = typeof value === 'object' && value !== null;
+    if (isObject && 'pattern' in value) return formatPhrase(value, patterns, kinds);
+    return Object.hasOwn(kinds, kind) ? kinds[kind](isObject ? value : String(value)) : String(value);
   };
 
   /** @type {(inner: string, count: string) => string} */
@@ -68,11 +84,14 @@ export function formatPhrase(phrase, patterns = {}, kinds = {}) {
     const [first, second = '', ...rest] = inner.split(',');
     const [name, kind, branches] = [first.trim(), second.trim(), rest.join(',')];
     if (!Object.hasOwn(parameters, name)) return `{${name}}`;
-    const text = textOf(parameters[name], kind);
-    if (kind === 'select') return filled(chosenBranch(branches, [text]), count);
-    if (kind !== 'plural') return text;
-    const form = Math.abs(Number(text)) === 1 ? 'one' : 'other';
-    return filled(chosenBranch(branches, ['=' + text, form]), text);
+    const value = parameters[name];
+    const amount = Array.isArray(value) ? value.length : value;
+    if (kind === 'if') return filled(chosenBranch(branches, [String(Boolean(amount))]), count);
+    if (kind === 'select') return filled(chosenBranch(branches, [textOf(value, kind)]), count);
+    if (kind !== 'plural' && kind !== 'selectordinal') return textOf(value, kind);
+    const number = textOf(amount, kind);
+    const category = categoryOf(number, tag, kind === 'plural' ? 'cardinal' : 'ordinal');
+    return filled(chosenBranch(branches, ['=' + number, category]), number);
   };
 
   /** @type {(pattern: string, count: string) => string} `count` is what # stands for. */

@@ -1,5 +1,5 @@
 // The server's errors and other sentences, in the language of the page.
-import { language, texts } from './language.js';
+import { language, languageFile, texts } from './language.js';
 import { formatPhrase } from './phrase_format.js';
 import { abortAfter } from './timeout.js';
 
@@ -29,8 +29,9 @@ export function setPhraseRules(own) {
 /** Loads the patterns of the page's language, if it has any. Until they are there, English shows. */
 export async function loadPhrases() {
   const tag = language;
-  if (!texts.phrases || patterns.has(tag)) return;
-  loading ??= fetch(texts.phrases, { signal: abortAfter(timeoutMs) })
+  const file = languageFile('server');
+  if (!file || patterns.has(tag)) return;
+  loading ??= fetch(file, { signal: abortAfter(timeoutMs) })
     .then(async reply => {
       if (!reply.ok) return;
       patterns.set(tag, await reply.json());
@@ -75,5 +76,5 @@ export async function bodyOf(reply) {
   const body = await reply.json().catch(() => ({}));
   if (reply.ok) return body;
   await loadPhrases();
-  return { ...body, detail: problemText(body) || texts.status(reply.status) };
+  return { ...body, detail: problemText(body) || texts.status() };
 }

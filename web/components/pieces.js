@@ -90,7 +90,7 @@ export function instead(source, what, rows = 8) {
     return notice(
       'sign',
       words.signIn,
-      holder() ? why.sentence : words.whoAreYou(what, why),
+      holder() || why.body.phrase?.code?.endsWith('-not-published') ? why.sentence : words.whoAreYou(what),
       a({ class: 'button', href: '#/account' }, texts.frame.signIn)
     );
   if (why.status === 403)

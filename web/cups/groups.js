@@ -77,7 +77,7 @@ export function Groups({ cup, stage }) {
       { class: 'quiet' },
       [
         !stage.drawn && words.notDrawn,
-        count * advance + best_placed > 1 && words.whoQualifies(count, advance, best_placed),
+        count * advance + best_placed > 1 && words.whoQualifies(count, advance, best_placed, advance + 1),
         stage.seed !== undefined && words.drawnWith(stage.seed)
       ]
         .filter(Boolean)

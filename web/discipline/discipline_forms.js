@@ -28,7 +28,7 @@ export class PointsForm extends DisciplineForm {
     return this.form(
       words[direction],
       () => decide(team, 'adjustments', { points, date: today(), reason: this.reason }, words.title),
-      () => words.done(team?.name, points),
+      () => words.done(team?.name, Math.abs(points), points < 0),
       this.teamField(),
       pair(
         selectField(

@@ -97,7 +97,7 @@ export class DisciplinePage extends Component {
         count: String(Math.min(-x.points, -net))
       };
       return row(
-        words.line(name, x.points),
+        words.line(name, Math.abs(x.points), x.points < 0),
         line(x.reason, dateOf(x), place),
         x.points < 0 &&
           net < 0 &&
@@ -229,7 +229,7 @@ export class DisciplinePage extends Component {
         : div(
             { class: 'discipline-actions' },
             ...(administers(where) ? Object.keys(forms) : secretaryForms).map(x =>
-              action(texts[x].open, () => this.open(x))
+              action(texts[x].open, () => this.open(x), ['withdrawal', 'merger'].includes(x) ? 'danger' : '')
             )
           ),
       this.inForce(divisions)

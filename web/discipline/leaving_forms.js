@@ -22,6 +22,8 @@ const preview = lines =>
 
 /** What withdrawing a team and merging two have in common. */
 class LeavingForm extends DisciplineForm {
+  isDestructive = true;
+
   /**
    * "rules", "struck" or "stand".
    * @param {PlayingTeam} team
@@ -55,7 +57,7 @@ class LeavingForm extends DisciplineForm {
     const open = matches.filter(isOpen).length;
     const hasStarted = team.division.fixtures.some(x => x.score && x.cause !== 'TEAM_WITHDREW');
     const lines = {
-      rules: [words.byRules(played, open)],
+      rules: [words.byRules(played, played + open)],
       struck: hasStarted ? [words.struck(played), words.voided(open)] : [words.unlisted(open)],
       stand: [words.stand(played), words.awarded(open)]
     };

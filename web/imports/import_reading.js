@@ -207,7 +207,7 @@ export function readingOf(dialog, { asked, isOpen, reset }) {
   return [
     unused.length > 0 &&
       !isOpen &&
-      p({ class: 'quiet', key: 'unused' }, texts.notUsed(unused.slice(0, shortGroup), unused.length)),
+      p({ class: 'quiet', key: 'unused' }, texts.notUsed(unused.slice(0, shortGroup), unused.slice(shortGroup).length)),
     guesses.length > 0 && !isOpen && guessList(guesses, isAlone),
     rememberedChoices(dialog),
     groups.length > 0 &&

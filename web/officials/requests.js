@@ -39,7 +39,7 @@ function requestRow(item) {
     p(
       {},
       requestText(names, request),
-      (isOwn || reply) && ` ${office.tasks.word(opponents, reply)}`,
+      (isOwn || reply) && ` ${office.tasks.word(opponents, Boolean(reply), reply?.agrees, reply?.reason)}`,
       ` ${texts.result.leagueDecides}`
     ),
     problem(refusal(about)?.sentence),

@@ -54,7 +54,7 @@ export function draftedGoals({ team, scored, players }, { goals, typed }) {
 const scorerName = goal => goal.player || (goal.own_goal ? texts.scorers.ownGoal : texts.scorers.hidden);
 
 /** @param {Partial<Api.Goal>} goal */
-const goalText = goal => (goal.player ? texts.scorers.goal(goal.player, goal) : scorerName(goal));
+const goalText = goal => (goal.player ? texts.scorers.goal(goal.player, goal.own_goal, goal.penalty) : scorerName(goal));
 
 /**
  * "Ada, Bea (pen.)".

@@ -133,7 +133,7 @@ function requestTask(item, request, consent, all) {
     item,
     div(
       {},
-      p({}, `${requestText(names, request)} ${office.tasks.word(names.get(other), consent)}`),
+      p({}, `${requestText(names, request)} ${office.tasks.word(names.get(other), Boolean(consent), consent?.agrees, consent?.reason)}`),
       !request.postponed && el(RequestWarnings, { item, request, all })
     ),
     act(words.grant, () => answer(true), 'good'),

@@ -122,7 +122,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
       )
   ].filter(Boolean);
   return div(
-    {},
+    { class: 'week-attention' },
     isAdmin && closed && closedNotice(closed),
     ...playing.filter(x => isAdmin && !x.isCup).map(x => el(Ties, { where: x.where, key: x.where.league })),
     tasks.length > 0 &&
@@ -268,12 +268,11 @@ export function WeekPage({ where }) {
     {},
     div(
       { class: 'columns weekend' },
+      heading(words.title, progress(done, items.length, words.progress(done, items.length, done === items.length))),
+      el(Attention, { where, season, divisions, all, otherWeeks }),
       div(
-        {},
-        heading(words.title, progress(done, items.length, words.progress(done, items.length))),
-        el(Attention, { where, season, divisions, all, otherWeeks }),
-        el(WeekImport, { where, key: 'import' }),
-        weekBar(where, weeks, at, now),
+        { class: 'week-matches' },
+        div({ class: 'week-tools' }, el(WeekImport, { where, key: 'import' }), weekBar(where, weeks, at, now)),
         p({ class: 'quiet keys' }, words.keys),
         ...grouped(items, x => dayOf(x.match)).map(([date, ofDate]) =>
           el(Matchday, { key: date, where, season, divisions, date, items: ofDate })

@@ -84,6 +84,15 @@ function reviewOf(change) {
   );
 }
 
+/** What the rule `name` now says. */
+function savedRule(name, value) {
+  const { saved, tieBreaks } = texts;
+  if (name === 'tie_breaks') return saved.tie_breaks(value.map(x => tieBreaks[x]).join(saved.tieBreakSeparator));
+  if (name === 'split') return saved.split(value?.sizes, value?.points_halved, value?.rounded_up);
+  if (name !== 'points') return saved[name](value);
+  return saved.points(value.win, value.draw, value.loss, value.shootout_win, value.shootout_loss, value.bonuses);
+}
+
 /** @param {RuleChange[]} plan */
 function savedText(plan) {
   const { saved } = texts;
@@ -93,7 +102,7 @@ function savedText(plan) {
   const changes = Object.assign({}, ...plan.map(x => x.changes));
   return [
     saved.for(plan.map(x => x.division.name)),
-    ...Object.entries(changes).map(([name, value]) => saved[name](value)),
+    ...Object.entries(changes).map(([name, value]) => savedRule(name, value)),
     voided(matches).length > 0 && saved.voided(voided(matches).length),
     restored(matches).length > 0 && saved.restored(restored(matches).length),
     added > 0 && saved.added(added)

@@ -87,7 +87,7 @@ function problemsOf(divisions, isAddition) {
     ...[...twice].map(texts.paste.twice),
     ...[...divisions.map(x => x.name), ...names]
       .filter(x => x.length > longestName)
-      .map(x => texts.paste.tooLong(x, longestName)),
+      .map(x => texts.paste.tooLong(x.slice(0, 30), longestName)),
     ...divisions
       .filter(x => (x.teams.length < fewestTeams && !isAddition) || x.teams.length > mostTeams)
       .map(x => texts.paste.wrongSize(x.name, x.teams.length, fewestTeams, mostTeams)),

@@ -95,7 +95,7 @@ export function setupQuestions(answers, plan, change) {
         checkField({
           label: texts.groups.separate,
           name: 'separate_club_teams',
-          value: answers.separatesClubTeams,
+          value: plan.separatesClubTeams,
           change: separatesClubTeams => change({ separatesClubTeams })
         })
     ),
@@ -116,7 +116,7 @@ export function setupQuestions(answers, plan, change) {
         divisions: plan.divisions,
         change: fields => change({ calendar: { ...answers.calendar, ...fields } })
       }),
-      p({ class: 'quiet' }, texts.timeZone(timeZone()))
+      p({ class: 'quiet' }, texts.timeZone(timeZone().replaceAll('_', ' ')))
     ),
     div(
       { class: 'card' },

@@ -45,7 +45,9 @@ export function legName(tie, match) {
  * @param {Api.CupTie} tie
  */
 export const placesName = (stage, tie) =>
-  stage.ties.some(x => x.first_place !== tie.first_place) ? texts.cup.places(tie.first_place, tie.last_place) : '';
+  stage.ties.some(x => x.first_place !== tie.first_place)
+    ? texts.cup.places(tie.first_place, tie.last_place, tie.last_place > tie.first_place + 1)
+    : '';
 
 /**
  * Who was disqualified when a match was awarded. Empty if nobody was.

@@ -14,7 +14,6 @@ import { heading } from '../components/pieces.js';
  * @property {() => Promise<unknown>} comingMatches
  * @property {() => Promise<typeof import('../app/admin/pages.js')>} admin
  * @property {() => Promise<typeof import('../app/office.js')>} office
- * @property {Record<string, () => Promise<{parts: object}>>} translations Of the signed-in pages, by language.
  * @property {() => Promise<unknown>} pageTexts
  */
 
@@ -27,7 +26,7 @@ export function setLoaders(all) {
 }
 
 /** The texts of signed-in pages. They must be there before the pages' modules are imported. */
-export const loadSignedInTexts = () => Promise.all([loadParts(loaders.translations), loadPhrases()]);
+export const loadSignedInTexts = () => Promise.all([loadParts(), loadPhrases()]);
 
 /** A visitor's first view has the connection to itself for this long. */
 const firstViewMs = 3000;

@@ -65,6 +65,7 @@ export function requestText(names, { team, postponed, date, time, ground, reason
   const name = names.get(team) ?? team;
   const sentence = postponed
     ? texts.tasks.asksToPostpone(name)
-    : texts.tasks.asks(name, date && dayOfSeason(date), time, ground);
+    : // An abbreviated month may already end with a full stop.
+      texts.tasks.asks(name, date && dayOfSeason(date), time, ground).replace(/\.\.$/u, '.');
   return reason ? `${sentence} “${reason}”${/[.!?]$/u.test(reason) ? '' : '.'}` : sentence;
 }

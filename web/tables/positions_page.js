@@ -92,7 +92,7 @@ class PositionsChart extends Component {
       { class: 'card' },
       el(Chart, {
         name: words.chart(
-          teams.slice(0, 3).map(x => x.name),
+          teams.slice(0, 3).map((x, i) => `${texts.ordinal(i + 1)} ${x.name}`),
           rounds.length
         ),
         height: narrow ? 380 : 520,

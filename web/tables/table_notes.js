@@ -31,7 +31,7 @@ export const footnoteMarks = rows =>
 
 /** @param {Pick<Api.Adjustment, 'points'> & Partial<Api.Adjustment>} adjustment */
 const adjustmentText = ({ points, date, reason }) =>
-  texts.table.notes.adjusted(points, date && birthday(date)) + (reason ? `: ${reason}` : '');
+  texts.table.notes.adjusted(Math.abs(points), points < 0, date && birthday(date)) + (reason ? `: ${reason}` : '');
 
 /**
  * @param {Map<string, string>} names

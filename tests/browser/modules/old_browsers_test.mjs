@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { missingInScript, missingInStyle, oldestSafari } from './old_browsers.mjs';
+import { folder } from './prepared_page.mjs';
 
-const folder = new URL('../../../web/', import.meta.url);
 const filesIn = at =>
-  readdirSync(new URL(at, folder), { withFileTypes: true }).flatMap(x =>
+  readdirSync(`${folder}/${at}`, { withFileTypes: true }).flatMap(x =>
     x.isDirectory() ? filesIn(`${at}${x.name}/`) : [at + x.name]
   );
 
@@ -29,7 +29,7 @@ function missingIn(pattern, find) {
   const files = filesIn('./').filter(x => pattern.test(x));
   assert.ok(files.some(x => x.includes('vendor/')));
   return files.flatMap(file =>
-    find(readFileSync(new URL(file, folder), 'utf8'))
+    find(readFileSync(`${folder}/${file}`, 'utf8'))
       .filter(x => !harmless[x])
       .map(x => `${file}: ${x}`)
   );

@@ -1,17 +1,9 @@
 // Squads as people paste them from spreadsheets and messages.
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { load } from './prepared_page.mjs';
 
-// Node reads .js files as modules only below a package.json that says so.
-const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-squad-'));
-cpSync(fileURLToPath(new URL('../../../web', import.meta.url)), folder, { recursive: true });
-writeFileSync(path.join(folder, 'package.json'), '{"type": "module"}');
-const { readSquad } = await import(pathToFileURL(path.join(folder, 'squads', 'pasted_squad.js')));
-rmSync(folder, { recursive: true });
+const { readSquad } = await load('squads/pasted_squad.js');
 
 const read = (text, more = {}) =>
   readSquad(text, { squad: [], today: '2026-12-27', isMonthFirst: false, ...more });

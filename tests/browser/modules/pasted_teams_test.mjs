@@ -1,21 +1,12 @@
 // How set-up reads pasted teams, and the clubs, grounds and promotion that it proposes from them.
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { load } from './prepared_page.mjs';
 
-// Node reads .js files as modules only below a package.json that says so.
-const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-pasted-'));
-cpSync(fileURLToPath(new URL('../../../web', import.meta.url)), folder, { recursive: true });
-writeFileSync(path.join(folder, 'package.json'), '{"type": "module"}');
-const load = name => import(pathToFileURL(path.join(folder, name)));
 const { readTeams } = await load('setup/pasted_teams.js');
 const { consistent, movesOf, pathProblems, usualPaths } = await load('setup/promotion.js');
 const { clubsOf, groundsOf, noEdits, withGroup, withMembers } = await load('setup/team_groups.js');
 const { uniqueKey } = await load('signed_in/team_names.js');
-rmSync(folder, { recursive: true });
 
 /** "Division One: Ash, Bay@The Rec | Division Two: ...". */
 const shown = reading =>

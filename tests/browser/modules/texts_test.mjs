@@ -1,20 +1,13 @@
-// The page's words come from its text modules, so that all of them can be translated.
+// The page's texts are valid patterns, and every language has all of them.
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { after, test } from 'node:test';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-
-// Node reads .js files as modules only below a package.json that says so.
-const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-texts-'));
-cpSync(fileURLToPath(new URL('../../../web', import.meta.url)), folder, { recursive: true });
-writeFileSync(path.join(folder, 'package.json'), '{"type": "module"}');
-after(() => rmSync(folder, { recursive: true }));
-
-const load = name => import(pathToFileURL(path.join(folder, name)));
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { filesBelow, read } from '../../system/documents/pages.mjs';
+import { placeholdersOf } from '../../system/documents/written_phrases.mjs';
+import { folder, load } from './prepared_page.mjs';
 
 Object.assign(globalThis, {
+  fetch: async address => new Response(readFileSync(address.replace('/page', folder))),
   location: { search: '' },
   localStorage: { getItem: () => null },
   document: { documentElement: {} }
@@ -22,7 +15,7 @@ Object.assign(globalThis, {
 Object.defineProperty(globalThis, 'navigator', { value: { languages: [] } });
 
 const { loadParts, offerLanguages } = await load('components/language.js');
-await load('texts/english_pages.js');
+await load('texts/pages.js');
 const { translations } = await load('texts/translations.js');
 const { scoreText, versus } = await load('shared/words.js');
 const { weekdayNames } = await load('signed_in/weekday_names.js');
@@ -48,51 +41,81 @@ test('scores, pairings and weekdays follow the language', async () => {
   assert.deepEqual(await samples('de'), ['2:1', 'Ash – Bay', 'Sonntag']);
 });
 
-const filesIn = at =>
-  readdirSync(path.join(folder, at), { withFileTypes: true }).flatMap(x =>
-    x.isDirectory() ? filesIn(path.join(at, x.name)) : [path.join(at, x.name)]
+test('the signed-in texts arrive in one request, which is repeated after a failure', async context => {
+  const { texts } = await load('rules/texts/rules.js');
+  await useLanguage('de');
+  const { mock } = context.mock.method(globalThis, 'fetch');
+  mock.mockImplementationOnce(async () => new Response('{}', { status: 503 }));
+  await assert.rejects(loadParts());
+  await Promise.all([loadParts(), loadParts()]);
+  assert.equal(mock.callCount(), 2);
+  assert.equal(texts.title, 'Regeln');
+});
+
+const files = filesBelow('web');
+
+/** [["public/home", "web/texts/english/public/home.json", the module's source], …]. */
+const parts = files
+  .filter(x => x.endsWith('.js'))
+  .flatMap(file => {
+    const source = read(file);
+    const [, json] = /from '(.*\.json)' with/u.exec(source) ?? [];
+    const [, part] = /(?:translated|addTexts)\(\s*'([^']+)'/u.exec(source) ?? [];
+    return json ? [[part, new URL(json, `file:///${file}`).pathname.slice(1), source]] : [];
+  });
+
+/** [["match.pair(home, away)", "{home} v {away}"], …]. */
+const patternsOf = (texts, prefix = '') =>
+  Object.entries(texts).flatMap(([key, x]) =>
+    typeof x === 'object' ? patternsOf(x, `${prefix}${key}.`) : [[prefix + key, x]]
   );
 
-const scripts = filesIn('.').filter(x => x.endsWith('.js'));
-const has = (file, text) => readFileSync(path.join(folder, file), 'utf8').includes(text);
+const patternsIn = file => (files.includes(file) ? patternsOf(JSON.parse(read(file))) : []);
+const translationsOf = part => Object.values(translations).map(x => `${x.folder.replace('/page', 'web')}/${part}.json`);
 
-/** The features' text modules. Those of the public pages are sections. */
-const textFiles = scripts.filter(x => x.includes('/texts/'));
-const sectionFiles = textFiles.filter(x => has(x, 'texts/section.js'));
-const modules = textFiles.filter(x => !sectionFiles.includes(x)).map(file => [path.basename(file, '.js'), file]);
+test('each file of texts belongs to one module, which names it as its part', () => {
+  for (const [part, file] of parts)
+    assert.ok([`web/texts/english/${part}.json`, `web/components/texts/${part.split('/')[1]}.json`].includes(file), file);
+  assert.deepEqual(
+    files.filter(x => /\/texts\/.*\.json$/u.test(x) && !x.endsWith('/server.json')).sort(),
+    parts.flatMap(([part, file]) => [file, ...translationsOf(part)]).sort()
+  );
+});
 
-/** The name and type of every text, such as "match.title string". */
-const outlineOf = (texts, prefix = '') =>
-  Object.entries(texts)
-    .flatMap(([name, x]) =>
-      typeof x === 'object' ? outlineOf(x, `${prefix}${name}.`) : `${prefix}${name} ${typeof x}`
+test('each language has every text that English has, and no other', () => {
+  const keysIn = file => patternsIn(file).map(([key]) => key);
+  const onlyIn = (file, other) => {
+    const others = new Set(keysIn(other));
+    return keysIn(file).flatMap(x => (others.has(x) ? [] : [`${other} lacks ${x}`]));
+  };
+  const missing = parts.flatMap(([part, file]) => translationsOf(part).flatMap(x => [...onlyIn(file, x), ...onlyIn(x, file)]));
+  assert.deepEqual(missing, []);
+});
+
+const choices = ['if', 'plural', 'select', 'selectordinal'];
+
+/** What is wrong with a pattern. The `source` of its module may define further kinds. */
+function faultsOf(key, pattern, source = '') {
+  const names = /\((.*)\)$/u.exec(key)?.[1].split(', ') ?? [];
+  const placeholders = placeholdersOf(pattern);
+  const isKind = x => ['', 'list', 'ordinal', ...choices].includes(x) || source.includes(` ${x}: `);
+  const others = pattern.match(/[,}] ?other \{/gu) ?? [];
+  return [
+    ...placeholders.flatMap(([name, kind]) => (names.includes(name) && isKind(kind) ? [] : [`unknown {${name}, ${kind}}`])),
+    ...(others.length < placeholders.filter(x => choices.includes(x[1])).length ? ['no branch "other"'] : [])
+  ];
+}
+
+test('faulty patterns are recognised', () => {
+  for (const pattern of ['{b}', '{a, plurl}', '{a, plural, one {x}}', '{a, if, true {{b}} other {}}'])
+    assert.equal(faultsOf('text(a)', pattern).length, 1, pattern);
+});
+
+test('each pattern uses only the names in its key, and known kinds', () => {
+  const faults = parts.flatMap(([part, english, source]) =>
+    [english, ...translationsOf(part)].flatMap(file =>
+      patternsIn(file).flatMap(([key, pattern]) => faultsOf(key, pattern, source).map(x => `${file}: ${key}: ${x}`))
     )
-    .sort();
-
-test('German has every text that English has, and no other', async () => {
-  const { phrases, sections, ...german } = await translations.de.load();
-  assert.ok(phrases);
-  assert.deepEqual(outlineOf(german), outlineOf(translations.en));
-  await useLanguage('en');
-  const onDemand = {};
-  for (const file of sectionFiles)
-    onDemand[path.basename(file, '.js')] = (await load(file)).texts;
-  assert.deepEqual(outlineOf(sections), outlineOf(onDemand));
-  const english = {};
-  // The query keeps these copies apart from those that the next test loads.
-  for (const [part, file] of modules)
-    english[part] = (await import(`${pathToFileURL(path.join(folder, file))}?english`)).texts;
-  assert.deepEqual(outlineOf((await load('texts/german/parts.js')).parts), outlineOf(english));
-});
-
-test('each text module of the signed-in pages exports only the part named after it', async () => {
-  const parts = Object.fromEntries(modules.map(([part]) => [part, { part }]));
-  await useLanguage('de');
-  await loadParts({ de: async () => ({ parts }) });
-  for (const [part, file] of modules) assert.deepEqual({ ...(await load(file)) }, { texts: { part } });
-});
-
-test('only text modules use English plurals and lists', () => {
-  const users = scripts.filter(x => !/(^|\/)texts\//u.test(x) && has(x, 'english_grammar.js'));
-  assert.deepEqual(users, []);
+  );
+  assert.deepEqual(faults, []);
 });

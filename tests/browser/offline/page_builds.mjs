@@ -29,12 +29,12 @@ export function buildPage(folder, edits, { isPacked = true, hasWorker = true } =
     OUTPUT: output,
     FUNCTION: 'files',
     INDEX: 'index.html',
-    FILES: hasWorker ? 'index.html;service_worker.js' : 'index.html',
+    FILES: `index.html;texts/translations.js${hasWorker ? ';service_worker.js' : ''}`,
     ESBUILD: isPacked ? 'esbuild' : ''
   };
   const options = Object.entries(settings).flatMap(([name, x]) => ['-D', `${name}=${x}`]);
   execFileSync('cmake', [...options, '-P', path.join(root, 'cmake/embed_page.cmake')]);
-  return existsSync(output + '.page') ? output + '.page' : web;
+  return existsSync(output + '.page') ? output + '.page' : output + '.source';
 }
 
 /**

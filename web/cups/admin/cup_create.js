@@ -213,8 +213,8 @@ export class CreateCupForm extends Component {
     const [first] = cup.stages;
     const rounds = cup.stages.filter(x => x.section === 'MAIN_DRAW').length;
     const dates = (answers.isTournament ? [answers.tournament.date] : this.dates(answers, cup)).filter(Boolean);
-    const span = [...new Set([dates[0], dates.at(-1)])].filter(Boolean).map(dayOfSeason);
-    return words.summary(cup.teams.length, rounds, span, stageName(first), sizeOf(cup, first));
+    const [from, to] = [...new Set([dates[0], dates.at(-1)])].filter(Boolean).map(dayOfSeason);
+    return words.summary(cup.teams.length, rounds, from, to, stageName(first), sizeOf(cup, first));
   }
 
   /** @param {this['props']} properties */

@@ -1,55 +1,5 @@
 // Texts about quotas and suspended leagues.
 import { translated } from '../../components/language.js';
+import english from '../../texts/english/signed_in/quotas.json' with { type: 'json' };
 
-export const texts = translated('quotas', {
-  title: 'Leagues on this server',
-  theLeagues: 'the leagues',
-  theUsage: 'the usage',
-  search: 'Search by name or key',
-  onlySuspended: 'Suspended leagues only',
-  none: 'No leagues found',
-  noneHelp: 'No league on this server matches your search.',
-  previous: 'Previous page',
-  next: 'Next page',
-  names: {
-    teams: 'Teams',
-    competitions: 'Competitions',
-    players: 'Players',
-    accounts: 'Accounts',
-    emails_per_day: 'Emails a day',
-    storage_mb: 'Storage (MB)'
-  },
-  usedOf: (used, limit) => `${used} of ${limit}`,
-  unlimited: used => `${used} (no limit)`,
-  full: 'Quota reached',
-  suspended: 'Suspended',
-  incomplete: 'Part of this league could not be read, so some figures may be too low.',
-  lastActivity: date => `Last change: ${date}`,
-  noActivity: 'No recent changes',
-  signedUp: date => `Signed up: ${date}`,
-  expires: date => `This league will be deleted on ${date} unless it is used.`,
-  contact: 'Contact: ',
-  suspendedSince: (date, reason) => `Suspended since ${date}: ${reason}`,
-  suspendedWith: key => `It is suspended because it is joined with ${key}.`,
-  changeQuotas: 'Change quotas',
-  saveQuotas: 'Save quotas',
-  quotasHelp: 'Leave a field empty for the default, or enter 0 for no limit. A lower quota removes nothing.',
-  byDefault: limit => `Default: ${limit}`,
-  noLimit: 'no limit',
-  suspend: 'Suspend league',
-  suspendHelp: 'The league becomes private and read-only, and sends no email or webhooks. Nothing is deleted.',
-  reason: 'Reason',
-  reasonHelp: 'Everyone with an account in the league will see it.',
-  resume: 'Resume league',
-  resumeHelp: 'The league works as before, and its waiting emails and webhooks are sent.',
-  resumeReason: 'Reason for the audit log (optional)',
-  done: { quotas: 'Quotas saved.', suspend: 'The league is now suspended.', resume: 'The league has been resumed.' },
-  usageHelp:
-    'The server administrator sets these quotas. Ask them if your league needs more. Emails above the daily quota are sent the next day.',
-  banner: 'This league is suspended',
-  bannerReason: reason => `The server administrator gave this reason: ${reason}`,
-  bannerHelp: 'It cannot be changed, and visitors cannot see it. Nothing has been deleted.',
-  download: 'Download league data',
-  noRoom: (name, total, limit) =>
-    `${name}: the league would have ${total}, but its quota is ${limit}. Nothing was saved. Add fewer, or ask the server administrator for a higher quota.`
-});
+export const texts = translated('signed_in/quotas', english);
