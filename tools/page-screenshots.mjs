@@ -2,14 +2,16 @@
 // Arguments, if any, choose the sites: full, empty or bare.
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { pictures, RealBrowser, sizes } from '../tests/support/browser/real_browser.mjs';
+import { pictures, RealBrowser } from '../tests/support/browser/real_browser.mjs';
+import { laptop, largePhone, smallPhone } from '../tests/support/browser/layout_faults.mjs';
 import { everyPage, redrawn } from '../tests/browser/site/every_page.mjs';
 import { sampleSites } from '../tests/browser/site/sample_sites.mjs';
 
 /** A contact sheet shows each page's top, down to `height`, scaled to `width`. */
 const screens = {
-  phone: { viewport: sizes.phone, columns: 6, rows: 2, width: 320, height: 900 },
-  desktop: { viewport: sizes.desktop, columns: 3, rows: 4, width: 640, height: 440 }
+  320: { viewport: smallPhone, columns: 6, rows: 2, width: 320, height: 900 },
+  390: { viewport: largePhone, columns: 6, rows: 2, width: 320, height: 900 },
+  1366: { viewport: laptop, columns: 3, rows: 4, width: 640, height: 440 }
 };
 
 const browser = new RealBrowser();
@@ -30,15 +32,15 @@ async function writeSheets(prefix, shots, { columns, rows, width, height }) {
   await page.context().close();
 }
 
-async function photograph(kind) {
-  const folder = path.join(pictures, kind);
+async function photograph(kind, locale) {
+  const folder = path.join(pictures, `${kind}-${locale}`);
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder);
-  const shots = { phone: [], desktop: [] };
+  const shots = Object.fromEntries(Object.keys(screens).map(x => [x, []]));
   let stop;
   try {
     const site = await sampleSites[kind](x => (stop = x));
-    for await (const { page, name } of everyPage(browser, site, { locale: 'en-GB' }))
+    for await (const { page, name } of everyPage(browser, site, { locale }))
       for (const [screen, { viewport }] of Object.entries(screens)) {
         await page.setViewportSize(viewport);
         await redrawn(page);
@@ -58,7 +60,7 @@ async function photograph(kind) {
 await browser.start();
 try {
   const chosen = process.argv.slice(2);
-  for (const kind of chosen.length ? chosen : Object.keys(sampleSites)) await photograph(kind);
+  for (const kind of chosen.length ? chosen : Object.keys(sampleSites)) for (const locale of ['en-GB', 'de']) await photograph(kind, locale);
 } finally {
   await browser.stop();
 }

@@ -74,20 +74,20 @@ page home_page(const LeagueHome& home, const language& words) {
            .path = path_of({"league", home.pyramid()}),
            .content = heading({}, home.name()),
            .league = {home.pyramid(), home.name(), home.site()}};
-  for (const auto& notice : home.notices())
-    out.content += card(notice.title(), paragraphs(notice.text()));
   if (!home.notices().empty())
     out.menu.push_back({path_of({"notices", home.pyramid()}), notices_title(words)});
   const auto results = home_matches(home, home.results());
   const auto fixtures = home_matches(home, home.fixtures());
-  if (!fixtures.empty())
-    out.content += card(words.text_of(phrase("page.next-matches", "Next matches")),
-                        match_list(fixtures, words));
   if (!results.empty())
     out.content += card(words.text_of(phrase("page.latest-results", "Latest results")),
                         match_list(results, words));
+  if (!fixtures.empty())
+    out.content += card(words.text_of(phrase("page.next-matches", "Next matches")),
+                        match_list(fixtures, words));
   for (const auto& competition : home.competitions())
     out.content += competition_card(competition, words);
+  for (const auto& notice : home.notices())
+    out.content += card(notice.title(), paragraphs(notice.text()));
   if (home.more_competitions() > 0)
     out.content += link("/search", search_title(words), "more");
   out.description

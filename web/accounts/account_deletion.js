@@ -41,11 +41,11 @@ export class AccountDeletion extends Component {
   render({ account, cancel, children }, { isBusy, refused }) {
     return div(
       { class: 'stack' },
-      p({}, texts.effect(account.account)),
+      p({}, texts.effect(account.name || account.account)),
       p({}, texts.namesRemain, ' ', children),
       problem(refused),
       buttonRow(
-        action(texts.confirm, () => this.submit(), 'main', { disabled: isBusy }),
+        action(texts.confirm, () => this.submit(), 'main danger', { disabled: isBusy }),
         action(texts.cancel, cancel)
       )
     );
@@ -73,7 +73,7 @@ export class OwnAccountDeletion extends Component {
       h2({}, texts.ownTitle),
       isOpen
         ? el(AccountDeletion, { account, done: leave, cancel }, texts.askToErase)
-        : action(texts.open, () => this.setState({ isOpen: true }))
+        : action(texts.open, () => this.setState({ isOpen: true }), 'danger')
     );
   }
 }

@@ -9,6 +9,7 @@ import { ActionPage } from '../forms/action_page.js';
 import { SignedInPage } from '../signed_in/signed_in_page.js';
 
 export { RefereeOutcome } from '../officials/referee_outcome.js';
+export { SharedPhone } from '../officials/shared_phone.js';
 export { ownEntries } from '../officials/menu_entries.js';
 export { ownLeague, rolesIn } from '../officials/roles.js';
 export { managedLeague, workPage } from '../officials/work_page.js';
@@ -19,7 +20,7 @@ export { committeePages, managesMatches } from '../signed_in/committee.js';
 export { roleNames } from '../accounts/role_names.js';
 export { SecondFactorCard } from '../components/second_factor.js';
 export { MailForm } from '../accounts/mail.js';
-export { adminEntries, adminEntryOf, committeeEntries } from './admin/navigation.js';
+export { adminEntries, adminEntryOf, committeeEntries, withPublicLinks } from './admin/navigation.js';
 export { texts } from '../signed_in/texts/office.js';
 export { Offers } from '../money/transfers.js';
 export { ParentLinks } from '../parents/share_card.js';

@@ -85,7 +85,7 @@ export const pair = (...fields) => div({ class: 'pair' }, ...fields);
  * A button that does not submit a form.
  * @param {any} words
  * @param {(event: any) => any} onClick
- * @param {string} [kind] "main", "small", or both.
+ * @param {string} [kind] Any of "main", "small" and "danger".
  * @param {object} [more] Other properties, such as `disabled`.
  */
 export const action = (words, onClick, kind = '', more = {}) =>
@@ -138,12 +138,12 @@ export const row = (content, ...beside) => div({ class: 'row' }, ...rowContent(c
 
 /**
  * A row that is one link.
- * @param {Row & {href: string, onClick?: (event: any) => void}} content
+ * @param {Row & {href: string, kind?: string, onClick?: (event: any) => void}} content
  * @param {any[]} beside Badges.
  */
 export const linkRow = (content, ...beside) =>
   a(
-    { class: 'row', href: content.href, onClick: content.onClick },
+    { class: classes('row', content.kind), href: content.href, onClick: content.onClick },
     ...rowContent(content),
     ...beside,
     icon('M9 6l6 6-6 6')

@@ -37,6 +37,8 @@ export const matchesOfTeam = ({ team, division }) =>
   division.fixtures.filter(x => [x.home, x.away].includes(team) && !isVoid(x));
 
 export class DisciplineForm extends Component {
+  isDestructive = false;
+
   /** @type {Record<string, any>} The fields' values by their names. */
   state = {};
 
@@ -83,6 +85,6 @@ export class DisciplineForm extends Component {
   /** `save` gives the outcome of its command, and `sentence(answer)` the confirmation. */
   form(submit, save, sentence, ...fields) {
     const { done, cancel } = this.props;
-    return el(Form, { submit, save, cancel, done: answer => done(sentence(answer)) }, ...fields);
+    return el(Form, { submit, save, cancel, isDestructive: this.isDestructive, done: answer => done(sentence(answer)) }, ...fields);
   }
 }

@@ -5,7 +5,7 @@ import { read } from '../components/data.js';
 import { texts as frameTexts } from '../components/language.js';
 import { empty, heading, instead, linkButton } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
-import { divisionName } from '../shared/division_heading.js';
+import { divisionHeading, divisionName } from '../shared/division_heading.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { catalogue, isOfficial, leagueOf, may, me, squadOf } from '../signed_in/catalogue.js';
 import { nameOfField } from '../forms/names.js';
@@ -15,6 +15,9 @@ import { texts } from '../signed_in/texts/office.js';
 import { withoutWindows } from '../money/transfers.js';
 import { undoInstead } from '../rollover/undo_offer.js';
 import { pairOf } from '../signed_in/matches.js';
+
+/** The messages that remove or end something. */
+const destructive = ['season.remove', 'season.close', 'team.withdraw', 'team.merge', 'player.delete', 'text.strike'];
 
 /** "number=12" of the address as fields; numbers stay texts, as paths have them. */
 const presetOf = parts =>
@@ -152,7 +155,7 @@ class Action extends Component {
     const own = Object.fromEntries(Object.entries(preset).filter(([x]) => asked.has(x)));
     return div(
       { class: 'narrow' },
-      heading(title),
+      asked.has('season') ? divisionHeading(where, title) : heading(title),
       missing ??
         (name.startsWith('transfer.') ? withoutWindows(where) : null) ??
         div(
@@ -166,7 +169,7 @@ class Action extends Component {
             initial: present.data,
             context,
             submit: said.destroy?.(divisionName(where), where.season) ?? said.submit,
-            isDestructive: Boolean(said.destroy),
+            isDestructive: destructive.includes(name),
             done: body => {
               this.setState({ answer: body });
               document.getElementById('heading')?.focus();

@@ -1,22 +1,28 @@
 // A league's home page. It needs one read.
 import { read } from '../components/data.js';
-import { a, details, div, el, Fragment, h2, h3, li, p, section, span, summary, ul } from '../components/elements.js';
+import { a, div, el, Fragment, h1, h2, h3, li, option, p, section, select, span, ul } from '../components/elements.js';
 import { texts as shared } from '../components/language.js';
 import { phraseText } from '../components/phrases.js';
 import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
 import { crest } from '../shared/league_pieces.js';
 import { leagueTable } from '../tables/league_table.js';
 import { matchLine } from '../shared/match_list.js';
-import { to, toLeague } from '../shared/route.js';
+import { crestImage } from '../shared/league_crest.js';
+import { localDate } from '../shared/league_time.js';
+import { followedTeams } from '../shared/remembered.js';
+import { go, to, toLeague } from '../shared/route.js';
 import { dayOfSeason, withoutSeason } from '../shared/words.js';
 import { noticeView } from '../notices/notice.js';
 import { texts } from './texts/home.js';
 
-/** With more teams than this, visitors choose a division first. */
-const mostListedTeams = 16;
+/** A notice is announced above the matches for a week. */
+const newNoticeMs = 7 * 24 * 60 * 60 * 1000;
 
 /** Tables that are shown when a league is too large for all its divisions to be. */
 const mostTables = 4;
+
+/** Tables that a desktop shows beside the matches. The others follow below. */
+const tablesBeside = 3;
 
 /** @param {Api.HomeCompetition} competition */
 const nameOf = ({ name, age_group }) => (name.includes(age_group) ? '' : age_group + ' ') + withoutSeason(name);
@@ -27,26 +33,29 @@ const nameOf = ({ name, age_group }) => (name.includes(age_group) ? '' : age_gro
  */
 const more = (href, words) => a({ class: 'more', href }, words);
 
-/** @param {Api.HomeCompetition} competition */
-const teamLinks = competition =>
-  ul(
-    { class: 'team-links' },
-    competition.teams.map(x =>
-      li({}, a({ href: toLeague(competition, 'team', x.team) }, crest(x.team, x.name, 20), x.name))
-    )
-  );
-
 /** @param {Api.HomeCompetition[]} competitions */
 function teamFinder(competitions) {
-  const all = competitions.filter(x => x.teams.length > 0);
-  const isLarge = all.length > 1 && all.flatMap(x => x.teams).length > mostListedTeams;
-  /** @param {Api.HomeCompetition} x */
-  const group = x =>
-    isLarge
-      ? details({ key: x.league }, summary({}, nameOf(x)), teamLinks(x))
-      : [all.length > 1 && h3({ class: 'day' }, nameOf(x)), teamLinks(x)];
-  return all.length > 0 && card(texts.findTeam, div({ class: 'team-finder' }, all.map(group)));
+  const groups = competitions
+    .filter(x => x.teams.length > 0)
+    .map(x => el('optgroup', { label: nameOf(x) }, x.teams.map(y => option({ value: toLeague(x, 'team', y.team) }, y.name))));
+  const onChange = event => go(event.currentTarget.value);
+  return groups.length > 0 && select({ 'aria-label': texts.findTeam, onChange }, option({}, texts.findTeam), groups);
 }
+
+/** @param {Api.LeagueHome} home */
+const banner = home =>
+  div(
+    { class: 'league-banner' },
+    crestImage(home),
+    div({ class: 'grow' }, h1({ id: 'heading', tabindex: '-1' }, withoutSeason(home.name)), home.season),
+    div(
+      { class: 'team-finder' },
+      followedTeams()
+        .filter(x => x.pyramid === home.pyramid)
+        .map(x => linkButton([crest(x.team, x.name, 20), x.name], to('team', x.pyramid, x.team))),
+      home.more_competitions > 0 ? linkButton(texts.search, to('search')) : teamFinder(home.competitions)
+    )
+  );
 
 /**
  * @param {string} title
@@ -54,30 +63,24 @@ function teamFinder(competitions) {
  * @param {Api.HomeCompetition[]} competitions
  */
 function matchCard(title, matches, competitions) {
-  const isMixed = competitions.length > 1;
+  if (matches.length === 0) return null;
   /** @param {Api.HomeMatch} match */
   const line = ({ league, season, fixture, home_name, away_name }) => {
     const names = new Map([
       [fixture.home, home_name],
       [fixture.away, away_name]
     ]);
-    const note = isMixed
-      ? nameOf(/** @type {Api.HomeCompetition} */ (competitions.find(x => x.league === league)))
-      : '';
-    return el(
-      Fragment,
-      { key: league + fixture.number },
-      matchLine({ league, season, rules: {} }, names, fixture, note)
-    );
+    return el(Fragment, { key: fixture.number }, matchLine({ league, season, rules: {} }, names, fixture));
   };
-  const days = [...new Set(matches.map(x => x.fixture.date))].map(date => [
-    date && h3({ class: 'day' }, dayOfSeason(date)),
-    ul({}, matches.filter(x => x.fixture.date === date).map(line))
-  ]);
-  const links = competitions
-    .filter(x => matches.some(y => y.league === x.league))
-    .map(x => more(toLeague(x, 'fixtures'), texts.allMatches + (isMixed ? ': ' + nameOf(x) : '')));
-  return matches.length > 0 && card(title, days, p({ class: 'home-links' }, links));
+  const dates = [...new Set(matches.map(x => x.fixture.date))];
+  const groups = dates.flatMap(date =>
+    competitions.map(competition => {
+      const own = matches.filter(x => x.fixture.date === date && x.league === competition.league);
+      const words = [date && dayOfSeason(date), competitions.length > 1 && nameOf(competition)].filter(Boolean).join(' · ');
+      return own.length > 0 && [words && h3({ class: 'day' }, words), ul({ class: 'compact' }, own.map(line))];
+    })
+  );
+  return card(title, groups, more(`${toLeague(matches[0], 'fixtures')}?day=${dates[0]}`, texts.allMatches));
 }
 
 /** @param {Api.HomeCompetition} division */
@@ -97,8 +100,13 @@ function tableCard(division) {
 }
 
 /** @param {Api.LeagueHome} home An earlier release's has no `entry_forms`. */
-const entryCard = ({ pyramid, entry_forms: titles = [] }) =>
-  titles.length > 0 && card(texts.entriesOpen, p({}, titles.join(' · ')), more(to('enter', pyramid), texts.enter));
+function headlines({ pyramid, notices: [notice], entry_forms: titles = [] }) {
+  const line = (words, link) => p({ class: 'headline' }, span({}, words), link);
+  return [
+    Date.now() - Number(notice?.posted_ms) < newNoticeMs && line(notice.title, more(to('notices', pyramid), texts.readNotice)),
+    titles.length > 0 && line(`${texts.entriesOpen}: ${titles.join(' · ')}`, more(to('enter', pyramid), texts.enter))
+  ];
+}
 
 /** @param {Api.HomeCompetition} cup */
 const cupLine = cup =>
@@ -131,7 +139,7 @@ export function HomePage({ where, office }) {
   const missing = instead(source, texts.theLeague, 12);
   if (missing)
     return div({}, heading('Touchline'), missing, source.problem && otherLinks(where.pyramid, source.problem));
-  const { pyramid, name, notices, competitions, more_competitions: hidden } = source.data;
+  const { pyramid, notices, results, fixtures, competitions, more_competitions: hidden } = source.data;
   const who = office?.me();
   const isAdmin = office?.isOfficial(who, pyramid);
   // The set-up page creates another league for an account that belongs to none.
@@ -139,41 +147,29 @@ export function HomePage({ where, office }) {
   const cups = competitions.filter(x => x.cup);
   const tables = competitions.filter(x => x.table).slice(0, hidden > 0 ? mostTables : Infinity);
   const withoutTable = competitions.filter(x => !x.cup && !x.table);
+  const matches = [matchCard(texts.results, results, competitions), matchCard(texts.next, fixtures, competitions)];
+  const isMatchday = fixtures[0]?.fixture.date === localDate(Date.now());
   const toNotices = more(to('notices', pyramid), isAdmin ? texts.writeNotice : texts.allNotices);
   return div(
     { class: 'league-home' },
-    // Clubs may have notices that are not public.
-    heading(withoutSeason(name), who && notices.length === 0 && toNotices),
-    entryCard(source.data),
-    notices.length > 0 &&
-      card(
-        texts.notices,
-        notices.map(x => noticeView(x, 'h3')),
-        toNotices
-      ),
+    banner(source.data),
+    headlines(source.data),
     competitions.length === 0 &&
       empty(texts.noSeason, texts.noSeasonHelp, maySetUp && linkButton(texts.setUp, '#/office/new')),
-    hidden > 0
-      ? card(
-          texts.findTeam,
-          p({}, texts.more(hidden + competitions.length - tables.length - withoutTable.length - cups.length)),
-          linkButton(texts.search, to('search'), 'main')
-        )
-      : teamFinder(competitions),
     div(
       { class: 'home-columns' },
-      matchCard(texts.next, source.data.fixtures, competitions),
-      matchCard(texts.results, source.data.results, competitions)
+      isMatchday ? matches.reverse() : matches,
+      tables.length > 0 && div({}, tables.slice(0, tablesBeside).map(tableCard))
     ),
-    div({ class: 'home-columns' }, tables.map(tableCard)),
-    withoutTable.length > 0 &&
-      card(
-        texts.fixturesOnly,
-        p(
-          { class: 'home-links' },
-          withoutTable.map(x => more(toLeague(x, 'fixtures'), nameOf(x)))
-        )
-      ),
-    cups.length > 0 && card(texts.cups, ul({}, cups.map(cupLine)))
+    div(
+      { class: 'home-columns' },
+      tables.slice(tablesBeside).map(tableCard),
+      withoutTable.length > 0 &&
+        card(texts.fixturesOnly, p({ class: 'home-links' }, withoutTable.map(x => more(toLeague(x, 'fixtures'), nameOf(x))))),
+      cups.length > 0 && card(texts.cups, ul({}, cups.map(cupLine))),
+      // Clubs may have notices that are not public.
+      (who || notices.length > 0) && card(texts.notices, notices.map(x => noticeView(x, 'h3')), toNotices)
+    ),
+    hidden > 0 && p({}, texts.more(hidden + competitions.length - tables.length - withoutTable.length - cups.length))
   );
 }

@@ -153,7 +153,7 @@ export class JoinPage extends Component {
           li(
             { key: x.pyramid, class: 'row' },
             strong({ class: 'grow' }, namesOf(x.divisions)),
-            action(texts.separate, () => this.separate(league, x), 'small', {
+            action(texts.separate, () => this.separate(league, x), 'small danger', {
               'aria-label': texts.separateLeague(namesOf(x.divisions))
             })
           )

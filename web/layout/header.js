@@ -1,6 +1,6 @@
 // The top of every page, on screen and on paper.
 import { holder } from '../components/account.js';
-import { connection, isShownStale, isStreaming, read, redraw } from '../components/data.js';
+import { connection, isShownStale, isStreaming, read } from '../components/data.js';
 import { a, circle, div, el, header, path, span, strong, svg, unseen } from '../components/elements.js';
 import { accountIcon } from '../components/frame.js';
 import { texts } from '../components/language.js';
@@ -9,42 +9,28 @@ import { divisionName } from '../shared/division_heading.js';
 import { Picker } from './league_picker.js';
 import { adminPages } from '../app/pages.js';
 import { to } from '../shared/route.js';
-import { todayInWords } from '../shared/words.js';
-import { MainMenu } from './navigation.js';
+import { todayInWords, withoutSeason } from '../shared/words.js';
+import { crestImage } from '../shared/league_crest.js';
+import { leagueEntry } from '../shared/league_data.js';
 
 /** @typedef {{scope: import('./scope.js').Scope}} Properties */
 
-/** Crests that could not be loaded: an image request carries no token, so private ones fail. */
-const missingCrests = new Set();
-
-/** @param {import('./scope.js').Scope} scope */
-function crestImage({ pyramid, site }) {
-  const src = /** @type {const} */ (`/v1/leagues/${encodeURIComponent(pyramid)}/crest/image?v=${site?.crest}`);
-  const onError = () => {
-    missingCrests.add(src);
-    redraw();
-  };
-  return Boolean(site?.crest) && !missingCrests.has(src) && el('img', { src, alt: '', onError });
-}
-
 /** @param {Properties} properties */
-const Logo = ({ scope }) =>
-  a(
-    {
-      class: 'logo',
-      href: scope.pyramid ? to('league', scope.pyramid) : '/',
-      'aria-label': texts.frame.toTheStart
-    },
-    crestImage(scope) || [
+function Logo({ scope }) {
+  const { pyramid, competition } = scope;
+  const name = withoutSeason(leagueEntry(competition?.league)?.pyramid_name ?? '');
+  return a(
+    { class: 'logo', href: pyramid ? to('league', pyramid) : '/', title: texts.frame.toTheStart },
+    crestImage(scope) ||
       svg(
         { viewBox: '0 0 32 32', width: 28, height: 28, 'aria-hidden': 'true' },
         path({ d: 'M6 4v24M6 16h22', class: 'logo-line' }),
         path({ d: 'M6 7a9 9 0 0 1 0 18', class: 'logo-ring' }),
         circle({ cx: 23, cy: 9.5, r: 3.5, class: 'logo-ball' })
       ),
-      span({ 'aria-hidden': 'true' }, 'Touchline')
-    ]
+    span({}, name || 'Touchline')
   );
+}
 
 function Live() {
   const { frame } = texts;
@@ -74,7 +60,6 @@ export function Header({ scope }) {
       where.season
         ? el(Picker, { where, page: adminPages.includes(where.page) ? where.page : 'table' })
         : div({ class: 'picker' }),
-      el(MainMenu, { scope }),
       div(
         { class: 'tools' },
         el(Live, {}),
@@ -86,7 +71,8 @@ export function Header({ scope }) {
           {
             class: 'icon-button' + (account ? ' signed-in' : ''),
             href: '#/account',
-            'aria-label': account ? texts.frame.account(account) : texts.frame.signIn
+            'data-account': account,
+            'aria-label': account ? texts.frame.account(scope.office?.me()?.name || account) : texts.frame.signIn
           },
           icon(...accountIcon)
         )

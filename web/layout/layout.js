@@ -35,15 +35,19 @@ export function Layout({ scope, isFirstDraw }) {
     el(Banner, {}),
     office && el(office.Waiting, {}),
     where.area !== 'first' && el(FirstSteps, {}),
-    main(
-      {
-        id: 'content',
-        tabindex: '-1',
-        lang: where.area === 'cluster' && language !== 'en' ? 'en' : undefined
-      },
-      !isFirstDraw && where.season && el(PrintHeader, { scope }),
-      office && el(office.SuspensionBanner, scope),
-      el(Guard, {}, el(Page, { where, office, site }))
+    div(
+      { class: 'frame-body' },
+      where.area !== 'cluster' && el(MainMenu, { scope }),
+      main(
+        {
+          id: 'content',
+          tabindex: '-1',
+          lang: where.area === 'cluster' && language !== 'en' ? 'en' : undefined
+        },
+        !isFirstDraw && where.season && el(PrintHeader, { scope }),
+        office && el(office.SuspensionBanner, scope),
+        el(Guard, {}, el(Page, { where, office, site }))
+      )
     ),
     el(Footer, { scope }),
     el(MainMenu, { scope, isBar: true }),

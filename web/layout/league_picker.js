@@ -77,9 +77,12 @@ export function Picker({ where, page }) {
       return one(all.includes(shown) ? shown : all[0], name);
     return el('optgroup', { key, label: name }, ...all.map(x => one(x, nameOf(x))));
   });
+  const seasons = [...new Set([...shown.keys.keys(), where.season])];
+  // The header has the league's name already.
+  const hasChoice = isShortened || options.length > 1 || options[0].type === 'optgroup';
   return div(
     { class: 'picker' },
-    label(
+    hasChoice && label(
       { class: 'field' },
       unseen(texts.frame.league),
       select(
@@ -88,12 +91,12 @@ export function Picker({ where, page }) {
         isShortened && option({ value: searchValue }, texts.frame.search + '…')
       )
     ),
-    label(
+    (hasChoice || seasons.length > 1) && label(
       { class: 'field season' },
       unseen(texts.frame.season),
       select(
         { value: where.season, onChange: event => open(shown, event.currentTarget.value) },
-        ...[...new Set([...shown.keys.keys(), where.season])].map(x => option({ key: x, value: x }, x))
+        ...seasons.map(x => option({ key: x, value: x }, x))
       )
     )
   );

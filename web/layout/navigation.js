@@ -1,26 +1,30 @@
-// The main menu, and the bar at the bottom of a phone.
+// The main menu: a grouped sidebar on a desktop, and a bar at the bottom of a phone.
 import { navLink } from '../components/address.js';
-import { classes, nav, span } from '../components/elements.js';
+import { nav, p, span } from '../components/elements.js';
 import { texts } from '../components/language.js';
 import { icon } from '../components/pieces.js';
-import { hidesResults, isCup, readCup } from '../shared/league_data.js';
+import { isSignedInPage } from '../app/pages.js';
+import { divisionName } from '../shared/division_heading.js';
+import { competitionEntries, hidesResults, isCup, readCup } from '../shared/league_data.js';
 import { followedTeam, isFollowed } from '../shared/remembered.js';
 import { to, toLeague } from '../shared/route.js';
+import { withoutSeason } from '../shared/words.js';
 
 /**
  * @typedef {object} Entry
  * @property {string} page
  * @property {string[]} drawing
  * @property {string} words
+ * @property {string} [group] The heading above it in the sidebar.
  * @property {string} [short] Replaces `words` in a phone's bar.
- * @property {string} [room] The class "wide-only" or "narrow-only".
+ * @property {string} [room] "wide-only" for the sidebar alone, or "narrow-only" for the bar alone.
  * @property {any} [badge] A count beside it.
  * @property {string} [href] By default the competition's page of that name.
  */
 
 const barEntries = 5;
-/** On a wide screen, a longer menu gets a row of its own. */
-const topRowEntries = 7;
+/** A league with more competitions lists them only in the header's picker. */
+const mostCompetitions = 12;
 
 /** Which entries stay in a phone's bar, the most important first. */
 const priority = ['due', 'club', 'referee', 'table', 'fixtures', 'groups', 'home', 'myTeam', 'scorers'];
@@ -49,46 +53,61 @@ const drawings = {
 const entry = (page, href) => ({ page, href, drawing: drawings[page], words: texts.frame[page] });
 
 /**
- * In a cup, the bracket is at the table's address.
- * @param {Entry} x
- * @param {Api.Cup | null} cup
- * @returns {Entry}
+ * A competition's public pages. A cup's bracket is at the table's address.
+ * @param {import('../shared/route.js').Competition} where
+ * @param {Api.Site} [site]
+ * @returns {Entry[]}
  */
-function inCup(x, cup) {
-  if (x.page === 'table') return { ...x, ...entry('bracket'), page: 'table', short: '' };
-  return x.page === 'fixtures' && cup?.format.tournament ? { ...x, words: texts.frame.schedule } : x;
+function publicEntries(where, site) {
+  const hasBracket = isCup(where);
+  const format = hasBracket ? readCup(where).data?.format : undefined;
+  const all = [
+    { ...entry(hasBracket ? 'bracket' : 'table'), page: 'table' },
+    format?.rounds.some(x => x.groups?.count > 0) && entry('groups'),
+    { ...entry('fixtures'), ...(format?.tournament && { words: texts.frame.schedule }) },
+    !hasBracket && entry('positions'),
+    !site?.without_forecast && entry('forecast'),
+    entry('scorers')
+  ];
+  return all.flatMap(x =>
+    x && (x.page === 'fixtures' || !hidesResults(where))
+      ? { ...x, href: toLeague(where, x.page), group: divisionName(where) }
+      : []
+  );
 }
 
 /**
  * @param {import('./scope.js').Scope} scope
  * @returns {Entry[]}
  */
-function entriesOf(scope) {
-  const { office, competition, pyramid, site, isAdmin } = scope;
-  const hasBracket = Boolean(competition && isCup(competition));
-  const cup = hasBracket && readCup(competition).data;
-  const adapted = all => (hasBracket ? all.map(x => inCup(x, cup || null)) : all);
+function entriesOf({ where, office, competition, division, pyramid, site, isAdmin }) {
   const own = office?.ownEntries(pyramid) ?? [];
-  if (isAdmin) return adapted(office.adminEntries(own[0]));
-  const committee = office?.committeeEntries(pyramid, own[0]) ?? [];
-  if (competition && committee.length > 0) return adapted(committee);
-  if (!competition) return own.slice(0, 1);
+  const jobs = isAdmin ? office.adminEntries(own[0]) : competition && office?.committeeEntries(pyramid, own[0]);
+  if (jobs?.length) return office.withPublicLinks(jobs, division);
+  if (!competition || !division) return own.slice(0, 1);
   const followed = own.length === 0 && followedTeam();
-  const hasResults = !hidesResults(competition);
+  // A cup has the menu only while one of its own pages is open.
+  const shown = isSignedInPage(where) ? division : competition;
   const all = [
     ...own,
     entry('home', to('league', pyramid)),
     followed && entry('myTeam', to('team', followed.pyramid, followed.team)),
-    hasResults && entry('table'),
-    hasResults && cup && cup.format.rounds.some(x => x.groups?.count > 0) && entry('groups'),
-    entry('fixtures'),
-    hasResults && !hasBracket && entry('positions'),
-    hasResults && !site?.without_forecast && entry('forecast'),
-    hasResults && entry('scorers')
+    ...publicEntries(shown, site)
   ].filter(x => x);
   const rank = x => (priority.includes(x.page) ? priority.indexOf(x.page) : priority.length);
   const inBar = [...all].sort((x, y) => rank(x) - rank(y)).slice(0, barEntries);
-  return adapted(all.map(x => ({ ...x, room: inBar.includes(x) ? '' : 'wide-only' })));
+  const others = competitionEntries(shown)
+    .filter(x => x.league !== shown.league && x.seasons.includes(shown.season))
+    .map(({ league, cup, name }) => ({
+      ...entry(cup ? 'bracket' : 'table', to('league', league, shown.season, 'table')),
+      page: '/' + league,
+      words: withoutSeason(name || league),
+      group: texts.frame.otherCompetitions
+    }));
+  return [...all, ...(others.length < mostCompetitions ? others : [])].map(x => ({
+    ...x,
+    room: inBar.includes(x) ? '' : 'wide-only'
+  }));
 }
 
 /**
@@ -98,7 +117,7 @@ function entriesOf(scope) {
  */
 function currentPage({ where, office, isAdmin, pyramid }, entries, isBar) {
   if (where.area !== 'league') return where.area === 'notices' ? 'home' : where.area;
-  if (isAdmin || office?.committeePages(pyramid).length) return office.adminEntryOf(where.page, entries, isBar);
+  if (isAdmin || office?.committeePages(pyramid).length) return office.adminEntryOf(where, entries, isBar);
   const own = where.page === 'team' && isFollowed({ pyramid, team: where.rest[0] }) ? 'myTeam' : where.page;
   return entries.some(x => x.page === own) ? own : parents[where.page];
 }
@@ -109,19 +128,18 @@ export function MainMenu({ scope, isBar = false }) {
   const entries = entriesOf(scope);
   if (entries.length === 0) return null;
   const current = currentPage(scope, entries, isBar);
-  return nav(
-    {
-      class: classes(isBar ? 'bottom' : 'menu', entries.length > topRowEntries && 'own-row'),
-      'aria-label': isBar ? texts.frame.pagesBelow : texts.frame.pages
-    },
-    ...entries.map(({ page, href, room, drawing, words, short, badge }) =>
-      navLink(
-        { href: href ?? (competition ? toLeague(competition, page) : '#/office/new'), class: room },
-        page === current,
-        icon(...drawing),
-        span({}, (isBar && short) || words),
-        badge
-      )
+  const shown = entries.filter(x => x.room !== (isBar ? 'wide-only' : 'narrow-only'));
+  const links = shown.map(({ page, href, group, drawing, words, short, badge }, i) => [
+    !isBar && group && group !== shown[i - 1]?.group && p({}, group),
+    navLink(
+      { href: href ?? (competition ? toLeague(competition, page) : '#/office/new') },
+      page === current,
+      icon(...drawing),
+      span({}, (isBar && short) || words),
+      badge
     )
-  );
+  ]);
+  return isBar
+    ? nav({ class: 'bottom', 'aria-label': texts.frame.pagesBelow }, links)
+    : nav({ class: 'menu', 'aria-label': texts.frame.pages }, links);
 }

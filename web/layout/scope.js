@@ -3,7 +3,7 @@
 import { holder } from '../components/account.js';
 import { read } from '../components/data.js';
 import { loadOffice } from '../shared/lazy.js';
-import { entriesOf, pyramidFor } from '../shared/league_data.js';
+import { entriesOf, isCup, pyramidFor } from '../shared/league_data.js';
 import { setLeagueZone } from '../shared/league_time.js';
 import { writtenSite } from '../shared/look.js';
 import { isSignedInPage } from '../app/pages.js';
@@ -16,6 +16,8 @@ import { firstCompetition, readUsualLeagues, usualLeague } from '../shared/start
  * @property {import('../shared/route.js').Where} where
  * @property {string} pyramid The league's key, or ''.
  * @property {import('../shared/route.js').Competition | undefined} competition
+ * @property {import('../shared/route.js').Competition | undefined} division The one that was seen last. It is a cup
+ *   only in a league without divisions.
  * @property {Api.Site | undefined} site The league's colours and settings, once they are known.
  * @property {any} office The code for people who are signed in, once it is needed and loaded.
  * @property {boolean} isAdmin Whether the signed-in person runs the league.
@@ -23,6 +25,8 @@ import { firstCompetition, readUsualLeagues, usualLeague } from '../shared/start
 
 /** @type {import('../shared/route.js').Competition | undefined} */
 let lastCompetition;
+/** @type {import('../shared/route.js').Competition | undefined} */
+let lastDivision;
 
 /** Entries that were unsent when the page was closed are sent as soon as it opens again. */
 const hadUnsent = (() => {
@@ -54,10 +58,15 @@ export function currentScope() {
   const pyramid = isOutside ? '' : named || own || last || defaultLeague(office);
   const entries = entriesOf(pyramid);
   setLeagueZone(entries.find(x => x.pyramid === pyramid)?.time_zone);
-  const competition = pyramid === last ? lastCompetition : firstCompetition(entries, pyramid);
+  if (where.season && isCup(where) === false) lastDivision = lastCompetition;
+  const seen = pyramid === last ? lastCompetition : undefined;
+  const first = firstCompetition(entries, pyramid);
+  const usual = first && !isCup(first) ? first : (seen ?? first);
+  const division = lastDivision && pyramidFor(lastDivision) === pyramid ? lastDivision : usual;
+  const competition = where.season ? lastCompetition : division;
   if ((where.season || where.pyramid) && entries.some(x => x.pyramid === pyramid)) rememberLeague(pyramid);
   const key = where.pyramid || competition?.league;
   const site = key ? (read(`/v1/leagues/${encodeURIComponent(key)}/site`).data ?? writtenSite(key)) : undefined;
   const isAdmin = Boolean(office?.isOfficial(who, competition?.league ?? pyramid));
-  return { where, pyramid, competition, site, office, isAdmin };
+  return { where, pyramid, competition, division, site, office, isAdmin };
 }

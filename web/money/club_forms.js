@@ -41,6 +41,7 @@ export class PaymentForm extends Component {
       Form,
       {
         submit: texts.record[kind],
+        isDestructive: kind === 'WRITE_OFF',
         save: () => send({ method: 'POST', path: `${moneyPath(where)}/payments`, body: { payments: [item] }, label }),
         done: () => done(texts.recorded[kind](exactMoney(item.amount), club.name)),
         cancel
@@ -92,6 +93,7 @@ export class ReversalForm extends Component {
       Form,
       {
         submit: label,
+        isDestructive: true,
         save: () => send({ method: 'POST', path: `${moneyPath(where)}/entries/${entry.entry}/reversal`, body, label }),
         done: () => done(texts.wasReversed(entry.document)),
         cancel

@@ -193,7 +193,7 @@ export class Sponsors extends Component {
           panel(
             el(SponsorForm, { ...form, deal }),
             generatedForm('sponsor.update', deal, texts.bonuses),
-            !deal.paid_seasons && action(texts.removeSponsor, () => this.remove(deal)),
+            !deal.paid_seasons && action(texts.removeSponsor, () => this.remove(deal), 'danger'),
             problem(refused)
           )
       );

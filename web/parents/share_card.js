@@ -93,7 +93,7 @@ class Links extends Component {
   /** @param {Link} x */
   item(x) {
     const words = texts.share;
-    const revoke = action(words.revoke, () => this.revoke(x), 'small', { disabled: this.state.isBusy });
+    const revoke = action(words.revoke, () => this.revoke(x), 'small danger', { disabled: this.state.isBusy });
     if (!x.key) return row({ title: x.name, detail: words.madeBy(x.maker) }, revoke);
     const url = `${location.origin}/parents#${x.key}`;
     // The promise fails when the dialog is closed without sending.

@@ -131,11 +131,11 @@ export class AccountRow extends Component {
       action(
         account.suspended ? texts.restore : texts.suspend,
         command('PATCH', path, { suspended: !account.suspended }),
-        'small'
+        account.suspended ? 'small' : 'small danger'
       ),
       (account.locks.length > 0 || account.second_factor?.failures > 0) &&
         action(texts.unlock, command('DELETE', path + '/locks'), 'small'),
-      canBeDeleted(account) && action(office.deleteAccount.open, () => this.setState({ open: 'delete' }), 'small')
+      canBeDeleted(account) && action(office.deleteAccount.open, () => this.setState({ open: 'delete' }), 'small danger')
     );
   }
 
@@ -151,12 +151,12 @@ export class AccountRow extends Component {
         { class: 'row' },
         div(
           { class: 'grow' },
-          strong({}, name),
+          strong({}, name || key),
           ' ',
           stateTag(account),
           p(
             { class: 'quiet' },
-            [remark, key, account.contact, account.second_factor && factor.title].filter(Boolean).join(' · ')
+            [remark, account.contact, account.second_factor && factor.title].filter(Boolean).join(' · ')
           )
         ),
         action(texts.manage, manage, 'small', {
@@ -166,6 +166,7 @@ export class AccountRow extends Component {
       ),
       open === 'manage' &&
         panel(
+          p({ class: 'quiet' }, texts.signsInAs(key)),
           me()?.account !== key && this.buttons(),
           problem(refused),
           el(PersonForm, { ...form, person: account, save: x => updatePerson(key, x, account.contact) })

@@ -9,6 +9,7 @@ import { Form } from '../signed_in/forms.js';
 import { choiceFields, erasureChoices, nameAndDetail, namesakeWarning, placeOf } from './mentions.js';
 import { askAboutPeople, personAddress, personPath } from './person_requests.js';
 import { refused } from '../signed_in/setup_pieces.js';
+import { holderName } from '../signed_in/account_names.js';
 import { texts as personTexts } from './texts/persons.js';
 
 const texts = personTexts.erasure;
@@ -165,7 +166,8 @@ export class ErasurePage extends Component {
         { class: 'card stack' },
         this.namesakes(x),
         listOf(texts.names(x.replacement), x.names),
-        ...['details', 'squads', 'deleted_accounts', 'shared_accounts'].map(name => listOf(texts.lists[name], x[name])),
+        ...['details', 'squads'].map(name => listOf(texts.lists[name], x[name])),
+        ...['deleted_accounts', 'shared_accounts'].map(name => listOf(texts.lists[name], x[name].map(holderName))),
         listOf(
           texts.lists.kept,
           x.kept_names.map(kept => `${placeOf(kept)}: ${kept.text}`)
@@ -182,6 +184,7 @@ export class ErasurePage extends Component {
             save: () => this.erase(),
             done: body => this.follow(body),
             submit: texts.submit,
+            isDestructive: true,
             cancel: () => go(personAddress(where, id))
           },
           checkField({

@@ -178,7 +178,7 @@ export class PersonPage extends Loading {
       part(
         texts.eraseTitle,
         p({ class: 'quiet' }, texts.eraseHelp),
-        buttonRow(linkButton(texts.erase, personAddress(where, id, 'erase')))
+        buttonRow(linkButton(texts.erase, personAddress(where, id, 'erase'), 'danger'))
       )
     );
   }

@@ -210,6 +210,7 @@ export class AbandonForm extends Component {
         save,
         done: outcome === 'TO_BE_REPLAYED' ? rearrange : close,
         cancel: close,
+        isDestructive: outcome === 'ANNULLED',
         submit: outcome === 'ANNULLED' ? texts.change.submit.void(1) : words.abandon
       },
       selectField({

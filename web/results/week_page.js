@@ -13,7 +13,7 @@ import { currentWeek, dayOf, isDue, later, today, weeksOf } from '../signed_in/w
 import { replace, toLeague } from '../shared/route.js';
 import { day } from '../shared/words.js';
 import { ChangeForm } from '../fixtures/change_form.js';
-import { drawTask } from './cup_tasks.js';
+import { drawTask, tournamentTask } from './cup_tasks.js';
 import { readDuplicates } from '../people/duplicates.js';
 import { WeekImport } from '../imports/week_import.js';
 import { clashingKeys, grouped, matchesOf } from '../fixtures/league_matches.js';
@@ -74,7 +74,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
   const isAdmin = administers(where);
   const playing = divisions.filter(x => x.fixtures.length > 0);
   const cups = divisions.filter(x => x.isCup);
-  const isOver = [...playing, ...cups].every(x => x.entry.list.complete) && !hasLaterSeason(where);
+  const isOver = cups.length < divisions.length && [...playing, ...cups].every(x => x.entry.list.complete) && !hasLaterSeason(where);
   /** @param {LeagueMatch} x */
   const isLate = x => isDue(x.match);
   const late = otherWeeks.flatMap(x => x.items).filter(isLate);
@@ -94,6 +94,7 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
         link(attention.nextSeason, toLeague(where, 'rollover'), 'main')
       ),
     ...cups.map(drawTask),
+    ...cups.map(tournamentTask),
     ...playing.flatMap(x => tasksOf(season, x, all)),
     appointmentTask(where, all),
     isAdmin && duplicatesTask(where),

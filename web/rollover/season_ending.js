@@ -33,7 +33,7 @@ export function SeasonEnding({ where, season }) {
   const draw = (values, change) =>
     el(
       Form,
-      { save: () => endAll(values), submit: texts.end(open.length) },
+      { save: () => endAll(values), submit: texts.end(open.length), isDestructive: true },
       selectField({
         label: texts.how,
         name: 'how',

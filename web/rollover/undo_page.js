@@ -92,7 +92,7 @@ export class UndoPage extends Component {
       noteList(words.kept, preview.kept),
       problem(wrong),
       buttonRow(
-        action(isBusy ? words.busy : submit, () => this.undo(preview), 'danger', { disabled: isBusy }),
+        action(isBusy ? words.busy : submit, () => this.undo(preview), 'main danger', { disabled: isBusy }),
         back
       )
     );

@@ -9,6 +9,7 @@ import { toLeague } from '../shared/route.js';
 import { Form } from '../signed_in/forms.js';
 import { pyramidPath } from '../signed_in/league_season.js';
 import { refused } from '../signed_in/setup_pieces.js';
+import { holderName } from '../signed_in/account_names.js';
 import { texts as settingsTexts } from './texts/settings.js';
 
 const texts = settingsTexts.deletion;
@@ -46,7 +47,7 @@ export class DeletionBanner extends Component {
     return notice(
       'bad',
       texts.due(format.format(Number(deletion.due_ms))),
-      texts.untilThen(deletion.requested_by),
+      texts.untilThen(holderName(deletion.requested_by)),
       action(texts.cancel, () => this.cancel()),
       problem(failure)
     );
@@ -82,7 +83,7 @@ export class DeletionForm extends Component {
       { class: 'card stack' },
       p({}, texts.whatGoes(name)),
       p({}, a({ href: toLeague(where, 'settings', 'data') }, texts.keepCopy)),
-      !isRequested(deletion.data) && [p({}, texts.gracePeriod), el(Form, { save, done, submit: texts.submit }, field)]
+      !isRequested(deletion.data) && [p({}, texts.gracePeriod), el(Form, { save, done, submit: texts.submit, isDestructive: true }, field)]
     );
   }
 }

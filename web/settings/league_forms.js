@@ -86,7 +86,6 @@ export class DetailsForm extends LeagueForm {
         type: 'email',
         note: note(texts.senderAddressHelp)
       }),
-      checkField(field('separate_club_teams', setupTexts.groups.separate)),
       checkField(field('uses_wages', texts.usesWages)),
       checkField(field('uses_transfers', texts.usesTransfers))
     ];
@@ -122,7 +121,7 @@ export class DivisionsForm extends LeagueForm {
         i > 0 && action(texts.moveUp, byButton(swapped), 'small'),
         !size &&
           divisions.length > 1 &&
-          action(texts.removeDivision, byButton(without(divisions, i)), 'small bad-words')
+          action(texts.removeDivision, byButton(without(divisions, i)), 'small danger')
       )
     );
   }
@@ -151,10 +150,10 @@ export class DivisionsForm extends LeagueForm {
       season.omitted_competitions && !wasRead.has(key)
         ? NaN
         : teams.filter(x => x.division.where.league === key).length;
-    const { divisions } = league;
+    const { divisions, settings } = league;
     const save = async () => {
       const problems = pathProblems(divisions, sizeOf);
-      return problems.length ? refused(problems.join(' ')) : this.update({ divisions });
+      return problems.length ? refused(problems.join(' ')) : this.update({ divisions, settings });
     };
     const added = answer => {
       const link = linkButton(
@@ -171,7 +170,14 @@ export class DivisionsForm extends LeagueForm {
         el(
           Form,
           { save, done: x => this.finish(x, texts.divisionsSaved) },
-          ...shown.map(x => this.fields(x, divisions.indexOf(x), sizeOf(x)))
+          ...shown.map(x => this.fields(x, divisions.indexOf(x), sizeOf(x))),
+          divisions.length > 1 &&
+            checkField({
+              label: setupTexts.groups.separate,
+              name: 'separate_club_teams',
+              value: settings?.separate_club_teams,
+              change: value => this.edit({ settings: { ...settings, separate_club_teams: value } })
+            })
         )
       );
     return [

@@ -26,14 +26,11 @@ function siteCards(where, site, season) {
   const teams = competitionsByTeam(season)
     .filter(x => pyramidOf(x.where.league) === own)
     .flatMap(x => x.teams);
-  return [
-    el(PublicSwitch, { where }),
-    el(ChoicesCard, { where, season }),
-    el(SiteLook, { where, site }),
-    el(HiddenPeople, { where, joined, site, teams }),
-    el(StruckTexts, { where, joined }),
-    el(LegalTexts, { tenants })
-  ];
+  return div(
+    { class: 'two' },
+    div({}, el(PublicSwitch, { where }), el(ChoicesCard, { where, season }), el(SiteLook, { where, site })),
+    div({}, el(HiddenPeople, { where, joined, site, teams }), el(StruckTexts, { where, joined }), el(LegalTexts, { tenants }))
+  );
 }
 
 /** @param {{where: import('../signed_in/league_season.js').Where}} properties */
@@ -41,5 +38,5 @@ export function SitePage({ where }) {
   const site = read(`${leagueOf(where)}site`);
   const season = readLeagueSeason(where);
   const missing = instead(site.data ? season : site, texts.site.theSite, 6);
-  return div({ class: 'narrow' }, heading(texts.site.title), missing ?? siteCards(where, site.data, season.data));
+  return div({}, heading(texts.site.title), missing ?? siteCards(where, site.data, season.data));
 }

@@ -134,7 +134,7 @@ export class StruckTexts extends SiteSender {
           input({ name: 'text', required: true, minlength: 3, maxlength: 500, autocomplete: 'off' }),
           note(texts.audience.administrators)
         ),
-        button({ type: 'submit', class: 'button main' }, words.struck.remove)
+        button({ type: 'submit', class: 'button danger' }, words.struck.remove)
       ),
       this.status(),
       struck.length > 0 && rowList(struck, struckRow, x => x)

@@ -19,7 +19,7 @@ export function leagueName(where) {
 export const divisionHeading = (where, title, ...beside) =>
   div(
     { class: 'heading' },
-    leagueName(where) && span({ class: 'league-name' }, leagueName(where)),
+    leagueName(where) && span({ class: 'league-name on-paper-only' }, leagueName(where)),
     h1(
       { tabindex: '-1', id: 'heading' },
       span({ class: 'division-name' }, divisionName(where) || '\u00a0'),

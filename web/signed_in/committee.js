@@ -53,6 +53,7 @@ export function committeePages(league) {
     ...(secretaryKeys(who).length > 0 ? secretaryPages : []),
     ...(secretaryKeys(who).some(key => leagueEntry(key)?.cup) ? ['cups'] : []),
     ...(isTreasurer(who) ? ['money'] : []),
+    'home',
     ...(isOnlyTreasurer(who) ? [] : ['table', 'scorers', 'office'])
   ];
 }
@@ -60,6 +61,7 @@ export function committeePages(league) {
 /** @param {{league: string, page: string, rest: string[]}} where The address of an admin page. */
 export function mayOpen(where) {
   if (administers(where)) return true;
+  if (where.page === 'pitches') return managesMatches(where);
   if (where.page === 'cups' && where.rest[0]) return where.rest[0] === 'manage' && managesMatches(where);
   return committeePages(where.league).includes(where.page);
 }

@@ -1,6 +1,6 @@
 // The form of the admin pages. Its fields come from components/controls.js.
 import { action, buttonRow, problem } from '../components/controls.js';
-import { button, Component, el, form } from '../components/elements.js';
+import { button, classes, Component, el, form } from '../components/elements.js';
 import { Consequences } from './consequences.js';
 import { mayDiscard, unsaved } from './unsaved.js';
 import { texts } from './texts/shared.js';
@@ -22,6 +22,7 @@ const isChoice = event => event.target.matches('select, [type=checkbox], [type=r
  * - `save()` gives the outcome of `send` or `ask` (outbox.js), or nothing to do nothing.
  * - `done(body)`, optional, gets the answer after a success.
  * - `submit`, optional, is the text of the main button.
+ * - `isDestructive`, optional, makes that button red. The form must then name what it affects.
  * - `isUnsaved`, optional, says that the form starts with input that must not be lost.
  * - `cancel()`, optional, adds a Cancel button.
  */
@@ -48,7 +49,7 @@ export class Form extends Component {
     this.props.done?.(outcome.body);
   }
 
-  render({ children, submit = texts.save, cancel }, { isBusy, isEdited, refused, confirm }) {
+  render({ children, submit = texts.save, cancel, isDestructive }, { isBusy, isEdited, refused, confirm }) {
     // A confirmation would send what the form held before this edit.
     const unconfirmed = confirm ? { refused: '', confirm: null } : {};
     const edit = () => this.setState({ isEdited: true, ...unconfirmed });
@@ -73,7 +74,7 @@ export class Form extends Component {
       confirm
         ? el(Consequences, { sentence: refused, confirm, cancel: () => this.setState(unconfirmed) })
         : buttonRow(
-            button({ type: 'submit', class: 'button main', disabled: isBusy }, isBusy ? texts.saving : submit),
+            button({ type: 'submit', class: classes('button main', isDestructive && 'danger'), disabled: isBusy }, isBusy ? texts.saving : submit),
             cancel && action(texts.cancel, leave)
           )
     );

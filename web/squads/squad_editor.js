@@ -274,7 +274,7 @@ export class SquadEditor extends Component {
         open === x.player &&
           panel(
             el(PlayerForm, { ...shared, player: x }),
-            action(texts.release, () => this.release(path, x, source.data.name)),
+            action(texts.release, () => this.release(path, x, source.data.name), 'danger'),
             problem(refused)
           )
       );

@@ -89,11 +89,11 @@ function numberColumns({ rows, points }) {
   /** @type {(NumberColumn | false)[]} */
   const all = [
     ['played', 'n', x => x.played],
-    ['won', 'n', x => x.won],
+    ['won', 'n record', x => x.won],
     hasShootOuts && ['shootOutsWon', 'n', x => x.shootouts_won],
     hasShootOuts && ['shootOutsLost', 'n', x => x.shootouts_lost],
-    (!hasShootOuts || rows.some(plainDraws)) && ['drawn', 'n', plainDraws],
-    ['lost', 'n', x => x.lost],
+    (!hasShootOuts || rows.some(plainDraws)) && ['drawn', 'n record', plainDraws],
+    ['lost', 'n record', x => x.lost],
     ['goalsFor', 'n widest', x => x.goals_for],
     ['goalsAgainst', 'n widest', x => x.goals_against],
     ['difference', 'n', x => signed(x.goals_for - x.goals_against)],
@@ -180,7 +180,7 @@ export function leagueTable({ where, data, season, stats, positions, correct, is
     ...[...new Set(zones.values())]
       .filter(Boolean)
       .map(x => span({ key: x }, span({ class: 'swatch ' + x }), zoneName(x))),
-    round && span({ class: 'legend-note', key: 'since' }, words.since(texts.round(round.name)))
+    round && span({ class: 'legend-note', key: 'since' }, round.name ? words.since(texts.round(round.name)) : words.sinceLatest)
   ].filter(Boolean);
   return [
     table(

@@ -24,7 +24,7 @@ class RemoveButton extends Component {
   }
 
   render({ words }, { wrong }) {
-    return [buttonRow(action(words, () => this.remove(), 'small bad-words')), problem(wrong)];
+    return [buttonRow(action(words, () => this.remove(), 'small danger')), problem(wrong)];
   }
 }
 

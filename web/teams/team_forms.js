@@ -87,16 +87,16 @@ export function TeamForm({ where, season, team, open, close, done }) {
           note: publishedText()
         })
     );
-  const link = (words, ...names) => linkButton(words, toLeague(team.division.where, ...names), 'small');
+  const link = (words, kind, ...names) => linkButton(words, toLeague(team.division.where, ...names), kind);
   // `team` may have its new name before the reply arrives, so the old one is kept with the values.
   const initial = { name: team.name, oldName: team.name, ground: present, groundName: '' };
   return div(
     { class: 'stack' },
     el(Editing, { initial, draw }),
     buttonRow(
-      link(texts.squad, 'people', 'squads', team.team),
+      link(texts.squad, 'small', 'people', 'squads', team.team),
       destinationsOf(season).length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),
-      team.isListed && !team.isWithdrawn && link(texts.withdraw, 'do', 'team.withdraw', `team=${team.team}`)
+      team.isListed && !team.isWithdrawn && link(texts.withdraw, 'small danger', 'do', 'team.withdraw', `team=${team.team}`)
     )
   );
 }

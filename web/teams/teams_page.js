@@ -1,7 +1,7 @@
 // Teams and clubs: a league's teams by division, its clubs and its grounds. One form is open at a time.
 import { action, buttonRow, confirmation, hint, problem, row } from '../components/controls.js';
 import { a, Component, div, el, h2, li, p, section, ul } from '../components/elements.js';
-import { badge, instead, tabs } from '../components/pieces.js';
+import { badge, instead, linkButton, tabs } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { send } from '../signed_in/outbox.js';
 import { mayDiscard } from '../signed_in/unsaved.js';
@@ -10,10 +10,11 @@ import { toLeague } from '../shared/route.js';
 import { ClubForm, GroundForm } from './club_ground_forms.js';
 import { DivisionDraftForm } from './division_draft.js';
 import { openAfterSave } from '../signed_in/forms.js';
-import { divisionsOf, readLeagueSeason } from '../signed_in/league_season.js';
-import { laterSeason, teamsOf } from '../signed_in/league_teams.js';
+import { cupsOf, divisionsOf, readLeagueSeason } from '../signed_in/league_season.js';
+import { cupTeamsOf, laterSeason, teamsOf } from '../signed_in/league_teams.js';
 import { clashesWithRemedy, findDatesLink, InlineEditor, page, showFromTop } from '../signed_in/setup_pieces.js';
 import { MoveForm, moveOf, NewTeamsForm, TeamForm, vacanciesOf } from './team_forms.js';
+import { texts as cupTexts } from '../cups/admin/texts/cups.js';
 import { texts as shared } from '../signed_in/texts/shared.js';
 import { texts } from './texts/teams.js';
 
@@ -46,6 +47,9 @@ const lacksMatches = team => team.division.fixtures.length > 0 && !team.isListed
  * @param {Api.LeagueSeason} season
  */
 const datesLink = (where, season) => divisionsOf(season).some(x => x.fixtures.some(needsDate)) && findDatesLink(where);
+
+/** @param {Api.LeagueSeason} season */
+const hasOnlyCups = season => divisionsOf(season).length === 0;
 
 /** @extends {Component<{where: any, season: Api.LeagueSeason, teams: LeagueTeam[], tab: any}>} */
 class Tab extends Component {
@@ -142,8 +146,10 @@ class Tab extends Component {
         h2({}, division.name),
         own.length
           ? ul({ class: 'rows' }, ...own.map(x => this.team(x, later)))
-          : p({ class: 'quiet setup-lead' }, texts.noTeams),
+          : !division.isCup && p({ class: 'quiet setup-lead' }, texts.noTeams),
+        division.isCup && buttonRow(linkButton(cupTexts.wholeCup, toLeague(division.where, 'cups', 'manage'), 'small')),
         !later &&
+          !division.isCup &&
           buttonRow(
             this.opener(`add ${league}`, texts.addTeams, texts.addTeamsTo(division.name)),
             needsDraft && this.opener(`draft ${league}`, texts.draftFor(division.name))
@@ -154,7 +160,7 @@ class Tab extends Component {
     };
     return [
       later && hint(texts.pastSeason, a({ href: toLeague(later, 'teams') }, texts.openNewest(later.season))),
-      ...divisionsOf(season).map(card)
+      div({ class: 'card-grid' }, (hasOnlyCups(season) ? cupsOf : divisionsOf)(season).map(card))
     ];
   }
 
@@ -236,6 +242,6 @@ export function TeamsPage({ where }) {
     texts.title,
     tabs(texts.title, Object.entries(texts.tabs).map(link)),
     instead(source, texts.theTeams) ??
-      el(Tab, { where, season: source.data, teams: teamsOf(source.data), tab, key: tab })
+      el(Tab, { where, season: source.data, teams: (hasOnlyCups(source.data) ? cupTeamsOf : teamsOf)(source.data), tab, key: tab })
   );
 }

@@ -7,8 +7,9 @@ import { badge, card, instead } from '../components/pieces.js';
 import { go } from '../shared/route.js';
 import { Form } from '../signed_in/forms.js';
 import { Editing, InlineEditor } from '../signed_in/setup_pieces.js';
+import { chatFields } from './chat_fields.js';
 import { texts } from './texts/webhooks.js';
-import { change, encodedUrl, formats, hostOf, kindOf, webhookAddress, webhookPath } from './webhook_data.js';
+import { change, encodedUrl, formats, kindOf, webhookAddress, webhookPath } from './webhook_data.js';
 import {
   addressField,
   contentText,
@@ -16,6 +17,7 @@ import {
   hasStopped,
   SecretCard,
   stateBadge,
+  titleOf,
   waitingText
 } from './webhook_pieces.js';
 
@@ -46,11 +48,12 @@ export class WebhookPage extends Component {
     this.setState({ open: '', busy: '', saved: '', refused: '', ...state });
   }
 
-  async test() {
+  /** @param {Api.WebhookDetails} webhook */
+  async test({ chat }) {
     this.show({ busy: 'test' });
     const { ok, body } = await change(this.props.id, 'POST', '/test');
     if (!ok) this.show({ refused: body.detail });
-    else this.show(body.error ? { refused: texts.testFailed(failureText(body)) } : { saved: texts.testDelivered });
+    else this.show(body.error ? { refused: texts.testFailed(failureText(body)) } : { saved: chat ? texts.chat.testDelivered : texts.testDelivered });
   }
 
   async setPaused(paused) {
@@ -81,7 +84,7 @@ export class WebhookPage extends Component {
         },
         addressField(url, value => set({ url: value }), hosts)
       );
-    return el(InlineEditor, { key: 'address' }, el(Editing, { initial: { url: webhook.url }, draw }));
+    return el(InlineEditor, { key: 'address' }, el(Editing, { initial: { url: webhook.chat ? '' : webhook.url }, draw }));
   }
 
   /** @param {Api.WebhookDetails} webhook */
@@ -100,11 +103,27 @@ export class WebhookPage extends Component {
   }
 
   /** @param {Api.WebhookDetails} webhook */
+  chatForm(webhook) {
+    const draw = ({ service, language, topic }, set) =>
+      el(
+        Form,
+        {
+          save: () => change(this.props.id, 'PATCH', '', { chat: { service, language, topic } }),
+          done: () => this.show({ saved: texts.chat.saved }),
+          cancel: () => this.show({})
+        },
+        chatFields(webhook.tenant, { service, language, topic }, set)
+      );
+    return el(InlineEditor, { key: 'chat' }, el(Editing, { initial: webhook.chat, draw }));
+  }
+
+  /** @param {Api.WebhookDetails} webhook */
   controls(webhook) {
     const { where, id, hasFormats } = this.props;
     const { open, busy } = this.state;
     if (open === 'address') return this.addressForm(webhook);
     if (open === 'format') return this.formatForm(webhook);
+    if (open === 'chat') return this.chatForm(webhook);
     if (open === 'secret')
       return this.question(texts.newSecretHelp, {
         submit: texts.replaceSecret,
@@ -114,18 +133,20 @@ export class WebhookPage extends Component {
     if (open === 'delete')
       return this.question(texts.deleteHelp, {
         submit: texts.deletePermanently,
+        isDestructive: true,
         save: () => change(id, 'DELETE'),
         done: () => go(webhookAddress(where))
       });
     const isPaused = webhook.state === 'paused';
     const button = (words, act, kind = '') => action(words, () => busy || act(), `small ${kind}`);
     return buttonRow(
-      button(busy === 'test' ? texts.testing : texts.test, () => this.test()),
+      button(busy === 'test' ? texts.testing : texts.test, () => this.test(webhook)),
       button(isPaused ? texts.resume : texts.pause, () => this.setPaused(!isPaused), isPaused ? 'main' : ''),
       button(texts.changeAddress, () => this.show({ open: 'address' })),
-      hasFormats && button(texts.changeFormat, () => this.show({ open: 'format' })),
-      button(texts.newSecret, () => this.show({ open: 'secret' })),
-      button(texts.delete, () => this.show({ open: 'delete' }))
+      webhook.chat && button(texts.chat.change, () => this.show({ open: 'chat' })),
+      hasFormats && !webhook.chat && button(texts.changeFormat, () => this.show({ open: 'format' })),
+      !webhook.chat && button(texts.newSecret, () => this.show({ open: 'secret' })),
+      button(texts.delete, () => this.show({ open: 'delete' }), 'danger')
     );
   }
 
@@ -170,12 +191,12 @@ export class WebhookPage extends Component {
     return [
       div(
         { class: 'card stack' },
-        h2({}, hostOf(webhook.url), ' ', stateBadge(webhook)),
-        p({ class: 'address' }, webhook.url),
+        h2({}, titleOf(webhook), ' ', stateBadge(webhook)),
+        webhook.chat ? p({ class: 'quiet' }, texts.chat.secretAddress) : p({ class: 'address' }, webhook.url),
         div(
           {},
           p({}, contentText(webhook)),
-          this.props.hasFormats && p({}, `${texts.format}: ${texts.formats[formats[webhook.content_type]]}`),
+          this.props.hasFormats && !webhook.chat && p({}, `${texts.format}: ${texts.formats[formats[webhook.content_type]]}`),
           p({ class: 'quiet' }, waitingText(webhook))
         ),
         stateNote(webhook),

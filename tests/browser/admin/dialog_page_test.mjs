@@ -21,7 +21,7 @@ before(async () => {
   await page.fill('input[name=account]', 'op');
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector('a[aria-label^="Account op"]', { state: 'attached' });
+  await page.waitForSelector('a[data-account="op"]', { state: 'attached' });
 });
 
 after(async () => {
@@ -113,7 +113,7 @@ test('a column, a sheet and a stage are corrected, and a question is answered', 
 test("the league's next file is read in the same way, unless that is forgotten", async () => {
   const rows = [headings, ...autumn, '07/11/2026,Cob,Bay,0-0,6-2,League'];
   const book = workbookOf({ Results: rows, Extra: [headings, '07/11/2026,Elm,Fir,0-0,9-9,League'] });
-  await chooseFile('/league/vale-league/2026-27/settings', 'November.xlsx', book);
+  await chooseFile('/league/vale-league/2026-27/settings/files', 'November.xlsx', book);
   for (const name of ['sheet:Extra', 'column:Agreed', 'dates:', 'stage:Shield'])
     assert.match(await card(name).textContent(), /Remembered/, name);
   assert.equal(await page.locator('.import-guesses').count(), 0);
@@ -169,7 +169,7 @@ test('all competitions are shown, and changes follow a new name or are reset', a
 test("a second competition in a division's file is given a division of its own", async () => {
   const town = await new TownLeague(server, 'town').create();
   const rows = ['Date,Home,Away,Score,Competition', '2099-09-06,Ash,Bay,1-0,Top', '2099-09-06,Oak,Yew,3-0,Veterans'];
-  await chooseFile(`/league/town.1/${year}/settings`, 'Results.csv', csvOf(rows));
+  await chooseFile(`/league/town.1/${year}/settings/files`, 'Results.csv', csvOf(rows));
   assert.ok(await importButton().isDisabled());
   await pick('into:Veterans', 'A new division or cup');
   await checkPage(page, 'import-destination', { whole: true });
@@ -201,7 +201,7 @@ test('a list without dates is imported after the date of its first round is give
 
 test("a check's question holds the import back, and a guess leads to its field, in German", async () => {
   const rows = ['Date,Time,Home,Away,Score', '2026-09-19,3:00,Ivy,Gum,1-0', '2031-03-22,2:00,Gum,Ivy,2-0'];
-  await chooseFile('/league/vale-league/2026-27/settings?language=de', 'Spiele.csv', csvOf(rows));
+  await chooseFile('/league/vale-league/2026-27/settings/files?language=de', 'Spiele.csv', csvOf(rows));
   const button = page.locator('.import-plan button:text-is("Importieren")');
   assert.ok(await button.isDisabled());
   await checkPage(page, 'import-german', { whole: true });

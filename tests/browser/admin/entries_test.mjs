@@ -355,8 +355,8 @@ test('every free-text field says who will see it', async () => {
   const windows = [{ name: 'always', from: '01-01', to: '12-31' }];
   await ask('PATCH', `/v1/leagues/${league}/rules`, { windows });
   const page = await asBoss(`/league/${league}/now/settings`);
-  await page.waitForSelector('.actions a');
-  const forms = await page.$$eval('.actions a', all => all.map(x => x.pathname.split('/now/')[1]));
+  await page.waitForSelector('a.row[href*="/do/"]');
+  const forms = await page.$$eval('a.row[href*="/do/"]', all => all.map(x => x.pathname.split('/now/')[1]));
   assert.ok(!forms.includes('do/league.reserve'), 'reservations are not for people');
   const more = [
     ...['account.create', 'result.create/number=1', 'fixture.update/number=1', 'fixture.add'],
@@ -364,7 +364,7 @@ test('every free-text field says who will see it', async () => {
     ...['season.update', 'sponsor.create']
   ].map(x => 'do/' + x);
   const notes = new Map();
-  for (const name of [...forms, ...more, 'settings', 'site']) {
+  for (const name of [...forms, ...more, 'settings/files', 'site']) {
     await page.goto(`${front.base}/league/${league}/now/${name}`);
     for (const [field, note] of await notesOn(page)) notes.set(`${name} ${field}`, note);
   }
@@ -398,8 +398,8 @@ test('every free-text field says who will see it', async () => {
 
 test('every field and choice of the generated forms has a text', async () => {
   const page = await asBoss(`/league/${await makeLeague()}/now/settings`);
-  await page.waitForSelector('.actions a');
-  const listed = await page.$$eval('.actions a', all => all.map(x => x.href.split('/do/')[1]));
+  await page.waitForSelector('a.row[href*="/do/"]');
+  const listed = await page.$$eval('a.row[href*="/do/"]', all => all.map(x => x.href.split('/do/')[1]));
   const missing = await page.evaluate(async offered => {
     const { catalogue, me } = await import('/page/signed_in/catalogue.js');
     const { isGiven, nameOfChoice, nameOfField } = await import('/page/forms/names.js');

@@ -161,8 +161,10 @@ test('three divisions with reserves and shared grounds are set up on a phone', a
 });
 
 test('settings and the calendar are changed in forms that show the present values', async () => {
-  const page = await secretary.phone(at(first, 'settings'));
+  const page = await secretary.phone(at(first, 'site'));
   await page.waitForSelector('.public-switch [name=public]:checked');
+  await page.goto(page.url().replace(/site$/u, 'settings'));
+  await sees(page, 'League details');
   await checkPage(page, 'settings', whole);
   await page.click('a:has(strong:text-is("League details"))');
   assert.equal(await page.inputValue('[name=time_zone]'), 'Europe/London');
@@ -304,7 +306,7 @@ test('a past table marks the teams that really moved, and teams can meet less of
   await page.getByText('Fir stayed in this division.', { exact: true }).waitFor();
   await page.waitForSelector('tr.promoted >> text=Oak');
   assert.equal(await page.locator('tr.promoted').count(), 1);
-  assert.equal(await page.innerText('.league-name'), 'Juniors');
+  assert.equal(await page.innerText('.logo'), 'Juniors');
   await checkPage(page, 'table-past', whole);
 });
 

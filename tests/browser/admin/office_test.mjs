@@ -39,7 +39,7 @@ async function signIn(page, account = 'erika-muster', secret = password) {
   await page.fill('input[name=account]', account);
   await page.fill('input[name=password]', secret);
   await page.keyboard.press('Enter');
-  await page.waitForSelector(`a[aria-label^="Account ${account}"]`);
+  await page.waitForSelector(`a[data-account="${account}"]`);
 }
 
 const signedIn = async options => {
@@ -159,7 +159,7 @@ test('clubs get links, and a secretary who follows his is in', async () => {
   await checkPage(other, 'office-invitation-phone');
   await other.fill('input[name=password]', 'another sentence');
   await other.keyboard.press('Enter');
-  await other.waitForSelector(`a[aria-label^="Account ${league}/ash-rovers"]`);
+  await other.waitForSelector(`a[data-account="${league}/ash-rovers"]`);
   // His squad is his; the league's weekend is not offered.
   assert.equal(await other.locator('nav a', { hasText: 'This week' }).count(), 0);
   await other.click('nav.bottom >> text=My club');
@@ -310,7 +310,7 @@ test('points are deducted with a reason, and the history takes them back', async
   await go(page, ofLeague('history'));
   const entry = page.locator('.history-entry', { hasText: 'deducted from Elm Town' });
   await entry.waitFor();
-  assert.match(await entry.innerText(), /Late accounts[^]*erika-muster/);
+  assert.match(await entry.innerText(), /Late accounts[^]*Erika Muster/);
   await checkPage(page, 'office-history-desktop', { whole: true });
   await entry.locator('button').click();
   await page.locator('.history-entry.undone', { hasText: 'deducted from Elm Town' }).waitFor();
@@ -341,14 +341,14 @@ test('a result that was taken back by mistake returns with its scorers', async (
 
 test('a calendar is subscribed to, and a spreadsheet opens right', async () => {
   const page = await signedIn();
-  await go(page, ofLeague('settings'));
+  await go(page, ofLeague('settings/files'));
   await page.click('text=Get calendar link');
   const address = await page.inputValue('input[name=calendar]');
   const calendar = await fetch(address);
   assert.equal(calendar.status, 200);
   assert.match(await calendar.text(), /^BEGIN:VCALENDAR/);
   const saved = page.waitForEvent('download');
-  await page.locator('main button.link', { hasText: /^Table$/ }).click();
+  await page.locator('main button', { hasText: /^Table$/ }).click();
   const table = readFileSync(await (await saved).path(), 'utf8');
   assert.match(table, /^\ufeffPosition[,;]Name/);
   await page.context().close();
@@ -364,7 +364,7 @@ test('results are pasted from a chat, with or without their day', async () => {
     month: 'long',
     timeZone: 'UTC'
   });
-  await go(page, ofLeague('settings'));
+  await go(page, ofLeague('settings/files'));
   await page.click('text=Paste results');
   await page.fill(
     'textarea[name=pasted]',

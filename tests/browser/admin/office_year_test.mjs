@@ -219,7 +219,7 @@ test('a result that is corrected without a connection arrives as corrected', asy
 
 test('a file is dropped on the page, asks what it cannot know, and is shown first', async () => {
   const x = drawn[3];
-  await go('settings');
+  await go('settings/files');
   await drop('week.csv', `Date,Home,Away,Score\n07/09/2024,${nameOf(x.home)},${nameOf(x.away)},4-4`);
   await page.selectOption('.import-question select', { label: 'Day first (31/12)' });
   await tap('1 new result');
@@ -368,9 +368,9 @@ test('the rules are changed, and what was decided stays', async () => {
 
 test('every form opens, and fits a phone with text of 200 %', async () => {
   await go('settings');
-  await page.waitForSelector('.actions a');
+  await page.waitForSelector('a.row[href*="/do/"]');
   const forms = await page
-    .locator('.actions a')
+    .locator('a.row[href*="/do/"]')
     .evaluateAll(all => all.map(x => 'do/' + x.href.split('/do/')[1]));
   const enlarge = size => page.evaluate(x => (document.documentElement.style.fontSize = x), size);
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
@@ -439,7 +439,7 @@ test('rights are changed and undone, and a lost password gets a new link', async
 
 test('a file with unknown columns corrects a result, and is undone as a whole', async () => {
   const x = drawn[3];
-  await go('settings');
+  await go('settings/files');
   await drop('odd.csv', `Wann,Eins,Zwei,Wie\n2024-09-07,${nameOf(x.home)},${nameOf(x.away)},6-4`);
   for (const [heading, field] of Object.entries({ Eins: 'home', Zwei: 'away', Wann: 'date', Wie: 'score' }))
     await page.selectOption(`[name="column:${heading}"]`, field);

@@ -41,7 +41,7 @@ test('a treasurer has only the Money page, until they are given a competition', 
     await tab.click();
     await settled(member);
   }
-  assert.deepEqual([await menuOf(member), member.refused], [['Money'], []]);
+  assert.deepEqual([await menuOf(member), member.refused], [['Money', 'Home'], []]);
   await press(page.locator('li.person', { hasText: 'Tess Penny' }), 'Manage', 'Change committee role');
   const { name } = (await season()).league.cups[0];
   await fill(page, { [name]: true });

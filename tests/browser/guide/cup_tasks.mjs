@@ -160,15 +160,15 @@ describe('cups', () => {
       shown
     );
     await read(page, 'Show bracket');
-    await press(page, 'Cancel the draw');
-    await press(page.locator('form'), 'Cancel the draw');
+    await press(page, 'Delete draw');
+    await press(page.locator('form'), 'Delete draw');
     await cupNamed('Challenge Cup', x => !x.stages[0].drawn);
     await press(page, 'Rename cup');
     await fill(page, { 'Cup name': 'Shield' });
     await press(page.locator('form'), 'Rename cup');
     await cupNamed('Shield');
-    await press(page, 'Remove cup');
-    await press(page.locator('form'), 'Remove cup');
+    await press(page, 'Remove Shield');
+    await press(page.locator('form'), 'Remove Shield');
     await page.waitForURL('**/cups');
     await eventually(
       async () => (await season()).divisions.every(x => x.division.name !== 'Shield'),
@@ -361,7 +361,7 @@ describe('cups', () => {
     await sees(page, `${home.name} v ${away.name} (Final)`);
     await check(page, 'withdrawal');
     assert.deepEqual((await cupNamed('Senior Cup')).withdrawn, []);
-    await press(page, 'Withdraw team');
+    await page.locator('form .danger').click();
     await sees(page, `Won by ${away.name}`);
   });
 
@@ -394,10 +394,12 @@ describe('cups', () => {
 
   it('a one-day tournament has groups from a hat, and level teams are put in order', async () => {
     const teams = ['Ash', 'Bay', 'Elm', 'Fir', 'Oak', 'Yew'];
-    const page = await newCup('Summer Sixes', []);
-    await fill(page, { [guests]: teams.join('\n') });
+    const page = await secretary();
+    await open(page, 'Cups', 'Start a tournament');
+    await fill(page, { 'Tournament name': 'Summer Sixes', 'Teams, one on each line': teams.join('\n') });
+    await read(page, 'Add teams from the league', 'What visitors see');
     await press(page, 'Further options');
-    await fill(page, { 'Start with groups': true, 'One-day tournament': true });
+    await fill(page, { 'Start with groups': true, 'Make a random draw now': false });
     assert.equal(await valueOf(page, 'Best-placed qualifiers'), '0');
     await fill(page, {
       Date: inDays(250),
@@ -406,7 +408,11 @@ describe('cups', () => {
       'Minutes of rest for a team': '10'
     });
     await check(page, 'tournament');
-    await create(page);
+    await press(page, 'Create tournament');
+    await read(page, 'Enter scores', 'Schedule', 'QR code poster');
+    await press(page, 'Clubhouse screen');
+    await read(page, 'Full screen');
+    await page.goBack();
     await drawFromHat(page, teams);
     await confirmDraw(page);
     await press(page, 'Change timetable');
@@ -446,7 +452,7 @@ describe('cups', () => {
     );
     await open(page, 'Settings');
     await page.getByLabel('Competition').selectOption({ label: 'Senior Cup' });
-    assert.deepEqual(await page.locator('.actions a').allInnerTexts(), [
+    assert.deepEqual(await page.locator('a.row[href*="/do/"] strong').allInnerTexts(), [
       'Match reports, cards and referees',
       'Squad sizes, transfer windows and privacy'
     ]);

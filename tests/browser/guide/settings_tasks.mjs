@@ -19,12 +19,13 @@ const published = (target, text, isPublished) =>
 test('the league is made private and public, and gets a colour and a crest', async () => {
   const page = await secretary();
   await open(page, 'Settings');
+  await page.getByRole('searchbox').fill('private');
+  await press(page, 'Public pages');
   for (const isPublic of [false, true]) {
     await fill(page, { 'Anyone can see tables, fixtures and results': isPublic });
     await eventually(async () => (await fetch(`${demo.base}${division}/teams`)).ok === isPublic, 'the switch');
   }
   const address = await copied(page, 'Copy address');
-  await press(page, 'Public pages');
   const buffer = await page.screenshot({ clip: { x: 0, y: 0, width: 48, height: 48 } });
   await fill(page, {
     'Main colour': '#123c7a',
@@ -98,7 +99,8 @@ test('results are imported from a file and from a message, and an import is undo
   for (const match of [first, second]) await api('DELETE', `${match.path}/results/${match.number}`);
   const page = await secretary();
   await open(page, 'Settings');
-  await read(page, 'Other actions');
+  await read(page, 'Manage one division or cup');
+  await press(page, 'Import and export');
   await fill(page, { Competition: { index: 1 } });
   const rows = `Date,Home,Away,Result\n${first.date},${first.homeName},${first.awayName},5-4\n`;
   await fill(page, {
@@ -134,7 +136,7 @@ test('results are imported from a file and from a message, and an import is undo
 
 test('the table, fixtures and results are downloaded', async () => {
   const page = await secretary();
-  await open(page, 'Settings');
+  await open(page, 'Settings', 'Import and export');
   await fill(page, { Competition: { index: 1 } });
   await read(page, 'Download for a spreadsheet');
   for (const label of ['Table', 'Fixtures', 'Results']) {

@@ -1,10 +1,11 @@
-// Every page is accessible and readable: on a small phone, with enlarged text, and in German.
+// Every page is accessible and readable: at three widths, with enlarged text, and in German.
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
-import { pictures, RealBrowser, sizes, violationsOf } from '../../support/browser/real_browser.mjs';
+import { pictures, RealBrowser, violationsOf } from '../../support/browser/real_browser.mjs';
 import { everyPage, redrawn } from './every_page.mjs';
-import { layoutFaults, setTextSize, smallPhone } from '../../support/browser/layout_faults.mjs';
+import { laptop, largePhone, layoutFaults, setTextSize, smallPhone } from '../../support/browser/layout_faults.mjs';
+import { textFaults } from '../../support/browser/text_faults.mjs';
 import { sampleSites } from './sample_sites.mjs';
 
 const faultsShown = 3;
@@ -19,6 +20,12 @@ async function violations(page) {
   await page.evaluate(() => document.querySelector('.bottom')?.style.setProperty('position', 'static'));
   return violationsOf(page, allRules);
 }
+
+/** Runs in the browser. Taking a row out of a form that is not saved yet destroys nothing. */
+const harmlessLookingButtons = () =>
+  [...document.querySelectorAll('main .button:not(.danger, form [type=button])')]
+    .filter(x => /^(?:Delete|Erase|Remove|Revoke|Release|Withdraw|End) /u.test(x.textContent))
+    .map(x => `"${x.textContent}" does not look destructive`);
 
 /** The page's faults at each size. It starts and ends on a small phone with normal text. */
 async function faultsOf(page, name, withAxe) {
@@ -36,9 +43,11 @@ async function faultsOf(page, name, withAxe) {
   await setTextSize(page, '200%');
   await check('large-text');
   await setTextSize(page, '');
-  if (withAxe) return faults;
-  await page.setViewportSize(sizes.desktop);
+  await page.setViewportSize(largePhone);
+  await check('large-phone');
+  await page.setViewportSize(laptop);
   await check('desktop');
+  await note('text', [...(await page.evaluate(textFaults)), ...(await page.evaluate(harmlessLookingButtons))]);
   await page.setViewportSize(smallPhone);
   return faults;
 }
@@ -64,6 +73,8 @@ test('the pages of a full league', t => checkSite(t, 'full', 60, { 'en-GB': true
 
 test('the pages of an empty league', t => checkSite(t, 'empty', 55, { de: true }));
 
+test('the pages of a league with only a tournament', t => checkSite(t, 'tournament', 30, { de: true }));
+
 test('the pages of a server without a league', t => checkSite(t, 'bare', 12, { 'en-GB': true }));
 
 test('text that cannot be read is recognised', async () => {
@@ -76,6 +87,7 @@ test('text that cannot be read is recognised', async () => {
     [`<p style="${long}; border: 1px solid">Northgate Rovers</p>`, /sticks out/u],
     [`<div style="display: flex"><p style="${long}">Northgate Rovers</p><p>12</p></div>`, /overlaps/u],
     ['<p style="width: 40px; overflow-wrap: anywhere">Northgate</p>', /broken/u],
+    ['<p style="width: 20px; overflow-wrap: anywhere">10:15</p>', /broken/u],
     ['<main><p>12</p><p class="button" style="margin-top: -34px; padding-left: 50px">Save</p></main>', /overlaps/u],
     ['<nav class="bottom"><a>Table</a><br><a>Fixtures</a></nav>', /two rows/u],
     [`<p style="${long}; overflow: auto">Northgate Rovers</p>`, /^$/u]
@@ -83,4 +95,12 @@ test('text that cannot be read is recognised', async () => {
     await page.setContent(html);
     assert.match((await page.evaluate(layoutFaults)).join(), fault, html);
   }
+});
+
+test('text with a missing part is recognised', async () => {
+  const page = await browser.open();
+  const faultsIn = html => page.setContent(`<p>${html}</p>`).then(() => page.evaluate(textFaults));
+  const faulty = ['Arrows show movement in .', 'Won by <b></b>.', 'Remove  from Premier', 'Ash ()', 'Ash · ', 'Won by {team}', 'NaN points'];
+  for (const html of faulty) assert.equal((await faultsIn(html)).length, 1, html);
+  for (const html of ['Won by <b>Ash</b>.', 'Ash<i> · Premier</i>', 'A .csv file']) assert.deepEqual(await faultsIn(html), [], html);
 });

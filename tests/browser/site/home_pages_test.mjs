@@ -134,16 +134,15 @@ test('the home page needs no read of a competition, and leads to a team in one t
   await checkInBothColours(page, 'home-phone', whole);
   await page.evaluate(() => (document.documentElement.style.fontSize = '200%'));
   await checkPage(page, 'home-large-text', whole);
-  await page.locator('.team-finder').getByRole('link', { name: 'Glen' }).click();
+  await page.locator('.league-table').getByRole('link', { name: 'Glen' }).click();
   await page.waitForURL(`**/league/town.2/${year}/team/glen`);
 });
 
 test('a large league leads to a team in two taps, and a league without a season says so', async () => {
   const page = await open('/league/county', undefined, { viewport: sizes.desktop, locale: 'de-DE' });
-  await page.locator('summary', { hasText: 'County Division 3' }).click();
   await link(page, 'Ganze Tabelle (10 Mannschaften)').nth(3).waitFor();
   await checkPage(page, 'home-large-league', whole);
-  await page.locator('.team-finder').getByRole('link', { name: 'Cshford3' }).click();
+  await page.locator('.team-finder select').selectOption({ label: 'Cshford3' });
   await page.waitForURL('**/team/cshford3');
   await new TownLeague(server, 'new').describe();
   const empty = await open('/league/new');

@@ -1,6 +1,8 @@
 // Finds text that a reader cannot read: cut off, outside its box, broken mid-word, or on top of other text.
 
 export const smallPhone = { width: 320, height: 640 };
+export const largePhone = { width: 390, height: 844 };
+export const laptop = { width: 1366, height: 768 };
 
 export const setTextSize = (page, size) => page.evaluate(x => (document.documentElement.style.fontSize = x), size);
 
@@ -43,9 +45,9 @@ export function layoutFaults() {
     return { ...line, words };
   }
 
-  /** A word of ordinary length should fit on a line, unless the text is enlarged. */
+  /** A time or a word of ordinary length should fit on a line, unless the text is enlarged. */
   function noteBrokenWords(node) {
-    for (const { 0: word, index } of node.data.matchAll(/(?<=^|\s)\p{L}{2,14}(?=$|\s)/gu)) {
+    for (const { 0: word, index } of node.data.matchAll(/(?<=^|\s)(?:\p{L}{2,14}|\d[\d:]{1,4})(?=$|\s)/gu)) {
       range.setStart(node, index);
       range.setEnd(node, index + word.length);
       const tops = [...range.getClientRects()].filter(x => x.width > 0).map(x => x.top);

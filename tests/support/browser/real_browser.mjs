@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
+import { textFaults } from './text_faults.mjs';
 
 const binary = process.env.TOUCHLINE_BINARY_DIR;
 const fetched = createRequire(path.join(binary, 'page-test', 'package.json'));
@@ -143,7 +144,7 @@ async function faultsOf(page, runOnly) {
     const { scrollWidth, clientWidth } = document.documentElement;
     return scrollWidth - clientWidth;
   });
-  return [...(excess > 0 ? [`${excess} pixels too wide`] : []), ...(await violationsOf(page, runOnly))];
+  return [...(excess > 0 ? [`${excess} pixels too wide`] : []), ...(await page.evaluate(textFaults)), ...(await violationsOf(page, runOnly))];
 }
 
 /**

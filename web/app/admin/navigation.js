@@ -1,6 +1,9 @@
 // The administrator's navigation, by job.
 import { texts } from '../../signed_in/texts/office.js';
 import { committeePages } from '../../signed_in/committee.js';
+import { texts as frameTexts } from '../../components/language.js';
+import { isCup, pyramidFor } from '../../shared/league_data.js';
+import { to, toLeague } from '../../shared/route.js';
 
 const calendar = ['M5 5h14v15H5z', 'M9 3v4', 'M15 3v4'];
 
@@ -27,9 +30,18 @@ const jobs = {
   money: { room: 'wide-only', drawing: ['M3 7h18v10H3z', 'M12 10a2 2 0 1 0 .01 0'] },
   settings: { room: 'wide-only', drawing: ['M4 7h16', 'M4 17h16', 'M9 4v6', 'M15 14v6'] },
   history: { room: 'wide-only', drawing: ['M4 12a8 8 0 1 0 3-6.2', 'M4 4v4h4', 'M12 8v5l3 2'] },
+  home: { room: 'wide-only', drawing: ['M4 11l8-7 8 7', 'M6 10v10h12V10'] },
   table: { room: '', drawing: ['M4 6h16', 'M4 12h16', 'M4 18h10'] },
   scorers: { room: 'wide-only', drawing: ['M8 4h8v6a4 4 0 0 1-8 0z', 'M12 14v4', 'M8 20h8'] },
   office: { room: 'narrow-only', drawing: ['M4 4h6v6H4z', 'M14 4h6v6h-6z', 'M4 14h6v6H4z', 'M14 14h6v6h-6z'] }
+};
+
+/** The sidebar's groups, which the More page has too. */
+const groups = {
+  matches: ['weekend', 'schedule', 'cups', 'discipline'],
+  clubs: ['teams', 'people', 'entries', 'money'],
+  site: ['home', 'table', 'scorers', 'notices'],
+  league: ['settings', 'history', 'office']
 };
 
 /**
@@ -39,14 +51,31 @@ const jobs = {
  */
 export const adminEntries = due => [
   ...(due ? [due] : []),
-  ...Object.entries(jobs).map(([page, job]) => ({
-    page,
-    ...job,
-    ...(due && page === 'table' && { room: 'wide-only' }),
-    words: texts.navigation[page],
-    short: texts.navigation.short[page]
-  }))
+  ...Object.entries(groups).flatMap(([group, pages]) =>
+    pages.map(page => ({
+      page,
+      ...jobs[page],
+      ...(due && page === 'table' && { room: 'wide-only' }),
+      group: texts.navigation.groups[group],
+      words: texts.navigation[page],
+      short: texts.navigation.short[page]
+    }))
+  )
 ];
+
+/**
+ * Gives the public pages their addresses. Table leads to a division, even from a cup's pages.
+ * @param {any[]} entries
+ * @param {import('../../shared/route.js').Competition} [division] A cup, if the league has no division.
+ */
+export function withPublicLinks(entries, division) {
+  if (!division) return entries;
+  const links = {
+    home: { href: to('league', pyramidFor(division)) },
+    table: { href: toLeague(division, 'table'), ...(isCup(division) && { words: frameTexts.frame.bracket }) }
+  };
+  return entries.map(x => ({ ...x, ...links[x.page] }));
+}
 
 /**
  * The entries of a treasurer or a competition secretary; none for anyone else.
@@ -76,12 +105,14 @@ const parents = {
 
 /**
  * The entry that is marked on a page.
- * @param {string} page
- * @param {{page: string, room?: string}[]} entries
+ * @param {import('../../shared/route.js').Where} where
+ * @param {{page: string, room?: string, href?: string}[]} entries
  * @param {boolean} isNarrow In a phone's bar.
  */
-export function adminEntryOf(page, entries, isNarrow) {
+export function adminEntryOf(where, entries, isNarrow) {
+  const { page } = where;
   if (['club', 'referee'].includes(page) && entries[0].page === 'due') return 'due';
-  const entry = parents[page] ?? (Object.hasOwn(jobs, page) ? page : 'table');
+  const own = parents[page] ?? (Object.hasOwn(jobs, page) ? page : 'table');
+  const entry = own === 'table' && !entries.some(x => x.href === toLeague(where, own)) ? 'cups' : own;
   return isNarrow && entries.some(x => x.page === entry && x.room === 'wide-only') ? 'office' : entry;
 }

@@ -14,6 +14,7 @@ import { mayDiscard } from '../../signed_in/unsaved.js';
 import { awaitsDecision, readEntries, readRenewals, refreshed } from '../entry_data.js';
 import { entryText } from '../entry_text.js';
 import { answerRow, RenewalForm } from '../renewals.js';
+import { texts as sharedTexts } from '../../signed_in/texts/shared.js';
 import { texts } from '../texts/entries.js';
 import { ApprovalForm, RejectionForm } from './decisions.js';
 import { divisionOptions, FormEditor } from './form_editor.js';
@@ -31,7 +32,7 @@ const applicationsFirst = (x, y) =>
 function RemovalForm({ where, form, close }) {
   const path = /** @type {const} */ (`${pyramidPath(where)}entry-forms/${form.form}`);
   const save = () => send({ method: 'DELETE', path, label: form.terms.title }).then(refreshed);
-  return el(Form, { save, done: close, cancel: close, submit: texts.remove }, p({}, texts.removeHelp));
+  return el(Form, { save, done: close, cancel: close, submit: sharedTexts.remove(form.terms.title), isDestructive: true }, p({}, texts.removeHelp));
 }
 
 /** @extends {Component<{where: Where}>} */
@@ -126,7 +127,7 @@ export class EntriesPage extends Component {
               a({ class: 'button small', href: link }, texts.view)
             ],
           this.opener(`edit ${number}`, texts.edit),
-          this.opener(`remove ${number}`, texts.remove)
+          this.opener(`remove ${number}`, texts.remove, '', 'small danger')
         ),
         this.editor(`edit ${number}`, FormEditor, { form }),
         this.editor(`remove ${number}`, RemovalForm, { form }),

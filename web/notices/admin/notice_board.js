@@ -127,7 +127,7 @@ export class NoticeBoard extends Component {
       fullNotice(notice, notice.emailed && badge(texts.wasEmailed)),
       buttonRow(
         action(texts.edit, edit, 'small', { 'aria-label': texts.editNotice(notice.title), disabled }),
-        action(texts.remove, () => this.remove(notice), 'small', {
+        action(texts.remove, () => this.remove(notice), 'small danger', {
           'aria-label': texts.removeNotice(notice.title),
           disabled
         })

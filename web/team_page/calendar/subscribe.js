@@ -24,7 +24,7 @@ export function TimeZoneWarning({ where }) {
   const isAdmin = office?.isOfficial(office.me(), where.league);
   return hint(
     texts.calendar.noTimeZone,
-    isAdmin && [' ', a({ href: toLeague(where, 'settings') }, texts.calendar.setTimeZone)]
+    isAdmin && [' ', a({ href: toLeague(where, 'settings', 'details') }, texts.calendar.setTimeZone)]
   );
 }
 
