@@ -26,7 +26,7 @@ function(pack_page source work)
       file(APPEND ${work}/${page} "\nimport \"${work}/app.js\";\n")
     endforeach()
   endforeach()
-  execute_process(COMMAND ${esbuild} --splitting --metafile=bundles.json app.js WORKING_DIRECTORY ${work}
+  execute_process(COMMAND ${esbuild} --splitting --chunk-names=[hash] --metafile=bundles.json app.js WORKING_DIRECTORY ${work}
     COMMAND_ERROR_IS_FATAL ANY)
   # What is left of app.js only imports that file.
   file(GLOB app ${work}/packed/app-*.js)

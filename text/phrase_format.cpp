@@ -3,7 +3,13 @@
 #include "text/text_direction.hpp"
 #include "text/trimmed.hpp"
 
+#include <unicode/locid.h>
+#include <unicode/plurrule.h>
+
 #include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <memory>
 #include <string_view>
 
 namespace touchline {
@@ -46,6 +52,34 @@ std::string_view chosen_branch(std::string_view branches, std::string_view exact
   return other;
 }
 
+/// "one", "few" and so on. Anything but a whole number in digits is "other".
+std::string plural_category(std::string_view text, const std::string& language, UPluralType type) {
+  int64_t number = 0;
+  const auto* end = text.data() + text.size();
+  if (const auto read = std::from_chars(text.data(), end, number);
+      read.ec != std::errc{} || read.ptr != end)
+    return "other";
+  // Entities write English phrases while they decide, which must be quick and the same on every
+  // node.
+  if (language == "en" && type == UPLURAL_TYPE_CARDINAL)
+    return number == 1 || number == -1 ? "one" : "other";
+  auto status = U_ZERO_ERROR;
+  const std::unique_ptr<icu::PluralRules> rules{
+    icu::PluralRules::forLocale(icu::Locale{language.c_str()}, type, status)};
+  if (!rules)
+    return "other";
+  std::string category;
+  rules->select(static_cast<double>(number)).toUTF8String(category);
+  return category;
+}
+
+/// What a pattern is filled from.
+struct filling {
+  nlohmann::json parameters;
+  /// The tag of the pattern's language.
+  std::string language;
+};
+
 class phrase_formatter {
 public:
   phrase_formatter(const std::map<std::string, std::string>& patterns, bool isolates_names)
@@ -57,8 +91,7 @@ public:
     if (value.is_string())
       return isolates_names_ ? isolated(value.get<std::string>()) : value.get<std::string>();
     if (value.is_object())
-      return filled(pattern_of(value.value("code", ""), value.value("pattern", "")),
-                    value.value("parameters", nlohmann::json::object()), "#");
+      return phrase_text(value);
     if (!value.is_array())
       return value.dump();
     std::string out;
@@ -76,14 +109,21 @@ private:
     return at == patterns_.end() ? english : at->second;
   }
 
+  std::string phrase_text(const nlohmann::json& what) const {
+    const auto code = what.value("code", "");
+    const filling from{what.value("parameters", nlohmann::json::object()),
+                       patterns_.contains(code) ? pattern_of("@language", "en") : "en"};
+    return filled(pattern_of(code, what.value("pattern", "")), from, "#");
+  }
+
   /// `count` is what # stands for.
-  std::string filled(std::string_view pattern, const nlohmann::json& parameters,
+  std::string filled(std::string_view pattern, const filling& from,
                      const std::string& count) const {
     std::string out;
     for (size_t at = 0; at < pattern.size(); ++at)
       if (pattern[at] == '{') {
         const auto close = closing_brace(pattern, at);
-        out += placeholder(pattern.substr(at + 1, close - at - 1), parameters, count);
+        out += placeholder(pattern.substr(at + 1, close - at - 1), from, count);
         at = close;
       } else if (pattern[at] == '#') {
         out += count;
@@ -93,21 +133,24 @@ private:
     return out;
   }
 
-  std::string placeholder(std::string_view rest, const nlohmann::json& parameters,
+  std::string placeholder(std::string_view rest, const filling& from,
                           const std::string& count) const {
     const std::string name{take_word(rest)};
     const auto kind = take_word(rest);
-    const auto value = parameters.find(name);
-    if (value == parameters.end())
+    const auto value = from.parameters.find(name);
+    if (value == from.parameters.end())
       return '{' + name + '}';
     if (kind == "list")
       return text_of(*value, ' ' + pattern_of("@and", "and") + ' ');
+    if (kind == "plural" || kind == "selectordinal") {
+      const auto number = value->is_array() ? std::to_string(value->size()) : text_of(*value);
+      const auto type = kind == "plural" ? UPLURAL_TYPE_CARDINAL : UPLURAL_TYPE_ORDINAL;
+      return filled(chosen_branch(rest, '=' + number, plural_category(number, from.language, type)),
+                    from, number);
+    }
     auto text = text_of(*value);
     if (kind == "select")
-      return filled(chosen_branch(rest, text, text), parameters, count);
-    if (kind == "plural")
-      return filled(chosen_branch(rest, '=' + text, text == "1" || text == "-1" ? "one" : "other"),
-                    parameters, text);
+      return filled(chosen_branch(rest, text, text), from, count);
     return text;
   }
 

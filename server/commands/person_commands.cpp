@@ -5,6 +5,7 @@
 #include "nodes/configuration/whole_file.hpp"
 #include "nodes/reports/text_table.hpp"
 #include "server/commands/mention_lines.hpp"
+#include "server/mail/email_language.hpp"
 #include "server/people/mentions.hpp"
 #include "server/people/person_export.hpp"
 #include "storage/private_files.hpp"
@@ -212,8 +213,13 @@ void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen)
   copy->add_option("FILE", own->file, "File to write (default: standard output)");
   copy->add_option("--format", own->file_format, "Format (default: html for FILE.html, else json)")
     ->check(CLI::IsMember({"json", "html"}));
-  copy->add_option("--language", own->language, "Language of the HTML page (default: en)")
-    ->check(CLI::IsMember({"en", "de"}));
+  copy
+    ->add_option("--language", own->language, "Language of the HTML page, such as de (default: en)")
+    ->check([](const std::string& tag) {
+      return mail::language_tagged(tag).tag == tag
+               ? std::string{}
+               : "there is no translation for '" + tag + "'. Leave the option out for English.";
+    });
   add_repeated_option(*copy, "--include", own->included,
                       "ID of a text from `person show` to add to the export");
   copy->add_flag("--force", own->overwrite, "Overwrite FILE if it exists");

@@ -1,6 +1,6 @@
 // A table that is described by its columns.
 import { caption, classes, table, tbody, td, th, thead, tr } from './elements.js';
-import { scroller } from './pieces.js';
+import { scroller } from './figures.js';
 
 /**
  * @template T

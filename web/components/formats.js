@@ -14,10 +14,6 @@ export const dates = (kind, parts) => formatOf(kind, x => new Intl.DateTimeForma
 
 export const number = x => formatOf('number', y => new Intl.NumberFormat(y)).format(x);
 
-export const plural = (count, one, many = one + 's') => `${number(count)} ${count === 1 ? one : many}`;
-
-export const timeOfDay = ms => dates('clock', { ...minuteParts, second: '2-digit' }).format(new Date(ms));
-
 export const dayAndTime = ms =>
   dates('stamp', { weekday: 'short', day: 'numeric', month: 'short', ...minuteParts }).format(ms);
 

@@ -19,11 +19,11 @@ let signedInParts;
 /** A tag, such as "de". */
 export let language = 'en';
 
-/** @type {any} The texts that all pages share. */
-export const texts = {};
+/** The texts that all pages share. */
+export const texts = /** @type {SharedTexts} */ ({});
 
 /**
- * Writes texts to `target`. A key such as "won(team, points)" becomes a function.
+ * Writes texts to `target`. A key such as "sent(name, count)" becomes a function.
  * @param {object} english
  * @param {object | undefined} own The same keys, or some of them, in the page's language.
  * @param {Kinds} kinds

@@ -1,5 +1,5 @@
 // Fills in the pattern of a phrase or of one of the page's texts, as text/phrase_format.cpp does.
-// include/touchline/phrase.hpp describes the patterns.
+// docs/developer/web.md describes the patterns.
 
 /**
  * @typedef {object} Phrase

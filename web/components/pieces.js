@@ -104,20 +104,6 @@ export function instead(source, what, rows = 8) {
   return notice('bad', words.notNow(what), why.sentence + words.again);
 }
 
-// -- tiles and rows -------------------------------------------------------------------------------
-
-export const tile = (name, value, beside, kind) =>
-  div(
-    { class: classes('tile', kind) },
-    span({ class: 'tile-name' }, name),
-    strong({ class: 'tile-value' }, value),
-    span({ class: 'tile-beside' }, beside ?? '\u00a0')
-  );
-
-/** Something that is wider than a phone may be scrolled sideways, by keyboard as well. */
-export const scroller = (name, ...children) =>
-  div({ class: 'scroller', role: 'region', 'aria-label': name, tabindex: '0' }, ...children);
-
 export const again = (words, act) =>
   button({ type: 'button', class: 'button', onClick: act }, words);
 

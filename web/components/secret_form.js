@@ -5,6 +5,7 @@ import { keep } from './account.js';
 import { postSecret, signIn } from './credentials.js';
 import { clear } from './data.js';
 import { texts } from './language.js';
+import './texts/account.js';
 
 export const fewestLetters = 8;
 

@@ -16,7 +16,7 @@ import {
   ul
 } from '../components/elements.js';
 import { texts } from '../components/language.js';
-import { icon, scroller } from '../components/pieces.js';
+import { icon } from '../components/pieces.js';
 import { dayOfSeason } from '../shared/words.js';
 import { stageName, teamName } from '../shared/cup_words.js';
 import { Groups } from './groups.js';
@@ -24,6 +24,7 @@ import { fitToSheet } from './sheet.js';
 import { sideLabel, tieCard } from './tie.js';
 import { currentStage, hasGroups, roundOf, treesOf } from './tree.js';
 import './style.js';
+import { scroller } from '../components/figures.js';
 
 /** @import { Place, Tree } from './tree.js' */
 
@@ -159,6 +160,19 @@ function treeSection(context, tree) {
     scroller(name, div({ class: 'cup-tree' }, ...tree.columns.map(x => column(context, tree, x))))
   );
 }
+
+/**
+ * The honours and final positions, for a page that arranges them itself.
+ * @param {Api.Cup} cup
+ */
+export const outcomeCards = cup => [honours(cup), positions(cup)];
+
+/**
+ * The trees, for such a page.
+ * @param {Api.Cup} cup
+ */
+export const bracketCards = cup =>
+  treesOf(cup).map(x => treeSection({ cup, isPreview: true, chosen: cup.stages[0] }, x));
 
 /**
  * A tree's size, including the rounds that are not drawn.

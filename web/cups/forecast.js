@@ -9,6 +9,7 @@ import { empty, instead, linkButton } from '../components/pieces.js';
 import { crest } from '../shared/league_pieces.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { stageName, teamName } from '../shared/cup_words.js';
+import { texts as forecastTexts } from '../forecast/texts/forecast.js';
 
 /**
  * A team has no chance in the rounds before it enters, and needs none for a round it has reached.
@@ -34,7 +35,7 @@ export function Forecast({ cup }) {
     return empty(words.over(teamName(cup, cup.winner)), words.overHelp, bracket);
   }
   const source = read(`${leaguePath(cup)}cup/forecast`);
-  const missing = instead(source, texts.forecast.theForecast, 12);
+  const missing = instead(source, forecastTexts.theForecast, 12);
   if (missing) return missing;
   const teams = source.data.teams.filter(x => !x.eliminated);
   // The title comes first and the rounds follow backwards, because a phone shows only a few columns.
@@ -47,11 +48,11 @@ export function Forecast({ cup }) {
     div(
       { class: 'card flush' },
       dataTable({
-        name: texts.forecast.table,
+        name: forecastTexts.table,
         caption: words.caption,
         class: 'grid-table chances cup-chances',
         columns: [
-          { title: texts.forecast.club, class: 'team sticky', cell: teamLink },
+          { title: forecastTexts.club, class: 'team sticky', cell: teamLink },
           { title: words.wins, class: 'n', cell: x => percent(x.wins), cellClass: x => heat(x.wins) },
           ...stages.map(roundColumn)
         ],

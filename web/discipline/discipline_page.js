@@ -4,7 +4,7 @@ import { a, Component, div, el, li, p, strong, ul } from '../components/elements
 import { card, empty, heading, instead } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { reasonOf } from '../shared/match_reason.js';
-import { countsInTable, isByGoals, isStruck } from '../shared/match_rules.js';
+import { isByGoals, isStruck } from '../shared/match_rules.js';
 import { deskOf } from '../signed_in/desk.js';
 import { send } from '../signed_in/outbox.js';
 import { localDate } from '../shared/league_time.js';
@@ -18,6 +18,7 @@ import { readLeagueSeason } from '../signed_in/league_season.js';
 import { MergerForm, WithdrawalForm } from './leaving_forms.js';
 import { texts } from './texts/discipline.js';
 import { administers, managedCompetitions } from '../signed_in/committee.js';
+import { countsInTable } from '../shared/result_rules.js';
 
 /** @import { DivisionView } from '../signed_in/league_season.js' */
 
@@ -209,6 +210,9 @@ export class DisciplinePage extends Component {
     const missing = instead(season, texts.theLeague);
     if (missing) return div({ class: 'middle' }, heading(texts.title), missing);
     const divisions = managedCompetitions(season.data).filter(x => x.isCup || x.fixtures.length > 0);
+    const offered = (administers(where) ? Object.keys(forms) : secretaryForms).filter(
+      x => divisions.some(y => !y.isCup) || teamsFor(x, divisions).length > 0
+    );
     return div(
       { class: 'middle' },
       heading(texts.title),
@@ -228,7 +232,7 @@ export class DisciplinePage extends Component {
           )
         : div(
             { class: 'discipline-actions' },
-            ...(administers(where) ? Object.keys(forms) : secretaryForms).map(x =>
+            ...offered.map(x =>
               action(texts[x].open, () => this.open(x), ['withdrawal', 'merger'].includes(x) ? 'danger' : '')
             )
           ),

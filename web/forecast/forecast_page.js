@@ -3,7 +3,6 @@ import { hint } from '../components/controls.js';
 import { read, refresh } from '../components/data.js';
 import { button, Component, div, el, p, span } from '../components/elements.js';
 import { number } from '../components/formats.js';
-import { texts } from '../components/language.js';
 import { empty, instead } from '../components/pieces.js';
 import { divisionHeading } from '../shared/division_heading.js';
 import { Accuracy, Trend } from './past.js';
@@ -11,6 +10,7 @@ import { chancesCard, positionsCard } from './tables.js';
 import { nextMatchesCard } from './what_if.js';
 import { nextStep } from '../shared/next_step.js';
 import { leaguePath } from '../shared/route.js';
+import { texts } from './texts/forecast.js';
 
 /** The score that stands for each outcome that the user can assume. */
 const scores = { home: '1-0', draw: '1-1', away: '0-1' };
@@ -61,17 +61,12 @@ export class ForecastPage extends Component {
     const source = this.source(where);
     const known = read(`${leaguePath(where)}forecast`);
     const positions = read(`${leaguePath(where)}positions`).data;
-    const missing = instead(source, texts.forecast.theForecast, 12);
-    if (missing) return div({}, divisionHeading(where, texts.forecast.title), missing);
+    const missing = instead(source, texts.theForecast, 12);
+    if (missing) return div({}, divisionHeading(where, texts.title), missing);
     const { played, matches, teams, runs, too_few_results } = source.data;
     const keys = new Map((positions?.teams ?? []).map(x => [x.name, x.team]));
-    const head = divisionHeading(
-      where,
-      texts.forecast.title,
-      span({ class: 'quiet' }, texts.forecast.after(played, matches))
-    );
-    if (too_few_results)
-      return div({}, head, empty(texts.forecast.tooFew, texts.forecast.tooFewHelp, nextStep(where, 'results')));
+    const head = divisionHeading(where, texts.title, span({ class: 'quiet' }, texts.after(played, matches)));
+    if (too_few_results) return div({}, head, empty(texts.tooFew, texts.tooFewHelp, nextStep(where, 'results')));
     // What is chosen stays in the list, though it is assumed to be played.
     const next = known.data?.upcoming ?? source.data.upcoming;
     const count = Object.keys(chosen).length;
@@ -81,17 +76,17 @@ export class ForecastPage extends Component {
       count > 0 &&
         div(
           { class: 'hint', role: 'status' },
-          texts.forecast.assumed(count),
+          texts.assumed(count),
           ' ',
-          button({ type: 'button', class: 'link', onClick: () => this.setState({ chosen: {} }) }, texts.forecast.forget)
+          button({ type: 'button', class: 'link', onClick: () => this.setState({ chosen: {} }) }, texts.forget)
         ),
-      awaitsSplit(where) && hint(texts.forecast.beforeSplit),
+      awaitsSplit(where) && hint(texts.beforeSplit),
       chancesCard(where, teams, keys),
       next.length > 0 && nextMatchesCard(next, chosen, (x, outcome) => this.choose(x, outcome)),
       positionsCard(teams),
       el(Trend, { where, teams, rounds: positions?.rounds?.length ?? 0 }),
       el(Accuracy, { where }),
-      p({ class: 'quiet' }, texts.forecast.how(number(runs)))
+      p({ class: 'quiet' }, texts.how(number(runs)))
     );
   }
 }

@@ -3,10 +3,10 @@ import { axis, Chart, colourOf, lineColours } from '../components/chart.js';
 import { rowList, selectField } from '../components/controls.js';
 import { read } from '../components/data.js';
 import { Component, details, el, li, p, span, summary, ul } from '../components/elements.js';
-import { texts } from '../components/language.js';
 import { instead } from '../components/pieces.js';
 import { leaguePath } from '../shared/route.js';
 import { prizesOf } from './tables.js';
+import { texts } from './texts/forecast.js';
 
 /** The most points in the chart. Each of them needs a forecast of its own. */
 const mostSteps = 12;
@@ -14,7 +14,7 @@ const mostSteps = 12;
 const leastChance = 0.02;
 
 /** Unlike a chance, an observed share can be exactly 0 or 100 %. */
-const share = x => texts.forecast.percent(Math.round(100 * x));
+const share = x => texts.percent(Math.round(100 * x));
 
 /** A folded card. It calls `content` only while it is open, so nothing is requested before. */
 class Folded extends Component {
@@ -39,13 +39,12 @@ export class Trend extends Component {
   state = {};
 
   chart() {
-    const words = texts.forecast;
     const { where, rounds, teams } = this.props;
     const prize = this.state.prize ?? prizesOf(teams)[0];
     const step = Math.max(1, Math.ceil(rounds / mostSteps));
     const steps = Array.from({ length: rounds }, (_, i) => i + 1).filter(x => (rounds - x) % step === 0);
     const sources = steps.map(x => read(`${leaguePath(where)}forecast?after=${x}&runs=1000&days=1`));
-    const missing = sources.map(x => instead(x, words.theForecast, 3)).find(Boolean);
+    const missing = sources.map(x => instead(x, texts.theForecast, 3)).find(Boolean);
     if (missing) return missing;
     const known = sources.map(x => new Map(x.data.teams.map(y => [y.team, y.chances?.[prize]])));
     const chancesOf = team => known.map(x => x.get(team)?.probability ?? null);
@@ -57,15 +56,15 @@ export class Trend extends Component {
       .filter(x => best(x) >= leastChance);
     return [
       selectField({
-        label: words.of,
+        label: texts.of,
         name: 'prize',
         value: prize,
-        options: prizesOf(teams).map(x => [x, words.prizes[x]]),
+        options: prizesOf(teams).map(x => [x, texts.prizes[x]]),
         change: value => this.setState({ prize: value })
       }),
       el(Chart, {
         key: 'chart',
-        name: words.movedName(words.inWords[prize], rounds),
+        name: texts.movedName(texts.inWords[prize], rounds),
         height: 320,
         shape: [prize, rounds, ...shown].join('|'),
         data: [steps, ...shown.map(chancesOf)],
@@ -80,27 +79,26 @@ export class Trend extends Component {
 
   /** @param {this['props']} properties */
   render({ rounds }) {
-    const content = () => [p({ class: 'quiet' }, texts.forecast.movedHelp), this.chart()];
-    return rounds > 1 && el(Folded, { title: texts.forecast.moved, content });
+    const content = () => [p({ class: 'quiet' }, texts.movedHelp), this.chart()];
+    return rounds > 1 && el(Folded, { title: texts.moved, content });
   }
 }
 
 /** @param {{where: import('../shared/route.js').Competition}} properties */
 export function Accuracy({ where }) {
-  const words = texts.forecast;
   const content = () => {
     const source = read(`${leaguePath(where)}forecast/quality`);
-    const missing = instead(source, words.theForecast, 3);
+    const missing = instead(source, texts.theForecast, 3);
     if (missing) return missing;
     const { matches, calibration } = source.data;
-    if (!matches) return p({}, words.noQuality);
+    if (!matches) return p({}, texts.noQuality);
     return [
-      p({}, words.qualityHelp(matches)),
+      p({}, texts.qualityHelp(matches)),
       rowList(
         calibration.filter(x => x.cases),
-        x => words.said(share(x.said), share(x.happened), x.cases)
+        x => texts.said(share(x.said), share(x.happened), x.cases)
       )
     ];
   };
-  return el(Folded, { title: words.quality, content });
+  return el(Folded, { title: texts.quality, content });
 }

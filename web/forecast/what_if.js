@@ -1,9 +1,9 @@
 // The next matches, whose results the user can assume.
 import { percent } from './chances.js';
 import { button, classes, div, li, p, span, strong, ul } from '../components/elements.js';
-import { texts } from '../components/language.js';
 import { card } from '../components/pieces.js';
 import { day, versus } from '../shared/words.js';
+import { texts } from './texts/forecast.js';
 
 /** A smaller difference between winning and losing is not mentioned. */
 const leastStake = 0.02;
@@ -15,16 +15,13 @@ const leastStake = 0.02;
  */
 const stakeLine = (team, { what, after_win, after_defeat }) =>
   Math.abs(after_win - after_defeat) >= leastStake &&
-  p(
-    { class: 'quiet' },
-    texts.forecast.stake(team, texts.forecast.inWords[what], percent(after_win), percent(after_defeat))
-  );
+  p({ class: 'quiet' }, texts.stake(team, texts.inWords[what], percent(after_win), percent(after_defeat)));
 
 /** @type {{key: string, chance: (x: Api.Forecast_Match) => number, words: (x: Api.Forecast_Match) => string}[]} */
 const outcomes = [
-  { key: 'home', chance: x => x.home_win, words: x => texts.forecast.wins(x.home) },
-  { key: 'draw', chance: x => x.draw, words: () => texts.forecast.draw },
-  { key: 'away', chance: x => x.away_win, words: x => texts.forecast.wins(x.away) }
+  { key: 'home', chance: x => x.home_win, words: x => texts.wins(x.home) },
+  { key: 'draw', chance: x => x.draw, words: () => texts.draw },
+  { key: 'away', chance: x => x.away_win, words: x => texts.wins(x.away) }
 ];
 
 /** @param {Api.Forecast_Match} x */
@@ -66,7 +63,7 @@ const nextMatch = (x, chosen, choose) =>
  */
 export const nextMatchesCard = (matches, chosen, choose) =>
   card(
-    texts.forecast.next,
-    p({ class: 'quiet' }, texts.forecast.whatIf),
+    texts.next,
+    p({ class: 'quiet' }, texts.whatIf),
     ul({ class: 'rows' }, ...matches.map(x => nextMatch(x, chosen[matchOf(x)], outcome => choose(matchOf(x), outcome))))
   );

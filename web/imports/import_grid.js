@@ -19,11 +19,11 @@ import {
   tr,
   unseen
 } from '../components/elements.js';
-import { scroller } from '../components/pieces.js';
 import { CellEditor } from './cell_editor.js';
 import { mostAnswers } from './import_answers.js';
 import { textOf } from './import_report.js';
 import { texts } from './texts/imports.js';
+import { scroller } from '../components/figures.js';
 
 /** @typedef {Api.Import['grid']} Grid */
 

@@ -1,7 +1,7 @@
 // Who owes what, with the treasurer's three everyday tasks.
 import { action, buttonRow, confirmation, hint, panel, row, rowList } from '../components/controls.js';
 import { a, Component, div, el, h2, section, strong } from '../components/elements.js';
-import { empty, tile } from '../components/pieces.js';
+import { empty } from '../components/pieces.js';
 import { birthday } from '../shared/words.js';
 import { sendsMail } from '../signed_in/catalogue.js';
 import { openAfterSave } from '../signed_in/forms.js';
@@ -9,6 +9,7 @@ import { ChargeForm } from './charge_form.js';
 import { PaymentForm, ReminderForm } from './club_forms.js';
 import { amountText, toMoney } from './money_data.js';
 import { texts } from './texts/treasury.js';
+import { tile } from '../components/figures.js';
 
 /**
  * @param {Api.ClubBalance} club

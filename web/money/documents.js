@@ -2,10 +2,11 @@
 import { dataTable } from '../components/data_table.js';
 import { a, dd, div, dl, dt, h2, p, section, span, strong } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
-import { empty, tile } from '../components/pieces.js';
+import { empty } from '../components/pieces.js';
 import { birthday } from '../shared/words.js';
 import { amountText } from './money_data.js';
 import { texts } from './texts/treasury.js';
+import { tile } from '../components/figures.js';
 
 /** @typedef {Api.ClubStatement_Line} Line */
 

@@ -3,7 +3,7 @@ import { selectField } from '../components/controls.js';
 import { a, div, el, h2, li, p, section, table, tbody, td, th, thead, tr, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { number } from '../components/formats.js';
-import { instead, scroller } from '../components/pieces.js';
+import { instead } from '../components/pieces.js';
 import { leagueOf, teamPath, usesTransfers, usesWages } from '../signed_in/catalogue.js';
 import { Offers, withoutWindows } from './transfers.js';
 import { go, toLeague } from '../shared/route.js';
@@ -16,6 +16,7 @@ import { divisionEntries } from '../shared/league_data.js';
 import '../signed_in/people_style.js';
 import { Sponsors } from './sponsors.js';
 import { texts } from './texts/money.js';
+import { scroller } from '../components/figures.js';
 
 /** @import { DivisionView } from '../signed_in/league_season.js' */
 

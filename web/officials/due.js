@@ -1,11 +1,12 @@
 // What a club official or referee has to do, and in which order.
-import { isByGoals, isOpen, isSameScore, isScheduled } from '../shared/match_rules.js';
+import { isByGoals, isOpen, isScheduled } from '../shared/match_rules.js';
 import { squadOf } from '../signed_in/catalogue.js';
 import { aboutRequest, saidOf } from '../signed_in/desk.js';
 import { latest } from '../signed_in/outbox.js';
 import { openOffers } from '../money/transfers.js';
 import { later, today } from '../signed_in/weeks.js';
 import { aboutClubReport } from './own_matches.js';
+import { isSameScore } from '../shared/result_rules.js';
 
 /** @typedef {import('./own_matches.js').Team} Team */
 /** @typedef {import('./own_matches.js').TeamMatch} TeamMatch */

@@ -2,7 +2,7 @@
 import { holder } from '../components/account.js';
 import { action, buttonRow, hint, problem } from '../components/controls.js';
 import { div, el, p, section, strong } from '../components/elements.js';
-import { isSameScore, isVoid } from '../shared/match_rules.js';
+import { isVoid } from '../shared/match_rules.js';
 import { announce } from '../signed_in/last_change.js';
 import { pairOf, stateText } from '../signed_in/matches.js';
 import { refusal, send } from '../signed_in/outbox.js';
@@ -14,6 +14,9 @@ import { scoreText } from '../shared/words.js';
 import { cardsLine } from './cards.js';
 import { differenceNotes } from './differences.js';
 import { awaitsLeague, awaitsResult, isComing, refereeScoreOf } from './due.js';
+import { isBeingRecorded, liveReport, takesLiveScore } from './live_log.js';
+import { liveButton, LiveRecorder } from './live_recorder.js';
+import { MatchDay } from './match_day.js';
 import { groundLine, matchHeading } from './match_heading.js';
 import { acceptSavedResult, ReportForm, reportSoFar } from './match_report.js';
 import { Movable } from './movable.js';
@@ -22,6 +25,7 @@ import { outcomeSentence } from './referee_outcome.js';
 import { draftedScore, scoreDraft, scoreFields } from './score_entry.js';
 import { scorersLine } from './scorers.js';
 import { texts } from './texts/club.js';
+import { isSameScore } from '../shared/result_rules.js';
 
 /** @typedef {import('./own_matches.js').RefereedMatch} RefereedMatch */
 
@@ -67,7 +71,8 @@ function appointment(item) {
  */
 export class RefereeCard extends Movable {
   constructor(properties) {
-    super(properties, `referee-card ${properties.item.key}`, { draft: null, isWriting: false });
+    const { item } = properties;
+    super(properties, `referee-card ${item.key}`, { draft: null, isWriting: false, isLive: isBeingRecorded(item) });
   }
 
   /** Whether a different result has arrived since the referee entered a score that is still unsent. */
@@ -91,7 +96,8 @@ export class RefereeCard extends Movable {
     const { item } = this.props;
     const { match, sent } = item;
     const { isOvertaken } = this;
-    const draft = this.state.draft ?? scoreDraft(refusal(aboutMatchReport(item))?.shown.score);
+    const draft =
+      this.state.draft ?? scoreDraft(refusal(aboutMatchReport(item))?.shown.score ?? liveReport(item)?.score);
     const own = refereeScoreOf(item);
     const isWaiting = awaitsLeague(item);
     const known = !isOvertaken && (isWaiting ? own.score : (match.score ?? sent?.score));
@@ -143,6 +149,9 @@ export class RefereeCard extends Movable {
     const { match, names, sent } = item;
     // Beside the sentence that gives both scores, one alone would be ambiguous.
     const score = !awaitsLeague(item) && !this.isOvertaken && (match.score ?? sent?.score);
+    const mayRecord = takesLiveScore(item) && !sent && !item.reported;
+    const isLive = mayRecord && this.state.isLive;
+    const record = () => this.setState({ isLive: true, isWriting: false, draft: null });
     return section(
       { class: 'card report', 'aria-label': texts.referee.of(pairOf(names, match)) },
       matchHeading(item, task),
@@ -152,7 +161,8 @@ export class RefereeCard extends Movable {
         ? p({}, strong({}, scoreText(score)))
         : (isVoid(match) || match.state === 'ABANDONED') && p({}, stateText(match)),
       appointment(item),
-      this.report()
+      el(MatchDay, { item }, mayRecord && !isLive && liveButton(item, record)),
+      isLive ? el(LiveRecorder, { item, close: () => this.setState({ isLive: false }) }) : this.report()
     );
   }
 }

@@ -1,7 +1,8 @@
 // A match that has been played: what has been reported, and what the club can still do about it.
 import { action, buttonRow, problem } from '../components/controls.js';
 import { el, p, section } from '../components/elements.js';
-import { isByGoals, isSameScore } from '../shared/match_rules.js';
+import { isByGoals } from '../shared/match_rules.js';
+import { reportText } from '../signed_in/desk.js';
 import { pairOf } from '../signed_in/matches.js';
 import { refusal } from '../signed_in/outbox.js';
 import { texts as office } from '../signed_in/texts/office.js';
@@ -9,12 +10,16 @@ import { weekdayAndTime } from '../shared/words.js';
 import { cardsLine } from './cards.js';
 import { differenceNotes } from './differences.js';
 import { reportsOf, resultStep } from './due.js';
+import { isBeingRecorded, takesLiveScore } from './live_log.js';
+import { liveButton, LiveRecorder } from './live_recorder.js';
+import { MatchDay } from './match_day.js';
 import { matchHeading } from './match_heading.js';
 import { Movable } from './movable.js';
 import { aboutClubReport } from './own_matches.js';
 import { clubReportsCards, ownEntries, ResultForm } from './result_form.js';
 import { goalsToName, scorersLine } from './scorers.js';
 import { texts } from './texts/club.js';
+import { isSameScore } from '../shared/result_rules.js';
 
 /** @import { TeamMatch } from './own_matches.js' */
 
@@ -37,21 +42,26 @@ function statusText(item) {
  */
 export class ResultCard extends Movable {
   constructor(properties) {
-    /** @type {{open: '' | 'score' | 'details' | 'accept'}} */
-    const state = { open: '' };
+    /** @type {{open: '' | 'score' | 'details' | 'accept' | 'live'}} */
+    const state = { open: isBeingRecorded(properties.item) ? 'live' : '' };
     super(properties, `result-card ${properties.item.key}`, state);
+  }
+
+  get mayRecord() {
+    return takesLiveScore(this.props.item) && !reportsOf(this.props.item).mine;
   }
 
   /** The form that is open, or that the match needs; null if there is none. */
   form() {
     const { item } = this.props;
-    const { open } = this.state;
+    const open = this.state.open === 'live' && !this.mayRecord ? '' : this.state.open;
     const { mine, theirs } = reportsOf(item);
     const words = texts.result;
     const close = () => this.setState({ open: '' });
     /** @param {{score?: Api.Score, isScoreFixed?: boolean, submit?: Function, changeScore?: any}} more */
     const show = more => el(ResultForm, { item, done: close, cancel: open && close, submit: words.report, ...more });
     const score = mine ?? item.match.score ?? undefined;
+    if (open === 'live') return el(LiveRecorder, { item, close });
     if (open === 'score') return show({ score });
     if (open === 'details') return show({ score, isScoreFixed: true, submit: () => words.save });
     if (theirs && (open === 'accept' || !score))
@@ -89,12 +99,14 @@ export class ResultCard extends Movable {
     const { mine, theirs } = reportsOf(item);
     const { goals, cards } = ownEntries(item);
     const form = this.form();
+    const record = () => this.setState({ open: 'live' });
     return section(
       { class: 'card report', 'aria-label': pairOf(names, match) },
       matchHeading(item, task),
+      el(MatchDay, { item }, this.mayRecord && this.state.open !== 'live' && liveButton(item, record)),
       problem(refusal(aboutClubReport(item))?.sentence),
       match.score && p({}, office.tasks.recorded(match.score)),
-      theirs && p({}, office.tasks.says(theirs.name, theirs.score)),
+      theirs && p({}, reportText(theirs)),
       mine && !(match.score && isSameScore(mine, match.score)) && p({}, texts.result.youSaid(mine)),
       !form && [scorersLine(goals), cardsLine(cards)],
       differenceNotes(item, item.desk, [item.team]),

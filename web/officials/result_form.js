@@ -1,7 +1,7 @@
 // A club's report of one match: the score, its own scorers and, without a referee, its own cards.
-import { action } from '../components/controls.js';
+import { action, textField } from '../components/controls.js';
 import { button, details, form, summary } from '../components/elements.js';
-import { isSameScore } from '../shared/match_rules.js';
+import { note as noteBelow } from '../signed_in/audience.js';
 import { squadOf } from '../signed_in/catalogue.js';
 import { announce } from '../signed_in/last_change.js';
 import { pairOf } from '../signed_in/matches.js';
@@ -10,15 +10,20 @@ import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
 import { leaguePath } from '../shared/route.js';
 import { scoreText } from '../shared/words.js';
 import { cardFields, cardsDraft, draftedCards } from './cards.js';
-import { lineUpOf } from './due.js';
+import { lineUpOf, reportsOf } from './due.js';
+import { liveReport } from './live_log.js';
 import { Movable } from './movable.js';
 import { aboutClubReport } from './own_matches.js';
 import { playersFrom } from './players.js';
 import { draftedScore, scoreDraft, scoreFields } from './score_entry.js';
 import { draftedGoals, goalsToName, scorerFields, scorersDraft } from './scorers.js';
 import { texts } from './texts/club.js';
+import { texts as matchDay } from './texts/match_day.js';
+import { isSameScore } from '../shared/result_rules.js';
 
 /** @typedef {import('./own_matches.js').TeamMatch} TeamMatch */
+
+const longestExplanation = 300;
 
 /**
  * Clubs report their own cards only where neither a referee nor the league does.
@@ -49,8 +54,9 @@ export function ownEntries(item) {
  * @param {import('../shared/match_rules.js').Score} score
  * @param {any[]} goals
  * @param {any[]} cards
+ * @param {string} note
  */
-function sendReport(item, score, goals, cards) {
+function sendReport(item, score, goals, cards, note) {
   const { where, names, match, team } = item;
   const before = ownEntries(item);
   const sendsCards = clubReportsCards(item) && JSON.stringify(cards) !== JSON.stringify(before.cards);
@@ -62,12 +68,13 @@ function sendReport(item, score, goals, cards) {
       number: match.number,
       score,
       goals,
+      ...(note && { note }),
       ...(goals.length === 0 && before.goals.length > 0 && { without_goals: true }),
       ...(sendsCards && (cards.length > 0 ? { cards } : { without_cards: true }))
     },
     about: aboutClubReport(item),
     label: `${pairOf(names, match)}: ${scoreText(score)}`,
-    shown: { score, goals, cards }
+    shown: { score, goals, cards, note }
   });
   announce({ text: texts.result.entered(pairOf(names, match), score) });
 }
@@ -90,12 +97,27 @@ export class ResultForm extends Movable {
       score: isNewScore ? scoreDraft(refused.score) : null,
       scorers: scorersDraft(goals, item.team),
       cards: cardsDraft(cards),
+      note: refused?.note ?? item.said?.[item.match.home === item.team ? 'home' : 'away']?.note ?? '',
       isChanged: false
     });
   }
 
+  /** A first report follows the live score until the user changes it. */
+  liveDraft() {
+    const { item, score } = this.props;
+    const isFirst = !item.match.score && !reportsOf(item).mine && !refusal(aboutClubReport(item));
+    const live = isFirst && !this.state.isChanged && liveReport(item);
+    if (!live) return {};
+    return {
+      ...(!score && { score: scoreDraft(live.score) }),
+      ...(clubReportsCards(item) && { cards: cardsDraft(live.cards) }),
+      scorers: scorersDraft(live.goals, item.team)
+    };
+  }
+
   /** @param {this['props']} properties */
-  render({ item, score: given, isScoreFixed, changeScore, submit, done, cancel }, state) {
+  render({ item, score: given, isScoreFixed, changeScore, submit, done, cancel }) {
+    const state = { ...this.state, ...this.liveDraft() };
     const { where, match, names, team } = item;
     const draft = state.score ?? (isScoreFixed ? null : scoreDraft(given));
     const { score, isComplete } = draft
@@ -107,10 +129,13 @@ export class ResultForm extends Movable {
       scored: goalsToName(match, score, team),
       players: playersFrom(lineUpOf(item), squadOf(where, team))
     };
-    const change = part => value => this.setState({ [part]: value, isChanged: true });
+    const change = part => value => this.setState({ ...this.liveDraft(), [part]: value, isChanged: true });
+    const other = match.score ?? reportsOf(item).theirs?.score;
+    const differs = other && !isSameScore(score, other);
     const onSubmit = event => {
       event.preventDefault();
-      sendReport(item, score, draftedGoals(side, state.scorers), draftedCards([side], state.cards));
+      const note = differs ? state.note.trim() : '';
+      sendReport(item, score, draftedGoals(side, state.scorers), draftedCards([side], state.cards), note);
       done();
     };
     return form(
@@ -123,6 +148,15 @@ export class ResultForm extends Movable {
           summary({}, texts.cards.own(state.cards.cards.length)),
           cardFields([side], state.cards, change('cards'))
         ),
+      differs &&
+        textField({
+          label: matchDay.difference.label,
+          name: 'note',
+          value: state.note,
+          maxlength: longestExplanation,
+          note: noteBelow(matchDay.difference.help),
+          change: change('note')
+        }),
       button({ type: 'submit', class: 'button main whole-width', disabled: !isComplete }, submit(score)),
       !draft && changeScore && action(changeScore, () => this.setState({ score: scoreDraft(given) })),
       cancel && action(texts.cancel, event => mayDiscard(event.currentTarget.form.parentNode) && cancel())

@@ -3,7 +3,7 @@ import { action, buttonRow, checkField, row, rowList, textField } from '../compo
 import { button, div, fieldset, legend, p, span } from '../components/elements.js';
 import { isByGoals } from '../shared/match_rules.js';
 import { audienceNote } from '../signed_in/audience.js';
-import { longestName, playerNamed } from './players.js';
+import { longestName, playerNamed, withMinute } from './players.js';
 import { removeButton } from './remove_button.js';
 import { texts } from './texts/club.js';
 
@@ -54,7 +54,8 @@ export function draftedGoals({ team, scored, players }, { goals, typed }) {
 const scorerName = goal => goal.player || (goal.own_goal ? texts.scorers.ownGoal : texts.scorers.hidden);
 
 /** @param {Partial<Api.Goal>} goal */
-const goalText = goal => (goal.player ? texts.scorers.goal(goal.player, goal.own_goal, goal.penalty) : scorerName(goal));
+const goalText = goal =>
+  goal.player ? texts.scorers.goal(goal.player, goal.own_goal, goal.penalty) : scorerName(goal);
 
 /**
  * "Ada, Bea (pen.)".
@@ -78,7 +79,7 @@ function goalRows(goals, change) {
   const draw = i => {
     const goal = goals[i];
     return row(
-      { title: goal.own_goal ? goalText(goal) : scorerName(goal) },
+      { title: withMinute(goal.own_goal ? goalText(goal) : scorerName(goal), goal) },
       !goal.own_goal &&
         checkField({
           label: texts.scorers.penalty,

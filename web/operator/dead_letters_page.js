@@ -3,8 +3,8 @@ import { a, div, h2, li, p, span, strong, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { hashLink } from '../components/address.js';
 import { empty, instead } from '../components/pieces.js';
-import { plural } from '../components/formats.js';
 import { entityLink } from './entity_link.js';
+import { plural } from './units.js';
 
 export function DeadLettersPage() {
   const source = read('/v1/cluster/dead-letters');

@@ -3,10 +3,11 @@ import { action, buttonRow, confirmation, problem } from '../components/controls
 import { postSecret } from '../components/credentials.js';
 import { expire, read } from '../components/data.js';
 import { Component, div, el, h2, p, section, ul } from '../components/elements.js';
-import { number, plural } from '../components/formats.js';
+import { number } from '../components/formats.js';
 import { badge, empty, instead } from '../components/pieces.js';
 import { absent } from './absent.js';
 import { PendingCall } from './pending_call.js';
+import { plural } from './units.js';
 
 /** @typedef {import('./pending_call.js').Act} Act */
 

@@ -2,10 +2,10 @@
 import { hashLink } from '../components/address.js';
 import { action, buttonRow } from '../components/controls.js';
 import { Component, details, el, li, p, span, strong, summary, ul } from '../components/elements.js';
-import { number, plural } from '../components/formats.js';
+import { number } from '../components/formats.js';
 import { badge, card, linkButton } from '../components/pieces.js';
 import { entityHref } from './entity_link.js';
-import { dayAndTime } from './units.js';
+import { dayAndTime, plural } from './units.js';
 import { Unpolled } from './unpolled.js';
 
 const recordsPerPage = 20;

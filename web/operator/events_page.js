@@ -2,8 +2,8 @@
 import { Component, details, div, el, li, p, span, strong, summary, ul } from '../components/elements.js';
 import { redraw } from '../components/data.js';
 import { EventStream } from '../components/events.js';
-import { timeOfDay } from '../components/formats.js';
 import { empty } from '../components/pieces.js';
+import { timeOfDay } from './units.js';
 
 const mostEvents = 100;
 

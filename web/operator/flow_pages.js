@@ -3,13 +3,14 @@ import { hashLink } from '../components/address.js';
 import { read } from '../components/data.js';
 import { dataTable } from '../components/data_table.js';
 import { a, Component, div, el, h2, li, ol, p, section, span, strong } from '../components/elements.js';
-import { number, plural } from '../components/formats.js';
-import { badge, empty, instead, scroller, tile } from '../components/pieces.js';
+import { number } from '../components/formats.js';
+import { badge, empty, instead } from '../components/pieces.js';
 import { entityLink } from './entity_link.js';
 import { pageButtons } from './paging.js';
 import { searchForm } from './search_form.js';
 import { Sequence, sequenceOf } from './sequence.js';
-import { dayAndTime } from './units.js';
+import { dayAndTime, plural } from './units.js';
+import { tile, scroller } from '../components/figures.js';
 
 const finder = () =>
   searchForm({

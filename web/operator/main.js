@@ -9,7 +9,6 @@ import { texts } from '../components/language.js';
 import { heading, icon, instead } from '../components/pieces.js';
 import { SecondFactorCard } from '../components/second_factor.js';
 import { SignInPage } from '../components/sign_in.js';
-import '../components/texts/account.js';
 import { ClusterPage } from './cluster_pages.js';
 import { EventsPage } from './events_page.js';
 import { FirstAccountPage } from './first_account_page.js';

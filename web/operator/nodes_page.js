@@ -2,10 +2,11 @@
 import { read } from '../components/data.js';
 import { classes, dd, div, dl, dt, h2, p, section } from '../components/elements.js';
 import { number } from '../components/formats.js';
-import { badge, instead, notice, tile } from '../components/pieces.js';
+import { badge, instead, notice } from '../components/pieces.js';
 import { addSample, loadCharts } from './load_charts.js';
 import { lagLimits, lagOf, partitionsCard } from './partitions.js';
 import { bytes, duration } from './units.js';
+import { tile } from '../components/figures.js';
 
 const sum = (list, what) => list.reduce((total, x) => total + what(x), 0);
 

@@ -2,9 +2,8 @@
 import { hashLink } from '../components/address.js';
 import { action, buttonRow, panel, textField } from '../components/controls.js';
 import { Component, div, h2, li, p, span, strong } from '../components/elements.js';
-import { plural } from '../components/formats.js';
 import { badge, linkButton } from '../components/pieces.js';
-import { dayAndTime, duration } from './units.js';
+import { dayAndTime, duration, plural } from './units.js';
 
 /** @typedef {(verb: string, body: object, done: string) => Promise<void>} Act Sends a command, then shows `done`. */
 /** @typedef {Api.EffectsReport['calls'][number]} Call */

@@ -3,8 +3,8 @@ import { classes, div, h2, li, p, section, span, strong, ul } from '../component
 import { read } from '../components/data.js';
 import { absent } from './absent.js';
 import { instead } from '../components/pieces.js';
-import { dayAndTime, duration } from './units.js';
-import { number, plural } from '../components/formats.js';
+import { dayAndTime, duration, plural } from './units.js';
+import { number } from '../components/formats.js';
 
 export function RestartsPage() {
   const source = read('/v1/cluster/supervisors');

@@ -1,4 +1,5 @@
 // Timestamps, sizes and durations, as operators read them.
+import { dates, number } from '../components/formats.js';
 
 export const dayAndTime = ms => new Date(ms).toISOString().slice(0, 19).replace('T', ' ') + ' UTC';
 
@@ -15,3 +16,8 @@ export const duration = ms => {
   if (s < 7200) return `${Math.floor(s / 60)} min`;
   return s < 172800 ? `${Math.floor(s / 3600)} h` : `${Math.floor(s / 86400)} days`;
 };
+
+export const plural = (count, one, many = one + 's') => `${number(count)} ${count === 1 ? one : many}`;
+
+export const timeOfDay = ms =>
+  dates('clock', { hour: '2-digit', minute: '2-digit', second: '2-digit' }).format(new Date(ms));

@@ -1,12 +1,11 @@
 // The workflows that are open, with the steps that they are waiting for.
 import { read } from '../components/data.js';
 import { Component, div, h2, li, p, ul } from '../components/elements.js';
-import { plural } from '../components/formats.js';
 import { badge, empty, instead, notice } from '../components/pieces.js';
 import { entityLink } from './entity_link.js';
 import { pageButtons } from './paging.js';
 import { searchForm } from './search_form.js';
-import { dayAndTime } from './units.js';
+import { dayAndTime, plural } from './units.js';
 import { stepList } from './workflow_steps.js';
 
 const workflowsPerPage = 20;

@@ -2,7 +2,7 @@
 import { buttonRow, rowList } from '../components/controls.js';
 import { button, classes, Component, div, el, li, p, span, strong } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
-import { isByGoals, isSameScore } from '../shared/match_rules.js';
+import { isByGoals } from '../shared/match_rules.js';
 import {
   aboutReport,
   aboutRequest,
@@ -10,6 +10,7 @@ import {
   deskOf,
   dropReports,
   isAnswered,
+  reportText,
   requestText,
   saidOf
 } from '../signed_in/desk.js';
@@ -27,6 +28,7 @@ import { RefereeChoice } from '../referees/referee_choice.js';
 import { TeamRegistrations } from '../squads/team_registrations.js';
 import { texts } from '../fixtures/texts/matches.js';
 import { Warnings } from '../signed_in/warnings.js';
+import { isSameScore } from '../shared/result_rules.js';
 
 /** @import { DivisionView } from '../signed_in/league_season.js' */
 
@@ -64,7 +66,7 @@ function reportTask(item, report) {
   const { match } = item;
   const { where, names } = item.division;
   const all = saidOf(names, match, report);
-  const sentence = all.map(x => office.tasks.says(x.name, x.score)).join(' ');
+  const sentence = all.map(reportText).join(' ');
   const keep = label => act(label, () => dropReports(where, match, names));
   const accept = label => x => act(label(x.score), () => recordScore(where, match, names, x.score), 'good');
   const different = all.filter((x, i) => all.findIndex(y => isSameScore(y.score, x.score)) === i);
@@ -133,7 +135,10 @@ function requestTask(item, request, consent, all) {
     item,
     div(
       {},
-      p({}, `${requestText(names, request)} ${office.tasks.word(names.get(other), Boolean(consent), consent?.agrees, consent?.reason)}`),
+      p(
+        {},
+        `${requestText(names, request)} ${office.tasks.word(names.get(other), Boolean(consent), consent?.agrees, consent?.reason)}`
+      ),
       !request.postponed && el(RequestWarnings, { item, request, all })
     ),
     act(words.grant, () => answer(true), 'good'),

@@ -1,10 +1,10 @@
 // Next season's calendar and draft, as they follow from a rollover's plan.
-import { usualMeetings } from '../shared/match_rules.js';
 import { withKnownTeams } from '../calendar/calendar_form.js';
 import { requestDraft } from '../setup/draft_summary.js';
 import { divisionsOf, teamId } from '../signed_in/league_season.js';
 import { fewestTeams } from '../calendar/scheduling_rules.js';
 import { roundsNeeded, usualCalendar } from '../calendar/season_dates.js';
+import { usualMeetings } from '../shared/result_rules.js';
 
 /**
  * A planned team's id in the season that is over; empty for a new team.

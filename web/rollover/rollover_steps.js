@@ -7,7 +7,6 @@ import { instead, notice } from '../components/pieces.js';
 import { phraseText } from '../components/phrases.js';
 import { OpenEntries } from '../entries/admin/rollover_note.js';
 import { refreshLeagueList } from '../shared/league_data.js';
-import { usualMeetings } from '../shared/match_rules.js';
 import { note } from '../signed_in/audience.js';
 import { ask, send } from '../signed_in/outbox.js';
 import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
@@ -31,6 +30,7 @@ import { Editing, inTurn, refused, showFromTop } from '../signed_in/setup_pieces
 import { texts as calendarTexts } from '../calendar/texts/calendar.js';
 import { texts } from './texts/rollover.js';
 import { texts as setupTexts } from '../setup/texts/setup.js';
+import { usualMeetings } from '../shared/result_rules.js';
 
 /** The most divisions that the server drafts together. */
 const mostDrafted = 64;

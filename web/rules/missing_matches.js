@@ -1,8 +1,9 @@
 // The matches that a division's fixture list lacks when its teams meet more often.
-import { isStruck, usualMeetings } from '../shared/match_rules.js';
+import { isStruck } from '../shared/match_rules.js';
 import { maxEntries, send } from '../signed_in/outbox.js';
 import { leaguePath } from '../shared/route.js';
 import { texts } from './texts/rules.js';
+import { usualMeetings } from '../shared/result_rules.js';
 
 /** @typedef {{home: string, away: string}} Pairing */
 

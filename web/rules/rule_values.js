@@ -1,5 +1,5 @@
 // Between a division's rules as the server has them and the values of the rules form.
-import { usualMeetings } from '../shared/match_rules.js';
+import { usualMeetings } from '../shared/result_rules.js';
 
 /**
  * The values of the form. Numbers are texts, as they are typed.

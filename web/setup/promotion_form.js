@@ -19,7 +19,14 @@ export function pathSummary(divisions) {
     const upper = divisions.find(y => y.league === x.promotion?.league);
     const sharing = divisionsBelow(x.league, divisions).filter(y => y.promotion.shared_play_off);
     return [
-      ...(upper ? [li({ key: x.league }, texts.path(x.name, upper.name, x.promotion.up, x.promotion.down, x.promotion.play_offs))] : []),
+      ...(upper
+        ? [
+            li(
+              { key: x.league },
+              texts.path(x.name, upper.name, x.promotion.up, x.promotion.down, x.promotion.play_offs)
+            )
+          ]
+        : []),
       ...(sharing.length
         ? [
             li(

@@ -3,6 +3,7 @@ import { texts } from '../components/language.js';
 import { phraseText } from '../components/phrases.js';
 import { hasShootout, isUnarranged } from './match_rules.js';
 import { dayOfSeason, scoreNote } from './words.js';
+import '../texts/cup.js';
 
 /**
  * "Semi-finals".

@@ -58,12 +58,6 @@ export const needsDate = match => isOpen(match) && (!match.date || match.state =
 export const isScheduled = match => isOpen(match) && !needsDate(match);
 
 /**
- * How often every two teams meet: twice, unless the rules say otherwise.
- * @param {Api.SeasonRules} rules
- */
-export const usualMeetings = rules => rules?.meetings || 2;
-
-/**
  * Whether a team's results count for nobody.
  * @param {Api.SeasonRules} rules
  */
@@ -82,14 +76,6 @@ const isExpelled = (rules, team) =>
 export const isStruck = (match, rules) => isExpelled(rules, match.home) || isExpelled(rules, match.away);
 
 /**
- * Whether a match's result counts in the table, or will once it has one.
- * @param {Api.Fixture} match
- * @param {Api.SeasonRules} rules
- */
-export const countsInTable = (match, rules) =>
-  !isKnockout(match) && !match.decider && !isVoid(match) && !isStruck(match, rules);
-
-/**
  * Whether goals decided a result, and not the league.
  * @param {Score} score
  */
@@ -97,21 +83,3 @@ export const isByGoals = score => (score.award ?? 'BY_GOALS') === 'BY_GOALS';
 
 /** @param {Score} score */
 export const hasShootout = score => Boolean(score.shootout_home || score.shootout_away);
-
-/**
- * Whether a level match may be decided by a shoot-out under a season's rules.
- * @param {Api.Fixture} match
- * @param {Api.SeasonRules} rules
- */
-export const allowsShootout = (match, rules) =>
-  Boolean(isKnockout(match) || match.decider || rules?.points?.shootout_win || rules?.points?.shootout_loss);
-
-/**
- * @param {Score} x
- * @param {Score} y
- */
-export const isSameScore = (x, y) =>
-  (x.award ?? 'BY_GOALS') === (y.award ?? 'BY_GOALS') &&
-  (x.ruling ?? 'NO_RULING') === (y.ruling ?? 'NO_RULING') &&
-  Boolean(x.extra_time) === Boolean(y.extra_time) &&
-  ['home', 'away', 'shootout_home', 'shootout_away'].every(part => (x[part] ?? 0) === (y[part] ?? 0));

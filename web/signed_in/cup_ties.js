@@ -1,5 +1,6 @@
 // What a result form asks about a cup tie. The server decides the tie, and refuses what cannot be right.
-import { allowsShootout, isVoid } from '../shared/match_rules.js';
+import { isVoid } from '../shared/match_rules.js';
+import { allowsShootout } from '../shared/result_rules.js';
 
 /** @typedef {import('../shared/match_rules.js').Score} Score */
 

@@ -130,7 +130,10 @@ const tableRow = (where, row, { columns, position, zone, zoneName, mark, form, m
     !isPlain && td({ class: 'form-cell' }, formMarks(form))
   );
 
-/** A heading of a column: short, with the whole word for those who point at it. */
+/**
+ * A column's heading.
+ * @param {string[]} names Its abbreviation and its full name.
+ */
 export const column = ([name, whole], kind) => th({ scope: 'col', class: kind }, el('abbr', { title: whole }, name));
 
 /** Position, movement, team and form. */
@@ -180,7 +183,11 @@ export function leagueTable({ where, data, season, stats, positions, correct, is
     ...[...new Set(zones.values())]
       .filter(Boolean)
       .map(x => span({ key: x }, span({ class: 'swatch ' + x }), zoneName(x))),
-    round && span({ class: 'legend-note', key: 'since' }, round.name ? words.since(texts.round(round.name)) : words.sinceLatest)
+    round &&
+      span(
+        { class: 'legend-note', key: 'since' },
+        round.name ? words.since(texts.round(round.name)) : words.sinceLatest
+      )
   ].filter(Boolean);
   return [
     table(

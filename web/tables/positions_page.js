@@ -10,6 +10,7 @@ import { crest } from '../shared/league_pieces.js';
 import { nextStep } from '../shared/next_step.js';
 import { positionOptions, roundLabel } from './positions_chart.js';
 import { leaguePath } from '../shared/route.js';
+import { texts as positionTexts } from './texts/positions.js';
 
 const shownAtFirst = 4;
 
@@ -43,7 +44,7 @@ class PositionsChart extends Component {
     const round = this.props.positions.rounds[at];
     const words =
       x && round && x.positions[at]
-        ? texts.positions.at(x.name, placesOf(x)[at], texts.round(round.name), x.points[at])
+        ? positionTexts.at(x.name, placesOf(x)[at], texts.round(round.name), x.points[at])
         : '';
     if (words !== this.state.words) this.setState({ words });
   }
@@ -62,7 +63,7 @@ class PositionsChart extends Component {
   }
 
   render({ positions, where }) {
-    const words = texts.positions;
+    const words = positionTexts;
     const { rounds, teams } = positions;
     const chosen = this.chosen();
     const total = Math.max(positions.season_rounds ?? rounds.length, rounds.length);
@@ -127,7 +128,7 @@ class PositionsChart extends Component {
 }
 
 export function PositionsPage({ where }) {
-  const words = texts.positions;
+  const words = positionTexts;
   const source = read(leaguePath(where) + 'positions');
   const missing = instead(source, words.thePlaces, 12);
   if (missing) return div({}, divisionHeading(where, words.title), missing);

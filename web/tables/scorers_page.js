@@ -2,7 +2,6 @@
 import { a, caption, div, el, span, table, tbody, td, th, thead, tr, unseen } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { divisionHeading } from '../shared/division_heading.js';
-import { texts } from '../components/language.js';
 import { column } from './league_table.js';
 import { crest } from '../shared/league_pieces.js';
 import { empty, instead } from '../components/pieces.js';
@@ -10,37 +9,37 @@ import { PageTools } from '../shared/page_tools.js';
 import { nextStep } from '../shared/next_step.js';
 import { isRemovedName } from '../shared/removed_player.js';
 import { leaguePath, toLeague } from '../shared/route.js';
+import { texts } from './texts/scorers.js';
 
 export function ScorersPage({ where }) {
-  const words = texts.scorers;
   const stats = read(`${leaguePath(where)}stats`);
-  const missing = instead(stats, words.theScorers, 12);
-  if (missing) return div({}, divisionHeading(where, words.title), missing);
+  const missing = instead(stats, texts.theScorers, 12);
+  if (missing) return div({}, divisionHeading(where, texts.title), missing);
   const names = new Map(stats.data.teams.map(x => [x.team, x.name]));
   const scorers = stats.data.top_scorers;
   if (!scorers.length)
-    return div({}, divisionHeading(where, words.title), empty(words.none, words.noneHelp, nextStep(where, 'results')));
+    return div({}, divisionHeading(where, texts.title), empty(texts.none, texts.noneHelp, nextStep(where, 'results')));
   const most = Math.max(...scorers.map(x => x.goals));
   // Who has as many goals has the same place.
   /** @param {Api.TopScorer} x */
   const placeOf = x => (isRemovedName(x.player) ? '–' : 1 + scorers.findIndex(y => y.goals === x.goals));
   return div(
     {},
-    divisionHeading(where, words.title, el(PageTools, {})),
+    divisionHeading(where, texts.title, el(PageTools, {})),
     div(
       { class: 'card flush' },
       table(
         { class: 'scorers' },
-        caption({ class: 'unseen' }, words.caption),
+        caption({ class: 'unseen' }, texts.caption),
         thead(
           {},
           tr(
             {},
-            column(['#', words.place], 'place'),
-            th({ scope: 'col' }, words.player),
-            th({ scope: 'col', class: 'bar-cell wide' }, unseen(words.share)),
-            column(words.penalties, 'n'),
-            th({ scope: 'col', class: 'n points' }, words.goals)
+            column(['#', texts.place], 'place'),
+            th({ scope: 'col' }, texts.player),
+            th({ scope: 'col', class: 'bar-cell wide' }, unseen(texts.share)),
+            column(texts.penalties, 'n'),
+            th({ scope: 'col', class: 'n points' }, texts.goals)
           )
         ),
         tbody(

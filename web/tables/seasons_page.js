@@ -8,13 +8,15 @@ import { instead } from '../components/pieces.js';
 import { readLeague } from '../shared/league_data.js';
 import { leaguePath, to } from '../shared/route.js';
 import { tiedWith } from '../shared/table_positions.js';
+import { texts as seasonTexts } from './texts/seasons.js';
+import '../texts/cup.js';
 
 /** Seasons that are read at a time: each is a table of its own. */
 const atATime = 12;
 
 /** The teams at the top of a division's table, and what that makes them. */
 function leadersOf(table) {
-  const words = texts.seasons;
+  const words = seasonTexts;
   const first = table?.results > 0 && table.rows[0];
   if (!first) return { teams: [], title: '' };
   const teams = tiedWith(table, first);
@@ -55,12 +57,12 @@ export class SeasonsPage extends Component {
   render({ where }, { shown }) {
     const leagues = readLeague(where.league);
     const missing = instead(leagues, texts.frame.theLeagues, 6);
-    if (missing) return div({}, divisionHeading(where, texts.seasons.title), missing);
+    if (missing) return div({}, divisionHeading(where, seasonTexts.title), missing);
     const own = leagues.data?.leagues.find(x => x.league === where.league);
     const seasons = [...(own?.seasons ?? [where.season])].reverse();
     return div(
       { class: 'narrow' },
-      divisionHeading(where, texts.seasons.title),
+      divisionHeading(where, seasonTexts.title),
       div(
         { class: 'card' },
         ul({ class: 'plain' }, ...seasons.slice(0, shown).map((x, i) => row(where.league, x, i === 0, own?.cup)))
@@ -74,7 +76,7 @@ export class SeasonsPage extends Component {
               class: 'button',
               onClick: () => this.setState({ shown: shown + atATime })
             },
-            texts.seasons.older
+            seasonTexts.older
           )
         )
     );

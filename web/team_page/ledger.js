@@ -1,10 +1,11 @@
 // A team's balances and its latest payments.
 import { caption, classes, div, p, span, strong, table, tbody, td, th, thead, tr } from '../components/elements.js';
 import { read } from '../components/data.js';
-import { empty, tile } from '../components/pieces.js';
+import { empty } from '../components/pieces.js';
 import { money } from '../shared/money_words.js';
 import { texts } from './texts/team.js';
 import { transfersOf } from './transfers.js';
+import { tile } from '../components/figures.js';
 
 /** The server keeps this many entries. */
 const mostEntries = 64;

@@ -5,10 +5,11 @@ import { read } from '../components/data.js';
 import { number } from '../components/formats.js';
 import { texts as common } from '../components/language.js';
 import { loadStyle } from '../components/load_style.js';
-import { heading, instead, tabs, tile } from '../components/pieces.js';
+import { heading, instead, tabs } from '../components/pieces.js';
 import { progressOf } from '../cups/progress.js';
 import { divisionName } from '../shared/division_heading.js';
 import { EmbedHelp } from '../embedding/embed_help.js';
+import { AlertSwitch } from '../offline/alerts/alert_switch.js';
 import { readGrounds } from '../shared/grounds.js';
 import { loadedOffice } from '../shared/lazy.js';
 import { hasLaterSeason } from '../shared/later_season.js';
@@ -16,18 +17,21 @@ import { hidesResults, isCup, pyramidFor } from '../shared/league_data.js';
 import { crest, formMarks } from '../shared/league_pieces.js';
 import { teamNames } from '../shared/match_list.js';
 import { PageTools } from '../shared/page_tools.js';
+import { isFollowed } from '../shared/remembered.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { positionOf, ranking, tiedWith } from '../shared/table_positions.js';
 import { signed } from '../shared/words.js';
 import { texts } from './texts/team.js';
-import { stableAddress, TeamNotFound } from './address.js';
+import { stableAddress, stableId, TeamNotFound } from './address.js';
 import { cupsOf, divisionOf, readTeam } from '../shared/competitions.js';
 import { FollowButton } from './follow.js';
 import { Ledger } from './ledger.js';
 import { NextMatch } from './next_match.js';
+import { OtherTeams } from './other_teams.js';
 import { Results } from './results.js';
 import { Squad } from './squad.js';
 import { showsTransfers, Transfers } from './transfers.js';
+import { tile } from '../components/figures.js';
 
 /** @import { Where } from '../shared/route.js' */
 
@@ -149,6 +153,7 @@ export function TeamPage({ where, site }) {
   const rankedCups = cups.filter(x => !hidesResults(x));
   const names = teamNames(where);
   const office = loadedOffice();
+  const id = stableId(where, key);
   return div(
     { class: 'team-page' },
     el(Head, { where, team, division, table, row, record }),
@@ -156,9 +161,11 @@ export function TeamPage({ where, site }) {
       el(FollowButton, { where, team }),
       el(PageTools, { path: hasLaterSeason(where) ? undefined : stableAddress(where, key) })
     ),
+    isFollowed(id) && el(AlertSwitch, {}),
     el(Tabs, { where, team, tab }),
     tab === 'results' && [
       el(NextMatch, { where, team, division, cups }),
+      isFollowed(id) && el(OtherTeams, id),
       office && el(office.ParentLinks, { key, where, team: key, name: team.name }),
       row && standingTiles(row, record),
       rankedCups.length > 0 && cupTiles(rankedCups, key)

@@ -5,11 +5,13 @@ import { read } from '../components/data.js';
 import { texts } from '../components/language.js';
 import { byDay } from '../shared/match_list.js';
 import { crest } from '../shared/league_pieces.js';
-import { card, empty, heading, instead, linkButton, tile } from '../components/pieces.js';
+import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { texts as teamTexts } from './texts/team.js';
 import { birthday, dayOfSeason } from '../shared/words.js';
 import { number } from '../components/formats.js';
+import { texts as scorerTexts } from '../tables/texts/scorers.js';
+import { tile } from '../components/figures.js';
 
 /**
  * A match in which the player scored, with the minutes of the goals.
@@ -54,8 +56,8 @@ export function PlayerPage({ where }) {
   const played = read(`${leaguePath(where)}line-ups`).data?.appearances.find(x => x.team === team && x.name === name);
   // Nobody is named who is in no list.
   if (!player && !played && !scored.length) {
-    const scorers = linkButton(texts.scorers.title, toLeague(where, 'scorers'));
-    return div({}, heading(texts.scorers.player), empty(words.none, words.noneHelp, scorers));
+    const scorers = linkButton(scorerTexts.title, toLeague(where, 'scorers'));
+    return div({}, heading(scorerTexts.player), empty(words.none, words.noneHelp, scorers));
   }
   const all = scored.flatMap(x => x.goals);
   return div(

@@ -1,9 +1,5 @@
-// Adds the texts of the public pages that are loaded on demand to `texts`.
-import { addTexts, texts } from '../components/language.js';
-import '../components/texts/account.js';
+// Adds to `texts` what the pages that are loaded on demand share.
+import { addTexts } from '../components/language.js';
 import english from './english/public/pages.json' with { type: 'json' };
 
 addTexts('public/pages', english);
-
-/** @param {string} name As the server stores it. */
-texts.cup.group = name => name.replace(/^Group (\w+)$/u, texts.storedNames.group);

@@ -2,13 +2,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { load } from './prepared_page.mjs';
 
 const textOf = path => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-// Node would read a .js file as CommonJS.
-const page = await import(
-  'data:text/javascript,' + encodeURIComponent(textOf('../../../web/shared/match_rules.js'))
-);
+const page = { ...(await load('shared/match_rules.js')), ...(await load('shared/result_rules.js')) };
 const { rules, matches, scores } = JSON.parse(textOf('../../data/match_rules.json'));
 
 test('a match is open, void, struck and counted as on the server', () => {

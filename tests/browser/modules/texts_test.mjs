@@ -1,6 +1,7 @@
 // The page's texts are valid patterns, and every language has all of them.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { test } from 'node:test';
 import { filesBelow, read } from '../../system/documents/pages.mjs';
 import { placeholdersOf } from '../../system/documents/written_phrases.mjs';
@@ -61,7 +62,7 @@ const parts = files
     const source = read(file);
     const [, json] = /from '(.*\.json)' with/u.exec(source) ?? [];
     const [, part] = /(?:translated|addTexts)\(\s*'([^']+)'/u.exec(source) ?? [];
-    return json ? [[part, new URL(json, `file:///${file}`).pathname.slice(1), source]] : [];
+    return json ? [[part, path.join(file, '..', json), source]] : [];
   });
 
 /** [["match.pair(home, away)", "{home} v {away}"], …]. */
@@ -92,11 +93,29 @@ test('each language has every text that English has, and no other', () => {
   assert.deepEqual(missing, []);
 });
 
+test('a module that uses the texts about cups or signing in imports them, directly or through others', () => {
+  const reachedFrom = start => {
+    const all = new Set([start]);
+    for (const file of all)
+      for (const [, name] of read(file).matchAll(/(?:from|import) '(\.[^']+\.js)'/gu)) all.add(path.join(file, '..', name));
+    return all;
+  };
+  const groups = Object.entries({ cup: 'web/texts/cup.js', account: 'web/components/texts/account.js' });
+  for (const file of files.filter(x => x.endsWith('.js'))) {
+    const found = /\btexts(?: as (\w+))?.*\/language\.js'/u.exec(read(file));
+    for (const [group, module] of found ? groups : [])
+      if (new RegExp(`\\b${found[1] ?? 'texts'}\\.${group}\\b`, 'u').test(read(file)))
+        assert.ok(reachedFrom(file).has(module), `${file} must import ${module}`);
+  }
+});
+
 const choices = ['if', 'plural', 'select', 'selectordinal'];
 
 /** What is wrong with a pattern. The `source` of its module may define further kinds. */
 function faultsOf(key, pattern, source = '') {
-  const names = /\((.*)\)$/u.exec(key)?.[1].split(', ') ?? [];
+  const names = /\((.*)\)$/u.exec(key)?.[1].split(', ');
+  // A text without arguments is shown as it is.
+  if (!names) return [];
   const placeholders = placeholdersOf(pattern);
   const isKind = x => ['', 'list', 'ordinal', ...choices].includes(x) || source.includes(` ${x}: `);
   const others = pattern.match(/[,}] ?other \{/gu) ?? [];

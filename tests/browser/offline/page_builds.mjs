@@ -1,6 +1,6 @@
 // Other versions of the page, made from changed sources by the program's own build scripts.
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -15,25 +15,29 @@ const types = {
 
 /**
  * @param {string} folder Must not exist yet.
- * @param {Record<string, (source: string) => string>} edits By file.
+ * @param {Record<string, (source: string) => string>} edits By file. A new file starts empty.
  * @returns {string} The folder with the page's files.
  */
 export function buildPage(folder, edits, { isPacked = true, hasWorker = true } = {}) {
   const web = path.join(folder, 'web');
   cpSync(path.join(root, 'web'), web, { recursive: true, filter: x => hasWorker || !x.endsWith('service_worker.js') });
-  for (const [file, edit] of Object.entries(edits))
-    writeFileSync(path.join(web, file), edit(readFileSync(path.join(web, file), 'utf8')));
+  for (const [file, edit] of Object.entries(edits)) {
+    const target = path.join(web, file);
+    mkdirSync(path.dirname(target), { recursive: true });
+    writeFileSync(target, edit(existsSync(target) ? readFileSync(target, 'utf8') : ''));
+  }
+  const texts = readdirSync(web, { recursive: true }).filter(x => /^texts\/.*\./u.test(x));
   const output = path.join(folder, 'page.cpp');
   const settings = {
     FOLDER: web,
     OUTPUT: output,
     FUNCTION: 'files',
     INDEX: 'index.html',
-    FILES: `index.html;texts/translations.js${hasWorker ? ';service_worker.js' : ''}`,
+    FILES: ['index.html', ...texts, ...(hasWorker ? ['service_worker.js'] : [])].join(';'),
     ESBUILD: isPacked ? 'esbuild' : ''
   };
   const options = Object.entries(settings).flatMap(([name, x]) => ['-D', `${name}=${x}`]);
-  execFileSync('cmake', [...options, '-P', path.join(root, 'cmake/embed_page.cmake')]);
+  execFileSync('cmake', [...options, '-P', path.join(root, 'cmake/embed_page.cmake')], { stdio: 'pipe' });
   return existsSync(output + '.page') ? output + '.page' : output + '.source';
 }
 

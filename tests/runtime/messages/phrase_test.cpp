@@ -49,6 +49,19 @@ BOOST_AUTO_TEST_CASE(the_cases_shared_with_the_page_hold) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_number_chooses_its_branch_by_the_rules_of_the_language) {
+  const auto all = nlohmann::json::parse(
+    std::ifstream{std::string{touchline::paths::source} + "/tests/data/phrases.json"});
+  for (const auto& x : all.at("categories")) {
+    const auto pattern = "{n, " + x.at("kind").get<std::string>()
+                         + ", one {one} few {few} many {many} other {other}}";
+    const translation own{nlohmann::json{{"@language", x.at("language")}, {"t.n", pattern}}.dump()};
+    for (const auto& number : x.at("numbers").items())
+      BOOST_TEST(own.text_of(phrase("t.n", "{n}", {{"n", number.key()}}))
+                 == number.value().get<std::string>());
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_phrase_has_an_english_text_a_code_and_parameters) {
   const auto late = late_teams();
   BOOST_TEST(late.text() == "Ash and Bay are late again.");

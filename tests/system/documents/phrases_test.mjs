@@ -20,6 +20,14 @@ test('the cases shared with the server hold', () => {
   }
 });
 
+test('a number chooses its branch by the rules of the language', () => {
+  for (const { language, kind, numbers } of JSON.parse(read('tests/data/phrases.json')).categories) {
+    const patterns = { '@language': language, 't.n': `{n, ${kind}, one {one} few {few} many {many} other {other}}` };
+    for (const [n, category] of Object.entries(numbers))
+      assert.equal(formatPhrase({ code: 't.n', pattern: '{n}', parameters: { n } }, patterns), category);
+  }
+});
+
 test('the page chooses how to show a kind of value', () => {
   const phrase = { code: 't.x', pattern: '{a, team}: {b, team}', parameters: { a: 'ash', b: ['bay', 'elm'] } };
   assert.equal(formatPhrase(phrase, {}, { team: x => x.toUpperCase() }), 'ASH: BAY, ELM');
@@ -60,7 +68,7 @@ test('each language has exactly these codes', () => {
 });
 
 test('a translation shows the same values as the English, and uses no others', () => {
-  const isChoice = kind => kind === 'select' || kind === 'plural';
+  const isChoice = kind => ['select', 'plural', 'selectordinal'].includes(kind);
   const shown = pattern =>
     [...new Set(placeholdersOf(pattern).flatMap(x => (isChoice(x[1]) ? [] : [x.join(' ')])))].sort();
   for (const file of catalogues) {
