@@ -299,7 +299,8 @@ std::optional<page> competition_page(const season_material& season, const page_a
     return writer.fixtures(where.subject(), query);
   if (is_cup && (where.page == "table" || where.page == "groups"))
     return writer.rounds(where.page);
-  if (where.page == "groups")
+  const bool is_for_tournament = where.page == "screen" || where.page == "poster";
+  if (where.page == "groups" || (is_for_tournament && !is_cup))
     return std::nullopt;
   if (where.page != "team")
     return writer.frame();

@@ -13,15 +13,15 @@ namespace touchline::pages {
 
 namespace {
 
-constexpr auto public_pages
-  = std::to_array<std::string_view>({"table", "groups", "fixtures", "match", "positions",
-                                     "forecast", "scorers", "team", "player", "seasons"});
+constexpr auto public_pages = std::to_array<std::string_view>(
+  {"table", "groups", "fixtures", "match", "positions", "forecast", "scorers", "team", "player",
+   "seasons", "screen", "poster"});
 
 constexpr auto signed_in_pages = std::to_array<std::string_view>(
-  {"weekend",      "schedule", "teams",    "people",   "discipline", "money",
-   "settings",     "history",  "office",   "calendar", "rollover",   "rules",
-   "join",         "site",     "accounts", "mend",     "cups",       "notices",
-   "appointments", "club",     "referee",  "do",       "entries",    "statement"});
+  {"weekend",  "schedule", "teams",     "people",   "discipline",   "money", "settings",
+   "history",  "office",   "calendar",  "rollover", "rules",        "join",  "site",
+   "accounts", "mend",     "cups",      "notices",  "appointments", "club",  "referee",
+   "do",       "entries",  "statement", "pitches"});
 
 constexpr auto league_areas = std::to_array<std::pair<std::string_view, page_area>>(
   {{"notices", page_area::notices}, {"privacy", page_area::privacy}, {"legal", page_area::legal}});

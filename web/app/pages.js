@@ -52,6 +52,7 @@ export const adminPages = [
   ...['weekend', 'schedule', 'teams', 'people', 'discipline', 'money', 'settings', 'history'],
   ...['office', 'calendar', 'rollover', 'rules', 'join', 'site', 'accounts', 'mend', 'cups', 'notices'],
   'entries',
+  'pitches',
   'appointments'
 ];
 
@@ -81,7 +82,7 @@ function NotFound() {
  * @param {import('../shared/route.js').Where} where
  */
 function competitionPage(where) {
-  if (hidesResults(where) && !['fixtures', 'match', 'team'].includes(where.page)) {
+  if (hidesResults(where) && !['fixtures', 'match', 'team', 'screen', 'poster'].includes(where.page)) {
     queueMicrotask(() => replace(toLeague(where, 'fixtures')));
     return undefined;
   }

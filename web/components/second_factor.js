@@ -4,6 +4,7 @@ import { postSecret } from './credentials.js';
 import { read } from './data.js';
 import { a, code, Component, el, h2, li, p, section, ul } from './elements.js';
 import { texts as common } from './language.js';
+import { QrCode } from './qr_code.js';
 import { codeField, field, SecretForm } from './secret_form.js';
 import { texts } from './texts/factor.js';
 
@@ -66,6 +67,7 @@ export class SecondFactorCard extends Component {
     };
     return [
       p({}, texts.addToApp),
+      el(QrCode, { text: appLink(this.props.account, key), label: texts.qrCode }),
       a({ class: 'button', href: appLink(this.props.account, key) }, texts.openApp),
       p({}, texts.key, ': ', code({}, key.replace(/.{4}(?=.)/gu, '$& '))),
       this.form(

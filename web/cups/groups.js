@@ -1,11 +1,12 @@
 // The tables of a cup's group stage, with the teams that have qualified.
 import { read } from '../components/data.js';
 import { div, el, h2, h3, li, p, section, ul } from '../components/elements.js';
-import { texts } from '../components/language.js';
+import { localeOf, texts } from '../components/language.js';
 import { empty, linkButton } from '../components/pieces.js';
 import { leagueTable } from '../tables/league_table.js';
 import { leaguePath, toLeague } from '../shared/route.js';
 import { sideName, stageName } from '../shared/cup_words.js';
+import { isolated } from '../shared/text_direction.js';
 import { hasGroups, roundOf } from './tree.js';
 import './style.js';
 
@@ -51,6 +52,17 @@ function groupCard(cup, stage, group) {
 }
 
 /**
+ * How teams from different groups are ranked. Fewer points can rank higher after fewer matches.
+ * @param {Api.Standing[]} rows
+ */
+function rankingNote(rows) {
+  if (rows.every(x => x.played === rows[0].played)) return texts.cup.rankedByPoints;
+  const format = new Intl.NumberFormat(localeOf(), { minimumFractionDigits: 2, maximumFractionDigits: 2 });
+  const averages = rows.map(x => `${isolated(x.name)} ${format.format(x.points / (x.played || 1))}`);
+  return texts.cup.rankedPerMatch(averages.join(' · '));
+}
+
+/**
  * @param {Api.Cup} cup
  * @param {Api.CupStage} stage
  */
@@ -63,8 +75,19 @@ function bestPlacedCard(cup, stage) {
     stage.groups.some(x => x.qualified.includes(row.team))
       ? 'qualified'
       : !stage.complete && row.position <= best_placed && 'qualifying';
-  return matches.some(x => x.score) && card(name, tableOf(cup, { name, rows, matches, zoneOf }));
+  const note = p({ class: 'group-note', key: 'note' }, rankingNote(rows));
+  return matches.some(x => x.score) && card(name, [note, tableOf(cup, { name, rows, matches, zoneOf })]);
 }
+
+/**
+ * The table of each group, and the ranking of the best-placed teams.
+ * @param {Api.Cup} cup
+ * @param {Api.CupStage} stage
+ */
+export const groupCards = (cup, stage) => [
+  ...stage.groups.map(x => groupCard(cup, stage, x)),
+  stage.best_placed.length > 0 && bestPlacedCard(cup, stage)
+];
 
 /** @param {{cup: Api.Cup, stage: Api.CupStage}} properties `stage` is one of the cup's group stages. */
 export function Groups({ cup, stage }) {
@@ -83,11 +106,7 @@ export function Groups({ cup, stage }) {
         .filter(Boolean)
         .join(' ')
     ),
-    div(
-      { class: 'group-tables' },
-      ...stage.groups.map(x => groupCard(cup, stage, x)),
-      stage.best_placed.length > 0 && bestPlacedCard(cup, stage)
-    )
+    div({ class: 'group-tables' }, ...groupCards(cup, stage))
   );
 }
 

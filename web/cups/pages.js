@@ -14,6 +14,8 @@ import { partOfRound, roundOfMatch, stageName, teamName } from '../shared/cup_wo
 import { Forecast } from './forecast.js';
 import { AllGroups } from './groups.js';
 import { Schedule } from './schedule.js';
+import { Screen } from './screen.js';
+import { Poster } from './sharing.js';
 import './style.js';
 import { currentStage, hasGroups } from './tree.js';
 
@@ -82,6 +84,10 @@ function schedulePage({ where, site }, cup) {
     ),
     team && h2({ class: 'on-paper-only' }, teamName(cup, team)),
     el(Schedule, { cup, team }),
+    p(
+      { class: 'cup-links' },
+      ...['screen', 'poster'].map(x => a({ class: 'more', href: toLeague(where, x) }, texts.cup[x].title))
+    ),
     site?.shown_elsewhere && el(EmbedHelp, { where, path: 'fixtures', title: texts.frame.schedule })
   );
 }
@@ -126,8 +132,21 @@ function fixturesPage(properties, cup) {
 
 const forecastPage = ({ where }, cup) => titled(where, texts.cup.forecast.title, el(Forecast, { cup }));
 
+const screenPage = (properties, cup) => (cup.format.tournament ? el(Screen, { cup }) : fixturesPage(properties, cup));
+
+const posterPage = (properties, cup) =>
+  cup.format.tournament
+    ? div({ class: 'middle' }, divisionHeading(properties.where, texts.cup.poster.title), el(Poster, { cup }))
+    : fixturesPage(properties, cup);
+
 /** By the name in the address. The bracket stands in for the table and the positions. */
-export const cupPages = { groups: groupsPage, fixtures: fixturesPage, forecast: forecastPage };
+export const cupPages = {
+  groups: groupsPage,
+  fixtures: fixturesPage,
+  forecast: forecastPage,
+  screen: screenPage,
+  poster: posterPage
+};
 
 /** @param {CupPageProperties} properties */
 export function CupPage(properties) {

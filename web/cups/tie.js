@@ -79,13 +79,14 @@ function sideRow(context, side) {
  * @param {Api.Fixture} match
  * @param {Api.CupSide} home
  * @param {Api.CupSide} away
+ * @param {Api.LiveScore} [live] Its running score, which the caller must mark as not final.
  */
-export const matchSides = (cup, match, home, away) =>
+export const matchSides = (cup, match, home, away, live) =>
   Object.entries({ home, away }).map(([name, side]) =>
     div(
       { class: classes('tie-side', winnerOf(match) === name && 'won') },
       sideLabel({ cup }, side),
-      hasGoals(match) && figure('', '', match.score[name])
+      (live || hasGoals(match)) && figure('', '', (live ?? match).score[name])
     )
   );
 

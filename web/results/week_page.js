@@ -74,7 +74,8 @@ function Attention({ where, season, divisions, all, otherWeeks }) {
   const isAdmin = administers(where);
   const playing = divisions.filter(x => x.fixtures.length > 0);
   const cups = divisions.filter(x => x.isCup);
-  const isOver = cups.length < divisions.length && [...playing, ...cups].every(x => x.entry.list.complete) && !hasLaterSeason(where);
+  const isOver =
+    cups.length < divisions.length && [...playing, ...cups].every(x => x.entry.list.complete) && !hasLaterSeason(where);
   /** @param {LeagueMatch} x */
   const isLate = x => isDue(x.match);
   const late = otherWeeks.flatMap(x => x.items).filter(isLate);

@@ -182,7 +182,7 @@ export class DivisionsForm extends LeagueForm {
       );
     return [
       confirmation(saved, next),
-      el(DivisionFinder, { divisions, first: where.league, draw }),
+      divisions.length > 0 && el(DivisionFinder, { divisions, first: where.league, draw }),
       div(
         { class: 'card' },
         h2({}, texts.addDivision),

@@ -2,19 +2,16 @@
 import { action, buttonRow, problem } from '../components/controls.js';
 import { button, Component, el, form, p } from '../components/elements.js';
 import { holder } from '../components/account.js';
-import { read } from '../components/data.js';
-import { instead, linkButton, notice } from '../components/pieces.js';
-import { entriesOf, pyramidOf, refreshLeagueList } from '../shared/league_data.js';
-import { isOfficial, me } from '../signed_in/catalogue.js';
+import { linkButton, notice } from '../components/pieces.js';
+import { refreshLeagueList } from '../shared/league_data.js';
 import { ImportBox } from '../imports/import_box.js';
-import { listedKeys } from '../signed_in/league_key.js';
 import { LoadData } from '../imports/league_file.js';
 import { drawKey } from '../signed_in/outbox.js';
-import { texts as officeTexts } from '../signed_in/texts/office.js';
 import { unsaved } from '../signed_in/unsaved.js';
 import { current, go, toLeague } from '../shared/route.js';
 import { DraftSummary, requestDraft } from './draft_summary.js';
 import { page, showFromTop } from '../signed_in/setup_pieces.js';
+import { forAdministrators, setupTabs } from './setup_frame.js';
 import { keyed, noAnswers, planOf } from './setup_plan.js';
 import { setupQuestions } from './setup_questions.js';
 import { likelyKey, ownPyramid, storeLeague } from './setup_store.js';
@@ -131,6 +128,7 @@ class Setup extends Component {
     };
     return page(
       texts.title,
+      setupTabs(),
       form(
         { class: 'stack', onSubmit, ...unsaved(!this.isKept) },
         ...setupQuestions(answers, planOf(answers), change => this.answer(change)),
@@ -200,6 +198,7 @@ function ownLeague({ league, seasons, pyramid_name: name }) {
   const divisions = toLeague({ league, season: seasons.at(-1) }, 'settings', 'divisions');
   return page(
     texts.title,
+    setupTabs(),
     notice(
       'sign',
       texts.ownLeague(name || league),
@@ -210,17 +209,5 @@ function ownLeague({ league, seasons, pyramid_name: name }) {
   );
 }
 
-export function SetupPage() {
-  const account = holder()?.account;
-  if (account && !me())
-    return page(texts.title, instead(read(`/v1/accounts/${encodeURIComponent(account)}`), texts.yourAccount));
-  if (!isOfficial(me()))
-    return page(
-      texts.title,
-      notice('sign', texts.signIn, texts.forAdministrators, linkButton(officeTexts.signIn, '#/account'))
-    );
-  const existing = entriesOf(ownPyramid()).find(x => x.seasons.length > 0 && pyramidOf(x.league) === ownPyramid());
-  // Read ahead, so that the first key that is tried is likely to be free.
-  listedKeys();
-  return el(Setup, { existing, key: account });
-}
+export const SetupPage = () =>
+  forAdministrators(texts.title, existing => el(Setup, { existing, key: holder()?.account }));

@@ -22,13 +22,17 @@ export const noAnswers = {
   meetings: 2,
   /** What visitors see of a division, by its name. */
   published: /** @type {Record<string, string>} */ ({}),
-  separatesClubTeams: false,
+  /** Until the user chooses, it is on if clubs have several teams, all in different divisions. */
+  separatesClubTeams: /** @type {boolean | null} */ (null),
   /** Null until the user chooses; the server's start-up flag is the default. */
   isPublic: /** @type {boolean | null} */ (null)
 };
 
 /** The oldest age group of children: under 18. */
 const oldestYouth = 18;
+
+/** @param {string} ageGroup */
+export const isForChildren = ageGroup => Number(/^U\D*(\d+)/iu.exec(ageGroup)?.[1]) <= oldestYouth;
 
 /** A sentence for each club that has several teams in one division. */
 const clubsTwice = (clubs, divisions, members) =>
@@ -63,16 +67,18 @@ export function planOf(answers) {
   const rounds = Math.max(0, ...members.map(x => roundsNeeded(x.length, answers.meetings)));
   /** @type {Api.Calendar} */
   const calendar = withKnownTeams(/** @type {any} */ (usualCalendar(name, rounds, answers.calendar)), teams, divisions);
-  const separatesClubTeams = answers.separatesClubTeams && divisions.length > 1;
+  const together = clubsTwice(clubs, divisions, members);
+  const areApart = together.length === 0 && clubs.some(x => x.teams.length > 1);
+  const separatesClubTeams = (answers.separatesClubTeams ?? areApart) && divisions.length > 1;
   const problems = [
     ...reading.problems,
-    ...(separatesClubTeams ? clubsTwice(clubs, divisions, members) : []),
+    ...(separatesClubTeams ? together : []),
     ...pathProblems(divisions, x => members[divisions.indexOf(x)].length),
     ...[...repeatedNames(clubs), ...repeatedNames(grounds)].map(texts.groups.repeated)
   ];
   const { meetings } = answers;
   const isPublic = answers.isPublic ?? Boolean(readRights().data?.public_reads);
-  const hasChildren = divisions.some(x => Number(/^U\D*(\d+)/iu.exec(x.age_group)?.[1]) <= oldestYouth);
+  const hasChildren = divisions.some(x => isForChildren(x.age_group));
   const choices = divisions
     .filter(isForYoungChildren)
     .map(x => ({ league: x.league, published: answers.published?.[x.league] ?? youngDefault }));

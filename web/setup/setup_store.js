@@ -45,11 +45,11 @@ const isUnsupported = outcome => outcome.body.code === 'unsupported';
 
 /** Reserves a key and describes the league under it. The status is 409 when the key is taken. */
 async function describe(plan, pyramid, progress, save) {
-  const { divisions } = keyed(plan, pyramid);
+  const divisions = plan.divisionsIn(pyramid);
   const names = ownPyramid() ? plan.teams.map(x => x.name) : [];
-  const reserved = await inTurn(
-    [pyramid, ...divisions.map(x => x.league)].map(key => () => reserveKey(key, { attempt: progress.attempt, names }))
-  );
+  // A tournament in the account's own league reserves nothing, as that would block another try for an hour.
+  const keys = ownPyramid() && divisions.length === 0 ? [] : [pyramid, ...divisions.map(x => x.league)];
+  const reserved = await inTurn(keys.map(key => () => reserveKey(key, { attempt: progress.attempt, names })));
   if (!reserved.ok) return reserved;
   const isOurs = progress.pyramid === pyramid || ownPyramid();
   const known = isOurs ? await ask({ method: 'GET', path: `${pathOf(pyramid)}/league` }) : null;
@@ -69,8 +69,14 @@ async function describe(plan, pyramid, progress, save) {
   return divisions.length > 1 ? refused(texts.upgrading) : reserved;
 }
 
-/** Describes the league under the first key that is free. */
-async function claim(plan, progress, save) {
+/**
+ * Describes a league under the first key that is free.
+ * @param {{name: string, teams: {name: string}[], separatesClubTeams?: boolean,
+ *   divisionsIn: (pyramid: string) => {league: string}[]}} plan
+ * @param {Progress} progress
+ * @param {(change: Partial<Progress>) => void} save
+ */
+export async function claimLeague(plan, progress, save) {
   const taken = [];
   for (let key = progress.pyramid || likelyKey(plan.name); taken.length < mostKeys;) {
     const outcome = await describe(plan, key, progress, save);
@@ -80,6 +86,19 @@ async function claim(plan, progress, save) {
   }
   return refused(texts.nameTaken);
 }
+
+/**
+ * @param {{league: string}} where
+ * @param {boolean} isPublic
+ */
+export const storeAudience = (where, isPublic) =>
+  command('PATCH', `${leagueOf(where)}rules`, {
+    disclosure: { audience: isPublic ? 'EVERYBODY' : 'OWN_ACCOUNTS' },
+    mask: ['audience']
+  });
+
+/** @param {{league: string}} where */
+export const hideNames = where => command('PATCH', `${leagueOf(where)}site`, { people: 'NO_NAMES' });
 
 /** Creates a club or a ground, or updates the one that an earlier attempt created. */
 async function createOrUpdate(path, key, fields, changes) {
@@ -120,7 +139,8 @@ export async function storeLeague(plan, lists, progress, remember) {
   const save = change => remember({ ...Object.assign(progress, change) });
   const full = await checkRoom(ownPyramid(), { teams: plan.teams.length, competitions: lists.length }, true);
   if (full) return full;
-  const claimed = progress.hasFixtures ? null : await claim(plan, progress, save);
+  const divisionsIn = pyramid => keyed(plan, pyramid).divisions;
+  const claimed = progress.hasFixtures ? null : await claimLeague({ ...plan, divisionsIn }, progress, save);
   if (claimed && !claimed.ok) return claimed;
   const league = keyed(plan, progress.pyramid ?? '');
   const { season, divisions } = league;
@@ -144,23 +164,13 @@ export async function storeLeague(plan, lists, progress, remember) {
     if (!outcome.ok && i === 0 && !isResumed) save({ hasFixtures: false });
     return isResumed && outcome.body.code === 'already-exists' ? undefined : outcome;
   };
-  const audience = plan.isPublic ? 'EVERYBODY' : 'OWN_ACCOUNTS';
   const outcome = await inTurn([
     async () => (isResumed || isUpgrading ? undefined : storeDetails(league)),
     // Before the fixtures, so that a private league is never on show.
-    async () =>
-      isUpgrading && plan.isPublic
-        ? undefined
-        : command('PATCH', `${leagueOf(divisions[0])}rules`, {
-            disclosure: { audience },
-            mask: ['audience']
-          }),
+    async () => (isUpgrading && plan.isPublic ? undefined : storeAudience(divisions[0], plan.isPublic)),
     () => saveFirstChoices(league.choices),
     // Age groups cannot be stored during an upgrade, so the server would not know to hide the names.
-    async () =>
-      isUpgrading && plan.hasChildren
-        ? command('PATCH', `${leagueOf(divisions[0])}site`, { people: 'NO_NAMES' })
-        : undefined,
+    async () => (isUpgrading && plan.hasChildren ? hideNames(divisions[0]) : undefined),
     ...divisions.map((x, i) => () => storeList(x, i))
   ]);
   return outcome.ok ? { ok: true, body: { league: divisions[0].league, season, isUpgrading } } : outcome;

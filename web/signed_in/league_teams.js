@@ -2,7 +2,7 @@
 import { read } from '../components/data.js';
 import { leagueEntry } from '../shared/league_data.js';
 import { leagueOf, pyramidOf, readTeam } from './catalogue.js';
-import { cupsOf, divisionsOf, seasonPath, teamId } from './league_season.js';
+import { competitionsByTeam, cupsOf, divisionsOf, seasonPath, teamId } from './league_season.js';
 import { comparable } from './team_names.js';
 
 /** @import { DivisionView } from './league_season.js' */
@@ -54,6 +54,38 @@ function isOldRegistration(season, division, { team, name }) {
 }
 
 /**
+ * @param {Api.LeagueSeason} season
+ * @param {DivisionView} division
+ * @param {Api.TeamRef} ref
+ * @returns {LeagueTeam}
+ */
+function leagueTeam(season, division, { team, name }) {
+  const id = teamId(season.league.pyramid, division.where.league, team);
+  const rules = division.entry.list?.rules;
+  return {
+    id,
+    team,
+    name,
+    division,
+    club: season.clubs.find(x => x.teams.includes(id)),
+    ground: season.grounds.find(x => x.teams.includes(id)),
+    isListed: division.names.has(team) && !rules?.moved?.includes(team),
+    isWithdrawn: Boolean(rules?.withdrawn.some(x => x.team === team))
+  };
+}
+
+/**
+ * The teams of a league without divisions, each under the first cup or tournament that it entered.
+ * @param {Api.LeagueSeason} season
+ */
+export const cupTeamsOf = season =>
+  competitionsByTeam(season).flatMap(cup =>
+    cup.teams
+      .filter(x => cup.entry.list.cup.format.rounds.some(round => round.entrants.includes(x.team)))
+      .map(x => leagueTeam(season, cup, x))
+  );
+
+/**
  * The teams of a LeagueSeason. In the newest season they include those without matches.
  * @param {Api.LeagueSeason} season
  * @returns {LeagueTeam[]}
@@ -77,16 +109,7 @@ export function teamsOf(season) {
     const others = division.teams.filter(x => !current.has(idOf(division, x)) && !rules?.moved?.includes(x.team));
     return [...members, ...others]
       .filter(x => !rules?.mergers.some(y => y.duplicate === x.team))
-      .map(x => ({
-        id: idOf(division, x),
-        team: x.team,
-        name: x.name,
-        division,
-        club: season.clubs.find(y => y.teams.includes(idOf(division, x))),
-        ground: season.grounds.find(y => y.teams.includes(idOf(division, x))),
-        isListed: division.names.has(x.team) && !rules?.moved?.includes(x.team),
-        isWithdrawn: Boolean(rules?.withdrawn.some(y => y.team === x.team))
-      }))
+      .map(x => leagueTeam(season, division, x))
       .sort((x, y) => x.name.localeCompare(y.name));
   });
 }

@@ -242,6 +242,12 @@ export function TeamsPage({ where }) {
     texts.title,
     tabs(texts.title, Object.entries(texts.tabs).map(link)),
     instead(source, texts.theTeams) ??
-      el(Tab, { where, season: source.data, teams: (hasOnlyCups(source.data) ? cupTeamsOf : teamsOf)(source.data), tab, key: tab })
+      el(Tab, {
+        where,
+        season: source.data,
+        teams: (hasOnlyCups(source.data) ? cupTeamsOf : teamsOf)(source.data),
+        tab,
+        key: tab
+      })
   );
 }

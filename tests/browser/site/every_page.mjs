@@ -35,7 +35,7 @@ function addressesOf({ league }, lists) {
   if (!league)
     return {
       visitor: ['/', '/search', '/#/first', '/#/invitation/code', '/#/nowhere'],
-      operator: ['/', '/#/office/new', '/#/office/leagues', '/#/cluster/overview', '/#/account']
+      operator: ['/', '/#/office/new', '/#/office/tournament', '/#/office/leagues', '/#/cluster/overview', '/#/account']
     };
   const { pyramid, division, cup, season, team, player } = league;
   const inCompetition = (key, match) => name => {
@@ -43,6 +43,11 @@ function addressesOf({ league }, lists) {
     return ['/league', ...[key, season, name, ...(rest[name] ?? [])].map(encodeURIComponent)].join('/');
   };
   const [inDivision, inCup] = [inCompetition(division, league.match), inCompetition(cup, league.cupMatch)];
+  if (!division)
+    return {
+      visitor: ['/', ...['table', ...lists.cup].map(inCup)],
+      admin: ['/', ...['pitches', 'schedule', 'teams', 'cups', 'rollover'].map(inCup), `${inCup('cups')}/manage`]
+    };
   const special = {
     home: [`/league/${pyramid}`],
     team: [`/team/${pyramid}/${team}`],
@@ -74,6 +79,7 @@ function addressesOf({ league }, lists) {
       `/league/${pyramid}`,
       ...['', '/erase'].map(x => `${inDivision('people')}/everyone/${team}.1${x}`),
       inDivision('cups') + '/new',
+      inDivision('cups') + '/tournament',
       inCup('cups') + '/manage'
     ]
   };

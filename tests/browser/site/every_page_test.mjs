@@ -73,7 +73,7 @@ test('the pages of a full league', t => checkSite(t, 'full', 60, { 'en-GB': true
 
 test('the pages of an empty league', t => checkSite(t, 'empty', 55, { de: true }));
 
-test('the pages of a league with only a tournament', t => checkSite(t, 'tournament', 30, { de: true }));
+test('the pages of a league with only a tournament', t => checkSite(t, 'tournament', 20, { de: true }));
 
 test('the pages of a server without a league', t => checkSite(t, 'bare', 12, { 'en-GB': true }));
 

@@ -1,4 +1,4 @@
-// Three real servers on which to look at pages: with a full league, an empty one, and none.
+// Real servers on which to look at pages: with a full league, an empty one, only a tournament, and none.
 import { calendar, startServer, teamsOf, TownLeague, year } from '../../support/league/town_league.mjs';
 import { accounts, Demo } from '../../support/demo/demo.mjs';
 
@@ -6,8 +6,8 @@ import { accounts, Demo } from '../../support/demo/demo.mjs';
  * @typedef {object} Site
  * @property {string} base
  * @property {Record<string, {account: string, token: string}>} people By role.
- * @property {{pyramid: string, division: string, cup: string, season: string, team: string,
- *   player: string, match: number, cupMatch: number}} [league]
+ * @property {{pyramid: string, division?: string, cup: string, season: string, team: string,
+ *   player: string, match?: number, cupMatch: number}} [league]
  */
 
 /** @returns {Promise<Site>} The demo league, in the middle of its season. */
@@ -84,5 +84,28 @@ async function bare(atEnd) {
   return { base: front.base, people: { operator } };
 }
 
+/** @returns {Promise<Site>} A league that has no division, during its tournament. */
+async function tournament(atEnd) {
+  const { front, server } = await startServer('tournament-site');
+  atEnd(() => front.stop());
+  const town = new TownLeague(server, 'town');
+  const day = { date: calendar.start, time: '10:00', match_minutes: 12, pitches: ['Pitch 1', 'Pitch 2', 'Pitch 3'] };
+  await town.send('PATCH', '/v1/pyramids/town', { settings: { name: 'Summer Sixes' } });
+  await town.send('POST', `${town.at(101)}/cup`, {
+    league_name: 'Summer Sixes',
+    teams: teamsOf('ash bay cove dale elm fir glen'),
+    format: { draw: 'SEEDED_BRACKET', rounds: [{ groups: { count: 2, advance: 2, best_placed: 1 } }], tournament: day }
+  });
+  await town.send('POST', `${town.at(101)}/results`, { number: 1, score: { home: 2, away: 1 } });
+  const account = 'town/organiser';
+  const details = { account, name: 'Sam Organiser', role: 'LEAGUE_ADMINISTRATOR' };
+  await server.activate(account, await town.send('POST', '/v1/accounts', details));
+  return {
+    base: front.base,
+    people: { admin: { account, token: server.tokens[account] } },
+    league: { pyramid: 'town', cup: 'town.101', season: year, team: 'ash', player: 'Nobody', cupMatch: 1 }
+  };
+}
+
 /** Each gets a function with which to register its clean-up. */
-export const sampleSites = { full, empty, bare };
+export const sampleSites = { full, empty, bare, tournament };

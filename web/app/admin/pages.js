@@ -13,8 +13,11 @@ import { DeletionBanner } from '../../settings/league_deletion.js';
 import { LeaguesPage } from '../../quotas/leagues_page.js';
 import { MoneyPage } from '../../money/money_page.js';
 import { MorePage } from './more_page.js';
+import { needsDivision } from './needs_division.js';
+import { NewTournamentPage } from '../../cups/admin/tournament_start.js';
 import { NoticesPage } from '../../notices/admin/notice_board.js';
 import { PeoplePage } from '../../people/people_page.js';
+import { PitchPage } from '../../results/pitch_page.js';
 import { RemovedSeason } from '../../rollover/undo_page.js';
 import { RetentionBanner } from '../../people/retention.js';
 import { RolloverPage } from '../../rollover/rollover_page.js';
@@ -40,18 +43,19 @@ const pages = {
   schedule: ofAll(SchedulePage),
   teams: ofAll(TeamsPage),
   cups: ofAll(CupsPage),
+  pitches: PitchPage,
   entries: EntriesPage,
   people: PeoplePage,
   notices: NoticesPage,
   discipline: ofAll(DisciplinePage),
   money: MoneyPage,
-  settings: SettingsPage,
+  settings: needsDivision(SettingsPage, 'end'),
   history: HistoryPage,
   office: MorePage,
   calendar: CalendarPage,
-  rollover: RolloverPage,
+  rollover: needsDivision(RolloverPage),
   rules: RulesPage,
-  join: JoinPage,
+  join: needsDivision(JoinPage),
   site: SitePage
 };
 
@@ -68,7 +72,9 @@ const Banners = properties => [
 
 /** The pages that belong to no league. */
 const serverPage = where =>
-  where.page === 'leagues' ? el(SignedInPage, { where, page: LeaguesPage }) : el(SetupPage, {});
+  where.page === 'leagues'
+    ? el(SignedInPage, { where, page: LeaguesPage })
+    : el(where.page === 'tournament' ? NewTournamentPage : SetupPage, {});
 
 /** The page at an address, or why it cannot be shown. */
 export const AdminPage = ({ where }) =>

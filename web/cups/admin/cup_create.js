@@ -1,18 +1,16 @@
 // Create cup: a name and the teams are enough. Everything else has a default.
 import { pair, problem, textField } from '../../components/controls.js';
-import { read } from '../../components/data.js';
 import { Component, details, div, el, p, summary } from '../../components/elements.js';
 import { stageName } from '../../shared/cup_words.js';
 import { send } from '../../signed_in/outbox.js';
 import { today } from '../../signed_in/weeks.js';
-import { go, leaguePath } from '../../shared/route.js';
+import { go } from '../../shared/route.js';
 import { dayOfSeason } from '../../shared/words.js';
 import { cupPath, sizeOf, toCupAdmin } from './cup_data.js';
 import { kickOffOn, proposeDates } from './cup_dates.js';
-import { tournamentOf } from './cup_fields.js';
 import { furtherOptions } from './cup_options.js';
-import { cupKey, datesOfCup, formatOf, isSeeded, timeZoneOf, usualAnswers, withDates } from './cup_plan.js';
-import { chosenEntrants, cupTeamsField, leagueEntrants, teamRefs } from './cup_teams_field.js';
+import { cupKey, datesOfCup, formatOf, timeZoneOf, usualAnswers, withDates } from './cup_plan.js';
+import { chosenEntrants, cupTeamsField, inSeedingOrder, leagueEntrants, teamRefs } from './cup_teams_field.js';
 import { Form } from '../../signed_in/forms.js';
 import { competitionsOf, cupsOf } from '../../signed_in/league_season.js';
 import { choiceField, isForYoungChildren, saveFirstChoices, youngDefault } from '../../publishing/choice.js';
@@ -22,32 +20,8 @@ import { texts } from './texts/cups.js';
 
 /** @import { LeagueTeam } from '../../signed_in/league_teams.js' */
 /** @import { Answers } from './cup_plan.js' */
-/** @import { Entrant } from './cup_teams_field.js' */
 
 const words = texts.creation;
-
-/**
- * A team's position in its division's table; 0 while that is not known.
- * @param {Entrant} entrant
- */
-const positionOf = ({ member }) =>
-  (member &&
-    read(`${leaguePath(member.division.where)}table`).data?.rows.find(x => x.team === member.team)?.position) ??
-  0;
-
-/**
- * Teams by division and position, unless the secretary has put them in another order.
- * @param {Entrant[]} entrants
- */
-function inSeedingOrder(entrants, seeding) {
-  const groups = [...new Set(entrants.map(x => x.group))];
-  /** @param {Entrant} x */
-  const chosen = x => (seeding.includes(x.id) ? seeding.indexOf(x.id) : seeding.length);
-  return [...entrants].sort(
-    (x, y) =>
-      chosen(x) - chosen(y) || groups.indexOf(x.group) - groups.indexOf(y.group) || positionOf(x) - positionOf(y)
-  );
-}
 
 /**
  * Properties: `season`, the LeagueSeason; its `teams`, a list of LeagueTeam; its `calendar`.
@@ -71,16 +45,11 @@ export class CreateCupForm extends Component {
   /** @returns {import('./cup_plan.js').Answers} */
   get answers() {
     const ticked = this.listed.filter(x => !x.member?.isWithdrawn).map(x => x.id);
-    const tournament = { ...usualAnswers.tournament, date: this.proposal(ticked, 1)[0] };
-    const { edits } = this.state;
-    // A tournament has no time for a draw between its rounds.
-    const draw = edits.isTournament ? 'DRAWN_BRACKET' : usualAnswers.draw;
-    return { ...usualAnswers, ticked, tournament, draw, ...edits };
+    return { ...usualAnswers, ticked, ...this.state.edits };
   }
 
   entrants(answers) {
-    const chosen = chosenEntrants(this.listed, answers);
-    return isSeeded(answers.draw) ? inSeedingOrder(chosen, answers.seeding) : chosen;
+    return inSeedingOrder(chosenEntrants(this.listed, answers), answers);
   }
 
   /**
@@ -119,11 +88,9 @@ export class CreateCupForm extends Component {
     const entrants = this.entrants(answers);
     const format = formatOf(answers, entrants);
     const timeOn = date => answers.time ?? kickOffOn(calendar, date);
-    const schedule = answers.isTournament
-      ? { format: { ...format, tournament: tournamentOf(season, answers.tournament) } }
-      : cup
-        ? { format: withDates(/** @type {Api.CupFormat} */ (format), cup, this.dates(answers, cup), timeOn) }
-        : { format, start: today() };
+    const schedule = cup
+      ? { format: withDates(/** @type {Api.CupFormat} */ (format), cup, this.dates(answers, cup), timeOn) }
+      : { format, start: today() };
     const rules = { time_zone: timeZoneOf(season) };
     return {
       path: cupPath(where),
@@ -212,13 +179,12 @@ export class CreateCupForm extends Component {
   summary(answers, cup) {
     const [first] = cup.stages;
     const rounds = cup.stages.filter(x => x.section === 'MAIN_DRAW').length;
-    const dates = (answers.isTournament ? [answers.tournament.date] : this.dates(answers, cup)).filter(Boolean);
+    const dates = this.dates(answers, cup).filter(Boolean);
     const [from, to] = [...new Set([dates[0], dates.at(-1)])].filter(Boolean).map(dayOfSeason);
     return words.summary(cup.teams.length, rounds, from, to, stageName(first), sizeOf(cup, first));
   }
 
-  /** @param {this['props']} properties */
-  render({ season }) {
+  render() {
     const { answers, preview } = this;
     const change = fields => this.setState(x => ({ edits: { ...x.edits, ...fields } }));
     preview.follow(this.creation(answers));
@@ -242,8 +208,8 @@ export class CreateCupForm extends Component {
       }),
       cupTeamsField(this.listed, answers, change),
       published && choiceField({ name: 'published', value: published, change: x => change({ published: x }) }),
-      furtherOptions(season, answers, change, this.entrants(answers)),
-      cup && !answers.isTournament && datesOfCup(cup).length > 0 && this.dateFields(answers, change, cup),
+      furtherOptions(answers, change, this.entrants(answers)),
+      cup && datesOfCup(cup).length > 0 && this.dateFields(answers, change, cup),
       outcome?.ok === false
         ? problem(outcome.body.detail)
         : p({ class: 'summary-line', role: 'status' }, cup ? this.summary(answers, cup) : words.planning)

@@ -31,7 +31,7 @@ function drawList(entries, hasGroups) {
    * @param {number} i
    */
   const group = (sides, i) => [strong({}, groupName(i)), ': ', shared.listed(sides.map(sideName))];
-  return ol(
+  return (hasGroups ? ul : ol)(
     { class: hasGroups ? 'cup-draw plain' : 'cup-draw' },
     ...entries.map((x, i) => li({ key: i }, hasGroups ? group(x, i) : tie(x)))
   );

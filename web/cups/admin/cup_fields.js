@@ -1,6 +1,7 @@
 // Fields that creating a cup and changing one have in common.
 import { action, checkField, numberField, pair, selectField, textField } from '../../components/controls.js';
 import { div, fieldset, legend, li, ol, span } from '../../components/elements.js';
+import { publishedText } from '../../signed_in/setup_pieces.js';
 import { texts } from './texts/cups.js';
 import { venueFields, venueNow, venueValues } from '../../fixtures/venue_fields.js';
 
@@ -11,7 +12,7 @@ const mostPitches = 64;
 
 /**
  * The properties that tie a field to one of the values.
- * @param {Api.TieRules} values
+ * @param {Record<string, any>} values
  * @param {(...values: any[]) => any} change
  * @param {string} name
  * @param {string} label
@@ -115,12 +116,26 @@ export function tournamentFields(season, values, changed) {
   const words = texts.tournament;
   const change = x => changed({ ...values, ...x });
   const count = name => countField(values, change, name, words[name]);
+  /** @param {Venue} venue */
+  const chooseGround = venue => {
+    const pitches = season.grounds.find(x => x.ground_id === venue.choice)?.pitches.length;
+    change({ venue, pitches: String(pitches || values.pitches) });
+  };
   return [
     pair(
       textField({ ...bound(values, change, 'date', words.date), type: 'date', required: true }),
       textField({ ...bound(values, change, 'time', words.time), type: 'time', required: true })
     ),
-    groundFields(season, values.venue, venue => change({ venue }), words.noGround),
+    season.grounds.length > 0
+      ? groundFields(season, values.venue, chooseGround, words.noGround)
+      : textField({
+          label: words.ground,
+          name: 'ground-name',
+          maxlength: 100,
+          value: values.venue.name,
+          change: ground => change({ venue: venueNow(season, { ground, ground_id: '' }) }),
+          note: publishedText()
+        }),
     pair(
       textField({
         ...bound(values, change, 'pitches', words.pitches),

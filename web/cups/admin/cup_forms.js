@@ -4,6 +4,8 @@ import { Component, el, p } from '../../components/elements.js';
 import { phraseText } from '../../components/phrases.js';
 import { audienceNote } from '../../signed_in/audience.js';
 import { send } from '../../signed_in/outbox.js';
+import { teamName } from '../../shared/cup_words.js';
+import { competitionEntries } from '../../shared/league_data.js';
 import { go, leaguePath, toLeague } from '../../shared/route.js';
 import { cupPath } from './cup_data.js';
 import { tournamentFields, tournamentOf, tournamentValues } from './cup_fields.js';
@@ -141,7 +143,8 @@ export class WithdrawForm extends Component {
         save: () => this.save(),
         done: answer => done(words.saved(teams.find(x => x.team === team)?.name), answer),
         cancel: close,
-        submit: words.save
+        submit: team ? words.save(teamName(cup, team)) : words.open,
+        isDestructive: true
       },
       selectField({
         label: words.team,
@@ -164,6 +167,9 @@ export class WithdrawForm extends Component {
   }
 }
 
+/** @param {Api.Cup} cup */
+export const renameLabel = cup => (cup.format.tournament ? texts.renaming.tournament : texts.renaming.open);
+
 /** @param {CupFormContext} context */
 export function RenameForm({ where, cup, done, close }) {
   const draw = ({ name }, change) =>
@@ -179,10 +185,10 @@ export function RenameForm({ where, cup, done, close }) {
           }),
         done: answer => done(texts.renaming.saved, answer),
         cancel: close,
-        submit: texts.renaming.open
+        submit: renameLabel(cup)
       },
       textField({
-        label: texts.name,
+        label: cup.format.tournament ? texts.start.name : texts.name,
         name: 'name',
         required: true,
         pattern: '.*\\S.*',
@@ -200,6 +206,11 @@ export function RemoveForm({ where, season, cup, close }) {
   const words = texts.removal;
   const results = competitionAt(season, where)?.fixtures.filter(x => x.score).length ?? 0;
   const other = [...divisionsOf(season), ...cupsOf(season)].find(x => x.where.league !== where.league);
+  const next =
+    other?.where ??
+    competitionEntries(where)
+      .flatMap(x => x.seasons.map(key => ({ league: x.league, season: key })))
+      .findLast(x => x.league !== where.league || x.season !== where.season);
   const draw = ({ with_results }, change) =>
     el(
       Form,
@@ -209,11 +220,12 @@ export function RemoveForm({ where, season, cup, close }) {
             method: 'DELETE',
             path: seasonOfCup(where),
             body: { with_results },
-            label: words.open
+            label: words.open(cup.league_name)
           }),
-        done: () => go(other ? toLeague(other.where, 'cups') : '/'),
+        done: () => go(next ? toLeague(next, 'cups') : '#/office/new'),
         cancel: close,
-        submit: words.open
+        submit: words.open(cup.league_name),
+        isDestructive: true
       },
       p({}, words.help(cup.league_name)),
       results > 0 &&

@@ -1,7 +1,7 @@
 // The further options of a new cup. Each part takes the answers and a function that changes some.
 import { action, buttonRow, checkField, pair, selectField } from '../../components/controls.js';
 import { details, div, p, summary } from '../../components/elements.js';
-import { bound, countField, fieldGroup, orderField, tieRuleFields, tournamentFields } from './cup_fields.js';
+import { bound, countField, fieldGroup, orderField, tieRuleFields } from './cup_fields.js';
 import { clubsWithSeveral, isSeeded } from './cup_plan.js';
 import { grouped } from '../../fixtures/league_matches.js';
 import { numberOptions, removable, replaced, teamChooser, without } from '../../signed_in/setup_pieces.js';
@@ -105,12 +105,12 @@ function groupFields(answers, change) {
 }
 
 /**
- * @param {Api.LeagueSeason} season
  * @param {Answers} answers
  * @param {(fields: object) => void} change
  * @param {Entrant[]} entrants In the order of their seeding.
+ * @param {boolean} [hasTieRules] False for a tournament, whose ties are single matches.
  */
-export const furtherOptions = (season, answers, change, entrants) =>
+export const furtherOptions = (answers, change, entrants, hasTieRules = true) =>
   details(
     { class: 'cup-options' },
     summary({}, words.title),
@@ -121,12 +121,10 @@ export const furtherOptions = (season, answers, change, entrants) =>
         groupFields(answers, change),
         tick(answers, change, 'third_place'),
         !answers.every_place && tick(answers, change, 'plate'),
-        tick(answers, change, 'every_place'),
-        tick(answers, change, 'isTournament'),
-        answers.isTournament && tournamentFields(season, answers.tournament, tournament => change({ tournament }))
+        tick(answers, change, 'every_place')
       ),
       drawFields(answers, change, entrants),
-      !answers.isTournament &&
+      hasTieRules &&
         fieldGroup(
           texts.rules.title,
           tieRuleFields(/** @type {Api.TieRules} */ (answers.rules), rules => change({ rules })),

@@ -1,6 +1,6 @@
 // A cup's admin page: its rounds with their draws, and the actions for the whole cup.
-import { action, buttonRow, confirmation, row } from '../../components/controls.js';
-import { badge } from '../../components/pieces.js';
+import { action, buttonRow, confirmation, linkRow, row, rowList } from '../../components/controls.js';
+import { badge, card } from '../../components/pieces.js';
 import { a, Component, div, el, h2, li, p, section, span, ul } from '../../components/elements.js';
 import { placesName, sideName, stageName } from '../../shared/cup_words.js';
 import { roundOf } from '../tree.js';
@@ -10,7 +10,7 @@ import { toLeague } from '../../shared/route.js';
 import { versus } from '../../shared/words.js';
 import { dueDraw, matchesOfStage, roundLine } from './cup_data.js';
 import { DrawForm, earlyMeetings } from './cup_draw.js';
-import { RemoveForm, RenameForm, TeamsForm, TimetableForm, WithdrawForm } from './cup_forms.js';
+import { RemoveForm, RenameForm, renameLabel, TeamsForm, TimetableForm, WithdrawForm } from './cup_forms.js';
 import { CancelDrawForm, ClearOrderForm, levelTeams, OrderForm, RoundForm } from './cup_round_forms.js';
 import { outcomeOf, whenOf } from '../../fixtures/league_matches.js';
 import { cupsOf } from '../../signed_in/league_season.js';
@@ -25,6 +25,15 @@ const link = (words, href, kind = '') => a({ class: 'button small ' + kind, href
  * @param {Api.CupStage} stage
  */
 const hasResults = stage => matchesOfStage(stage).some(x => x.score && x.cause !== 'TEAM_WITHDREW');
+
+/** The pages that an organiser needs on the day of a tournament. */
+const dayCard = where =>
+  card(
+    texts.day.title,
+    rowList(['pitches', 'fixtures', 'screen', 'poster'], name =>
+      linkRow({ title: texts.day.pages[name], detail: texts.day.help[name], href: toLeague(where, name) })
+    )
+  );
 
 /**
  * Properties: `where`; `season`, the LeagueSeason; `cup`, the Cup.
@@ -115,12 +124,17 @@ export class CupPage extends Component {
           drawOpener(texts.draw.atRandom, { kind }),
           drawOpener(texts.draw.byHand, { isByHand: true, kind: kind === 'main' ? '' : kind })
         ],
-        next && link(texts.round.enterResults, toLeague(where, 'weekend', mondayOf(next)), 'main'),
+        next &&
+          link(
+            texts.round.enterResults,
+            cup.format.tournament ? toLeague(where, 'pitches') : toLeague(where, 'weekend', mondayOf(next)),
+            'main'
+          ),
         this.opener(texts.round.open, RoundForm, { title, stage }),
         roundOf(cup, stage).order.length > 0 && this.opener(texts.clearOrder.open, ClearOrderForm, { title, stage }),
         this.hasDraw(stage) &&
           !hasResults(stage) &&
-          this.opener(texts.cancelDraw.open, CancelDrawForm, { title, stage })
+          this.opener(texts.cancelDraw.open(title), CancelDrawForm, { stage, kind: 'small danger' })
       )
     );
   }
@@ -138,9 +152,9 @@ export class CupPage extends Component {
         hasUndrawnEntrants && this.opener(texts.teams.open, TeamsForm),
         cup.format.tournament && this.opener(texts.tournament.open, TimetableForm),
         cup.format.rounds.some(x => x.groups) && link(texts.groupRules, toLeague(where, 'rules')),
-        !cup.complete && this.opener(texts.withdrawal.open, WithdrawForm),
-        this.opener(texts.renaming.open, RenameForm),
-        this.opener(texts.removal.open, RemoveForm)
+        !cup.complete && this.opener(texts.withdrawal.open, WithdrawForm, { kind: 'small danger' }),
+        this.opener(renameLabel(cup), RenameForm),
+        this.opener(texts.removal.open(cup.league_name), RemoveForm, { kind: 'small danger' })
       )
     );
   }
@@ -167,6 +181,7 @@ export class CupPage extends Component {
       clashesWithRemedy(where, clashes),
       earlyMeetings(texts.draw.notApart, cup.not_kept_apart),
       winner && p({ class: 'summary-line setup-lead' }, texts.wonBy(winner.name)),
+      cup.format.tournament && dayCard(where),
       div(
         { class: 'toolbar' },
         link(texts.toBracket, toLeague(where, 'table')),

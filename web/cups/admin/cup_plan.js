@@ -2,10 +2,9 @@
 import { entriesOf } from '../../shared/league_data.js';
 import { grouped } from '../../fixtures/league_matches.js';
 import { comparable } from '../../signed_in/team_names.js';
-import { homeVenue } from '../../fixtures/venue_fields.js';
 
 /** Cups are numbered from here, so that new divisions find their own numbers free. */
-const firstCupNumber = 101;
+export const firstCupNumber = 101;
 
 export const isSeeded = draw => draw === 'SEEDED_BRACKET' || draw === 'RESEEDED';
 
@@ -28,16 +27,6 @@ export const usualAnswers = {
   keepsClubsApart: false,
   /** How many teams are left when those of one club may meet. */
   apartUntil: '2',
-  isTournament: false,
-  tournament: {
-    date: '',
-    time: '10:00',
-    match_minutes: '15',
-    changeover_minutes: '5',
-    rest_minutes: '15',
-    pitches: '2',
-    venue: homeVenue
-  },
   /** @type {Record<number, string>} The proposed dates that were changed, by their position. */
   dates: {},
   /** @type {string | null} Null for the calendar's usual kick-off. */
@@ -118,7 +107,7 @@ export function formatOf(answers, entrants) {
   return {
     draw: answers.draw,
     rounds: givenRounds(answers, entrants),
-    rules: tieRulesOf(answers.isTournament ? usualAnswers.rules : answers.rules),
+    rules: tieRulesOf(answers.rules),
     preliminary_round: answers.firstRound === 'preliminary',
     third_place: answers.third_place,
     plate: hasPlate,

@@ -225,27 +225,32 @@ export function OrderForm({ where, cup, stage, rows, done, close }) {
 }
 
 /** A form that has nothing to fill in. */
-const question = ({ done, close }, words, command) =>
+const question = ({ done, close }, words, command, button) =>
   el(
     Form,
     {
       save: () => send(command),
       done: answer => done(words.saved, answer),
       cancel: close,
-      submit: words.open
+      ...button
     },
     p({}, words.help)
   );
 
 export const ClearOrderForm = context =>
-  question(context, texts.clearOrder, roundUpdate(context.where, context.stage, { order: [] }, context.cup.revision));
+  question(context, texts.clearOrder, roundUpdate(context.where, context.stage, { order: [] }, context.cup.revision), {
+    submit: texts.clearOrder.open
+  });
 
-export const CancelDrawForm = context =>
-  question(context, texts.cancelDraw, {
+export function CancelDrawForm(context) {
+  const label = texts.cancelDraw.open(stageName(context.stage));
+  const command = {
     method: 'DELETE',
     path: `${cupPath(context.where)}/draws/${context.stage.stage}`,
     body: /** @satisfies {Api.Request<'DELETE', '/v1/leagues/{}/seasons/{}/cup/draws/{}'>} */ ({
       revision: context.cup.revision
     }),
-    label: texts.cancelDraw.open
-  });
+    label
+  };
+  return question(context, texts.cancelDraw, command, { submit: label, isDestructive: true });
+}

@@ -1,9 +1,12 @@
 // Chooses a cup's teams: the league's own, by division, and guests.
 import { areaField, checkField } from '../../components/controls.js';
+import { read } from '../../components/data.js';
 import { div, fieldset, legend } from '../../components/elements.js';
 import { grouped } from '../../fixtures/league_matches.js';
+import { leaguePath } from '../../shared/route.js';
 import { publishedName } from '../../signed_in/setup_pieces.js';
 import { comparable, uniqueKey } from '../../signed_in/team_names.js';
+import { isSeeded } from './cup_plan.js';
 import { texts as cupTexts } from './texts/cups.js';
 
 const words = cupTexts.teams;
@@ -50,15 +53,39 @@ export function chosenEntrants(listed, { ticked, guests }) {
   return chosen;
 }
 
+/**
+ * A team's position in its division's table; 0 while that is not known.
+ * @param {Entrant} entrant
+ */
+const positionOf = ({ member }) =>
+  (member &&
+    read(`${leaguePath(member.division.where)}table`).data?.rows.find(x => x.team === member.team)?.position) ??
+  0;
+
+/**
+ * For a seeded draw, teams by division and position, unless the secretary has put them in another order.
+ * @param {Entrant[]} entrants
+ */
+export function inSeedingOrder(entrants, { draw, seeding }) {
+  if (!isSeeded(draw)) return entrants;
+  const groups = [...new Set(entrants.map(x => x.group))];
+  /** @param {Entrant} x */
+  const chosen = x => (seeding.includes(x.id) ? seeding.indexOf(x.id) : seeding.length);
+  return [...entrants].sort(
+    (x, y) =>
+      chosen(x) - chosen(y) || groups.indexOf(x.group) - groups.indexOf(y.group) || positionOf(x) - positionOf(y)
+  );
+}
+
 /** @param {Entrant[]} entrants */
 export const teamRefs = entrants => entrants.map(({ id, name }) => ({ team: id, name }));
 
 /**
  * @param {Entrant[]} listed
- * @param {{ticked: string[], guests: string}} choice
+ * @param {string[]} ticked
  * @param {(fields: object) => void} change
  */
-export function cupTeamsField(listed, { ticked, guests }, change) {
+export function leagueTeamBoxes(listed, ticked, change) {
   const box = (name, label, entrants) => {
     const ids = entrants.map(x => x.id);
     return checkField({
@@ -74,8 +101,17 @@ export function cupTeamsField(listed, { ticked, guests }, change) {
       legend({}, box(`division-${i}`, name, entrants)),
       div({ class: 'cup-teams' }, ...entrants.map(x => box(`team-${x.id}`, x.name, [x])))
     );
+  return grouped(listed, x => x.group).map(division);
+}
+
+/**
+ * @param {Entrant[]} listed
+ * @param {{ticked: string[], guests: string}} choice
+ * @param {(fields: object) => void} change
+ */
+export function cupTeamsField(listed, { ticked, guests }, change) {
   return [
-    grouped(listed, x => x.group).map(division),
+    leagueTeamBoxes(listed, ticked, change),
     areaField({
       label: words.addGuests,
       name: 'guests',

@@ -1,4 +1,5 @@
-// Cups: the season's list at …/cups, Create cup at …/cups/new, and a cup's own page at …/cups/manage.
+// Cups: the season's list at …/cups, Create cup at …/cups/new, Start a tournament at
+// …/cups/tournament, and a cup's own page at …/cups/manage.
 import { buttonRow, linkRow, rowList } from '../../components/controls.js';
 import { div, el, p } from '../../components/elements.js';
 import { loadStyle } from '../../components/load_style.js';
@@ -9,6 +10,7 @@ import { toLeague } from '../../shared/route.js';
 import { CreateCupForm } from './cup_create.js';
 import { dueDraw, toCupAdmin } from './cup_data.js';
 import { CupPage } from './cup_page.js';
+import { TournamentForm } from './tournament_start.js';
 import { line } from '../../fixtures/league_matches.js';
 import { cupsOf, readLeagueSeason } from '../../signed_in/league_season.js';
 import { readCalendar, teamsOf } from '../../signed_in/league_teams.js';
@@ -44,7 +46,11 @@ function cupList(where, season) {
   return div(
     { class: 'card stack' },
     cups.length ? rowList(cups, row) : p({}, texts.none),
-    administers(where) && buttonRow(linkButton(texts.create, toLeague(where, 'cups', 'new'), 'main'))
+    administers(where) &&
+      buttonRow(
+        linkButton(texts.create, toLeague(where, 'cups', 'new'), 'main'),
+        linkButton(texts.start.title, toLeague(where, 'cups', 'tournament'), 'main')
+      )
   );
 }
 
@@ -61,6 +67,11 @@ export function CupsPage({ where }) {
   const season = source.data;
   const [part] = where.rest;
   if (part === 'new') return page(texts.create, instead(source, texts.theCups) ?? newCup(where, season));
+  if (part === 'tournament')
+    return page(
+      texts.start.title,
+      instead(source, texts.theCups) ?? div({ class: 'card' }, el(TournamentForm, { season, teams: teamsOf(season) }))
+    );
   if (part !== 'manage') return page(texts.title, instead(source, texts.theCups) ?? cupList(where, season));
   const cup = readCup(where);
   const missing = instead(cup, texts.theCups) ?? instead(source, texts.theCups);

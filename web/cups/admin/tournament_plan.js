@@ -1,0 +1,135 @@
+// From the answers on Start a tournament to a drawn cup, in a new league if there is none.
+import { isForYoungChildren, saveFirstChoices } from '../../publishing/choice.js';
+import { checkRoom } from '../../quotas/room.js';
+import { namesInList, readLines } from '../../setup/pasted_lines.js';
+import { isForChildren } from '../../setup/setup_plan.js';
+import { claimLeague, hideNames, ownPyramid, storeAudience, timeZone } from '../../setup/setup_store.js';
+import { divisionsOf } from '../../signed_in/league_season.js';
+import { send } from '../../signed_in/outbox.js';
+import { inTurn } from '../../signed_in/setup_pieces.js';
+import { ageGroupOf, comparable } from '../../signed_in/team_names.js';
+import { cupPath } from './cup_data.js';
+import { tournamentOf } from './cup_fields.js';
+import { cupKey, firstCupNumber, formatOf, timeZoneOf, usualAnswers } from './cup_plan.js';
+import { teamRefs } from './cup_teams_field.js';
+import { texts } from './texts/cups.js';
+
+/** @import { Entrant } from './cup_teams_field.js' */
+
+/**
+ * @typedef {object} TournamentPlan
+ * @property {Api.LeagueSeason} [season] Absent if the organiser has no league.
+ * @property {import('./cup_plan.js').Answers & {tournament: any, isPublic: boolean, drawsNow: boolean}} answers
+ * @property {Entrant[]} entrants
+ * @property {string} published What visitors see.
+ */
+
+/** As on the server. */
+const mostTeams = 256;
+
+/** A preview needs a league's key, even before the organiser has a league. */
+const previewLeague = 'tournament-preview';
+
+/** Stands in for the season of a league that does not exist yet. */
+export const withoutGrounds = /** @type {Api.LeagueSeason} */ (/** @type {unknown} */ ({ grounds: [] }));
+
+/**
+ * The names in a pasted list, without numbering or bullets, and what has to be corrected in it.
+ * @param {string} text
+ */
+export function pastedNames(text) {
+  const words = texts.start;
+  if (text.split('\n').filter(x => x.trim()).length > mostTeams) return { names: [], wrong: words.tooMany(mostTeams) };
+  // "U10 Red" looks like a division's heading, but here it is a team.
+  const names = readLines(text, {}).flatMap(x => (x.kind === 'list' ? namesInList(x.text) : [x.text]));
+  const ids = names.map(comparable);
+  const twice = names.find((_, i) => ids.indexOf(ids[i]) !== i);
+  const heading = names.find((_, i) => /^(?:group|pool|gruppe) \w$/u.test(ids[i]));
+  return { names, wrong: heading ? words.isHeading(heading) : twice ? words.twice(twice) : '' };
+}
+
+/**
+ * Groups of three to six teams, whose top two fill a bracket without byes.
+ * @param {number} teams
+ */
+export const usualGroups = teams => ({
+  ...usualAnswers.groups,
+  count: String(2 ** Math.max(0, Math.floor(Math.log2(teams / 3))))
+});
+
+/**
+ * Where a tournament is stored. Without divisions, each calendar year is a season.
+ * @param {Omit<TournamentPlan, 'published'>} plan
+ * @param {string} [pyramid] The key of the new league, if the plan has no season.
+ */
+export function placeOf({ season, answers }, pyramid) {
+  const year = answers.tournament.date.slice(0, 4);
+  if (!season) return { league: `${pyramid}.${firstCupNumber}`, season: year };
+  const key = divisionsOf(season).length === 0 && /^\d{4}$/u.test(season.season) ? year : season.season;
+  return { league: cupKey({ ...season, season: key }, answers.name), season: key };
+}
+
+/** @param {TournamentPlan} plan */
+const creation = ({ season, answers, entrants }) =>
+  /** @satisfies {Api.Request<'POST', '/v1/leagues/{}/seasons/{}/cup'>} */ ({
+    league_name: answers.name.trim(),
+    teams: teamRefs(entrants),
+    rules: { time_zone: season ? timeZoneOf(season) : timeZone() },
+    format: { ...formatOf(answers, entrants), tournament: tournamentOf(season ?? withoutGrounds, answers.tournament) }
+  });
+
+/**
+ * The question for a Preview. Guests are only numbered in it, so typing a name does not repeat it.
+ * @param {TournamentPlan} plan
+ */
+export function previewOf(plan) {
+  const ids = new Map(plan.entrants.map((x, i) => [x.id, x.member ? x.id : `entrant-${i}`]));
+  /** @param {string} id */
+  const idOf = id => ids.get(id) ?? id;
+  const entrants = plan.entrants.map(x => (x.member ? x : { ...x, id: idOf(x.id), name: idOf(x.id) }));
+  const late = plan.answers.late.map(x => ({ ...x, teams: x.teams.map(idOf) }));
+  const tournament = { ...plan.answers.tournament, venue: { choice: '' } };
+  const unnamed = { ...plan, entrants, answers: { ...plan.answers, name: texts.start.title, late, tournament } };
+  const path = cupPath(placeOf(unnamed, ownPyramid() || previewLeague));
+  return { path, body: { ...creation(unnamed), preview: true } };
+}
+
+/** @param {Pick<TournamentPlan, 'answers' | 'entrants'>} plan */
+export const isYoung = ({ answers, entrants }) =>
+  isForYoungChildren(answers) || entrants.some(x => isForYoungChildren(x.member?.division.entry.division ?? x));
+
+/**
+ * A league without divisions, named after the tournament.
+ * @param {TournamentPlan} plan
+ * @param {import('../../setup/setup_store.js').Progress} progress
+ */
+function storeLeague({ answers, entrants }, progress) {
+  const league = { name: answers.name.trim(), teams: entrants, divisionsIn: () => [] };
+  const where = () => ({ league: progress.pyramid ?? '' });
+  return inTurn([
+    () => checkRoom(ownPyramid(), { teams: entrants.length, competitions: 1 }, true),
+    () => claimLeague(league, progress, change => Object.assign(progress, change)),
+    () => storeAudience(where(), answers.isPublic),
+    // There is no division whose age group would make the server hide children's names.
+    async () => ([answers, ...entrants].some(x => isForChildren(ageGroupOf(x.name))) ? hideNames(where()) : undefined)
+  ]);
+}
+
+/**
+ * Who may see the tournament is stored before it exists. A refused attempt can be repeated.
+ * @param {TournamentPlan} plan
+ * @param {import('../../setup/setup_store.js').Progress} progress
+ */
+export async function storeTournament(plan, progress) {
+  const stored = plan.season ? null : await storeLeague(plan, progress);
+  if (stored && !stored.ok) return stored;
+  const where = placeOf(plan, progress.pyramid);
+  const label = plan.answers.name;
+  const chosen = await saveFirstChoices([{ league: where.league, published: plan.published }]);
+  if (!chosen.ok) return chosen;
+  const created = await send({ method: 'POST', path: cupPath(where), body: creation(plan), label });
+  // If the draw fails, the tournament's page offers it again.
+  if (created.ok && plan.answers.drawsNow && created.body.stages[0].ready_to_draw)
+    await send({ method: 'POST', path: `${cupPath(where)}/draws`, body: { stage: 1 }, label });
+  return created;
+}
