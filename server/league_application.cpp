@@ -10,9 +10,11 @@
 #include "actors/league/league_deletion/league_deletion.hpp"
 #include "actors/league/league_hosting/league_hosting.hpp"
 #include "actors/league/line_ups/line_ups.hpp"
+#include "actors/league/live_scores/live_scores.hpp"
 #include "actors/league/mail_manager/mail_manager.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
 #include "actors/league/people/people.hpp"
+#include "actors/league/push/push_queue.hpp"
 #include "actors/league/pyramid/pyramid.hpp"
 #include "actors/league/referee_manager/referee_manager.hpp"
 #include "actors/league/retention/retention.hpp"
@@ -62,7 +64,9 @@ application league_application() {
   app.entity<actors::league_accounts>();
   app.entity<actors::match_desk>();
   app.entity<actors::line_ups>();
+  app.entity<actors::live_scores>();
   app.entity<actors::mail_manager>();
+  app.entity<actors::push_queue>();
   app.entity<actors::site>();
   app.entity<actors::club_manager>();
   app.entity<actors::treasury>();

@@ -15,6 +15,7 @@ inline constexpr auto record_topics = std::to_array<export_label>({
   {"NamedPlayer Registration PlayerApprove PlayerAge",
    field_name{"person.topic-registration", "Registration and age checks"}},
   {"LinedPlayer Appearances CupTiedPlayer", field_name{"person.topic-line-up", "Line-ups"}},
+  {"LivePlayer", field_name{"person.topic-live", "Live scores"}},
   {"Goal TopScorer", field_name{"person.topic-goal", "Goals"}},
   {"Card PlayerSuspend Suspension", field_name{"person.topic-discipline", "Cards and suspensions"}},
   {"InfoPlayerTransferredIn InfoPlayerTransferredOut PlayerMove PrivacyHandOver TransferOut "
@@ -25,19 +26,21 @@ inline constexpr auto record_topics = std::to_array<export_label>({
    field_name{"person.topic-merge", "Compared or merged with another record"}},
   {"Appointment Availability AvailabilitySet DeskMatch RefereeAnswer RefereeAppoint",
    field_name{"person.topic-refereeing", "Refereeing"}},
-  {"MatchReport Reported ReportedScorers", field_name{"person.topic-report", "Match reports"}},
+  {"LiveRecord LiveRemove MatchReport Reported ReportedScorers",
+   field_name{"person.topic-report", "Match reports"}},
   {"Applicant Club ClubUpdate InfoClubTeams",
    field_name{"person.topic-club", "Work as a club official"}},
   {"AccountActivate AccountCreate AccountDelete AccountDetails AccountInvite "
    "AccountAddFactor AccountRemoveFactor AccountResetFactor "
    "AccountLosePassword AccountRights AccountSetMail AccountSetPassword AccountUnlock "
    "AccountUpdate EmailIndexEvent EmailIndexLink InfoAccountDeleted OperatorAppointed "
-   "AccountSignUp SignUp SignUpConfirm",
+   "PhoneShare SharedPhone AccountSignUp SignUp SignUpConfirm",
    field_name{"person.topic-account", "Account"}},
   {"Grant LateAnswer Origin TokenIssue TokenRevoke",
    field_name{"person.topic-sign-in", "Sign-ins"}},
   {"MailItem MailLetter MailManagerEvent MailSubscribe MailWrite Subscriber",
    field_name{"person.topic-email", "Emails to or about this person"}},
+  {"PushFollow", field_name{"person.topic-alerts", "Match alerts"}},
   {"RetainedPerson Retention RetentionEvent RetentionExtend RetentionRelease",
    field_name{"person.topic-retention", "How long the data is kept"}},
   {"Erasure ErasureSubject LeagueDeletion Rename Subscription WebhookEvent WebhookPaused",
@@ -46,7 +49,8 @@ inline constexpr auto record_topics = std::to_array<export_label>({
 
 /// What an account has worked on. Each key has kinds of entity, separated by spaces.
 inline constexpr auto action_areas = std::to_array<export_label>({
-  {"calendar fixture-manager ground-manager line-ups match-desk referee-manager stats-manager",
+  {"calendar fixture-manager ground-manager line-ups live-scores match-desk referee-manager "
+   "stats-manager",
    field_name{"person.area-matches", "Matches and results"}},
   {"club-manager entries entry people sponsor-manager team team-manager transfer transfer-manager "
    "treasury",
@@ -121,6 +125,7 @@ inline constexpr auto record_fields = std::to_array<record_field>({
   {"approved", field_style::answer, field_name{"person.field-approved", "Approved"}},
   {"accepts", field_style::answer, value_accepted_words},
   {"substitute", field_style::mark, value_substitute_words},
+  {"captain", field_style::mark, field_name{"person.field-captain", "Captain"}},
   {"barred", field_style::text, field_name{"person.field-barred", "Ineligible"}},
   {"minute", field_style::text, column_minute_words},
   {"penalty", field_style::mark, value_penalty_words},
@@ -143,6 +148,7 @@ inline constexpr auto record_fields = std::to_array<record_field>({
   {"active", field_style::mark, value_active_words},
   {"mail", field_style::text, column_email_words},
   {"contact", field_style::text, column_contact_words},
+  {"phone", field_style::text, field_name{"person.field-phone", "Shared telephone number"}},
   {"language", field_style::choice, field_name{"person.field-language", "Language"}},
   {"Origin.from", field_style::origin, ip_address_words},
   {"issued_ms", field_style::time, field_name{"person.field-issued-ms", "Signed in"}},
@@ -171,6 +177,8 @@ inline constexpr std::string_view unshown_fields
     "queue_ms referee removed replacement Reported.away request requested_by revision "
     "searches_accounts squad_min stage Subscription.position tenant time_zone without_duties "
     "to_account to_administrators to_clubs token transfer unlinked unlisted webhook "
-    "WebhookPaused.feed WebhookPaused.pause attempt only_if_unused";
+    "PushFollow.follow sealed_link signed_in_ms "
+    "chat WebhookPaused.feed WebhookPaused.pause attempt only_if_unused "
+    "LiveRecord.merge LiveRecord.seen LiveRemove.entry";
 
 } // namespace touchline::people

@@ -10,6 +10,7 @@
 #include "server/routes/entries/entry_routes.hpp"
 #include "server/routes/league_field_texts.hpp"
 #include "server/routes/league_hooks.hpp"
+#include "server/routes/push/push_routes.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/settings/league_settings.hpp"
 
@@ -104,7 +105,9 @@ void add_routes(application& app) {
   front::add_person_queries(app);
   front::add_duplicate_queries(app);
   front::add_own_account_queries(app);
+  front::add_contact_query(app);
   front::add_entry_queries(app);
+  front::add_push_query(app);
   front::add_search_query(app);
   front::add_usage_queries(app);
   front::add_money_queries(app);

@@ -51,6 +51,9 @@ void add_team_link_routes(route_list& routes, league_services& services);
 /// The signed-in account's rights, matches and links.
 void add_own_account_queries(application& app);
 
+/// The telephone numbers of a match's officials.
+void add_contact_query(application& app);
+
 /// Downloading and loading all data of a league.
 void add_league_data_routes(route_list& routes, league_services& services);
 

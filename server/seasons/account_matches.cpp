@@ -67,8 +67,7 @@ std::set<std::string> refereed_teams(const AccountMatches::Competition& x,
                                      const std::string& since) {
   std::set<std::string> teams;
   for (const auto& match : x.list().fixtures())
-    if (is_refereed(x, match.number()) && !is_struck(x.list().rules(), match)
-        && (match.has_score() ? match.date() >= since : is_open(match) && !x.list().complete()))
+    if (is_refereed(x, match.number()) && is_open_or_recent(x.list(), match, since))
       teams.insert({match.home(), match.away()});
   return teams;
 }
@@ -273,6 +272,11 @@ private:
 };
 
 } // namespace
+
+bool is_open_or_recent(const FixtureList& list, const Fixture& match, const std::string& since) {
+  return !is_struck(list.rules(), match)
+         && (match.has_score() ? match.date() >= since : is_open(match) && !list.complete());
+}
 
 tl::expected<AccountMatches, refusal> read_account_matches(league_access& access,
                                                            view_reader& views, const Grant& who,

@@ -28,4 +28,7 @@ tl::expected<AccountMatches, refusal> read_account_matches(league_access& access
                                                            const publication_lookup& published,
                                                            int64_t now_ms);
 
+/// Whether a match is still to be played, or was played on or after the date `since`.
+bool is_open_or_recent(const FixtureList& list, const Fixture& match, const std::string& since);
+
 } // namespace touchline::nodes

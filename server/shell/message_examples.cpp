@@ -115,6 +115,10 @@ std::string_view example_of(std::string_view message) {
     example{"lineup.get", "league=sunday season=2026-27"},
     example{"lineup.report", "league=sunday season=2026-27 team=ash number=3 "
                              "players='[{\"player\":\"ash.9\",\"name\":\"Nell New\"}]'"},
+    example{"live.list", "league=sunday season=2026-27"},
+    example{"live.record", "league=sunday season=2026-27 number=3 team=ash entry.id=1 "
+                           "entry.kind=GOAL entry.team=ash entry.minute=12"},
+    example{"live.remove", "league=sunday season=2026-27 number=3 team=ash entry=1"},
     example{"mail.get", "pyramid=sunday"},
     example{"mail.remind", "league=sunday season=2026-27 number=3 teams=ash"},
     example{"mail.repeat", "pyramid=sunday letter=17"},
@@ -133,6 +137,8 @@ std::string_view example_of(std::string_view message) {
     example{"person.rules", "league=sunday"},
     example{"person.show", "league=sunday person=1"},
     example{"person.split", "pyramid=sunday ids=sunday/nell"},
+    example{"phone.get", "account=sunday/ann"},
+    example{"phone.share", "account=sunday/ann phone=07700900123"},
     example{"player.add", "league=sunday team=ash player.name=\"Nell New\" player.shirt_number=9"},
     example{"player.approve", "league=sunday season=2026-27 team=ash approved=true"},
     example{"player.delete", "league=sunday team=ash shirt_number=9"},

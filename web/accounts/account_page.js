@@ -51,6 +51,7 @@ export function AccountPage({ entered }) {
       ),
     office && el(office.SecondFactorCard, { key: 'factor of ' + now.account, account: now.account }),
     office && el(office.MailForm, { key: 'mail of ' + now.account, account: now.account }),
+    office && el(office.SharedPhone, { key: 'phone of ' + now.account, account: now.account }),
     office && el(office.OwnAccountDeletion, {}),
     el(InstallHint, {})
   );

@@ -2,11 +2,11 @@
 import { action, pair, row, rowList, selectField, textField } from '../components/controls.js';
 import { div, p } from '../components/elements.js';
 import { audienceNote } from '../signed_in/audience.js';
-import { longestName, playerNamed } from './players.js';
+import { longestName, playerNamed, withMinute } from './players.js';
 import { removeButton } from './remove_button.js';
 import { texts } from './texts/club.js';
 
-const kinds = ['YELLOW', 'SECOND_YELLOW', 'RED'];
+export const cardKinds = ['YELLOW', 'SECOND_YELLOW', 'RED'];
 
 /** The choice for a typed name. No player's key or name begins with a line break. */
 const someoneElse = '\nother';
@@ -16,7 +16,7 @@ const someoneElse = '\nother';
  * @typedef {{cards: DraftedCard[], side: number, player: string, name: string, kind: string}} CardsDraft
  */
 
-/** @typedef {Pick<Api.Card, 'team' | 'player' | 'name'> & {kind: string}} DraftedCard */
+/** @typedef {Pick<Api.Card, 'team' | 'player' | 'name'> & {kind: string, minute?: number}} DraftedCard */
 
 /** @typedef {{team: string, name: string, players: import('./players.js').Players}} BookedTeam */
 
@@ -24,7 +24,7 @@ const someoneElse = '\nother';
  * @param {DraftedCard[]} cards
  * @returns {CardsDraft}
  */
-export const cardsDraft = (cards, side = 0) => ({ cards, side, player: '', name: '', kind: kinds[0] });
+export const cardsDraft = (cards, side = 0) => ({ cards, side, player: '', name: '', kind: cardKinds[0] });
 
 /** @param {Api.LinedPlayer | Api.Player} x */
 const idOf = x => x.player || x.name;
@@ -73,7 +73,10 @@ export function cardFields(teams, draft, change) {
   });
   const cardRow = x =>
     row(
-      { title: x.name, detail: `${words.kinds[x.kind]} · ${teams.find(y => y.team === x.team)?.name ?? ''}` },
+      {
+        title: withMinute(x.name, x),
+        detail: `${words.kinds[x.kind]} · ${teams.find(y => y.team === x.team)?.name ?? ''}`
+      },
       removeButton(words.remove(x.name), () => change({ ...draft, cards: cards.filter(y => y !== x) }))
     );
   const playerOptions = [
@@ -94,10 +97,10 @@ export function cardFields(teams, draft, change) {
             change: side => change({ ...draft, side: Number(side), player: '' })
           })
         ),
-      selectField(field('kind', { options: kinds.map(x => [x, words.kinds[x]]) }))
+      selectField(field('kind', { options: cardKinds.map(x => [x, words.kinds[x]]) }))
     ),
     // A card without its player must not be dropped silently.
-    selectField(field('player', { options: playerOptions, required: draft.kind !== kinds[0] })),
+    selectField(field('player', { options: playerOptions, required: draft.kind !== cardKinds[0] })),
     draft.player === someoneElse &&
       textField(
         field('name', {

@@ -9,6 +9,7 @@ import { latest, refusal } from '../signed_in/outbox.js';
 import { mayDiscard } from '../signed_in/unsaved.js';
 import { toLeague } from '../shared/route.js';
 import { isComing, requestsOf } from './due.js';
+import { MatchDay } from './match_day.js';
 import { groundLine, matchLine } from './match_heading.js';
 import { aboutOwnRequest, RequestForm } from './request_form.js';
 import { texts } from './texts/club.js';
@@ -57,6 +58,7 @@ export class ComingMatches extends Component {
         team ? this.rearrangeButton(item, names.get(other)) : badge(texts.coming.refereeing)
       ),
       groundLine(item),
+      el(MatchDay, { item }),
       team && problem(refusal(aboutOwnRequest(item))?.sentence),
       this.state.moving === key && el(RequestForm, { item, close: () => this.setState({ moving: '' }) })
     );

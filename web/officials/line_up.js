@@ -1,6 +1,6 @@
 // A club's line-up, chosen from its squad, with the reasons why players are not eligible.
 import { action, buttonRow, checkField, problem } from '../components/controls.js';
-import { Component, div, h2, p, section, span } from '../components/elements.js';
+import { Component, div, h2, option, p, section, select, span } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { badge, linkButton } from '../components/pieces.js';
 import { activeSquadOf, readTeam } from '../signed_in/catalogue.js';
@@ -14,6 +14,7 @@ import { aboutLineUp, lineUpOf, suspensionsIn } from './due.js';
 import { matchLine } from './match_heading.js';
 import { isSamePlayer } from './players.js';
 import { texts } from './texts/club.js';
+import { texts as matchDay } from './texts/match_day.js';
 
 /** @typedef {import('./own_matches.js').TeamMatch} TeamMatch */
 
@@ -38,6 +39,24 @@ function objectionTo(item, player) {
     : ageProblem(desk, player.player) || flagged;
 }
 
+const roles = ['starter', 'captain', 'substitute'];
+
+/** @param {Api.LinedPlayer} player */
+const roleOf = player => roles.find(x => player[x]) ?? 'starter';
+
+/**
+ * The chosen players' roles after one has changed. A new captain replaces the old one.
+ * @param {Map<string, string>} chosen
+ * @param {string} player
+ * @param {string} role Empty to leave the player out.
+ */
+function withRole(chosen, player, role) {
+  const changed = new Map([...chosen].map(([key, x]) => [key, x === 'captain' && x === role ? 'starter' : x]));
+  if (role) changed.set(player, role);
+  else changed.delete(player);
+  return changed;
+}
+
 /**
  * Properties: `item`, a TeamMatch; and `isFolded`, to show the squad only after a tap.
  * @extends {Component<{item: TeamMatch, isFolded?: boolean}>}
@@ -45,15 +64,24 @@ function objectionTo(item, player) {
 export class LineUpCard extends Component {
   constructor(properties) {
     super(properties);
-    /** @type {{chosen: Set<string> | null, isOpen: boolean}} */
+    /** @type {{chosen: Map<string, string> | null, isOpen: boolean}} */
     this.state = { chosen: null, isOpen: !properties.isFolded };
   }
 
-  /** @param {Api.Player[]} chosen */
-  save(chosen) {
+  /**
+   * @param {Api.Player[]} squad
+   * @param {Map<string, string>} chosen
+   */
+  save(squad, chosen) {
     const { item, isFolded } = this.props;
     const { where, team, match, names } = item;
-    const players = chosen.map(({ player, name, shirt_number }) => ({ player, name, shirt_number }));
+    const players = squad.map(({ player, name, shirt_number }) => ({
+      player,
+      name,
+      shirt_number,
+      substitute: chosen.get(player) === 'substitute',
+      ...(chosen.get(player) === 'captain' && { captain: true })
+    }));
     const label = texts.lineUp.of(pairOf(names, match));
     const body = { team, number: match.number, players };
     send({
@@ -80,23 +108,33 @@ export class LineUpCard extends Component {
         ]
       );
     const refused = refusal(aboutLineUp(item));
-    const chosen = this.state.chosen ?? new Set((refused?.shown ?? lineUpOf(item)).map(x => x.player));
+    const chosen = this.state.chosen ?? new Map((refused?.shown ?? lineUpOf(item)).map(x => [x.player, roleOf(x)]));
     /** @param {Api.Player} x */
     const box = x => {
       const objection = objectionTo(item, x);
-      const others = [...chosen].filter(key => key !== x.player);
-      return checkField({
+      const choose = role => this.setState({ chosen: withRole(chosen, x.player, role) });
+      const tick = checkField({
         label: span({}, `${x.shirt_number || '–'} ${x.name}`, objection && badge(objection, 'bad')),
         name: 'player-' + x.player,
         value: chosen.has(x.player),
-        change: isOn => this.setState({ chosen: new Set(isOn ? [...others, x.player] : others) })
+        change: isOn => choose(isOn ? 'starter' : '')
       });
+      const role = select(
+        {
+          'aria-label': matchDay.sheets.roleOf(x.name),
+          value: chosen.get(x.player),
+          onChange: event => choose(event.currentTarget.value)
+        },
+        ...roles.map(value => option({ value }, matchDay.sheets.roles[value]))
+      );
+      return div({ key: x.player }, tick, chosen.has(x.player) && role);
     };
     const players = squad.filter(x => chosen.has(x.player));
     return [
       div({ class: 'line-up' }, ...squad.map(box)),
+      !item.match.score && p({ class: 'quiet' }, matchDay.sheets.help),
       p({ role: 'status' }, !this.state.chosen && !refused && lineUpOf(item).length > 0 && texts.lineUp.saved),
-      buttonRow(action(texts.lineUp.save(players.length), () => this.save(players), 'main'))
+      buttonRow(action(texts.lineUp.save(players.length), () => this.save(players, chosen), 'main'))
     ];
   }
 

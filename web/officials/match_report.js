@@ -2,16 +2,16 @@
 import { action, areaField } from '../components/controls.js';
 import { button, fieldset, form, legend } from '../components/elements.js';
 import { audienceNote } from '../signed_in/audience.js';
-import { squadOf } from '../signed_in/catalogue.js';
 import { pairOf } from '../signed_in/matches.js';
 import { latest, refusal, send } from '../signed_in/outbox.js';
 import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
 import { leaguePath } from '../shared/route.js';
 import { cardFields, cardsDraft, draftedCards } from './cards.js';
 import { awaitsLeague } from './due.js';
+import { liveReport } from './live_log.js';
 import { Movable } from './movable.js';
 import { aboutMatchReport } from './own_matches.js';
-import { playersFrom } from './players.js';
+import { refereedPlayers } from './players.js';
 import { draftedGoals, goalsToName, scorerFields, scorersDraft } from './scorers.js';
 import { texts } from './texts/club.js';
 
@@ -34,6 +34,19 @@ export const reportSoFar = item =>
     text: '',
     ...item.sheet
   };
+
+/**
+ * A referee's first report starts from their live entries. If the clubs' result came first, its
+ * scorers stay.
+ * @param {RefereedMatch} item
+ */
+function firstDraft(item) {
+  const report = reportSoFar(item);
+  const live = !item.sent && (!item.sheet || item.sheet.from_clubs) && liveReport(item);
+  if (!live) return report;
+  const goals = item.match.score ? report.goals : live.goals;
+  return { ...report, goals, cards: live.cards.length > 0 ? live.cards : report.cards };
+}
 
 /**
  * @param {{where: any, match: Api.Fixture, names: Map<string, string>}} item
@@ -73,7 +86,7 @@ export class ReportForm extends Movable {
   constructor(properties) {
     const { match, score } = properties;
     // What the server refused can be corrected and sent again.
-    const { goals, cards, text } = refusal(aboutMatchReport(properties))?.shown ?? reportSoFar(properties);
+    const { goals, cards, text } = refusal(aboutMatchReport(properties))?.shown ?? firstDraft(properties);
     super(properties, `report-form ${aboutMatchReport(properties)}`, {
       teamsWithScorers: goals.map(x => x.team),
       scorers: [match.home, match.away].map(team => scorersDraft(goals, team)),
@@ -85,21 +98,13 @@ export class ReportForm extends Movable {
   }
 
   teams() {
-    const { where, match, names, account, score = match.score, lineUps = [], squads = [] } = this.props;
-    return [match.home, match.away].map(team => {
-      const lineUp = lineUps.find(x => x.number === match.number && x.team === team)?.players ?? [];
-      // Only the referee's own copy of a squad has the players who are hidden from others.
-      const squad = squads.find(x => x.team === team)?.players;
-      return {
-        team,
-        name: names.get(team) ?? team,
-        scored: account ? goalsToName(match, score, team) : 0,
-        players: playersFrom(
-          lineUp,
-          squad ? [...squad].sort((x, y) => x.shirt_number - y.shirt_number) : squadOf(where, team)
-        )
-      };
-    });
+    const { match, names, account, score = match.score } = this.props;
+    return [match.home, match.away].map(team => ({
+      team,
+      name: names.get(team) ?? team,
+      scored: account ? goalsToName(match, score, team) : 0,
+      players: refereedPlayers(this.props, team)
+    }));
   }
 
   /** The scorers of a recorded result are replaced only for a team whose list was changed. */

@@ -46,6 +46,8 @@ import { pyramidOf } from '../shared/route.js';
  *   sent?: any}} RefereedMatch
  */
 
+/** @typedef {TeamMatch | RefereedMatch} OwnMatch */
+
 /**
  * @param {Api.AccountMatches_Competition} competition
  * @returns {Competition}

@@ -1,5 +1,6 @@
 // The players who can be chosen as scorers or given a card.
 import { isRemovedName } from '../shared/removed_player.js';
+import { squadOf } from '../signed_in/catalogue.js';
 
 /**
  * @typedef {object} Players
@@ -23,6 +24,25 @@ export function playersFrom(lineUp, squad) {
   const others = squad.filter(x => !isRemovedName(x.name) && !listed.some(y => isSamePlayer(x, y)));
   return listed.length > 0 ? { listed, others } : { listed: others, others: [] };
 }
+
+/**
+ * A team's players as the referee or the league sees them.
+ * @param {{where: any, match: Api.Fixture, lineUps?: Api.LineUp[], squads?: Api.AccountMatches_Squad[]}} item
+ * @param {string} team
+ */
+export function refereedPlayers({ where, match, lineUps = [], squads = [] }, team) {
+  const lineUp = lineUps.find(x => x.number === match.number && x.team === team)?.players ?? [];
+  // Only the referee's own copy of a squad has the players who are hidden from others.
+  const squad = squads.find(x => x.team === team)?.players;
+  return playersFrom(lineUp, squad ? [...squad].sort((x, y) => x.shirt_number - y.shirt_number) : squadOf(where, team));
+}
+
+/**
+ * "12′ Ada".
+ * @param {string} words
+ * @param {{minute?: number}} incident
+ */
+export const withMinute = (words, { minute }) => (minute ? `${minute}′ ${words}` : words);
 
 /**
  * The player of a typed name. If they are in the squad, they have their key and its spelling.

@@ -155,14 +155,15 @@ export class RefereeCard extends Movable {
     return section(
       { class: 'card report', 'aria-label': texts.referee.of(pairOf(names, match)) },
       matchHeading(item, task),
-      groundLine(item),
+      !isLive && groundLine(item),
       problem((refusal(aboutMatchReport(item)) ?? refusal(aboutAnswer(item)))?.sentence),
       score
         ? p({}, strong({}, scoreText(score)))
         : (isVoid(match) || match.state === 'ABANDONED') && p({}, stateText(match)),
-      appointment(item),
-      el(MatchDay, { item }, mayRecord && !isLive && liveButton(item, record)),
-      isLive ? el(LiveRecorder, { item, close: () => this.setState({ isLive: false }) }) : this.report()
+      !isLive && appointment(item),
+      mayRecord && !isLive && liveButton(item, record),
+      isLive ? el(LiveRecorder, { item, close: () => this.setState({ isLive: false }) }) : this.report(),
+      el(MatchDay, { item })
     );
   }
 }

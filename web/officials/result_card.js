@@ -103,7 +103,7 @@ export class ResultCard extends Movable {
     return section(
       { class: 'card report', 'aria-label': pairOf(names, match) },
       matchHeading(item, task),
-      el(MatchDay, { item }, this.mayRecord && this.state.open !== 'live' && liveButton(item, record)),
+      this.mayRecord && this.state.open !== 'live' && liveButton(item, record),
       problem(refusal(aboutClubReport(item))?.sentence),
       match.score && p({}, office.tasks.recorded(match.score)),
       theirs && p({}, reportText(theirs)),
@@ -111,7 +111,8 @@ export class ResultCard extends Movable {
       !form && [scorersLine(goals), cardsLine(cards)],
       differenceNotes(item, item.desk, [item.team]),
       p({ role: 'status' }, statusText(item)),
-      form ?? this.buttons()
+      form ?? this.buttons(),
+      el(MatchDay, { item })
     );
   }
 }

@@ -105,9 +105,9 @@ export class ResultForm extends Movable {
   /** A first report follows the live score until the user changes it. */
   liveDraft() {
     const { item, score } = this.props;
-    const isFirst = !item.match.score && !reportsOf(item).mine && !refusal(aboutClubReport(item));
-    const live = isFirst && !this.state.isChanged && liveReport(item);
-    if (!live) return {};
+    const isReported = Boolean(item.match.score ?? reportsOf(item).mine ?? refusal(aboutClubReport(item)));
+    const live = liveReport(item);
+    if (!live || isReported || this.state.isChanged) return {};
     return {
       ...(!score && { score: scoreDraft(live.score) }),
       ...(clubReportsCards(item) && { cards: cardsDraft(live.cards) }),

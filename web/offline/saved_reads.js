@@ -20,7 +20,7 @@ const trimDelayMs = 2000;
 const nonceBytes = 12;
 /** The operator's data, anything about credentials, and lists of people that no league's edition covers. */
 const neverSaved =
-  /^\/v1\/(cluster|flows|mail|search|accounts(\?global|$))|\/(tokens|invitations|links|usage|sign-ups|entries|open-entry-forms)(\/|\?|$)|[?&]key=/u;
+  /^\/v1\/(cluster|flows|mail|search|accounts(\?global|$))|\/(tokens|invitations|links|usage|sign-ups|entries|open-entry-forms|contacts|live-scores)(\/|\?|$)|[?&]key=/u;
 
 /** Marks an answer whose edition is not certain. It serves until the next check. See editions.js. */
 export const provisional = 'provisional';

@@ -1,11 +1,13 @@
 // One match: when and where, who scored, and how both teams stand.
-import { a, div, el, li, p, section, span, strong, ul } from '../components/elements.js';
+import { a, classes, div, el, p, section, span, strong, ul } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { texts } from '../components/language.js';
+import { loadStyle } from '../components/load_style.js';
 import { placeInCup, roundOfMatch, rulingText, teamName, verdictText } from '../shared/cup_words.js';
 import { adminPart, loadedOffice } from '../shared/lazy.js';
 import { hidesResults, readCup } from '../shared/league_data.js';
-import { byDay, matchLine, stateOf } from '../shared/match_list.js';
+import { liveMark } from '../shared/live_mark.js';
+import { byDay, liveOf, matchLine, stateOf } from '../shared/match_list.js';
 import { crest, formMarks } from '../shared/league_pieces.js';
 import { card, empty, heading, instead, linkButton } from '../components/pieces.js';
 import { reasonOf } from '../shared/match_reason.js';
@@ -15,43 +17,15 @@ import { leaguePath, toLeague } from '../shared/route.js';
 import { texts as teamTexts } from '../team_page/texts/team.js';
 import { readVenue, venueLines } from '../team_page/venue.js';
 import { positionOf, tiedWith } from '../shared/table_positions.js';
+import { teamSheet } from '../shared/team_sheet.js';
+import { texts as liveTexts } from '../shared/texts/live.js';
 import { day, versus } from '../shared/words.js';
 import { texts as matchTexts } from './texts/match.js';
+import { goalEntries, Timeline } from './timeline.js';
+
+loadStyle('/page/results/match.css');
 
 const MatchAdmin = adminPart('MatchAdmin', true);
-
-/**
- * The goals of one side, by minute.
- * @param {Api.Goal[]} goals
- */
-const goalsOf = (where, team, goals) =>
-  ul(
-    {},
-    ...goals
-      .filter(x => x.team === team)
-      .sort((x, y) => x.minute - y.minute)
-      .map((x, i) =>
-        li(
-          { key: i },
-          x.minute > 0 && span({ class: 'minute' }, `${x.minute}′ `),
-          // Whoever scored an own goal plays for the other side.
-          x.player && !x.own_goal
-            ? a({ href: toLeague(where, 'player', team, x.player) }, x.player)
-            : x.player || matchTexts.unnamed,
-          x.penalty && span({ class: 'quiet' }, ` (${matchTexts.penalty})`),
-          x.own_goal && span({ class: 'quiet' }, ` (${matchTexts.ownGoal})`)
-        )
-      )
-  );
-
-/** Who played for one side, as far as the league shows them. */
-const playersOf = (where, team, lineUps) =>
-  ul(
-    {},
-    ...(lineUps.find(x => x.team === team)?.players ?? [])
-      .filter(x => x.name)
-      .map((x, i) => li({ key: i }, a({ href: toLeague(where, 'player', team, x.name) }, x.name)))
-  );
 
 /**
  * @param {{where: any, team: any, names: Map<string, string>, table: Api.LeagueTable | undefined, forms: Map<string,
@@ -134,17 +108,23 @@ function Summary({ where, match, list, cup, names }) {
     match.decider && words.decider
   ];
   const state = (!isStruck(match, list.rules) && awardNote(match, names)) || stateOf(where, match);
+  const live = liveOf(where, match);
+  const { score } = live ?? match;
   return section(
     { class: 'card', 'aria-label': words.title },
     p({ class: 'match-note' }, facts.filter(Boolean).join(' · ')),
     div(
       { class: 'face-off' },
       side(match.home),
-      match.score
-        ? strong({ class: 'big-score' }, `${match.score.home}${texts.dash}${match.score.away}`)
+      score
+        ? strong(
+            { class: classes('big-score', live && 'is-live'), 'aria-live': 'polite' },
+            `${score.home}${texts.dash}${score.away}`
+          )
         : span({ class: 'big-score open' }, match.time || words.versus),
       side(match.away)
     ),
+    live && [p({ class: 'match-note' }, liveMark(live)), p({ class: 'match-note quiet' }, liveTexts.notFinal)],
     (state || match.reason) &&
       p(
         { class: 'match-note' },
@@ -163,22 +143,29 @@ function Ground({ where, match, list }) {
 }
 
 /**
- * The goals and line-ups of a match that has a result.
- * @param {{where: any, match: Api.Fixture}} properties
+ * The live entries of a match that is being played, or the goals of its result.
+ * @param {{where: any, match: Api.Fixture, names: Map<string, string>}} properties
  */
-function GoalsAndLineUps({ where, match }) {
-  const goals = read(`${leaguePath(where)}goals?number=${match.number}`).data?.matches[0]?.goals ?? [];
+function Incidents({ where, match, names }) {
+  const entries = match.score
+    ? goalEntries(read(`${leaguePath(where)}goals?number=${match.number}`).data?.matches[0]?.goals ?? [])
+    : (liveOf(where, match)?.entries ?? []);
+  const title = match.score ? matchTexts.goals : liveTexts.timeline;
+  return entries.length > 0 && card(title, el(Timeline, { where, match, names, entries }));
+}
+
+/**
+ * Who played, as far as the league shows them.
+ * @param {{where: any, match: Api.Fixture, names: Map<string, string>}} properties
+ */
+function LineUps({ where, match, names }) {
   const lineUps = read(`${leaguePath(where)}line-ups?number=${match.number}`).data?.line_ups ?? [];
-  /**
-   * @param {(...values: any[]) => any} listOf
-   * @param {(Api.Goal | Api.LineUps_Side)[]} items
-   */
-  const bothSides = (title, listOf, items) =>
-    card(title, div({ class: 'goals' }, listOf(where, match.home, items), listOf(where, match.away, items)));
-  return [
-    goals.length > 0 && bothSides(matchTexts.goals, goalsOf, goals),
-    lineUps.some(x => x.players.some(y => y.name)) && bothSides(matchTexts.lineUps, playersOf, lineUps)
-  ];
+  const sheets = [match.home, match.away].flatMap(team => {
+    const players = lineUps.find(x => x.team === team)?.players.filter(x => x.name) ?? [];
+    const link = x => a({ href: toLeague(where, 'player', team, x.name) }, x.name);
+    return players.length > 0 ? [teamSheet(names.get(team), players, link)] : [];
+  });
+  return sheets.length > 0 && card(matchTexts.lineUps, div({ class: 'team-sheets' }, ...sheets));
 }
 
 /**
@@ -192,7 +179,7 @@ function OtherMeetings({ where, match, list, cup, names }) {
   /** @param {Api.Fixture} x */
   const noteOf = x => [x.stage > 0 && roundOf(cup, x), x.date && day(x.date)].filter(Boolean).join(' · ');
   const lines = others.map(x => matchLine(where, names, x, noteOf(x)));
-  return others.length > 0 && card(matchTexts.others, ul({ class: 'matches' }, ...lines));
+  return others.length > 0 && card(matchTexts.others, ul({ class: 'matches compact' }, ...lines));
 }
 
 export function MatchPage({ where }) {
@@ -214,9 +201,11 @@ export function MatchPage({ where }) {
     heading(versus(names.get(match.home) ?? '', names.get(match.away) ?? ''), el(PageTools, {})),
     el(Summary, shown),
     office && el(office.RefereeOutcome, { where, number: match.number }),
-    el(Ground, shown),
     office?.managesMatches(where) && el(MatchAdmin, { where, number: match.number }),
-    match.score && el(GoalsAndLineUps, shown),
-    el(OtherMeetings, shown)
+    div(
+      { class: 'match-columns' },
+      div({}, el(Incidents, shown), match.score && el(LineUps, shown)),
+      div({}, el(Ground, shown), el(OtherMeetings, shown))
+    )
   );
 }

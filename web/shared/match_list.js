@@ -1,10 +1,12 @@
 // Matches as lists have them: a line that leads to the match.
-import { a, classes, li, span } from '../components/elements.js';
+import { a, classes, el, li, span } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { texts } from '../components/language.js';
-import { hidesResults } from './league_data.js';
+import { later } from './lazy.js';
+import { hidesResults, leagueEntry } from './league_data.js';
 import { crest } from './league_pieces.js';
-import { isByGoals, isStruck, isSuperseded, isUnarranged } from './match_rules.js';
+import { localDate } from './league_time.js';
+import { isByGoals, isScheduled, isStruck, isSuperseded, isUnarranged } from './match_rules.js';
 import { leaguePath, toLeague } from './route.js';
 import { dayOfSeason, scoreNote, shortName, winnerOf } from './words.js';
 
@@ -50,6 +52,23 @@ export const teamNames = where =>
 export const byDay = (x, y) =>
   (x.date || '9').localeCompare(y.date || '9') || x.time.localeCompare(y.time) || x.number - y.number;
 
+/** A live score can outlast its match's day by this long. */
+const lateMs = 3 * 3600000;
+
+/** @param {Api.Fixture} x */
+export const isPlayedToday = x => isScheduled(x) && [0, lateMs].some(ms => x.date === localDate(Date.now() - ms));
+
+/**
+ * A match's live score, if it has one. Only a match today causes a request.
+ * @param {Api.Fixture} x
+ */
+export const liveOf = (where, x) =>
+  isPlayedToday(x) && leagueEntry(where.league) && !hidesResults(where)
+    ? read(`${leaguePath(where)}live-scores`).data?.matches.find(y => y.number === x.number)
+    : undefined;
+
+const LivePart = later(() => import('./live_mark.js').then(x => x.LivePart), true);
+
 /**
  * `note` is shown below the teams: the date, in lists that do not say it otherwise, or the ground.
  * @param {Map<string, string>} names
@@ -67,23 +86,24 @@ export function matchLine(where, names, x, note = '') {
       )
     );
   const beside = [x.decider && texts.match.decider, stateOf(where, x), note].filter(Boolean).join(' · ');
+  const live = liveOf(where, x);
+  const { score } = live ?? x;
+  const goals = score && [
+    span({ class: 'home-goals' }, score.home),
+    span({ class: 'dash' }, texts.dash),
+    span({ class: 'away-goals' }, score.away)
+  ];
   return li(
-    { class: classes('match', x.score ? 'played' : 'to-come'), key: x.number },
+    { class: classes('match', score ? 'played' : 'to-come'), key: x.number },
     a(
       { href: toLeague(where, 'match', String(x.number)) },
       side(x.home, true),
       span(
         { class: 'score' },
-        x.score
-          ? [
-              span({ class: 'home-goals' }, x.score.home),
-              span({ class: 'dash' }, texts.dash),
-              span({ class: 'away-goals' }, x.score.away)
-            ]
-          : span({ class: 'kick-off' }, x.time || texts.match.versus)
+        live ? el(LivePart, { live }, goals) : goals || span({ class: 'kick-off' }, x.time || texts.match.versus)
       ),
       side(x.away, false),
-      beside && span({ class: 'extra' }, beside)
+      (live || beside) && span({ class: 'extra' }, live && el(LivePart, { live }), beside)
     )
   );
 }

@@ -51,10 +51,16 @@ export const answerRequest = (where, x, granted) => ({
  */
 export const saidOf = (names, match, said) =>
   [
-    { team: match.home, name: names.get(match.home) ?? match.home, score: said.home?.score },
-    { team: match.away, name: names.get(match.away) ?? match.away, score: said.away?.score },
+    { team: match.home, name: names.get(match.home) ?? match.home, score: said.home?.score, note: said.home?.note },
+    { team: match.away, name: names.get(match.away) ?? match.away, score: said.away?.score, note: said.away?.note },
     { team: '', name: texts.referee.of, score: said.referee?.score }
   ].filter(x => x.score);
+
+/**
+ * One of those reports as a sentence, with the club's explanation.
+ * @param {ReturnType<typeof saidOf>[number]} report
+ */
+export const reportText = ({ name, score, note }) => texts.tasks.says(name, score) + (note ? ` “${note}”` : '');
 
 /**
  * A club's request to rearrange, with its reason, as a sentence.

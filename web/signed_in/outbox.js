@@ -125,6 +125,12 @@ export const open = () => unfinished().filter(isOwn);
 /** What was said last about a thing, while the league's own data may be older. */
 export const latest = about => entries.filter(x => isOwn(x) && x.about === about && x.state !== 'refused').at(-1);
 
+/**
+ * The entries whose `about` begins with `prefix` and that were not refused, the oldest first.
+ * @param {string} prefix
+ */
+export const allAbout = prefix => entries.filter(x => isOwn(x) && x.about?.startsWith(prefix) && x.state !== 'refused');
+
 /** Why the last thing that was said about something was refused. */
 export const refusal = about => {
   const last = entries.filter(x => isOwn(x) && x.about === about).at(-1);

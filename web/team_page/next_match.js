@@ -5,9 +5,11 @@ import { read } from '../components/data.js';
 import { texts as common } from '../components/language.js';
 import { roundOfMatch } from '../shared/cup_words.js';
 import { hasLaterSeason } from '../shared/later_season.js';
+import { liveMark } from '../shared/live_mark.js';
+import { liveOf } from '../shared/match_list.js';
 import { isOpen, isScheduled, isStruck } from '../shared/match_rules.js';
 import { leaguePath, toLeague } from '../shared/route.js';
-import { dayOfSeason, versus, withoutSeason } from '../shared/words.js';
+import { dayOfSeason, scoreText, versus, withoutSeason } from '../shared/words.js';
 import { Subscribe } from './calendar/subscribe.js';
 import { todayIn, whenText } from './match_time.js';
 import { texts } from './texts/team.js';
@@ -18,7 +20,7 @@ import { matchesOf } from '../shared/competitions.js';
 /** @import { Where } from '../shared/competitions.js' */
 
 /** @param {{match: Api.Fixture, list: Api.FixtureList}} given */
-function pairOf({ match, list }) {
+export function pairOf({ match, list }) {
   const name = team => list.teams.find(x => x.team === team)?.name ?? '';
   return versus(name(match.home), name(match.away));
 }
@@ -36,12 +38,38 @@ function competitionText({ match, list, cup }) {
 function matchDetails(next, today) {
   const { match, where, list } = next;
   const venue = readVenue(where, match, list);
+  const live = liveOf(where, match);
   return [
     p({}, strong({ class: 'next-when' }, whenText(match, today))),
     p({ class: 'next-pair' }, a({ href: toLeague(where, 'match', String(match.number)) }, pairOf(next))),
+    live && p({ role: 'status' }, strong({ class: 'next-when' }, scoreText(live.score)), ' ', liveMark(live)),
     p({ class: 'quiet' }, competitionText(next)),
     venue && (venue.name ? venueLines(venue) : p({ class: 'quiet' }, texts.next.noGround))
   ];
+}
+
+/** @param {{match: Api.Fixture, list: Api.FixtureList}} x */
+export const postponedText = x => texts.next.postponed(pairOf(x), dayOfSeason(x.match.postponed_from));
+
+/**
+ * A team's next match, and the postponed ones before it. Null while loading, or if it has no matches.
+ * @param {string} team
+ * @param {Where | undefined} division
+ * @param {Api.Cup[]} cups
+ */
+export function readComingMatches(team, division, cups) {
+  // With a list missing, a later match would appear as the next one.
+  const lists = [division, ...cups].filter(Boolean).map(x => read(`${leaguePath(x)}fixtures`));
+  const matches = matchesOf(team, division, cups);
+  if (!matches.length || lists.some(x => !x.data && !x.problem)) return null;
+  const today = todayIn(matches[0].list.rules?.time_zone);
+  const open = matches.filter(x => isOpen(x.match) && !isStruck(x.match, x.list.rules ?? {}));
+  const next = open.find(x => isScheduled(x.match) && (x.match.date >= today || liveOf(x.where, x.match)));
+  const postponed = open.filter(
+    ({ match }) =>
+      match.state === 'POSTPONED' && match.postponed_from >= today && (!next || match.postponed_from <= next.match.date)
+  );
+  return { matches, today, next, postponed };
 }
 
 /**
@@ -49,22 +77,14 @@ function matchDetails(next, today) {
  *   cups: Api.Cup[]}} properties
  */
 export function NextMatch({ where, team, division, cups }) {
-  // With a list missing, a later match would appear as the next one.
-  const lists = [division, ...cups].filter(Boolean).map(x => read(`${leaguePath(x)}fixtures`));
-  const matches = matchesOf(team.team, division, cups);
-  if (!matches.length || lists.some(x => !x.data && !x.problem)) return null;
-  const today = todayIn(matches[0].list.rules?.time_zone);
-  const open = matches.filter(x => isOpen(x.match) && !isStruck(x.match, x.list.rules ?? {}));
-  const next = open.find(x => isScheduled(x.match) && x.match.date >= today);
-  const postponed = open.filter(
-    ({ match }) =>
-      match.state === 'POSTPONED' && match.postponed_from >= today && (!next || match.postponed_from <= next.match.date)
-  );
+  const coming = readComingMatches(team.team, division, cups);
+  if (!coming) return null;
+  const { matches, today, next, postponed } = coming;
   if (!next && hasLaterSeason(where)) return hint(a({ href: stableAddress(where, team.team) }, texts.next.laterSeason));
   return section(
     { class: 'card next-match', 'aria-label': texts.next.title },
     h2({}, texts.next.title),
-    postponed.map(x => hint(texts.next.postponed(pairOf(x), dayOfSeason(x.match.postponed_from)))),
+    postponed.map(x => hint(postponedText(x))),
     next ? matchDetails(next, today) : p({ class: 'quiet' }, texts.next.none),
     // The server has no calendar for a team whose matches have no dates.
     matches.some(x => x.match.date) && el(Subscribe, { where: division ?? where, team: team.team })

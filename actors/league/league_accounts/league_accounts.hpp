@@ -8,6 +8,7 @@
 #include "messages/league/administration/sign_up.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
+#include "messages/league/matches/match_contacts.hpp"
 #include "messages/league/privacy/link_accounts.hpp"
 
 namespace touchline::actors {
@@ -23,7 +24,7 @@ struct league_accounts : identity {
                    AccountSetMail, AccountLosePassword, AccountChallenge, AccountGet, TokenIssue,
                    TokenRevoke, TokenCheck, InfoTeamCarried, InfoClubTeams, AccountDelete,
                    EntityDelete, WebhookPaused, AccountAddFactor, AccountRemoveFactor,
-                   AccountResetFactor, AccountSignUp>;
+                   AccountResetFactor, AccountSignUp, PhoneShare, PhoneGet>;
 
   using identity::decide;
 
@@ -71,6 +72,10 @@ struct league_accounts : identity {
 
   /// Refuses what is no address.
   static decided<event> decide(const state&, const AccountSetMail&, const header&);
+
+  /// Stores or removes the number that the officials of the holder's matches may see.
+  static decided<event> decide(const state&, const PhoneShare&, const header&);
+  static decided<event> decide(const state&, const PhoneGet&, const header&);
 
   /// The same answer for every name, whether or not a letter is sent.
   static decided<event> decide(const state&, const AccountLosePassword&, const header&);

@@ -103,6 +103,8 @@ LineUp eligibility::line_up(const DeskMatch& match, bool away) const {
     const auto own = std::ranges::find(registrations, x.player(), &Registration::player);
     const auto is_registered = own != registrations.end() && own->state() == REGISTERED;
     auto reason = ban_on(fixture, result.team(), x);
+    if (!reason.empty() && suspensions_.against(fixture, result.team(), x))
+      x.set_suspended(true);
     if (reason.empty() && needs_registration && !is_registered)
       reason = phrase("sheet.not-registered", "not registered");
     if (reason.empty() && !(is_registered && ages.shown(*own).dispensation())) {

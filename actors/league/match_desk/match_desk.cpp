@@ -13,6 +13,7 @@
 #include "actors/league/match_desk/eligibility.hpp"
 #include "actors/league/match_desk/fair_play.hpp"
 #include "actors/league/match_desk/later_scorers.hpp"
+#include "actors/league/match_desk/live_logs.hpp"
 #include "actors/league/match_desk/next_season.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/registrations.hpp"
@@ -240,6 +241,25 @@ std::string first_match_date(const state& now, const std::string& otherwise) {
   return first.empty() ? otherwise : first;
 }
 
+/// A team's live log, and its opponents' line-up once both are in. Why a player is ineligible is
+/// private to their own club.
+void add_match_day(const eligibility& judge, const DeskMatch& match, const std::string& team,
+                   Desk& reply) {
+  if (team.empty() || match.fixture().has_score())
+    return;
+  if (auto log = live_log_of(match, team); !log.entries().empty())
+    *reply.add_live_logs() = std::move(log);
+  if (match.home_players().empty() || match.away_players().empty())
+    return;
+  auto& theirs = *reply.add_opponent_line_ups();
+  theirs = judge.line_up(match, match.fixture().home() == team);
+  for (auto& x : *theirs.mutable_players()) {
+    x.clear_barred();
+    x.clear_phrase();
+    x.clear_age();
+  }
+}
+
 /// What leagues keep besides results, if they want to. Players are the business of their club, and
 /// what a referee writes is that of the league.
 void add_sheets(const state& now, const std::string& team, Desk& reply) {
@@ -252,6 +272,7 @@ void add_sheets(const state& now, const std::string& team, Desk& reply) {
   for (auto& match : now.matches()) {
     if (!team.empty() && !plays_in(match.fixture(), team))
       continue;
+    add_match_day(judge, match, team, reply);
     if (!match.appointment().account().empty())
       *reply.add_appointments() = match.appointment();
     if (team.empty())
@@ -299,6 +320,8 @@ void drop_reports(DeskMatch& match) {
 }
 
 void take_appointment(const Appointment& x, DeskMatch& match) {
+  if (x.account() != match.appointment().account() || x.state() == REFUSED)
+    drop_live_log({}, match);
   *match.mutable_appointment() = x;
   auto& declined = *match.mutable_declined_by();
   if (x.state() == ACCEPTED)
@@ -507,6 +530,7 @@ void match_desk::add_consequences(const state& before, const header& head, decis
     apply(after, fact);
   send_desk_alerts(before, after, head, made);
   apply_tariff(before, after, head, made);
+  publish_live_changes(before, after, made);
   if (head.allows(3))
     follow_people(after, made);
   if (!is_shared)
@@ -566,6 +590,9 @@ void match_desk::apply(state& now, const event& fact) {
       break;
     case event::kLined:
       take_players(fact.lined(), match(fact.lined().number()));
+      break;
+    case event::kLiveChanged:
+      apply_live_change(fact.live_changed(), match(fact.live_changed().number()));
       break;
     case event::kSheet:
       *match(fact.sheet().number()).mutable_sheet() = fact.sheet();

@@ -9,6 +9,7 @@
 #include "messages/league/competitions/ages.hpp"
 #include "messages/league/competitions/cup_links.hpp"
 #include "messages/league/competitions/rollover_undo.hpp"
+#include "messages/league/matches/live_recording.hpp"
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/matches/match_sheets.hpp"
 #include "messages/runtime/operations.hpp"
@@ -47,14 +48,15 @@ struct match_desk {
   using state = MatchDeskState;
   using event = MatchDeskEvent;
   /// What people and programs change. Each of them may have to wait for the season.
-  using commands
-    = message_list<ResultReport, ReportDrop, FixtureConsent, GroundClose, DeskUpdate, LineUpReport,
-                   MatchReport, RefereeAppoint, PlayerSuspend, PlayerRegister, PlayerApprove>;
+  using commands = message_list<ResultReport, ReportDrop, FixtureConsent, GroundClose, DeskUpdate,
+                                LineUpReport, MatchReport, RefereeAppoint, PlayerSuspend,
+                                PlayerRegister, PlayerApprove, LiveRecord, LiveRemove>;
   using messages
     = message_list<ResultReport, ReportDrop, FixtureConsent, GroundClose, DeskUpdate, LineUpReport,
                    MatchReport, RefereeAppoint, PlayerSuspend, PlayerRegister, PlayerApprove,
                    RefereeAnswer, RefereeGet, NoteAcknowledge, DeskGet, DeskNews, DeadlinePassed,
-                   DeskLink, DeskShare, DeskUndoStep, AgeChecked, DeskPeople, SquadChecked>;
+                   DeskLink, DeskShare, DeskUndoStep, AgeChecked, DeskPeople, SquadChecked,
+                   LiveRecord, LiveRemove>;
 
   /// Takes the report of one club in the place of what it said before. When the other one has said
   /// the same, that is the result. Refuses a match that is another's, has no day, or is not due. A
@@ -83,6 +85,10 @@ struct match_desk {
   /// is the result, or disputes the one that is recorded. A referee reports matches that he was
   /// asked for.
   static decided<event> decide(const state&, const MatchReport&, const header&);
+
+  /// Changes the live log of a club or the referee, and publishes the match's live score.
+  static decided<event> decide(const state&, const LiveRecord&, const header&);
+  static decided<event> decide(const state&, const LiveRemove&, const header&);
 
   /// Marks the referee's note as read. Refuses when the note is not the one that was read.
   static decided<event> decide(const state&, const NoteAcknowledge&, const header&);

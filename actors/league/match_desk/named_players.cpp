@@ -88,7 +88,18 @@ named_players new_players_in(const MatchDeskState& desk, const PlayerSuspend& su
   return out;
 }
 
+named_players new_players_in(const MatchDeskState& desk, const LiveRecord& record) {
+  const auto match = find_match(desk, record.number());
+  if (!match || !record.entry().has_player())
+    return {};
+  named_players out{&(*match)->fixture(), {}};
+  out.add(record.entry().team(), record.entry().player());
+  return out;
+}
+
 named_players players_named_in(const MatchDeskState& desk, const CheckedCommand& x) {
+  if (x.has_live_record())
+    return new_players_in(desk, x.live_record());
   if (x.has_suspension())
     return new_players_in(desk, x.suspension());
   if (x.has_result_report())
@@ -209,6 +220,8 @@ phrase not_in_squad(const std::string& team, const NamedPlayer& x, bool is_for_m
 decided<MatchDeskEvent> decide_checked(const MatchDeskState& desk, const CheckedCommand& x,
                                        header head) {
   head.id = x.command();
+  if (x.has_live_record())
+    return match_desk::decide(desk, x.live_record(), head);
   if (x.has_suspension())
     return match_desk::decide(desk, x.suspension(), head);
   if (x.has_result_report())
@@ -249,6 +262,12 @@ std::optional<decision<MatchDeskEvent>> ask_about_players(const MatchDeskState& 
                                                           const PlayerSuspend& message,
                                                           const header& head) {
   return ask_first_team(desk, message, head, &CheckedCommand::mutable_suspension);
+}
+
+std::optional<decision<MatchDeskEvent>> ask_about_players(const MatchDeskState& desk,
+                                                          const LiveRecord& message,
+                                                          const header& head) {
+  return ask_first_team(desk, message, head, &CheckedCommand::mutable_live_record);
 }
 
 decided<MatchDeskEvent> match_desk::decide(const state& now, const SquadChecked& message,

@@ -23,6 +23,8 @@ std::optional<decision<MatchDeskEvent>> ask_about_players(const MatchDeskState& 
                                                           const PlayerRegister&, const header&);
 std::optional<decision<MatchDeskEvent>> ask_about_players(const MatchDeskState& desk,
                                                           const PlayerSuspend&, const header&);
+std::optional<decision<MatchDeskEvent>> ask_about_players(const MatchDeskState& desk,
+                                                          const LiveRecord&, const header&);
 /// @}
 
 } // namespace touchline::actors

@@ -3,6 +3,7 @@
 #include "actors/league/match_desk/desk_commands.hpp"
 #include "actors/league/match_desk/desk_reports.hpp"
 #include "actors/league/match_desk/eligibility.hpp"
+#include "actors/league/match_desk/live_logs.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "messages/runtime/account_name.hpp"
@@ -91,6 +92,8 @@ decided<event> match_desk::decide(const state& now, const RefereeGet& message, c
     *reply.add_appointments() = asked;
     if (match.has_sheet())
       *reply.add_sheets() = match.sheet();
+    if (auto log = live_log_of(match, {}); !log.entries().empty())
+      *reply.add_live_logs() = std::move(log);
     if (auto score = referee_score(match, message.account()))
       *reply.add_scores() = std::move(*score);
     for (auto away : {false, true}) {

@@ -11,10 +11,12 @@
 #include "actors/league/match_desk/desk_commands.hpp"
 #include "actors/league/match_desk/desk_links.hpp"
 #include "actors/league/match_desk/later_scorers.hpp"
+#include "actors/league/match_desk/live_logs.hpp"
 #include "actors/league/match_desk/match_desk.hpp"
 #include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
 #include "actors/league/match_desk/served_matches.hpp"
+#include "actors/league/match_values.hpp"
 #include "actors/league/scorers.hpp"
 #include "actors/league/season_rules.hpp"
 #include "messages/league/matches/match_rules.hpp"
@@ -209,7 +211,7 @@ tl::expected<const DeskMatch*, refusal> find_match_of(const state& now, uint32_t
 
 phrase not_appointed(const std::string& account, uint32_t number) {
   return phrase("sheet.not-appointed",
-                "The account {account} has not been appointed to referee match {number}.",
+                "The account {account, api} has not been appointed to referee match {number}.",
                 {{"account", excerpt(account)}, {"number", number}});
 }
 
@@ -321,6 +323,8 @@ void apply_report(const event::Reported& fact, DeskMatch& match) {
   match.clear_problem();
   match.clear_phrase();
   remember_scorers(fact, match);
+  if (!keeps_live_log(match, {}))
+    drop_live_log({}, match);
   auto& side = *(fact.referee() ? match.mutable_referee()
                  : fact.away()  ? match.mutable_away()
                                 : match.mutable_home());
@@ -353,6 +357,7 @@ void apply_fixture(const Fixture& now, DeskMatch& match) {
   if (now.home() == before.away() && now.away() == before.home())
     reverse_sides(match);
   *match.mutable_fixture() = now;
+  update_live_logs(before, match);
   if (!has_any_result(now))
     match.clear_result_note();
   if (now.stage() > 0)
@@ -433,10 +438,14 @@ decided<event> match_desk::decide(const state& now, const ResultReport& message,
                   phrase("report.score-missing", "Enter the score for both teams."));
   if (auto wrong = check_said(now, fixture, message.score(), message.goals(), head.time_ms))
     return tl::unexpected{*wrong};
+  if (auto wrong = check_decision(message.note(), {}))
+    return refuse(INVALID_ARGUMENT, *wrong);
   event::Reported made;
   made.set_number(message.number());
   made.set_away(fixture.away() == message.team());
   *made.mutable_report() = kept_report(now, match, message.score(), message.goals(), head);
+  if (!message.note().empty())
+    made.mutable_report()->mutable_report()->set_note(message.note());
   date_report(match, made.away(), head, *made.mutable_report());
   if (head.allows(4))
     *made.mutable_teams() = teams_with_scorers(message);

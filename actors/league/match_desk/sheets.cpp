@@ -12,6 +12,7 @@
 #include "actors/league/match_desk/match_desk.hpp"
 #include "actors/league/match_desk/named_players.hpp"
 #include "actors/league/match_desk/referee_reports.hpp"
+#include "actors/league/match_desk/sheet_checks.hpp"
 #include "actors/league/match_desk/tariff.hpp"
 #include "actors/league/match_values.hpp"
 #include "actors/league/revisions.hpp"
@@ -34,25 +35,24 @@ using state = MatchDeskState;
 
 /// The longest text of a report, in Unicode code points.
 constexpr size_t max_text_code_points = 4'000;
-constexpr uint32_t max_minute = 150;
 constexpr uint32_t max_lined_shirt = 999;
-
-std::optional<phrase> check_person(const std::string& player, const std::string& name) {
-  if (auto wrong = player.empty() ? std::nullopt : check_key(field_names::player_key, player))
-    return wrong;
-  return check_name(field_names::player_name, name);
-}
 
 std::optional<phrase> check_players(const LineUpReport& message) {
   if (message.players_size() > max_lined_players)
     return phrase("sheet.too-many-players", "A line-up can have at most {most} players.",
                   {{"most", max_lined_players}});
+  if (std::ranges::count_if(message.players(), &LinedPlayer::captain) > 1)
+    return phrase("sheet.two-captains", "A line-up can have only one captain.");
   std::set<std::string> seen;
   for (auto& x : message.players()) {
     if (auto wrong = check_person(x.player(), x.name()))
       return wrong;
     if (!seen.insert(player_id(x)).second && !is_removed_name(player_id(x)))
       return phrase("sheet.player-twice", "{player} is in the line-up twice.",
+                    {{"player", x.name()}});
+    if (x.captain() && x.substitute())
+      return phrase("sheet.captain-is-substitute",
+                    "{player} is a substitute. Choose a captain who starts the match.",
                     {{"player", x.name()}});
     if (x.shirt_number() > max_lined_shirt)
       return phrase("sheet.shirt-number",
@@ -62,11 +62,15 @@ std::optional<phrase> check_players(const LineUpReport& message) {
   return std::nullopt;
 }
 
-phrase cards_switched_off() {
-  return phrase("sheet.cards-off",
-                "Recording cards is switched off in this division. An administrator can "
-                "switch it on under \"Match reports, cards and referees\"{hint, api}.",
-                {{"hint", " (rules.cards=true)"}});
+NamedPlayer published_player(const LinedPlayer& x) {
+  NamedPlayer shown;
+  shown.set_player(x.player());
+  shown.set_name(x.name());
+  if (x.substitute())
+    shown.set_substitute(true);
+  if (x.captain())
+    shown.set_captain(true);
+  return shown;
 }
 
 /// `message` is a MatchReport or a MatchSheet.
@@ -96,10 +100,6 @@ std::optional<phrase> check_cards(const Fixture& fixture, const Message& message
   return std::nullopt;
 }
 
-bool is_referee(const DeskMatch& match, const std::string& account) {
-  return match.appointment().account() == account && match.appointment().state() != REFUSED;
-}
-
 /// A competition secretary must not suspend the players of other competitions' teams.
 std::optional<refusal> check_suspended_team(const MatchDeskState& desk,
                                             const PlayerSuspend& message, const header& head) {
@@ -117,6 +117,23 @@ std::optional<refusal> check_suspended_team(const MatchDeskState& desk,
 
 } // namespace
 
+std::optional<phrase> check_person(const std::string& player, const std::string& name) {
+  if (auto wrong = player.empty() ? std::nullopt : check_key(field_names::player_key, player))
+    return wrong;
+  return check_name(field_names::player_name, name);
+}
+
+phrase cards_switched_off() {
+  return phrase("sheet.cards-off",
+                "Recording cards is switched off in this division. An administrator can "
+                "switch it on under \"Match reports, cards and referees\"{hint, api}.",
+                {{"hint", " (rules.cards=true)"}});
+}
+
+bool is_referee(const DeskMatch& match, const std::string& account) {
+  return match.appointment().account() == account && match.appointment().state() != REFUSED;
+}
+
 // -- line-ups -------------------------------------------------------------------------------------
 
 void publish_line_ups(const state& now, const DeskMatch& match, decision<event>& result) {
@@ -132,11 +149,8 @@ void publish_line_ups(const state& now, const DeskMatch& match, decision<event>&
     if (match.fixture().has_score())
       for (auto is_substitute : {false, true})
         for (auto& x : players)
-          if (x.substitute() == is_substitute) {
-            auto& shown = *message.add_players();
-            shown.set_player(x.player());
-            shown.set_name(x.name());
-          }
+          if (x.substitute() == is_substitute)
+            *message.add_players() = published_player(x);
     result.send(std::move(message));
   }
 }
@@ -178,6 +192,7 @@ decided<event> match_desk::decide(const state& now, const LineUpReport& message,
     x.clear_barred();
     x.clear_phrase();
     x.clear_age();
+    x.clear_suspended();
   }
   auto next = now;
   apply(next, fact);

@@ -332,6 +332,8 @@ void apply_changed(IdentityState& now, const AccountRights& rights) {
   // The code in a letter was for whoever reads the old address.
   if (now.rights().mail() != rights.mail())
     now.clear_lost_password();
+  if (now.rights().name() != rights.name())
+    now.clear_shared_phone();
   *now.mutable_rights() = rights;
   if (rights.suspended())
     now.clear_grants();
@@ -342,6 +344,7 @@ void apply_invited(IdentityState& now, uint64_t number) {
   now.set_invitations(number);
   now.clear_lost_password();
   now.clear_password();
+  now.clear_shared_phone();
   now.clear_grants();
 }
 
@@ -746,6 +749,9 @@ void identity::apply(state& now, const event& fact) {
       return apply_wrong_password(now, fact.wrong_password());
     case event::kFactorAdded:
       *now.mutable_second_factor() = fact.factor_added();
+      return;
+    case event::kPhoneShared:
+      *now.mutable_shared_phone() = fact.phone_shared();
       return;
     case event::kFactorRemoved:
       return now.clear_second_factor();

@@ -39,8 +39,9 @@ constexpr auto competition_messages = std::to_array<std::string_view>(
 constexpr auto secretary_queries
   = std::to_array<std::string_view>({"league.history", "leagueseason.get", "matchday.get"});
 
-constexpr auto messages_that_name_players = std::to_array<std::string_view>(
-  {"match.report", "minutes.get", "notice.list", "referee.answer", "referee.get"});
+constexpr auto messages_that_name_players
+  = std::to_array<std::string_view>({"live.record", "live.remove", "match.report", "minutes.get",
+                                     "notice.list", "referee.answer", "referee.get"});
 
 std::vector<const FieldDescriptor*> fields_set_in(const Message& body) {
   std::vector<const FieldDescriptor*> fields;

@@ -1,6 +1,7 @@
 #include "messages/league/privacy/publication.hpp"
 
 #include "messages/league/clubs/teams.hpp"
+#include "messages/league/matches/live_recording.hpp"
 #include "messages/league/matches/match_sheets.hpp"
 #include "messages/league/privacy/committee.hpp"
 
@@ -8,6 +9,7 @@
 #include <google/protobuf/message.h>
 
 #include <algorithm>
+#include <array>
 
 namespace touchline {
 
@@ -21,8 +23,11 @@ bool has_public_answer(const message_info& info) {
 }
 
 /// Only the league and a match's referee get these answers, and a referee must see every player.
+/// A club also gets its own live log, which names only its own players.
 bool is_answer_to_referee(const message_info& info) {
-  return info.number == number_of<RefereeGet> || info.number == number_of<MatchReport>;
+  constexpr std::array numbers{number_of<RefereeGet>, number_of<MatchReport>, number_of<LiveRecord>,
+                               number_of<LiveRemove>};
+  return std::ranges::count(numbers, info.number) > 0;
 }
 
 /// A team's messages span the divisions that it has played in, so they count as the whole league's.

@@ -31,10 +31,11 @@ struct naming_type {
 };
 
 /// Whoever adds a message with such a name adds it here: tests/league/messages/people_test.cpp asks.
-constexpr std::array<naming_type, 10> naming_types{{{"touchline.Player", "name", true},
+constexpr std::array<naming_type, 11> naming_types{{{"touchline.Player", "name", true},
                                                     {"touchline.PlayerChange", "name", true},
                                                     {"touchline.NamedPlayer", "name", true},
                                                     {"touchline.LinedPlayer", "name", true},
+                                                    {"touchline.LivePlayer", "name", true},
                                                     {"touchline.Appearances", "name", true},
                                                     {"touchline.Card", "name", true},
                                                     {"touchline.Suspension", "name", true},

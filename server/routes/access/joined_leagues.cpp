@@ -88,8 +88,8 @@ tl::expected<Grant, problem> grant_in(const organisation& x, Grant grant) {
   if (has_no_team && grant.duties().empty())
     return tl::unexpected{
       wrong(FORBIDDEN, phrase("route.teams-have-left",
-                              "The account {account} no longer has access, because its teams have "
-                              "left the league. Contact a league administrator.",
+                              "The account {account, api} no longer has access, because its teams "
+                              "have left the league. Contact a league administrator.",
                               {{"account", grant.account()}}))};
   // A committee role does not depend on the holder's club.
   if (has_no_team) {
@@ -115,6 +115,14 @@ void extend_grant(lookup_cache& cache, Grant stored, grant_callback done) {
              [grant = std::move(stored), done = std::move(done)](const auto& found) {
                done(found.and_then([&grant](const auto& x) { return grant_in(*x, grant); }));
              });
+}
+
+tl::expected<Grant, problem> wait_for_extended_grant(lookup_cache& cache, Grant stored) {
+  const std::string own{tenant_of_account(stored.account())};
+  const auto found = cache.wait_for(organisation_lookup, "pyramid/" + own, consistency::leader);
+  if (!found)
+    return tl::unexpected{found.error()};
+  return grant_in(**found, std::move(stored));
 }
 
 } // namespace touchline::front

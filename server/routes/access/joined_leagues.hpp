@@ -11,4 +11,7 @@ namespace touchline::front {
 /// rights there for the moment. Refuses an official whose teams have all left the league.
 void extend_grant(lookup_cache& cache, Grant stored, grant_callback done);
 
+/// The same for an account that belongs to a league. Blocks.
+tl::expected<Grant, problem> wait_for_extended_grant(lookup_cache& cache, Grant stored);
+
 } // namespace touchline::front

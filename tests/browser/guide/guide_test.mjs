@@ -1,6 +1,7 @@
 // Does every task of docs/guide on a phone, by the labels that the guide gives. The tasks change one
 // demo league, so they run in the order of these imports.
 import '../../support/demo/first_look.mjs';
+import './match_day_tasks.mjs';
 import './club_tasks.mjs';
 import './referee_tasks.mjs';
 import './weekly_tasks.mjs';

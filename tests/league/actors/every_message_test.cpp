@@ -339,6 +339,9 @@ std::vector<example> commands() {
          {"lineup.report", below_text
                              + "team: 'gum' number: 1 "
                                "players { player: 'gum.1' name: 'Anna' shirt_number: 9 }"},
+         {"live.record",
+          below_text + "number: 1 team: 'gum' entry { id: 1 kind: GOAL team: 'gum' }"},
+         {"live.remove", below_text + "number: 1 team: 'gum' entry: 1"},
          {"referee.appoint", below_text + "number: 1 account: 'nl/ref' name: 'The Referee'"},
          {"referee.answer", below_text + "number: 1 account: 'nl/ref' accepts: true"},
          {"match.report", below_text
@@ -396,6 +399,7 @@ std::vector<example> commands() {
           account_text + "invitation: 2 " + parameters + " proof: '" + proof + "'"},
          {"account.activate",
           "account: 'chief' invitation: 1 " + parameters + " proof: '" + proof + "'"},
+         {"phone.share", account_text + "phone: '07700 900123'"},
          {"account.setpassword", account_text + "proof: '" + proof + "' " + parameters
                                    + " new_proof: '" + other_proof + "'"},
          {"token.issue", account_text + "proof: '" + other_proof
@@ -444,6 +448,8 @@ std::vector<example> reads() {
           {"deletion.get", "pyramid: 'nl'"},
           {"desk.get", below_text},
           {"referee.get", below_text + "account: 'nl/ref'"},
+          {"live.list", below_text},
+          {"phone.get", account_text},
           {"lineup.get", below_text},
           {"sponsor.list", "league: 'de.1'"},
           {"transfer.get", "league: 'de.1' transfer: 'every/transfer.in/10'"},
@@ -514,7 +520,7 @@ std::string id_of(const example& x, size_t place) {
 }
 
 /// These need a pending call, a workflow or a schedule, so the runtime's own tests and
-/// tests/league/sign_up and entries cover them.
+/// tests/league/sign_up, entries and push cover them.
 const std::set<std::string> tested_elsewhere{
   // The first three need a code for the current time: see second_factor_test.mjs.
   "account.addfactor",     "account.removefactor", "account.resetfactor",
@@ -525,6 +531,9 @@ const std::set<std::string> tested_elsewhere{
   "signup.claim",          "signup.release",       "signup.count",
   "signup.list",           "hosting.enrol",        "league.hold",
   "league.abandon",        "account.signup",       "expiry.review",
+  "push.switch",           "push.watch",           "push.note",
+  "push.carry",            "push.subscribe",       "push.unsubscribe",
+  "push.adopt",            "push.batch",           "push.compose",
   "entity.reply",          "entity.cancel",        "entity.resume",
   "cluster.effects.retry", "cluster.effects.fail", "cluster.schedules.update",
   "renewal.answer"};

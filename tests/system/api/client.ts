@@ -397,6 +397,11 @@ async function keepSheets(client: League, number: number) {
   );
   const yes = { params: ofMatch, body: { account: 'en/ref', accepts: true } };
   await done(client.POST(`${season}/fixtures/{number}/referee/answer`, yes));
+  const entry = { id: 1, kind: 'GOAL' as const, team: 'ash', minute: 12 };
+  await done(client.POST(`${season}/live-entries`, { params, body: { number, team: 'ash', entry } }));
+  await done(client.GET(`${season}/live-scores`, { params }));
+  await done(client.POST(`${season}/live-removals`, { params, body: { number, team: 'ash', entry: 1 } }));
+  await done(client.GET(`${season}/fixtures/{number}/contacts`, { params: ofMatch }));
   const red = { ...kim, team: 'ash', kind: 'RED' as const };
   const report = { number, account: 'en/ref', cards: [red] };
   await done(client.POST(`${season}/match-reports`, { params, body: report }));
@@ -545,6 +550,9 @@ async function runDivisions(client: League) {
   const choices = await done(client.GET(`${season}/rollover/choices`, { params }));
   const next = await done(client.POST(`${season}/rollover`, { params, body: choices }));
   await done(client.GET('/v1/accounts/{account}/rights', { params: { path: { account: 'boss' } } }));
+  const boss = { path: { account: 'boss' } };
+  await done(client.PUT('/v1/accounts/{account}/phone', { params: boss, body: { phone: '07700 900123' } }));
+  await done(client.GET('/v1/accounts/{account}/phone', { params: boss }));
   const own = { path: { pyramid: params.path.pyramid, account: 'boss' } };
   await done(client.GET('/v1/pyramids/{pyramid}/accounts/{account}/matches', { params: own }));
   return {

@@ -15,6 +15,8 @@ const words = {
   teams: 'own teams',
   sponsors: 'own sponsors',
   account: 'own account',
+  // Own teams or own account. The catalogue shows a role's first scope.
+  either: 'own teams',
   '-': ''
 };
 const roles = ['administrator', 'owner', 'sponsor', 'viewer', 'operator'];
@@ -114,6 +116,10 @@ const rights = rowsOf(`
   lineup.get           all      all      all       all      all
   lineup.report        pyramid  teams    -         -        all
   link.list            league   league   league    league   all
+  live.list            all      all      all       all      all
+  live.record          pyramid  either   account   account  all
+  live.remove          pyramid  either   account   account  all
+  match.contacts       league   league   league    league   all
   match.report         pyramid  account  account   account  all
   matchday.get         pyramid  -        -         -        all
   minutes.get          all      all      all       all      all
@@ -136,6 +142,8 @@ const rights = rowsOf(`
   person.search        pyramid  -        -         -        all
   person.show          pyramid  -        -         -        all
   person.split         pyramid  -        -         -        all
+  phone.get            account  account  account   account  account
+  phone.share          account  account  account   account  account
   player.add           pyramid  teams    -         -        all
   player.approve       pyramid  -        -         -        all
   player.delete        pyramid  teams    -         -        all
@@ -283,6 +291,7 @@ const openMessages = ['account.activate', 'token.issue'];
 /** What else is open, and what is answered when there is an account and nothing is sent. */
 const withoutToken = { 'first-account.create': 400, 'first-account.get': 200, 'legal.read': 200, 'team-link.get': 401, 'team-link.ics': 401, 'sign-in': 400 };
 Object.assign(withoutToken, { 'entry.forms': 200, 'entry.send': 400, 'entry.check': 400, 'entry.confirm': 400, 'entry.withdraw': 400 });
+Object.assign(withoutToken, { 'alerts.key': 200, 'alerts.subscribe': 400, 'alerts.cancel': 400 });
 const open = [...openMessages, ...Object.keys(withoutToken)];
 
 function rowsOf(text) {
@@ -464,6 +473,10 @@ function bodyOf(name, scope, n) {
     'league.configure': { rules: { squad_max: 40 + (n % 20), windows } },
     'lineup.report': { team: scope.team, number: matchOf[scope.team], players: [{ name: 'Ann' }] },
     'match.report': { number: match?.number, account: scope.account, text: `Text ${n}` },
+    // These are sent as a referee. tests/league/matches/match_day_test.mjs sends them for teams.
+    'live.record': { number: match?.number, account: scope.account, entry: { id: n, kind: 'KICK_OFF' } },
+    'live.remove': { number: match?.number, account: scope.account, entry: n },
+    'phone.share': { phone: `07700 900${n}` },
     'link.create': { name: `Link ${n}`, league: scope.league },
     'note.acknowledge': {},
     'notice.post': { title: `Notice ${n}`, on_home_page: true },
@@ -610,6 +623,7 @@ function isAllowed(name, caller, scope) {
       return isOwnPyramid && caller.teams.includes(scope.team);
     case 'sponsors':
       return isOwnPyramid && caller.sponsors.includes(scope.sponsor);
+    case 'either':
     case 'account':
       return scope.account === caller.account;
     default:
@@ -623,7 +637,7 @@ function* everyCase() {
     for (const caller of callers)
       for (const [what, scope] of Object.entries(scopes(caller))) {
         const isOfAccount =
-          operation.name.startsWith('account.') || operation.name === 'token.revoke';
+          /^(account|phone)\./.test(operation.name) || operation.name === 'token.revoke';
         if (open.includes(operation.name) || (what === 'no pyramid' && !isOfAccount)) continue;
         yield {
           operation,
@@ -838,7 +852,7 @@ test('every role may do what is for it', async () => {
     // What others were refused is done for whom it is for, unless there is nothing to read, no club
     // that is there twice, no season that is over, no request of another club, no match to referee, no
     // crest, no pending call, no file to load and nobody who is hidden.
-    const isNothing = /{person}|{(transfer|id|proposal|link)}$|\/(acceptance|consent|crest|effects\/fail|extensions|league-data|match-reports|merges|splits|next|referee\/answer)$/.test(x.operation.path);
+    const isNothing = /{person}|{(transfer|id|proposal|link)}$|\/(acceptance|consent|crest|effects\/fail|extensions|league-data|live-entries|live-removals|match-reports|merges|splits|next|referee\/answer)$/.test(x.operation.path);
     if (x.caller.role === 'operator' && x.what === 'own' && !isNothing && !needsMore(x.operation))
       assert.ok(status < 300, title);
   }

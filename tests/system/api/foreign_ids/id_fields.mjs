@@ -37,11 +37,14 @@ const otherTexts = words(`
   search season second_colour seed sender_address sender_name sheet short_name stadium stage start state
   subject team1 team2 text time time_zone times title to undo url user value wage_minor_units wishes
   application club_name last_day note
+  service topic
   cell grid own_team profile rename row status
+  phone started_ms
   bank_details bank_line date_order due payment_link`);
 
 /** A shirt number counts within the team that the request names. */
 const otherNumbers = words(`
+  entry id merged seen
   away form from home minute new_shirt_number position revision shirt_number shootout_away shootout_home to`);
 
 /** Fields whose names mislead, as "operation field". Null for one that holds no ID. */

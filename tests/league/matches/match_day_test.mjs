@@ -1,0 +1,213 @@
+// Line-ups, telephone numbers and live scores: who may change and see them, and when they end.
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import { after, before, test } from 'node:test';
+import { RealNode } from '../../support/cluster/real_node.mjs';
+import { ShiftedClock } from '../../support/cluster/shifted_clock.mjs';
+import { becomes, season } from '../../support/league/club_league.mjs';
+import { inDays, MatchDayLeague, playerOf } from '../../support/league/match_day_league.mjs';
+import { accountPath } from '../../support/league/privacy_league.mjs';
+import { startServer } from '../../support/league/town_league.mjs';
+
+let front, server;
+let lastId = 0;
+before(async () => ({ front, server } = await startServer('match-day', RealNode)));
+after(() => front.stop());
+
+const goal = (team, minute, player) => ({ id: ++lastId, kind: 'GOAL', team, minute, player });
+const red = (team, minute, player) => ({ ...goal(team, minute, player), kind: 'RED' });
+const statusOf = async (...request) => (await server.ask(...request)).status;
+
+class League extends MatchDayLeague {
+  sender = who => ({ number: 1, ...(who === this.referee ? { account: who } : { team: who.split('/')[1] }) });
+
+  request = (who, entry, more) => [who, 'POST', this.at('/live-entries'), { ...this.sender(who), entry, ...more }];
+
+  record = (...given) => server.must(...this.request(...given));
+
+  remove = (who, { id }) => server.must(who, 'POST', this.at('/live-removals'), { ...this.sender(who), entry: id });
+
+  /** Waits until a visitor sees these scores, each with the names in its entries. */
+  shows(...expected) {
+    const textOf = x => `${x.score.home}-${x.score.away} ${x.entries.map(y => y.player?.name ?? '?').join()}`;
+    return becomes(
+      async () => (await server.must(undefined, 'GET', this.at('/live-scores'))).matches.map(textOf),
+      expected
+    );
+  }
+
+  events = who => server.readEvents(who, `?league=${this.first}`);
+
+  async erase(person) {
+    const erasure = `/v1/pyramids/${this.key}/people/${encodeURIComponent(person)}/erasure`;
+    await this.op('POST', erasure, { confirm: person });
+    await becomes(async () => (await this.op('GET', erasure)).stage, 'ERASURE_COMPLETE');
+  }
+}
+
+const open = key => new League(server, key).create();
+
+test('opponents see a line-up once both are in, without reasons or hidden players', async () => {
+  const x = await open('sheets');
+  const [ann, bea, cleo] = [1, 2, 3].map(n => playerOf('ash', n));
+  const submit = (who, players) => statusOf(who, 'POST', x.at('/line-ups'), { ...x.sender(who), players });
+  const theirs = async () => (await server.must(x.birch, 'GET', x.at('/desk?team=birch'))).opponent_line_ups;
+  await x.op('POST', x.at('/suspensions'), { team: 'ash', ...bea, matches: 1, reason: 'SECRET' });
+  await x.op('POST', `/v1/leagues/${x.first}/hidden-people`, cleo);
+  const captain = player => ({ ...player, captain: true });
+  assert.equal(await submit(x.ash, [ann, bea].map(captain)), 422);
+  assert.equal(await submit(x.ash, [{ ...captain(ann), substitute: true }]), 422);
+  assert.ok((await submit(x.ash, [captain(ann), { ...bea, substitute: true }, cleo])) < 300);
+  assert.deepEqual(await theirs(), []);
+  assert.doesNotMatch(await x.events(x.birch), /captain|SECRET/u);
+
+  await submit(x.birch, [playerOf('birch', 1)]);
+  const marks = ({ players }) => players.map(y => ['captain', 'substitute', 'suspended'].filter(z => y[z]).join());
+  assert.deepEqual((await theirs()).map(marks), [['captain', 'substitute,suspended']]);
+  assert.doesNotMatch(JSON.stringify(await theirs()), /SECRET/u);
+  const refereed = await server.must(x.referee, 'GET', x.at(`/referees/${encodeURIComponent(x.referee)}`));
+  assert.deepEqual(refereed.line_ups.map(marks), [['captain', 'substitute,suspended', ''], ['']]);
+  const published = async () => (await server.must(undefined, 'GET', x.at('/line-ups'))).line_ups.map(marks);
+  assert.deepEqual(await published(), []);
+  await x.result(x.first, 1, 0, 0);
+  await becomes(published, [['captain', 'substitute'], ['']]);
+});
+
+test("a number is shown only to the match's officials, and only while its holder agrees", async () => {
+  const x = await open('phones');
+  const share = (who, phone) => server.must(who, 'PUT', accountPath(who, '/phone'), { phone });
+  const contacts = number => x.at(`/fixtures/${number}/contacts`);
+  const sees = (who, expected, number = 1) =>
+    becomes(async () => (await server.must(who, 'GET', contacts(number))).officials.map(y => y.phone), expected);
+  const [club, referee] = ['07700 900111', '07700 900222'];
+  await x.op('PATCH', accountPath(x.ash), { name: 'Gwen Pryce', contact: '07700 900999' });
+  await sees(x.birch, []);
+  for (const who of ['op', x.birch]) {
+    assert.equal(await statusOf(who, 'PUT', accountPath(x.ash, '/phone'), { phone: club }), 403);
+    assert.equal(await statusOf(who, 'GET', accountPath(x.ash, '/phone')), 403);
+  }
+  assert.equal(await statusOf(x.ash, 'PUT', accountPath(x.ash, '/phone'), { phone: 'call me' }), 422);
+  await share(x.ash, club);
+  await share(x.referee, referee);
+  await sees(x.birch, [club, referee]);
+  await sees(x.referee, [club]);
+  for (const who of [x.birch, x.referee]) await sees(who, [], 3);
+  await sees('op', []);
+  assert.equal(await statusOf(undefined, 'GET', contacts(1)), 401);
+  const history = await server.ask('op', 'GET', `/v1/pyramids/${x.key}/seasons/${season}/history`);
+  assert.doesNotMatch(history.text + (await server.readEvents('op')), /07700 900(111|222)/u);
+
+  const answer = accepts => x.op('POST', x.at('/fixtures/1/referee/answer'), { account: x.referee, accepts });
+  await answer(false);
+  await sees(x.referee, []);
+  await sees(x.birch, [club]);
+  await answer(true);
+  const erase = async () =>
+    x.erase((await x.op('POST', `/v1/pyramids/${x.key}/people/search`, { name: 'Pryce' })).people[0].id);
+  const rename = () => x.op('PATCH', accountPath(x.ash), { name: 'Ian Doyle' });
+  for (const end of [() => share(x.ash, ''), () => x.official('ash'), erase, rename]) {
+    await share(x.ash, club);
+    await sees(x.birch, [club, referee]);
+    await end();
+    await sees(x.birch, [referee]);
+    assert.deepEqual(await server.must(x.ash, 'GET', accountPath(x.ash, '/phone')), { phone: '' });
+  }
+  await x.op('DELETE', accountPath(x.referee));
+  await sees(x.birch, []);
+});
+
+test('several recorders count each goal once, and nothing counts until the result', async () => {
+  const x = await open('count');
+  await x.setRules(x.first, { red_card_fine: { minor_units: 500, currency: 'GBP' } });
+  const standing = () => Promise.all([x.op('GET', x.at('/table')), x.desk(x.first), x.team('birch')]);
+  const untouched = await standing();
+  const [first, colleagues, second] = [goal('ash', 10), goal('ash', 11, playerOf('ash', 1)), goal('ash', 12)];
+  await x.record(x.birch, goal('ash', 9));
+  for (const entry of [first, first, colleagues]) await x.record(x.ash, entry, { merge: true });
+  await x.shows('1-0 Ann Ashley');
+  await x.record(x.ash, second, { merge: true, seen: [colleagues.id] });
+  await x.record(x.birch, red('birch', 20, playerOf('birch', 2)));
+  await x.shows('2-0 Ann Ashley,?,Bea Birchley');
+  for (const entry of [colleagues, second]) await x.remove(x.ash, entry);
+  await x.shows('1-0 Ann Ashley,Bea Birchley');
+  await x.record(x.birch, goal('birch', 30));
+  await x.record(x.referee, goal('ash', 10));
+  await x.record(x.referee, red('birch', 21, playerOf('birch', 3)));
+  await x.shows('1-0 Ann Ashley,Cleo Birchley');
+  assert.deepEqual(await standing(), untouched);
+
+  await x.result(x.first, 1, 1, 0);
+  await x.shows();
+  assert.deepEqual((await x.record(x.ash, goal('ash', 80))).entries, []);
+  // The referee still needs theirs for the cards in their report.
+  assert.equal((await x.record(x.referee, goal('ash', 80))).entries.length, 3);
+  await x.shows();
+});
+
+test('entries are checked, and a live score ends when its match is moved or postponed', async () => {
+  const x = await open('checks');
+  for (const [status, ...request] of [
+    [403, x.ash, goal('birch', 1, playerOf('birch', 1))],
+    [403, x.ash, goal('ash', 1, playerOf('birch', 1))],
+    [403, x.ash, red('birch', 1)],
+    [403, x.referee, goal('ash', 1, playerOf('elm', 1))],
+    [403, x.ash, goal('elm', 1), { number: 2 }],
+    [403, x.ash, goal('ash', 1), { team: 'birch' }],
+    [422, x.ash, goal('ash', 1), { team: 'birch', account: x.ash }],
+    [404, x.ash, goal('ash', 1), { team: '', account: x.ash }],
+    [422, x.ash, goal('elm', 1)],
+    [422, x.ash, goal('ash', 151)],
+    [409, x.ash, goal('ash', 1), { number: 3 }],
+    [409, x.ash, goal('ash', 1), { date: inDays(-7) }]
+  ])
+    assert.equal(await statusOf(...x.request(...request)), status, JSON.stringify(request));
+  for (const change of [{ date: inDays(3) }, { postponed: true }]) {
+    await becomes(async () => (await statusOf(...x.request(x.ash, goal('ash', 5)))) < 300, true);
+    await x.shows('1-0 ?');
+    await x.op('PATCH', x.at('/fixtures/1'), change);
+    await x.shows();
+    assert.equal(await statusOf(...x.request(x.ash, goal('ash', 6))), 409);
+    await x.op('PATCH', x.at('/fixtures/1'), { date: x.today });
+  }
+  const add = () => statusOf(...x.request('op', goal('elm', 1), { number: 2, team: 'elm' }));
+  for (let i = 0; i < 150; ++i) assert.ok((await add()) < 300);
+  assert.equal(await add(), 409);
+});
+
+test('a live score follows hidden names, erasure, unpublished results and a private league', async () => {
+  const x = await open('private');
+  for (const n of [1, 2]) await x.record(x.ash, goal('ash', n, playerOf('ash', n)));
+  await x.op('POST', `/v1/leagues/${x.first}/hidden-people`, playerOf('ash', 1));
+  await x.shows('2-0 ?,Bea Ashley');
+  assert.match(await x.events(), /"GOAL"/u);
+  assert.doesNotMatch(await x.events(), /Ann Ashley/u);
+  const disclose = disclosure => x.op('PATCH', `/v1/leagues/${x.first}/rules`, { disclosure });
+  const publish = published => disclose({ competitions: [{ league: x.first, published }] });
+  const visitorGets = status => becomes(() => statusOf(undefined, 'GET', x.at('/live-scores')), status);
+  await publish('FIXTURES_ONLY');
+  await visitorGets(401);
+  assert.doesNotMatch(await x.events(), /"GOAL"|live-scores/u);
+  await publish('FIXTURES_AND_RESULTS');
+  await visitorGets(200);
+  await disclose({ audience: 'OWN_ACCOUNTS' });
+  await visitorGets(401);
+  await x.erase('ash.2');
+  for (const rest of ['/live-scores', '/desk?team=ash']) {
+    const { text } = await server.ask('op', 'GET', x.at(rest));
+    assert.deepEqual([text.includes('Ann Ashley'), text.includes('Bea Ashley')], [true, false]);
+  }
+});
+
+test('a forgotten live score ends after three hours, and its entries stay for the report', async () => {
+  const x = await open('forgotten');
+  await x.record(x.ash, goal('ash', 5));
+  await x.shows('1-0 ?');
+  const clock = new ShiftedClock(front.folder);
+  await front.kill();
+  front.environment = clock.env;
+  clock.shift(3 * 3600 + 60);
+  await front.start('--config', path.join(front.folder, 'front.conf'));
+  await server.signIn('op');
+  await x.shows();
+  assert.equal((await x.desk(x.first, '?team=ash')).live_logs[0].entries.length, 1);
+});
