@@ -1,6 +1,6 @@
 # server/: the league's program. league_application.cpp assembles it from the contexts and these folders. Each folder may include only
 # those before it here.
-set(layers settings views history forecasts seasons imports simulation money mail alerts deletion exports pages people retention sign_up entries effects routes demo shell commands)
+set(layers settings views history forecasts seasons imports simulation money mail alerts deletion exports pages people retention sign_up entries push effects routes demo shell commands)
 
 # The league's part of web/. nodes/front embeds the rest.
 file(GLOB_RECURSE page_files RELATIVE ${PROJECT_SOURCE_DIR}/web CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/*)
@@ -28,6 +28,7 @@ touchline_batch(warm money routes/money)
 touchline_batch(cold mail deletion retention sign_up effects)
 touchline_batch(cold alerts)
 touchline_batch(cold entries routes/entries)
+touchline_batch(cold push routes/push)
 touchline_batch(cold commands)
 touchline_batch(cold shell demo settings)
 touchline_library(server HEADERS league LEVEL warm EXCEPT ^main\\.cpp$ GENERATED ${page_content}

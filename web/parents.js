@@ -1,5 +1,5 @@
 // /parents#KEY: one team's fixtures for whoever has its link. It is apart from the league's page, so
-// it never sends a token, saves nothing on the device and links to no page that needs an account.
+// it never sends a token, saves no fixtures on the device and links to no page that needs an account.
 import { div, el, main, render } from './components/elements.js';
 import { offerLanguages, texts } from './components/language.js';
 import { bodyOf } from './components/phrases.js';
@@ -14,7 +14,8 @@ const refreshMs = 60000;
 const timeoutMs = 15000;
 
 const root = document.getElementById('app');
-const query = `?key=${encodeURIComponent(location.hash.slice(1))}`;
+const link = location.hash.slice(1);
+const query = `?key=${encodeURIComponent(link)}`;
 
 /** @type {import('./parents/fixtures_page.js').Shown} */
 let shown = { data: null, problem: '', hasEnded: false };
@@ -22,7 +23,7 @@ let shown = { data: null, problem: '', hasEnded: false };
 function draw() {
   document.title = pageTitle(shown.data);
   const calendar = `${location.origin}/v1/team-link/fixtures.ics${query}`;
-  const page = el(FixturesPage, { ...shown, calendar, retry: refresh });
+  const page = el(FixturesPage, { ...shown, calendar, link, retry: refresh });
   render(div({ class: 'frame shared-fixtures' }, main({}, page), el(Footer, { scope: { pyramid: '' } })), root);
 }
 

@@ -1,5 +1,5 @@
 // The service worker. It caches one version's code and styles, so that the page opens without a
-// connection. It never sees data: the page saves that itself, in offline/saved_reads.js.
+// connection, and shows match alerts. The page saves its data itself, in offline/saved_reads.js.
 // cmake/version_page.cmake fills in the two placeholders.
 const worker = /** @type {any} */ (globalThis);
 const version = '@page_version@';
@@ -138,6 +138,31 @@ async function openFile(event, path, hash) {
   }
   return reply;
 }
+
+/**
+ * An alert replaces an earlier one about the same match.
+ * @param {{title: string, body: string, lang: string, tag: string, url: string}} alert
+ */
+function showAlert({ title, body, lang, tag, url }) {
+  const icon = '/page/offline/icons/192.png';
+  return worker.registration.showNotification(title, { body, lang, tag, icon, renotify: true, data: url });
+}
+
+/**
+ * A window that shows another page is left alone, because it may hold unsaved work.
+ * @param {string} path
+ */
+async function openAlert(path) {
+  const url = location.origin + path;
+  const open = (await worker.clients.matchAll({ type: 'window' })).find(x => x.url === url);
+  await (open ? open.focus() : worker.clients.openWindow(url));
+}
+
+worker.addEventListener('push', event => event.waitUntil(showAlert(event.data.json())));
+worker.addEventListener('notificationclick', event => {
+  event.notification.close();
+  event.waitUntil(openAlert(event.notification.data));
+});
 
 worker.addEventListener('install', event => {
   const routes = networkPaths.map(urlPattern => ({ condition: { urlPattern }, source: 'network' }));

@@ -15,7 +15,7 @@ touchline_batch(hot fixture_manager/fixture_manager fixture_manager/desk_news fi
   fixture_manager/results fixture_manager/season_course fixture_manager/season_room fixture_manager/stored_fixture_manager)
 # Each kind of entity calls its own types `state` and `event`, and team_manager has a second kind.
 touchline_batch(warm team_manager/divisions team_manager/entered_cups team_manager/league_reservations team_manager/team_aliases
-  team_manager/team_manager team_manager/youth_teams)
+  team_manager/alert_switch team_manager/team_manager team_manager/youth_teams)
 foreach(context sponsor_manager stats_manager team_manager transfer_manager)
   touchline_batch(hot ${context})
 endforeach()

@@ -64,7 +64,9 @@ public:
     use_league_help(app);
   }
 
-  std::vector<std::string> sections() const override { return {"hosting", "mail", "pyramid"}; }
+  std::vector<std::string> sections() const override {
+    return {"hosting", "mail", "push", "pyramid"};
+  }
 
   std::any read_settings(settings_file& file, settings_section& node) const override {
     return read_league_settings(file, node);

@@ -4,6 +4,7 @@
 #include "server/deletion/deletion_effect.hpp"
 #include "server/entries/entry_email.hpp"
 #include "server/mail/mail_effect.hpp"
+#include "server/push/push_effect.hpp"
 #include "server/retention/retention_effect.hpp"
 #include "server/settings/league_settings.hpp"
 #include "server/sign_up/expiry_effect.hpp"
@@ -13,6 +14,8 @@
 #include <caf/actor_system.hpp>
 #include <caf/telemetry/metric_registry.hpp>
 #include <spdlog/spdlog.h>
+
+#include <type_traits>
 
 namespace touchline::nodes {
 
@@ -27,6 +30,7 @@ public:
     : host_{std::move(host)},
       mail_settings_{league_settings_of(config).mail},
       hosting_{league_settings_of(config).hosting},
+      push_settings_{league_settings_of(config).push},
       deleted_{counter("leagues-deleted", "Leagues that were deleted after their grace period.")},
       erased_{
         counter("retention-erasures", "People who were erased after their retention period.")} {
@@ -87,9 +91,15 @@ public:
       });
   }
 
+  result_of_call<PushSend> run(const PushSend& request, const std::stop_token& stop) const {
+    return push::send_alerts(host_, push_settings_, push_metrics_, request, stop);
+  }
+
   std::optional<job_options> job_of(uint32_t number) const override {
     if (number == number_of<MailSend>)
       return job_options{.name = "email"};
+    if (number == number_of<PushSend>)
+      return job_options{.name = "push"};
     if (number == number_of<SignUpMail>)
       return job_options{.name = "sign-up"};
     if (number == number_of<EntryMail>)
@@ -111,6 +121,8 @@ public:
   std::string work_of(uint32_t number, const std::string& caller) const override {
     if (number == number_of<MailSend>)
       return "sending email";
+    if (number == number_of<PushSend>)
+      return "sending match alerts";
     if (number == number_of<SignUpMail>)
       return "sending a sign-up link";
     if (number == number_of<EntryMail>)
@@ -140,16 +152,18 @@ private:
   const task_host host_;
   const std::optional<mail_settings> mail_settings_;
   const hosting_settings hosting_;
+  const push_settings push_settings_;
+  const push::push_metrics push_metrics_{host_.system.metrics()};
   std::optional<mail::mail_metrics> mail_metrics_;
   caf::telemetry::int_counter* const deleted_;
   caf::telemetry::int_counter* const erased_;
 };
 
+/// Most run one at a time: email has one rate limit per node, and others read a whole league.
 template <class Message>
-void add_league_effect(application& app, effect_options options) {
-  // Email has one rate limit per node, and the others read a whole league.
-  options.concurrency = 1;
-  // A restore itself holds back emails and restarts grace periods.
+void add_league_effect(application& app, effect_options options, uint32_t concurrency = 1) {
+  options.concurrency = concurrency;
+  // A restore itself holds back emails, discards alerts and restarts grace periods.
   options.is_safe_to_repeat = true;
   const auto run
     = [](const Message& request, const effect_attempt& attempt) -> result_of_call<Message> {
@@ -157,7 +171,11 @@ void add_league_effect(application& app, effect_options options) {
       = dynamic_cast<league_effects*>(static_cast<node_services*>(attempt.services.get()));
     if (!node)
       return try_again("The league's effects run only on a server.");
-    return node->run(request, attempt.stop).map([] { return reply_of<Message>{}; });
+    auto result = node->run(request, attempt.stop);
+    if constexpr (std::is_void_v<typename decltype(result)::value_type>)
+      return result.map([] { return reply_of<Message>{}; });
+    else
+      return result;
   };
   app.effect<Message>(run, options);
 }
@@ -175,6 +193,8 @@ void add_effects(application& app) {
   add_league_effect<MailSend>(app, {.timeout = 10min, .first_delay = 2s, .longest_delay = 1min});
   add_league_effect<SignUpMail>(app, {.timeout = 6min, .first_delay = 2s, .longest_delay = 5min});
   add_league_effect<EntryMail>(app, {.timeout = 6min, .first_delay = 2s, .longest_delay = 5min});
+  add_league_effect<PushSend>(app, {.timeout = 5min, .longest_delay = 1min},
+                              push::max_push_senders);
   add_league_effect<ExpiryRun>(app, {.timeout = 10min, .longest_delay = 1h});
   add_league_effect<DeletionRun>(app, {.timeout = 1h, .longest_delay = 5s});
   add_league_effect<RetentionRun>(app, {.timeout = 1h, .longest_delay = 1h});

@@ -2,6 +2,7 @@
 
 #include "actors/league/league_deletion/league_deletion.hpp"
 #include "actors/league/mail_manager/mail_manager.hpp"
+#include "actors/league/push/push_queue.hpp"
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/league/sign_up/sign_up_register.hpp"
 #include "messages/league/administration/league_deletion.hpp"
@@ -112,6 +113,15 @@ std::string held_mail_text(const std::string& address, const actors::MailManager
            "resend them.";
 }
 
+/// Queued match alerts may have been sent since, and are out of date in any case.
+std::vector<std::string> discarded_alerts(const actors::PushState& queue) {
+  if (queue.gathered().empty() && queue.mailings().empty())
+    return {};
+  actors::PushEvent event;
+  event.set_discarded(true);
+  return {event.SerializeAsString()};
+}
+
 class league_move_rules final : public nodes::tenant_rules {
 public:
   std::string name() const override { return "league"; }
@@ -189,6 +199,8 @@ public:
   /// Queued emails may have been sent since. They become failed ones, which can be resent.
   std::vector<std::string> arrival_events(const google::protobuf::Message& state,
                                           int64_t now_ms) const override {
+    if (const auto* queue = dynamic_cast<const actors::PushState*>(&state))
+      return discarded_alerts(*queue);
     const auto* mail = dynamic_cast<const actors::MailManagerState*>(&state);
     if (!mail)
       return {};
@@ -222,6 +234,12 @@ public:
         restored, actors::mail_manager::kind, [&](const auto& address, const auto& mail) {
           if (auto events = arrival_events(mail, how.now_ms); !events.empty())
             out.push_back({address, std::move(events), held_mail_text(address, mail)});
+        });
+    if (done && how.is_from_backup)
+      done = visit_states<actors::PushState>(
+        restored, actors::push_queue::kind, [&](const auto& address, const auto& queue) {
+          if (auto events = discarded_alerts(queue); !events.empty())
+            out.push_back({address, std::move(events), {}});
         });
     if (done)
       done = visit_states<actors::SignUpRegisterState>(

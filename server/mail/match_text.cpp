@@ -181,11 +181,14 @@ std::vector<phrase> slot_lines(league_news& news, const std::string& division,
 
 std::vector<phrase> change_lines(league_news& news, const std::string& division,
                                  const Fixture& before, const Fixture& match) {
+  return change_lines(before, news.venue(division, before), match, news.venue(division, match));
+}
+
+std::vector<phrase> change_lines(const Fixture& before, const std::string& old_venue,
+                                 const Fixture& match, const std::string& venue) {
   const auto was = status_text(before);
   const auto is = status_text(match);
   const auto is_on = match_off_text(match).empty();
-  const auto old_venue = news.venue(division, before);
-  const auto venue = news.venue(division, match);
   const auto is_swapped = before.home() != match.home();
   const auto is_elsewhere = is_on && venue != old_venue;
   std::vector<phrase> lines;

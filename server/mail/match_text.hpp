@@ -43,6 +43,10 @@ std::vector<phrase> slot_lines(league_news& news, const std::string& division,
 std::vector<phrase> change_lines(league_news& news, const std::string& division,
                                  const Fixture& before, const Fixture& match);
 
+/// The same, with the venues as the reader may see them.
+std::vector<phrase> change_lines(const Fixture& before, const std::string& old_venue,
+                                 const Fixture& match, const std::string& venue);
+
 /// "Reason: frozen pitch", added to `lines` unless the reason is empty.
 void add_reason(const phrase& reason, std::vector<phrase>& lines);
 

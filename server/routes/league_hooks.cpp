@@ -15,7 +15,9 @@
 #include "server/exports/renderings.hpp"
 #include "server/routes/access/link_keys.hpp"
 #include "server/routes/entries/entry_routes.hpp"
+#include "server/routes/history/league_chat.hpp"
 #include "server/routes/league_query.hpp"
+#include "server/routes/push/push_routes.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/seasons/clash_warnings.hpp"
 #include "server/seasons/optional_reads.hpp"
@@ -120,6 +122,7 @@ void league_hooks::add_routes(route_list& routes, message_handler& messages) {
     add_mail_routes(routes, services_.base);
   add_sign_up_routes(routes, services_.base);
   add_entry_routes(routes, services_);
+  add_push_routes(routes, services_);
   add_manifest_route(routes, services_);
   add_league_page_routes(routes, services_);
   refuse_reads_during_load(routes, services_);
@@ -350,6 +353,12 @@ void league_hooks::find_named_tenants(const Grant& who, tenant_set tenants,
 bool league_hooks::holds_webhooks(const std::string& tenant) {
   const auto terms = services_.hosting.wait_for(tenant);
   return !terms || (*terms)->has_suspension();
+}
+
+std::shared_ptr<chat_writer> league_hooks::make_chat_writer(const std::string& tenant,
+                                                            const std::string& language,
+                                                            const std::string& topic) {
+  return make_league_chat(services_, tenant, language, topic);
 }
 
 void league_hooks::each_worker(const worker_visitor& visit) const {

@@ -59,6 +59,7 @@ league_settings read_league_settings(settings_file& file, settings_section& node
   read_deals(node, out.sponsors);
   out.mail = read_mail(file);
   out.hosting = read_hosting(file);
+  out.push = read_push(file);
   return out;
 }
 

@@ -6,6 +6,7 @@
 #include "nodes/configuration/program_extension.hpp"
 #include "server/settings/hosting_settings.hpp"
 #include "server/settings/mail_settings.hpp"
+#include "server/settings/push_settings.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -41,6 +42,7 @@ struct league_settings {
   /// The mail server; nothing when no email is sent.
   std::optional<mail_settings> mail;
   hosting_settings hosting;
+  push_settings push;
 };
 
 /// The league's settings in a configuration, or the defaults if it was not read from a file.

@@ -8,6 +8,8 @@ const hour = 3600000;
 export async function signOut() {
   const was = holder();
   forget();
+  // `touchline-signed-out` also follows a session that has merely expired.
+  dispatchEvent(new Event('touchline-sign-out-chosen'));
   if (!was?.id) return;
   const of = encodeURIComponent(was.account);
   await fetch(`/v1/accounts/${of}/tokens/${was.id}`, {

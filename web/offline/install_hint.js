@@ -4,11 +4,8 @@ import { action } from '../components/controls.js';
 import { p } from '../components/elements.js';
 import { card } from '../components/pieces.js';
 import { texts } from './texts/install.js';
-import { canInstall, install } from './installation.js';
+import { canInstall, install, isIos } from './installation.js';
 import { hasWorkers } from './worker.js';
-
-/** An iPad calls itself a Mac. */
-const isIos = () => /iPhone|iPad|Macintosh/u.test(navigator.userAgent) && navigator.maxTouchPoints > 0;
 
 export function InstallHint() {
   if (isInstalled() || !hasWorkers) return null;

@@ -4,6 +4,9 @@ import { redraw } from '../components/data.js';
 /** @type {any} Only Chromium makes this offer. It can be used once. */
 let offer = null;
 
+/** An iPad calls itself a Mac. */
+export const isIos = () => /iPhone|iPad|Macintosh/u.test(navigator.userAgent) && navigator.maxTouchPoints > 0;
+
 export const canInstall = () => offer !== null;
 
 export function install() {

@@ -6,6 +6,7 @@ import { pyramidFor } from '../shared/league_data.js';
 import { loadComingMatches } from '../shared/lazy.js';
 import { lastLeague } from '../shared/remembered.js';
 import { current } from '../shared/route.js';
+import { endAccountAlerts, updateAlerts } from './alerts/subscriptions.js';
 import { editionOf, watchEditions } from './editions.js';
 import './installation.js';
 import { deleteSavedReads, savedReadsWith } from './saved_reads.js';
@@ -50,9 +51,13 @@ addEventListener('touchline-signed-out', event => {
   if (hasWorkers) deleteSavedReads(/** @type {CustomEvent} */ (event).detail);
 });
 addEventListener('touchline-signed-in', prepareForAccount);
+addEventListener('touchline-sign-out-chosen', endAccountAlerts);
+for (const type of ['touchline-signed-in', 'touchline-language', 'online'])
+  addEventListener(type, () => updateAlerts());
 addEventListener('storage', followSignOut);
 for (const type of ['touchline-moved', 'popstate']) addEventListener(type, linkManifest);
 linkManifest();
 prepareForAccount();
+updateAlerts();
 watchForUpdates();
 if (hasWorkers) watchEditions();

@@ -3,6 +3,7 @@ import { a, details, div, el, h2, p, section, strong, summary } from '../compone
 import { action, hint, rowList } from '../components/controls.js';
 import { texts as common } from '../components/language.js';
 import { badge, card, empty, heading, instead, notice } from '../components/pieces.js';
+import { AlertSwitch } from '../offline/alerts/alert_switch.js';
 import { dayOfSeason, roundName, versus, withoutSeason } from '../shared/words.js';
 import { isolated } from '../shared/text_direction.js';
 import { subscriptionLinks } from '../team_page/calendar/address.js';
@@ -110,8 +111,8 @@ function Matches({ data, calendar }) {
   ];
 }
 
-/** @param {Shown & {calendar: string, retry: () => void}} properties */
-export function FixturesPage({ data, problem, hasEnded, calendar, retry }) {
+/** @param {Shown & {calendar: string, link: string, retry: () => void}} properties */
+export function FixturesPage({ data, problem, hasEnded, calendar, link, retry }) {
   const again = action(texts.retry, retry);
   if (hasEnded) return [heading(texts.title), empty(texts.ended, problem)];
   if (!data)
@@ -123,6 +124,7 @@ export function FixturesPage({ data, problem, hasEnded, calendar, retry }) {
     heading(data.name),
     p({ class: 'quiet shared-league' }, dotted([data.league_name, data.season])),
     problem && notice('bad', texts.outdated, problem, again),
+    el(AlertSwitch, { link }),
     el(Matches, { data, calendar })
   ];
 }

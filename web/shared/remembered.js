@@ -1,5 +1,4 @@
-// What this browser remembers between visits: the last league, and the team that is followed.
-import { redraw } from '../components/data.js';
+// What this browser remembers between visits: the last league, and the teams that are followed.
 
 /** @typedef {{pyramid: string, team: string, name: string}} FollowedTeam */
 
@@ -7,7 +6,7 @@ import { redraw } from '../components/data.js';
 const unstored = new Map();
 
 /** @param {string} key */
-function load(key) {
+export function load(key) {
   try {
     return JSON.parse(localStorage.getItem('touchline.' + key) ?? 'null') ?? unstored.get(key);
   } catch {
@@ -19,7 +18,7 @@ function load(key) {
  * @param {string} key
  * @param {unknown} value
  */
-function save(key, value) {
+export function save(key, value) {
   try {
     localStorage.setItem('touchline.' + key, JSON.stringify(value));
   } catch {
@@ -36,17 +35,11 @@ export function rememberLeague(pyramid) {
   if (pyramid !== lastLeague()) save('league', pyramid);
 }
 
-/** @returns {FollowedTeam | null} */
+/** @returns {FollowedTeam | null} The team that "My team" opens. */
 export const followedTeam = () => load('team') ?? null;
 
-/** @param {{pyramid?: string, team?: string}} id */
-export function isFollowed({ pyramid, team }) {
-  const followed = followedTeam();
-  return followed !== null && followed.pyramid === pyramid && followed.team === team;
-}
+/** @returns {FollowedTeam[]} Starting with `followedTeam`. */
+export const followedTeams = () => [followedTeam(), ...(load('otherTeams') ?? [])].filter(Boolean);
 
-/** @param {FollowedTeam | null} team Null to stop following. */
-export function followTeam(team) {
-  save('team', team);
-  redraw();
-}
+/** @param {{pyramid?: string, team?: string}} id */
+export const isFollowed = ({ pyramid, team }) => followedTeams().some(x => x.pyramid === pyramid && x.team === team);

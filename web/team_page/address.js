@@ -5,9 +5,10 @@ import { read } from '../components/data.js';
 import { empty, heading, instead, linkButton } from '../components/pieces.js';
 import { loadingPage } from '../shared/lazy.js';
 import { pyramidFor, pyramidOf, readLeague, teamId } from '../shared/league_data.js';
-import { followedTeam, followTeam, isFollowed } from '../shared/remembered.js';
+import { isFollowed } from '../shared/remembered.js';
 import { leaguePath, replace, to, toLeague } from '../shared/route.js';
 import { texts } from './texts/team.js';
+import { keepFollowing, unfollowTeam } from './followed_teams.js';
 import { hasTeam, readTeam } from '../shared/competitions.js';
 
 /** @typedef {import('../shared/route.js').Competition} Competition */
@@ -65,42 +66,44 @@ function candidatesFor(entries, tenant, details) {
 export function TeamNotFound({ pyramid, team }) {
   const steps = buttonRow(
     linkButton(texts.toLeague, to('league', pyramid)),
-    isFollowed({ pyramid, team }) && action(texts.unfollow, () => followTeam(null))
+    isFollowed({ pyramid, team }) && action(texts.unfollow, () => unfollowTeam({ pyramid, team }))
   );
   return div({}, heading(texts.title), empty(texts.notFound, texts.notFoundHelp, steps));
 }
 
 /**
- * A team's id changes when its league joins another, and again when a rollover moves it there.
- * @param {TeamId} before
- * @param {Required<TeamId>} after
+ * Where a team plays now. `found` is as for `firstWithTeam`, and `moved` is its id in another league.
+ * @param {Required<TeamId>} id
  */
-function keepFollowing(before, after) {
-  const followed = followedTeam();
-  if (followed && isFollowed(before)) followTeam({ ...followed, ...after });
+export function locateTeam(id) {
+  // The id of a team from a league that has joined this one is "LEAGUE/TEAM".
+  const [key, tenant = id.pyramid] = id.team.split('/').reverse();
+  const team = readTeam(tenant, key);
+  const leagues = readLeague(tenant);
+  const isUnknown = [404, 422].includes(team.problem?.status);
+  const missing = (!isUnknown && instead(team, texts.theTeam)) || instead(leagues, texts.theTeam);
+  const moved = team.data?.moved_to_team
+    ? { pyramid: pyramidOf(team.data.moved_to_league), team: team.data.moved_to_team }
+    : undefined;
+  const found =
+    missing || moved ? undefined : firstWithTeam(candidatesFor(leagues.data?.leagues ?? [], tenant, team.data), key);
+  return { key, team, missing, moved, found };
 }
 
 /** @param {{where: import('../shared/route.js').Where}} properties */
 export function TeamAddressPage({ where }) {
   const id = { pyramid: where.pyramid, team: where.rest.join('/') };
-  // The id of a team from a league that has joined this one is "LEAGUE/TEAM".
-  const [key, tenant = where.pyramid] = id.team.split('/').reverse();
   const notFound = el(TeamNotFound, id);
-  if (!key) return notFound;
-  const team = readTeam(tenant, key);
-  const leagues = readLeague(tenant);
-  const isUnknown = [404, 422].includes(team.problem?.status);
-  const missing = (!isUnknown && instead(team, texts.theTeam)) || instead(leagues, texts.theTeam);
+  if (!id.team.split('/').at(-1)) return notFound;
+  const { key, missing, moved, found } = locateTeam(id);
   if (missing) return div({}, heading(texts.title), missing);
-  if (team.data?.moved_to_team) {
-    const moved = { pyramid: pyramidOf(team.data.moved_to_league), team: team.data.moved_to_team };
+  if (moved) {
     queueMicrotask(() => {
       replace(to('team', moved.pyramid, moved.team));
       keepFollowing(id, moved);
     });
     return loadingPage();
   }
-  const found = firstWithTeam(candidatesFor(leagues.data?.leagues ?? [], tenant, team.data), key);
   if (found)
     queueMicrotask(() => {
       replace(toLeague(found, 'team', key));

@@ -268,6 +268,8 @@ void fixture_manager::add_consequences(const state& before, const header& head,
     announce_play_offs(before, made);
   if (head.allows(4))
     announce_mergers(before, made);
+  if (before.alerts())
+    note_for_alerts(before, head, made);
   if (!before.followed() || std::ranges::all_of(made.events, &event::has_counted))
     return;
   if (made.events.size() == 1 && made.events.front().has_result()) {

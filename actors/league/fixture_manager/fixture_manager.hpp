@@ -16,6 +16,7 @@
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/matches/match_desk.hpp"
 #include "messages/league/matches/scorers.hpp"
+#include "messages/league/push/push_links.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -34,7 +35,7 @@ struct fixture_manager {
     SponsorDistribute, InfoTeamUpdated, ImportRecord, ImportList, DeskFollow, ResultSettle,
     ScorersSettle, FairPlayUpdate, SeasonSurvey, SeasonPlaces, SeasonConfigure, SeasonHold,
     SeasonRelease, SeasonUndoStep, SeasonCheck, SeasonMoveTeam, CupCreate, CupGet, CupUpdate,
-    CupRoundUpdate, CupDraw, CupCancelDraw>;
+    CupRoundUpdate, CupDraw, CupCancelDraw, PushWatch>;
   using calls = message_list<SponsorSettle, DeskUndoStep, TeamSurvey, LeagueTableCheck>;
 
   /// Makes the season's fixture list, or takes the one that is given, and publishes
@@ -211,6 +212,11 @@ struct fixture_manager {
   /// Records a draw, and adds the matches whose teams are known.
   static decided<event> decide(const state&, const CupDraw&, const header&);
   static decided<event> decide(const state&, const CupCancelDraw&, const header&);
+
+  static decided<event> decide(const state&, const PushWatch&, const header&);
+
+  /// Adds push.note if a decision postpones, moves or ends a recent or future match.
+  static void note_for_alerts(const state& before, const header&, decision<event>& made);
 
   /// Tells teams of their play-offs, and the match desk what a decision changes, if there is one
   /// that follows the season.

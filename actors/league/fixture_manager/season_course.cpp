@@ -562,6 +562,9 @@ void apply_fact(state& now, const event& fact) {
       *now.mutable_rules()->mutable_fair_play() = fact.fair_play().teams();
       now.set_changes(now.changes() + 1);
       break;
+    case event::kAlerts:
+      now.set_alerts(fact.alerts());
+      break;
     case event::kFollowed:
       now.set_followed(fact.followed());
       break;

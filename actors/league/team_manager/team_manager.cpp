@@ -851,6 +851,9 @@ void team_manager::apply(state& now, const event& fact) {
     case event::kYouthMarked:
       store_youth_mark(fact.youth_marked(), now);
       break;
+    case event::kAlerts:
+      now.set_alerts(fact.alerts());
+      break;
     case event::kHeld:
       now.set_held(true);
       break;
@@ -897,6 +900,8 @@ decided<TeamManagerEvent> team_manager::decide(const state&, const replied<Seaso
 void team_manager::add_consequences(const state& before, const header& head,
                                     decision<event>& made) {
   follow_division_time_zone(before, head, made);
+  if (before.alerts())
+    extend_alerts(head, made);
 }
 
 } // namespace touchline::actors

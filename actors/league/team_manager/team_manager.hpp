@@ -16,6 +16,7 @@
 #include "messages/league/competitions/youth.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/league/money/ledger_links.hpp"
+#include "messages/league/push/push_links.hpp"
 #include "touchline/entity.hpp"
 
 namespace touchline::actors {
@@ -33,7 +34,7 @@ struct team_manager {
                    InfoSeasonChanged, TeamAlias, AliasList, LeagueReserve, TeamCarry, TeamAdopt,
                    TeamRetire, CarriedTeamList, TeamSurvey, DivisionConfigure, DivisionRecheck,
                    EnteredCupList, LeagueSizeGet, NeighbourList, YouthMark, YouthGet, TeamMoveLink,
-                   LeagueHold, LeagueAbandon, TeamDirectoryGet>;
+                   LeagueHold, LeagueAbandon, TeamDirectoryGet, PushSwitch>;
   using calls = message_list<SeasonConfigure>;
 
   /// Adds a team, or takes a former one back, and publishes info.teamcreated. Refuses bad names and
@@ -138,6 +139,12 @@ struct team_manager {
 
   /// Remembers a team's move during a season, and links the match desks of its divisions.
   static decided<event> decide(const state&, const TeamMoveLink&, const header&);
+
+  /// Passes it on to the league's seasons.
+  static decided<event> decide(const state&, const PushSwitch&, const header&);
+
+  /// Turns alerts on for a decision's new seasons, and has subscribers follow a carried team.
+  static void extend_alerts(const header&, decision<event>& made);
 
   /// Passes the league's time zone on to its transfers, emails and cups, if it is new.
   static void add_consequences(const state& before, const header&, decision<event>& made);

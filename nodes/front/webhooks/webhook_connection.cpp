@@ -6,6 +6,7 @@
 #include <curl/curl.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace touchline::front {
 
@@ -84,13 +85,20 @@ std::optional<WebhookDelivery> webhook_connection::post(const Webhook& hook,
   out.set_position(event.position);
   out.set_event_id(event.id);
   out.set_type(event.type);
-  const auto url = parse_webhook_url(hook.url());
+  const auto url = parse_webhook_url(hook.has_chat() ? hook.secrets().chat_url() : hook.url());
   if (!url || !options_.hosts.allows(*url)) {
     out.set_error(WebhookDelivery::HOST_NOT_ALLOWED);
     return out;
   }
   auto lines = signature_headers(hook.secrets(), event.id, time, event.json);
   lines.push_back(std::string{"Content-Type: "} + content_type_of(hook));
+  return send(*url, std::move(lines), event.json, std::move(out));
+}
+
+std::optional<WebhookDelivery> webhook_connection::send(const webhook_url& url,
+                                                        std::vector<std::string> lines,
+                                                        const std::string& body,
+                                                        WebhookDelivery out) {
   // Many receivers never answer "Expect: 100-continue".
   lines.emplace_back("Expect:");
   std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers{nullptr, curl_slist_free_all};
@@ -99,11 +107,11 @@ std::optional<WebhookDelivery> webhook_connection::post(const Webhook& hook,
   auto* curl = curl_.get();
   size_t response_bytes = 0;
   restrict_call(curl, options_);
-  curl_easy_setopt(curl, CURLOPT_URL, url->text().c_str());
+  curl_easy_setopt(curl, CURLOPT_URL, url.text().c_str());
   curl_easy_setopt(curl, CURLOPT_USERAGENT, "Touchline-Webhooks");
   curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers.get());
-  curl_easy_setopt(curl, CURLOPT_POSTFIELDS, event.json.data());
-  curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(event.json.size()));
+  curl_easy_setopt(curl, CURLOPT_POSTFIELDS, body.data());
+  curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(body.size()));
   curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, discard_response);
   curl_easy_setopt(curl, CURLOPT_WRITEDATA, &response_bytes);
   curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);

@@ -9,6 +9,8 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace touchline::front {
 
@@ -21,7 +23,7 @@ inline constexpr const char* plain_json_content_type = "application/json";
 
 /// The content type of a webhook's calls.
 inline const char* content_type_of(const Webhook& hook) {
-  return hook.plain_json() ? plain_json_content_type : cloud_event_content_type;
+  return hook.plain_json() || hook.has_chat() ? plain_json_content_type : cloud_event_content_type;
 }
 
 /// Keeps its connection open between calls. Belongs to one thread.
@@ -33,6 +35,11 @@ public:
 
   /// Calls the webhook if its host is allowed. Nothing if the call was abandoned.
   std::optional<WebhookDelivery> post(const Webhook& hook, const cloud_event& event);
+
+  /// Posts any body with these header lines, to a URL that the caller has checked. Adds the status,
+  /// error and duration to `out`. Nothing if the call was abandoned.
+  std::optional<WebhookDelivery> send(const webhook_url& url, std::vector<std::string> lines,
+                                      const std::string& body, WebhookDelivery out = {});
 
   /// The delay that the last response asked for with Retry-After, or 0.
   int64_t retry_after_ms() const noexcept { return retry_after_ms_; }

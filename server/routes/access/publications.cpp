@@ -255,6 +255,13 @@ void publications::find_filter(const std::string& address, const google::protobu
   });
 }
 
+tl::expected<int64_t, problem> publications::wait_for_invitation(const std::string& account) const {
+  const auto found = cache_.wait_for(invitation_lookup, "identity/" + account, level_);
+  if (!found)
+    return tl::unexpected{found.error()};
+  return **found;
+}
+
 publication publications::wait_for(const std::string& address) const {
   const auto pyramid = pyramid_of_address(address);
   auto rules = wait_for_league(pyramid);

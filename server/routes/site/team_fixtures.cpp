@@ -5,6 +5,7 @@
 #include "messages/league/competitions/cup_links.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
+#include "messages/runtime/account_name.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "server/routes/access/link_keys.hpp"
@@ -19,6 +20,23 @@
 namespace touchline::front {
 
 namespace {
+
+/// The account has the team's key, or "OLD/KEY" for a team of a joined league.
+team_place team_of_link(const AccountDetails& link) {
+  const auto& id = link.teams(0);
+  const auto slash = id.find('/');
+  if (slash == std::string::npos)
+    return {std::string{tenant_of_account(link.account())}, id};
+  return {id.substr(0, slash), id.substr(slash + 1)};
+}
+
+Grant grant_of_maker(const AccountDetails& maker) {
+  Grant out;
+  out.set_account(maker.account());
+  out.set_role(maker.role());
+  *out.mutable_teams() = maker.teams();
+  return out;
+}
 
 /// Says whether a match takes place, and nothing about its outcome.
 FixtureState shared_state_of(const Fixture& match, const SeasonRules& rules) {
@@ -127,6 +145,28 @@ void add_shared_match(const calendar_part& part, const Fixture& match, const std
 }
 
 } // namespace
+
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
+void check_team_link(league_services& services, const std::string& key,
+                     const shared_team_callback& done) {
+  const auto with_link = [&services, done](const tl::expected<checked_link, problem>& found) {
+    if (!found || found->link.teams().empty())
+      return done(tl::unexpected{found ? revoked_link() : found.error()});
+    const auto with_maker
+      = [done, place = team_of_link(found->link)](const tl::expected<Grant, problem>& maker) {
+          if (maker)
+            return done(shared_team{*maker, place});
+          // The refusal would name the maker.
+          const bool is_final = maker.error().code == FORBIDDEN;
+          done(
+            tl::unexpected{is_final ? revoked_link() : wrong(UNAVAILABLE, records_unavailable())});
+        };
+    extend_grant(services.rules, grant_of_maker(found->maker), with_maker);
+  };
+  check_link(services.base.client, services.published, services.base.key, key, link_scope::team,
+             with_link);
+}
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 tl::expected<shared_fixtures, problem> read_shared_fixtures(league_services& services,
                                                             const Grant& maker,

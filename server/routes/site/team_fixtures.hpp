@@ -8,10 +8,23 @@
 
 #include <tl/expected.hpp>
 
+#include <functional>
 #include <string>
 #include <vector>
 
 namespace touchline::front {
+
+/// The team that a link was made for, and the current rights of its maker.
+struct shared_team {
+  Grant maker;
+  team_place place;
+};
+
+using shared_team_callback = std::function<void(const tl::expected<shared_team, problem>&)>;
+
+/// UNAUTHENTICATED if the link no longer works. `done` is called at once or later, on any thread.
+void check_team_link(league_services& services, const std::string& key,
+                     const shared_team_callback& done);
 
 /// A team's matches in its current season.
 struct shared_fixtures {

@@ -1,8 +1,6 @@
 // A link for parents: its page, and the only two routes that accept its key.
-#include "messages/runtime/account_name.hpp"
 #include "nodes/front/api/operation_response.hpp"
 #include "nodes/front/page_files.hpp"
-#include "server/routes/access/link_keys.hpp"
 #include "server/routes/route_groups.hpp"
 #include "server/routes/site/team_fixtures.hpp"
 
@@ -22,23 +20,6 @@ packed_text shared_fixtures_calendar(const shared_fixtures& x) {
   // Calendar programs give up on an address that fails, so one without matches is empty instead.
   return {season_calendar(x.parts, x.team).value_or(empty_calendar(x.name)),
           "text/calendar; charset=utf-8"};
-}
-
-/// The account has the team's key, or "OLD/KEY" for a team of a joined league.
-team_place team_of_link(const AccountDetails& link) {
-  const auto& id = link.teams(0);
-  const auto slash = id.find('/');
-  if (slash == std::string::npos)
-    return {std::string{tenant_of_account(link.account())}, id};
-  return {id.substr(0, slash), id.substr(slash + 1)};
-}
-
-Grant grant_of_maker(const AccountDetails& maker) {
-  Grant out;
-  out.set_account(maker.account());
-  out.set_role(maker.role());
-  *out.mutable_teams() = maker.teams();
-  return out;
 }
 
 http_response team_link_response(league_services& services, shared_fixtures_format format,
@@ -61,22 +42,14 @@ void serve_parents_page(const shared_exchange& x) {
 // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees its closure.
 void serve_team_link(league_services& services, shared_fixtures_format format,
                      const shared_exchange& x) {
-  const auto with_link = [&services, format, x](const tl::expected<checked_link, problem>& found) {
-    if (!found || found->link.teams().empty())
-      return x->refuse(found ? revoked_link() : found.error());
-    extend_grant(
-      services.rules, grant_of_maker(found->maker),
-      [&services, format, x,
-       place = team_of_link(found->link)](const tl::expected<Grant, problem>& maker) {
-        // The refusal would name the maker.
-        if (!maker)
-          return x->refuse(revoked_link());
-        run_on(services.base.store_worker, x,
-               std::bind_front(team_link_response, std::ref(services), format, *maker, place));
-      });
+  const auto with_team = [&services, format, x](const tl::expected<shared_team, problem>& team) {
+    if (!team)
+      return x->refuse(team.error());
+    run_on(
+      services.base.store_worker, x,
+      std::bind_front(team_link_response, std::ref(services), format, team->maker, team->place));
   };
-  check_link(services.base.client, services.published, services.base.key, x->url_credential,
-             link_scope::team, with_link);
+  check_team_link(services, x->url_credential, with_team);
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 

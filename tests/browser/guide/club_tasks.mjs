@@ -187,6 +187,14 @@ test('a club’s calendar link works without a password', async () => {
   assert.match(await reply.text(), /BEGIN:VCALENDAR[^]*Red Lion/u);
 });
 
+// offline/alerts_test.mjs continues in a browser that has notifications.
+test('a visitor follows a team, and is offered alerts', async () => {
+  const page = await visitor(`/team/millbrook/${team}`);
+  await press(page, 'Follow');
+  await read(page, 'Turn on alerts');
+  await press(page, 'Following');
+});
+
 test('a club shares its fixtures with parents, and revokes the link', async () => {
   const page = await myClub();
   await press(page, 'Share fixtures with parents', 'Create link');

@@ -27,13 +27,15 @@ export class RealBrowser {
   /** Everything that pages asked for, and what the browser complained about. */
   watched = { hosts: new Set(), complaints: [] };
 
-  async start() {
+  /** Only the full browser has notifications. It resolves no names, so that it cannot call its maker. */
+  async start({ hasNotifications = false } = {}) {
     mkdirSync(pictures, { recursive: true });
     this.profile = mkdtempSync(path.join(os.tmpdir(), 'touchline-chromium-'));
     const home = this.profile;
     this.chromium = await chromium.launch({
-      executablePath: process.env.TOUCHLINE_CHROMIUM ?? '/usr/bin/chromium-headless-shell',
+      executablePath: process.env.TOUCHLINE_CHROMIUM ?? `/usr/bin/chromium${hasNotifications ? '' : '-headless-shell'}`,
       args: [
+        ...(hasNotifications ? ['--no-proxy-server', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'] : []),
         '--headless',
         '--no-sandbox',
         '--disable-gpu',

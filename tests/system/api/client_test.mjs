@@ -8,6 +8,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { RealCluster } from '../../support/cluster/real_cluster.mjs';
 import { Receiver } from '../../support/front/webhook_receiver.mjs';
 import { codeAt } from '../../support/front/authenticator.mjs';
+import { AlertSite } from '../../support/league/alert_site.mjs';
 import { EntryLeague } from '../../support/league/entry_league.mjs';
 import { HostingSite } from '../../support/league/hosting_site.mjs';
 import { password as sitePassword } from '../../support/league/old_leagues.mjs';
@@ -194,6 +195,21 @@ test('the operations that need a mailbox or an authenticator app are called on a
   await call(`POST ${factor}/removal`, { password: sitePassword, code: (await add()).recovery_codes[0] });
   await add();
   await call(`DELETE ${factor}`, undefined, { as: 'op' });
+});
+
+test('the operations for alerts are called on a server with a local push service', async t => {
+  const site = await AlertSite.open(t);
+  await site.league('vale');
+  const call = async (method, target, body) => {
+    const headers = { 'content-type': 'application/json' };
+    const response = await fetch(site.base + target, { method, headers, body: JSON.stringify(body) });
+    answers.push({ operation: `${method} ${target}`, response: response.clone() });
+    return response.json();
+  };
+  const { endpoint, keys } = site.service.newDevice();
+  await call('GET', '/v1/alerts/key');
+  const receipt = await call('POST', '/v1/alerts/subscription', { endpoint, ...keys, pyramid: 'vale', team: 'ash' });
+  await call('POST', '/v1/alerts/cancellation', receipt);
 });
 
 test('every operation of the document was called, and did what it is for', () => {

@@ -1,0 +1,208 @@
+#include "server/push/push_effect.hpp"
+
+#include "actors/runtime/runtime.hpp"
+#include "nodes/access/query_client.hpp"
+#include "nodes/front/webhooks/webhook_connection.hpp"
+#include "nodes/security/base64.hpp"
+#include "nodes/security/web_push.hpp"
+#include "server/push/push_target.hpp"
+#include "touchline/effect.hpp"
+
+#include <nlohmann/json.hpp>
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <atomic>
+#include <map>
+#include <set>
+#include <vector>
+
+namespace touchline::push {
+
+namespace {
+
+enum class verdict : uint8_t { sent, expired, rejected, failed, service_busy };
+
+/// The status is 0 if there was no response.
+verdict verdict_of(uint32_t status) {
+  if (status == 404 || status == 410)
+    return verdict::expired;
+  if (status < 200 || status == 429 || status == 503)
+    return verdict::service_busy;
+  if (status >= 500 || status == 408)
+    return verdict::failed;
+  return status < 300 ? verdict::sent : verdict::rejected;
+}
+
+/// An origin as RFC 6454 writes it, without the default port.
+std::string audience_of(const front::webhook_url& url) {
+  const auto origin = url.origin();
+  const std::string_view port = url.is_https ? ":443" : ":80";
+  return origin.substr(0, origin.size() - (origin.ends_with(port) ? port.size() : 0));
+}
+
+class batch_sender {
+public:
+  batch_sender(const nodes::identity_key& key, const nodes::push_settings& settings,
+               const push_metrics& metrics, const actors::clock& time,
+               const std::atomic<bool>& is_stopping)
+    : key_{key},
+      settings_{settings},
+      metrics_{metrics},
+      time_{time},
+      connection_{options_, time, is_stopping} {}
+
+  PushOutcome run(const PushSend& request, const PushAlerts& batch) {
+    *outcome_.mutable_ended() = batch.ended();
+    for (const auto& recipient : batch.recipients())
+      deliver(recipient);
+    // These go last, so that one device that always fails does not hold up the others.
+    outcome_.mutable_deferred()->Add(failed_.begin(), failed_.end());
+    for (const auto& [service, status] : problems_)
+      spdlog::warn("the push service {} did not accept an alert: {}", service,
+                   status == 0 ? "no response" : "status " + std::to_string(status));
+    const auto backoff_ms
+      = std::min(first_push_retry_ms << std::min(request.retries(), 20U), max_push_retry_ms);
+    outcome_.set_retry_ms(time_.now_ms() + std::max(backoff_ms, retry_after_ms_));
+    metrics_.deferred->inc(outcome_.deferred_size());
+    metrics_.expired->inc(outcome_.ended_size());
+    return outcome_;
+  }
+
+private:
+  void deliver(const PushAlerts::Recipient& recipient) {
+    const auto& device = recipient.device();
+    const auto to = unseal_target(key_, recipient.sealed_target());
+    if (!to)
+      return outcome_.add_ended()->set_device(device);
+    const auto url = settings_.allowed_url(to->endpoint);
+    if (!url)
+      return metrics_.rejected->inc();
+    if (busy_.contains(url->origin()) || time_.steady_ms() > until_ms_)
+      return outcome_.add_deferred(device);
+    for (const auto& alert : recipient.alerts()) {
+      const auto result = post(*to, *url, alert);
+      if (result == verdict::expired)
+        return outcome_.add_ended()->set_device(device);
+      if (result == verdict::service_busy)
+        busy_.insert(url->origin());
+      if (result == verdict::service_busy || result == verdict::failed) {
+        retry_after_ms_ = std::max(retry_after_ms_, connection_.retry_after_ms());
+        return failed_.push_back(device);
+      }
+      (result == verdict::sent ? metrics_.sent : metrics_.rejected)->inc();
+    }
+  }
+
+  verdict post(const target& to, const front::webhook_url& url, const PushAlerts::Alert& alert) {
+    const auto body
+      = nodes::encrypt_push(alert.payload(), nodes::from_base64(to.public_key).value_or(""),
+                            nodes::from_base64(to.secret).value_or(""));
+    const auto& authorization = authorization_for(to, url);
+    if (!body || !authorization)
+      return verdict::rejected;
+    // The topic differs between devices, so that the service cannot tell who follows the same team.
+    const auto response = connection_.send(
+      url,
+      {"Authorization: " + *authorization, "Content-Encoding: aes128gcm",
+       "Content-Type: application/octet-stream", "TTL: " + std::to_string(push_ttl_seconds),
+       "Topic: " + opaque_id(key_, to.endpoint + ' ' + alert.subject()), "Urgency: high",
+       "User-Agent: Touchline"},
+      *body);
+    const auto status = response ? response->status() : 0;
+    const auto result = verdict_of(status);
+    if (response && result != verdict::sent && result != verdict::expired)
+      problems_[url.origin()] = status;
+    return result;
+  }
+
+  const std::optional<std::string>& authorization_for(const target& to,
+                                                      const front::webhook_url& url) {
+    // Half of the longest time that RFC 8292 allows, which leaves room for a wrong clock.
+    constexpr int64_t token_seconds = 43'200;
+    nlohmann::json claims{{"aud", audience_of(url)}, {"exp", began_ms_ / 1'000 + token_seconds}};
+    if (const auto& contact = settings_.contact.empty() ? to.site : settings_.contact;
+        !contact.empty())
+      claims["sub"] = contact;
+    const auto [at, is_new] = tokens_.try_emplace(claims.dump());
+    if (is_new)
+      at->second = nodes::vapid_authorization(key_, at->first);
+    return at->second;
+  }
+
+  const nodes::identity_key& key_;
+  const nodes::push_settings& settings_;
+  const push_metrics& metrics_;
+  const actors::clock& time_;
+  const int64_t began_ms_ = time_.now_ms();
+  const int64_t until_ms_ = time_.steady_ms() + max_push_batch_ms;
+  const front::webhook_options options_{};
+  front::webhook_connection connection_;
+  /// By their claims.
+  std::map<std::string, std::optional<std::string>> tokens_;
+  /// The services that are not called again in this batch.
+  std::set<std::string> busy_;
+  /// Each service's last bad status.
+  std::map<std::string, uint32_t> problems_;
+  std::vector<std::string> failed_;
+  int64_t retry_after_ms_ = 0;
+  PushOutcome outcome_;
+};
+
+tl::expected<PushAlerts, refusal> ask_for_alerts(const nodes::task_host& host,
+                                                 const PushSend& request,
+                                                 const std::stop_token& stop) {
+  const auto access = host.connect([stop] { return stop.stop_requested(); });
+  if (!access)
+    return try_again(access.error().text);
+  PushCompose question;
+  question.set_pyramid(request.pyramid());
+  question.set_mailing(request.mailing());
+  const auto reply
+    = nodes::ask_gateway(**access, *catalogue_data::find(number_of<PushCompose>), question, false);
+  PushAlerts alerts;
+  if (!reply.ok() || !alerts.ParseFromString(reply.body))
+    return try_again(reply.text);
+  return alerts;
+}
+
+caf::telemetry::int_counter* outcome_counter(caf::telemetry::metric_registry& registry,
+                                             caf::string_view outcome) {
+  return registry
+    .counter_family("touchline", "push-alerts", {"outcome"}, "Match alerts, by outcome.", "1", true)
+    ->get_or_add({{"outcome", outcome}});
+}
+
+} // namespace
+
+push_metrics::push_metrics(caf::telemetry::metric_registry& registry)
+  : sent{outcome_counter(registry, "sent")},
+    deferred{outcome_counter(registry, "deferred")},
+    expired{outcome_counter(registry, "expired")},
+    rejected{outcome_counter(registry, "rejected")},
+    dropped{outcome_counter(registry, "dropped")} {}
+
+tl::expected<PushOutcome, refusal> send_alerts(const nodes::task_host& host,
+                                               const nodes::push_settings& settings,
+                                               const push_metrics& metrics, const PushSend& request,
+                                               const std::stop_token& stop) {
+  if (!settings.enabled)
+    return PushOutcome{};
+  const auto key = host.key();
+  if (!key)
+    return try_again("This node has not received the cluster's signing key yet.");
+  const auto batch = ask_for_alerts(host, request, stop);
+  if (!batch)
+    return tl::unexpected{batch.error()};
+  metrics.dropped->inc(request.dropped());
+  const auto& time = host.runtime.time();
+  if (time.now_ms() > request.expires_ms()) {
+    metrics.dropped->inc(batch->recipients_size());
+    return PushOutcome{};
+  }
+  std::atomic<bool> is_stopping = false;
+  const std::stop_callback on_stop{stop, [&is_stopping] { is_stopping = true; }};
+  return batch_sender{*key, settings, metrics, time, is_stopping}.run(request, *batch);
+}
+
+} // namespace touchline::push

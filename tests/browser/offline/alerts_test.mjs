@@ -1,0 +1,173 @@
+// Following several teams, and their alerts from the server to Chromium's notifications. The test
+// replaces only the browser's link to its maker's push service.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { checkPage, RealBrowser } from '../../support/browser/real_browser.mjs';
+import { eventually } from '../../support/cluster/real_cluster.mjs';
+import { AlertSite } from '../../support/league/alert_site.mjs';
+import { openAs } from '../../support/league/keyed_league.mjs';
+import { year } from '../../support/league/town_league.mjs';
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+function useLocalPushService() {
+  PushManager.prototype.getSubscription = async () => {
+    const stored = JSON.parse(localStorage.getItem('test.subscription'));
+    return (
+      stored && {
+        options: { applicationServerKey: Uint8Array.from(stored.key).buffer },
+        toJSON: () => stored.device,
+        unsubscribe: async () => localStorage.removeItem('test.subscription')
+      }
+    );
+  };
+  PushManager.prototype.subscribe = async function ({ applicationServerKey }) {
+    const key = [...applicationServerKey];
+    localStorage.setItem('test.subscription', JSON.stringify({ key, device: await window.newDevice(key) }));
+    return this.getSubscription();
+  };
+}
+
+/** Its `device` is that of its latest subscription. */
+async function openPhone(site, browser, address, { account, ...more } = {}) {
+  const options = { hasWorkers: true, permissions: ['notifications'], viewport: { width: 390, height: 844 }, ...more };
+  const page = await openAs(browser, site, account, options);
+  await page.exposeFunction('newDevice', key => {
+    page.device = Object.assign(site.service.newDevice(), { serverKey: Buffer.from(key).toString('base64url') });
+    return { endpoint: page.device.endpoint, keys: page.device.keys };
+  });
+  await page.addInitScript(useLocalPushService);
+  await page.goto(site.base + address);
+  return page;
+}
+
+/** Hands the device's next message to the service worker, and returns the notification. */
+async function deliver(page) {
+  const { text, key, tag } = await page.device.next();
+  assert.equal(key, page.device.serverKey);
+  const session = await page.context().newCDPSession(page);
+  const registered = new Promise(done =>
+    session.on('ServiceWorker.workerRegistrationUpdated', x => x.registrations.forEach(done))
+  );
+  await session.send('ServiceWorker.enable');
+  const { registrationId, scopeURL } = await registered;
+  await session.send('ServiceWorker.deliverPushMessage', { origin: scopeURL, registrationId, data: text });
+  const shown = async filter => {
+    const [x] = await (await navigator.serviceWorker.ready).getNotifications(filter);
+    return x && `${x.title}\n${x.body}`;
+  };
+  return eventually(() => page.evaluate(shown, { tag }), 'the notification is shown');
+}
+
+/** The address that a tap opens. Only a real tap may open a window. */
+const tapAlert = page =>
+  page
+    .context()
+    .serviceWorkers()[0]
+    .evaluate(async () => {
+      const [notification] = await self.registration.getNotifications();
+      return new Promise(done => {
+        self.clients.openWindow = done;
+        const event = new self.NotificationEvent('notificationclick', { notification });
+        self.dispatchEvent(Object.assign(event, { waitUntil() {} }));
+      });
+    });
+
+/** Waits for the reply to the request that an action causes. */
+async function causes(page, route, act) {
+  const [reply] = await Promise.all([page.waitForResponse(`**/v1/alerts/${route}`), act()]);
+  return reply.json();
+}
+
+async function turnOn(page) {
+  await button(page, 'Turn on alerts').click();
+  await button(page, 'Turn off alerts').waitFor();
+}
+
+async function twoTeams(site, browser) {
+  const [vale, town] = [await site.league('vale'), await site.league('town', ['elm fir'])];
+  const page = await openPhone(site, browser, '/team/vale/ash');
+  await button(page, 'Follow').click();
+  await turnOn(page);
+  await site.untilWatched('vale');
+  await vale.postpone(1, 'Frozen pitch');
+  assert.match(await deliver(page), /^Ash v Bay\nNow: postponed.*Frozen pitch$/su);
+  assert.equal(await tapAlert(page), `${site.base}/league/vale/${year}/match/1`);
+
+  await page.goto(`${site.base}/team/town/elm`);
+  await causes(page, 'subscription', () => button(page, 'Follow').click());
+  const other = page.getByRole('link', { name: /Ash.*postponed.*10:30.*Cove/u });
+  await other.waitFor();
+  for (const width of [320, 1366, 390]) {
+    await page.setViewportSize({ width, height: 844 });
+    await checkPage(page, `alerts-two-teams-${width}`);
+  }
+  await other.click();
+  await page.waitForURL('**/team/ash');
+
+  // The subscription is now for a key that the server does not have.
+  await page.evaluate(() => localStorage.setItem('test.subscription', '{"key":[4]}'));
+  const old = page.device;
+  await causes(page, 'subscription', () => page.goto(site.base));
+  await page.waitForURL('**/team/ash');
+  assert.notEqual(page.device, old);
+  assert.deepEqual(await causes(page, 'cancellation', () => button(page, 'Following').click()), { removed: true });
+  await town.result(1, 2, 1);
+  assert.equal(await deliver(page), 'Elm v Fir\nResult: 2–1');
+  assert.equal(old.requests.length, 1);
+
+  await page.goto(site.base);
+  assert.deepEqual(await causes(page, 'cancellation', () => button(page, 'Turn off alerts').click()), {
+    removed: true
+  });
+  assert.equal(await page.evaluate(() => localStorage.getItem('test.subscription')), null);
+  await page.context().close();
+}
+
+async function privateLeague(site, browser) {
+  const kids = await site.league('kids');
+  await kids.disclose({ audience: 'OWN_ACCOUNTS' });
+  const parent = await openPhone(site, browser, `/parents#${(await kids.link('ash')).key}`, { locale: 'de-DE' });
+  await button(parent, 'Mitteilungen einschalten').click();
+  await button(parent, 'Mitteilungen ausschalten').waitFor();
+  await site.untilWatched('kids');
+  await kids.postpone(1);
+  await checkPage(parent, 'alerts-parents');
+  assert.match(await deliver(parent), /Sonntag/u);
+  await parent.context().close();
+
+  const member = await openPhone(site, browser, '/team/kids/ash', { account: 'op' });
+  member.expectsRefusals = true;
+  await button(member, 'Follow').click();
+  await turnOn(member);
+  await member.evaluate(() => (location.hash = '#/account'));
+  assert.deepEqual(await causes(member, 'cancellation', () => button(member, 'Sign out').click()), { removed: true });
+  await member.context().close();
+}
+
+async function obstacles(site, browser) {
+  const iphone = { hasWorkers: false, userAgent: 'iPhone', hasTouch: true };
+  const page = await openPhone(site, browser, '/team/vale/ash', iphone);
+  await button(page, 'Follow').click();
+  await button(page, 'Turn on alerts').click();
+  await page.getByText('Add to Home Screen').waitFor();
+  await checkPage(page, 'alerts-iphone');
+  await page.evaluate(() => Object.defineProperty(window, 'isSecureContext', { value: false }));
+  await button(page, 'Turn on alerts').click();
+  await page.getByText('secure (HTTPS) address').waitFor();
+}
+
+test('alerts in the browser', async t => {
+  const site = await AlertSite.open(t);
+  const browser = new RealBrowser();
+  t.after(() => browser.stop());
+  await browser.start({ hasNotifications: true });
+  await t.test('a visitor follows two teams, switches between them and gets their alerts', () =>
+    twoTeams(site, browser)
+  );
+  await t.test('a link for parents or an account gives alerts, and signing out ends them', () =>
+    privateLeague(site, browser)
+  );
+  await t.test('an iPhone and a site without HTTPS are told what alerts need', () => obstacles(site, browser));
+  assert.deepEqual(browser.watched.complaints, []);
+});
