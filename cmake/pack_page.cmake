@@ -8,12 +8,12 @@ function(pack_page source work)
   file(COPY ${source}/ DESTINATION ${work})
   set(esbuild ${ESBUILD} --bundle --minify --format=esm --charset=utf8 --log-level=error --outdir=packed
     --entry-names=[name]-[hash])
-  execute_process(COMMAND ${esbuild} embedded.js parents.js first.js style.css print.css WORKING_DIRECTORY ${work}
+  execute_process(COMMAND ${esbuild} embedded.js parents.js first.js style.css WORKING_DIRECTORY ${work}
     COMMAND_ERROR_IS_FATAL ANY)
 
   # Style sheets that are loaded on demand keep their addresses. The runtime's are embedded separately, as they are.
   file(GLOB_RECURSE sheets RELATIVE ${source} ${source}/*.css)
-  list(FILTER sheets EXCLUDE REGEX "^(components|operator|vendor)/|^(style|print)\\.css$")
+  list(FILTER sheets EXCLUDE REGEX "^(components|operator|vendor)/|^(style|first_view|print)\\.css$")
   execute_process(COMMAND ${ESBUILD} --minify --charset=utf8 --log-level=error --outbase=. --outdir=${work} ${sheets}
     WORKING_DIRECTORY ${source} COMMAND_ERROR_IS_FATAL ANY)
 
@@ -40,7 +40,7 @@ function(pack_page source work)
   foreach(html index.html embedded.html parents.html)
     file(READ ${work}/${html} text)
     string(REPLACE /page/app.js /page/packed/${first_view} text "${text}")
-    foreach(name embedded.js parents.js first.js style.css print.css)
+    foreach(name embedded.js parents.js first.js style.css)
       string(REPLACE . -*. pattern ${name})
       file(GLOB packed RELATIVE ${work} ${work}/packed/${pattern})
       string(REPLACE /page/${name} /page/${packed} text "${text}")

@@ -60,7 +60,8 @@ async function photograph(kind, locale) {
 await browser.start();
 try {
   const chosen = process.argv.slice(2);
-  for (const kind of chosen.length ? chosen : Object.keys(sampleSites)) for (const locale of ['en-GB', 'de']) await photograph(kind, locale);
+  for (const kind of chosen.length ? chosen : Object.keys(sampleSites))
+    for (const locale of ['en-GB', 'de']) await photograph(kind, locale);
 } finally {
   await browser.stop();
 }

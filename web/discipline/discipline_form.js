@@ -85,6 +85,10 @@ export class DisciplineForm extends Component {
   /** `save` gives the outcome of its command, and `sentence(answer)` the confirmation. */
   form(submit, save, sentence, ...fields) {
     const { done, cancel } = this.props;
-    return el(Form, { submit, save, cancel, isDestructive: this.isDestructive, done: answer => done(sentence(answer)) }, ...fields);
+    return el(
+      Form,
+      { submit, save, cancel, isDestructive: this.isDestructive, done: answer => done(sentence(answer)) },
+      ...fields
+    );
   }
 }

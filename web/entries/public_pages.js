@@ -135,7 +135,8 @@ class Application extends Component {
     const busy = { disabled: this.state.isBusy };
     if (stage === 'UNCONFIRMED') return buttonRow(action(texts.confirm, () => this.post('confirmation'), 'main', busy));
     if (stage !== 'PENDING' && stage !== 'WAITING') return null;
-    if (!this.state.isLeaving) return buttonRow(action(texts.withdraw, () => this.setState({ isLeaving: true }), 'danger'));
+    if (!this.state.isLeaving)
+      return buttonRow(action(texts.withdraw, () => this.setState({ isLeaving: true }), 'danger'));
     return [
       hint(texts.withdrawHelp),
       buttonRow(

@@ -37,7 +37,13 @@ const more = (href, words) => a({ class: 'more', href }, words);
 function teamFinder(competitions) {
   const groups = competitions
     .filter(x => x.teams.length > 0)
-    .map(x => el('optgroup', { label: nameOf(x) }, x.teams.map(y => option({ value: toLeague(x, 'team', y.team) }, y.name))));
+    .map(x =>
+      el(
+        'optgroup',
+        { label: nameOf(x) },
+        x.teams.map(y => option({ value: toLeague(x, 'team', y.team) }, y.name))
+      )
+    );
   const onChange = event => go(event.currentTarget.value);
   return groups.length > 0 && select({ 'aria-label': texts.findTeam, onChange }, option({}, texts.findTeam), groups);
 }
@@ -76,7 +82,9 @@ function matchCard(title, matches, competitions) {
   const groups = dates.flatMap(date =>
     competitions.map(competition => {
       const own = matches.filter(x => x.fixture.date === date && x.league === competition.league);
-      const words = [date && dayOfSeason(date), competitions.length > 1 && nameOf(competition)].filter(Boolean).join(' · ');
+      const words = [date && dayOfSeason(date), competitions.length > 1 && nameOf(competition)]
+        .filter(Boolean)
+        .join(' · ');
       return own.length > 0 && [words && h3({ class: 'day' }, words), ul({ class: 'compact' }, own.map(line))];
     })
   );
@@ -103,7 +111,8 @@ function tableCard(division) {
 function headlines({ pyramid, notices: [notice], entry_forms: titles = [] }) {
   const line = (words, link) => p({ class: 'headline' }, span({}, words), link);
   return [
-    Date.now() - Number(notice?.posted_ms) < newNoticeMs && line(notice.title, more(to('notices', pyramid), texts.readNotice)),
+    Date.now() - Number(notice?.posted_ms) < newNoticeMs &&
+      line(notice.title, more(to('notices', pyramid), texts.readNotice)),
     titles.length > 0 && line(`${texts.entriesOpen}: ${titles.join(' · ')}`, more(to('enter', pyramid), texts.enter))
   ];
 }
@@ -165,10 +174,21 @@ export function HomePage({ where, office }) {
       { class: 'home-columns' },
       tables.slice(tablesBeside).map(tableCard),
       withoutTable.length > 0 &&
-        card(texts.fixturesOnly, p({ class: 'home-links' }, withoutTable.map(x => more(toLeague(x, 'fixtures'), nameOf(x))))),
+        card(
+          texts.fixturesOnly,
+          p(
+            { class: 'home-links' },
+            withoutTable.map(x => more(toLeague(x, 'fixtures'), nameOf(x)))
+          )
+        ),
       cups.length > 0 && card(texts.cups, ul({}, cups.map(cupLine))),
       // Clubs may have notices that are not public.
-      (who || notices.length > 0) && card(texts.notices, notices.map(x => noticeView(x, 'h3')), toNotices)
+      (who || notices.length > 0) &&
+        card(
+          texts.notices,
+          notices.map(x => noticeView(x, 'h3')),
+          toNotices
+        )
     ),
     hidden > 0 && p({}, texts.more(hidden + competitions.length - tables.length - withoutTable.length - cups.length))
   );

@@ -82,22 +82,24 @@ export function Picker({ where, page }) {
   const hasChoice = isShortened || options.length > 1 || options[0].type === 'optgroup';
   return div(
     { class: 'picker' },
-    hasChoice && label(
-      { class: 'field' },
-      unseen(texts.frame.league),
-      select(
-        { value: shown.league, onChange: choose },
-        ...options,
-        isShortened && option({ value: searchValue }, texts.frame.search + '…')
+    hasChoice &&
+      label(
+        { class: 'field' },
+        unseen(texts.frame.league),
+        select(
+          { value: shown.league, onChange: choose },
+          ...options,
+          isShortened && option({ value: searchValue }, texts.frame.search + '…')
+        )
+      ),
+    (hasChoice || seasons.length > 1) &&
+      label(
+        { class: 'field season' },
+        unseen(texts.frame.season),
+        select(
+          { value: where.season, onChange: event => open(shown, event.currentTarget.value) },
+          ...seasons.map(x => option({ key: x, value: x }, x))
+        )
       )
-    ),
-    (hasChoice || seasons.length > 1) && label(
-      { class: 'field season' },
-      unseen(texts.frame.season),
-      select(
-        { value: where.season, onChange: event => open(shown, event.currentTarget.value) },
-        ...seasons.map(x => option({ key: x, value: x }, x))
-      )
-    )
   );
 }

@@ -92,7 +92,7 @@ export class BalancesTab extends Component {
             sendsMail() && debtors.length > 0 && action(texts.remind, this.opener('remind'))
           ),
       section(
-        { class: 'card' },
+        { class: 'card directory' },
         h2({}, texts.whoOwes),
         rowList(
           clubs,

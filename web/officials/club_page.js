@@ -65,7 +65,7 @@ export function ClubPage({ where }) {
 /** @param {Team} own */
 const squadPage = ({ where, team, name }) =>
   div(
-    { class: 'middle' },
+    { class: 'middle directory' },
     heading(`${name}: ${texts.club.squad}`),
     el(SquadEditor, { where, team }),
     p({}, a({ class: 'more', href: toLeague(where, 'club', team) }, office.back.club))
@@ -89,26 +89,35 @@ function TeamPage({ where, own, teams }) {
     { class: 'middle club' },
     heading(own.name),
     teams.length > 1 && tabs(texts.club.teams, teams.map(tabOf)),
-    first && el(Linked, { key: where.query.toString() }, first),
-    open.length > 0 && h2({ class: 'club-part' }, texts.club.due),
-    open.map(resultCard),
-    el(RequestsCard, { requests: matches.flatMap(requestsOf) }),
-    !shows('transfers') && el(Offers, { where: own.where, team: own.team }),
-    !shows('suspensions') && suspensionsOf(own).length > 0 && el(SuspensionsCard, { own }),
-    el(ComingMatches, { items: comingOf(own, comingMatchesShown) }),
-    lineUps
-      .filter(x => x && x !== linked && takesLineUp(x))
-      .map(item =>
-        el(LineUpCard, { item: /** @type {import('./own_matches.js').TeamMatch} */ (item), key: item?.key })
+    div(
+      { class: 'two' },
+      div(
+        {},
+        first && el(Linked, { key: where.query.toString() }, first),
+        open.length > 0 && h2({ class: 'club-part' }, texts.club.due),
+        open.map(resultCard),
+        el(RequestsCard, { requests: matches.flatMap(requestsOf) }),
+        !shows('transfers') && el(Offers, { where: own.where, team: own.team }),
+        !shows('suspensions') && suspensionsOf(own).length > 0 && el(SuspensionsCard, { own }),
+        el(ComingMatches, { items: comingOf(own, comingMatchesShown) }),
+        lineUps
+          .filter(x => x && x !== linked && takesLineUp(x))
+          .map(item =>
+            el(LineUpCard, { item: /** @type {import('./own_matches.js').TeamMatch} */ (item), key: item?.key })
+          ),
+        own.desk.rules?.registration && el(RegistrationsCard, { own })
       ),
-    own.desk.rules?.registration && el(RegistrationsCard, { own }),
-    last && [h2({ class: 'club-part' }, texts.club.last), resultCard(last)],
-    el(EarlierResults, { items: earlier }),
-    el(ClubLinks, { own }),
-    el(ClosuresCard, { own }),
-    el(ClubOfficials, { own }),
-    el(ParentLinks, { where: own.where, team: own.team, name: own.name }),
-    el(CalendarLink, { where: own.where, team: own.team }),
+      div(
+        {},
+        last && [h2({ class: 'club-part' }, texts.club.last), resultCard(last)],
+        el(EarlierResults, { items: earlier }),
+        el(ClubLinks, { own }),
+        el(ClosuresCard, { own }),
+        el(ClubOfficials, { own }),
+        el(ParentLinks, { where: own.where, team: own.team, name: own.name }),
+        el(CalendarLink, { where: own.where, team: own.team })
+      )
+    ),
     el(LastChange, {})
   );
 }

@@ -150,12 +150,21 @@ export function DuePage() {
         { class: 'card' },
         linkRow({ title: words.admin, detail: words.adminHelp, href: toLeague(managed, 'weekend') })
       ),
-    tasks.length === 0 && !renewal?.isDue && nothing(hasRoles ? words.allDone : words.noRoles),
-    el(Tasks, { tasks }),
-    renewal && el(RenewalCard, renewal),
-    hasRoles && (coming.length > 0 || !hasComingTask) && el(ComingMatches, { items: coming }),
-    recentCards(teams, appointments),
-    ownPages(teams, appointments),
+    div(
+      { class: 'two' },
+      div(
+        {},
+        tasks.length === 0 && !renewal?.isDue && nothing(hasRoles ? words.allDone : words.noRoles),
+        el(Tasks, { tasks }),
+        renewal && el(RenewalCard, renewal)
+      ),
+      div(
+        {},
+        hasRoles && (coming.length > 0 || !hasComingTask) && el(ComingMatches, { items: coming }),
+        recentCards(teams, appointments),
+        ownPages(teams, appointments)
+      )
+    ),
     el(LastChange, {})
   );
 }

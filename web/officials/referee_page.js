@@ -32,16 +32,25 @@ export function RefereePage({ where }) {
   return div(
     { class: 'middle club' },
     heading(words.title),
-    where.query.has('match') &&
-      el(
-        Linked,
-        { key: where.query.get('match') },
-        linked ? card(linked) : empty(words.notAppointed, words.notAppointedHelp)
+    div(
+      { class: 'two' },
+      div(
+        {},
+        where.query.has('match') &&
+          el(
+            Linked,
+            { key: where.query.get('match') },
+            linked ? card(linked) : empty(words.notAppointed, words.notAppointedHelp)
+          ),
+        all.length === 0 && empty(words.none, words.noneYet, linkButton(texts.toFixtures, toLeague(where, 'fixtures'))),
+        others.filter(x => !isFinished(x)).map(card)
       ),
-    all.length === 0 && empty(words.none, words.noneYet, linkButton(texts.toFixtures, toLeague(where, 'fixtures'))),
-    others.filter(x => !isFinished(x)).map(card),
-    el(Availability, { account: holder()?.account, pyramid: pyramidFor(where) }),
-    others.filter(isFinished).reverse().map(card),
+      div(
+        {},
+        el(Availability, { account: holder()?.account, pyramid: pyramidFor(where) }),
+        others.filter(isFinished).reverse().map(card)
+      )
+    ),
     el(LastChange, {})
   );
 }

@@ -135,7 +135,8 @@ export class AccountRow extends Component {
       ),
       (account.locks.length > 0 || account.second_factor?.failures > 0) &&
         action(texts.unlock, command('DELETE', path + '/locks'), 'small'),
-      canBeDeleted(account) && action(office.deleteAccount.open, () => this.setState({ open: 'delete' }), 'small danger')
+      canBeDeleted(account) &&
+        action(office.deleteAccount.open, () => this.setState({ open: 'delete' }), 'small danger')
     );
   }
 

@@ -211,7 +211,7 @@ export function PeoplePage({ where }) {
   const [, id, step] = where.rest;
   if (tab === 'everyone' && id) return el(step === 'erase' ? ErasurePage : PersonPage, { key: id, where, id });
   return div(
-    { class: 'middle' },
+    { class: 'middle directory' },
     heading(texts.title),
     tabs(
       texts.title,

@@ -44,8 +44,7 @@ function facts({ person, details }) {
     born: person.date_of_birth && birthday(person.date_of_birth),
     spellings: person.earlier_names.join(', '),
     details: details.filter(x => x !== person.date_of_birth).join(', '),
-    status: person.left ? texts.hasLeft(birthday(person.left)) : texts.isPresent,
-    id: person.ids.join(', ')
+    status: person.left ? texts.hasLeft(birthday(person.left)) : texts.isPresent
   };
   return dl(
     { class: 'card person-facts' },

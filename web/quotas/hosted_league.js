@@ -116,7 +116,11 @@ export class HostedLeague extends Component {
     const done = () => this.setState({ open: '', saved: open });
     const cancel = () => this.setState({ open: '' });
     const draw = (values, set) =>
-      el(Form, { save: () => saveAndReload(values), done, cancel, submit, isDestructive: open === 'suspend' }, fields(values, set));
+      el(
+        Form,
+        { save: () => saveAndReload(values), done, cancel, submit, isDestructive: open === 'suspend' },
+        fields(values, set)
+      );
     return el(InlineEditor, {}, el(Editing, { initial, draw }));
   }
 

@@ -51,7 +51,7 @@ export class MatchMenu extends Component {
     return button(
       {
         type: 'button',
-        class: 'choice',
+        class: ['void', 'annul'].includes(part) ? 'choice main' : 'choice',
         key: part,
         'aria-expanded': String(isShown),
         onClick: () => mayDiscard(this.element) && this.setState({ part: isShown ? '' : part })

@@ -1,6 +1,7 @@
 // Settings, Import and export: a competition's imports, spreadsheets and calendar.
 import { action, buttonRow, problem } from '../components/controls.js';
 import { Component, div, el } from '../components/elements.js';
+import { language } from '../components/language.js';
 import { card } from '../components/pieces.js';
 import { competitionChoice } from './competition_choice.js';
 import { headers } from '../components/account.js';
@@ -40,7 +41,9 @@ export class FilesPage extends Component {
       el(ImportBox, { where, key: where.league }),
       card(
         texts.other.download,
-        buttonRow(Object.entries(texts.other.files).map(([file, words]) => action(words, () => this.download(where, file)))),
+        buttonRow(
+          Object.entries(texts.other.files).map(([file, words]) => action(words, () => this.download(where, file)))
+        ),
         problem(failed)
       ),
       div({ class: 'card' }, el(CalendarLink, { where, key: where.league }))

@@ -83,7 +83,10 @@ export class DeletionForm extends Component {
       { class: 'card stack' },
       p({}, texts.whatGoes(name)),
       p({}, a({ href: toLeague(where, 'settings', 'data') }, texts.keepCopy)),
-      !isRequested(deletion.data) && [p({}, texts.gracePeriod), el(Form, { save, done, submit: texts.submit, isDestructive: true }, field)]
+      !isRequested(deletion.data) && [
+        p({}, texts.gracePeriod),
+        el(Form, { save, done, submit: texts.submit, isDestructive: true }, field)
+      ]
     );
   }
 }

@@ -119,9 +119,7 @@ export class DivisionsForm extends LeagueForm {
       promotionFields(division, divisions, changes => set(divisions.map(x => ({ ...x, ...changes[x.league] })))),
       buttonRow(
         i > 0 && action(texts.moveUp, byButton(swapped), 'small'),
-        !size &&
-          divisions.length > 1 &&
-          action(texts.removeDivision, byButton(without(divisions, i)), 'small danger')
+        !size && divisions.length > 1 && action(texts.removeDivision, byButton(without(divisions, i)), 'small danger')
       )
     );
   }

@@ -44,7 +44,11 @@ export class SettingsList extends Component {
       div(
         { class: 'card-columns' },
         groups.map(({ name, settings }) =>
-          card(texts.groups[name], name === 'competition' && field, rowList(settings, x => linkRow(x)))
+          card(
+            texts.groups[name],
+            name === 'competition' && field,
+            rowList(settings, x => linkRow(x))
+          )
         )
       )
     );

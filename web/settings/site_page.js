@@ -29,7 +29,12 @@ function siteCards(where, site, season) {
   return div(
     { class: 'two' },
     div({}, el(PublicSwitch, { where }), el(ChoicesCard, { where, season }), el(SiteLook, { where, site })),
-    div({}, el(HiddenPeople, { where, joined, site, teams }), el(StruckTexts, { where, joined }), el(LegalTexts, { tenants }))
+    div(
+      {},
+      el(HiddenPeople, { where, joined, site, teams }),
+      el(StruckTexts, { where, joined }),
+      el(LegalTexts, { tenants })
+    )
   );
 }
 

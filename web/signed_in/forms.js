@@ -74,7 +74,10 @@ export class Form extends Component {
       confirm
         ? el(Consequences, { sentence: refused, confirm, cancel: () => this.setState(unconfirmed) })
         : buttonRow(
-            button({ type: 'submit', class: classes('button main', isDestructive && 'danger'), disabled: isBusy }, isBusy ? texts.saving : submit),
+            button(
+              { type: 'submit', class: classes('button main', isDestructive && 'danger'), disabled: isBusy },
+              isBusy ? texts.saving : submit
+            ),
             cancel && action(texts.cancel, leave)
           )
     );

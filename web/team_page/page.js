@@ -163,13 +163,18 @@ export function TeamPage({ where, site }) {
     ),
     isFollowed(id) && el(AlertSwitch, {}),
     el(Tabs, { where, team, tab }),
-    tab === 'results' && [
-      el(NextMatch, { where, team, division, cups }),
-      isFollowed(id) && el(OtherTeams, id),
-      office && el(office.ParentLinks, { key, where, team: key, name: team.name }),
-      row && standingTiles(row, record),
-      rankedCups.length > 0 && cupTiles(rankedCups, key)
-    ],
+    tab === 'results' &&
+      div(
+        { class: 'two' },
+        div({}, el(NextMatch, { where, team, division, cups })),
+        div(
+          {},
+          isFollowed(id) && el(OtherTeams, id),
+          office && el(office.ParentLinks, { key, where, team: key, name: team.name }),
+          row && standingTiles(row, record),
+          rankedCups.length > 0 && cupTiles(rankedCups, key)
+        )
+      ),
     tab === 'transfers' && office && el(office.Offers, { where, team: key }),
     el(tabPages[tab], { key: tab, where, team, names, division, cups, stats, positions }),
     site?.shown_elsewhere &&

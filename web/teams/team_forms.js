@@ -96,7 +96,9 @@ export function TeamForm({ where, season, team, open, close, done }) {
     buttonRow(
       link(texts.squad, 'small', 'people', 'squads', team.team),
       destinationsOf(season).length > 1 && action(texts.move, () => open(`move ${team.id}`), 'small'),
-      team.isListed && !team.isWithdrawn && link(texts.withdraw, 'small danger', 'do', 'team.withdraw', `team=${team.team}`)
+      team.isListed &&
+        !team.isWithdrawn &&
+        link(texts.withdraw, 'small danger', 'do', 'team.withdraw', `team=${team.team}`)
     )
   );
 }

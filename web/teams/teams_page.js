@@ -175,7 +175,7 @@ class Tab extends Component {
         this.form(`club ${club.club}`, ClubForm, { club })
       );
     return div(
-      { class: 'card stack' },
+      { class: 'card stack directory' },
       p({ class: 'quiet' }, texts.clubsHelp),
       buttonRow(this.opener('new', texts.addClub)),
       this.form('new', ClubForm, { club: noClub }),
@@ -203,7 +203,7 @@ class Tab extends Component {
       );
     };
     return div(
-      { class: 'card stack' },
+      { class: 'card stack directory' },
       p({ class: 'quiet' }, texts.groundsHelp),
       buttonRow(this.opener('new', texts.addGround)),
       this.form('new', GroundForm, { ground: noGround }),

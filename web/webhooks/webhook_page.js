@@ -53,7 +53,12 @@ export class WebhookPage extends Component {
     this.show({ busy: 'test' });
     const { ok, body } = await change(this.props.id, 'POST', '/test');
     if (!ok) this.show({ refused: body.detail });
-    else this.show(body.error ? { refused: texts.testFailed(failureText(body)) } : { saved: chat ? texts.chat.testDelivered : texts.testDelivered });
+    else
+      this.show(
+        body.error
+          ? { refused: texts.testFailed(failureText(body)) }
+          : { saved: chat ? texts.chat.testDelivered : texts.testDelivered }
+      );
   }
 
   async setPaused(paused) {
@@ -84,7 +89,11 @@ export class WebhookPage extends Component {
         },
         addressField(url, value => set({ url: value }), hosts)
       );
-    return el(InlineEditor, { key: 'address' }, el(Editing, { initial: { url: webhook.chat ? '' : webhook.url }, draw }));
+    return el(
+      InlineEditor,
+      { key: 'address' },
+      el(Editing, { initial: { url: webhook.chat ? '' : webhook.url }, draw })
+    );
   }
 
   /** @param {Api.WebhookDetails} webhook */
@@ -196,7 +205,9 @@ export class WebhookPage extends Component {
         div(
           {},
           p({}, contentText(webhook)),
-          this.props.hasFormats && !webhook.chat && p({}, `${texts.format}: ${texts.formats[formats[webhook.content_type]]}`),
+          this.props.hasFormats &&
+            !webhook.chat &&
+            p({}, `${texts.format}: ${texts.formats[formats[webhook.content_type]]}`),
           p({ class: 'quiet' }, waitingText(webhook))
         ),
         stateNote(webhook),

@@ -100,7 +100,16 @@ test('text that cannot be read is recognised', async () => {
 test('text with a missing part is recognised', async () => {
   const page = await browser.open();
   const faultsIn = html => page.setContent(`<p>${html}</p>`).then(() => page.evaluate(textFaults));
-  const faulty = ['Arrows show movement in .', 'Won by <b></b>.', 'Remove  from Premier', 'Ash ()', 'Ash · ', 'Won by {team}', 'NaN points'];
+  const faulty = [
+    'Arrows show movement in .',
+    'Won by <b></b>.',
+    'Remove  from Premier',
+    'Ash ()',
+    'Ash · ',
+    'Won by {team}',
+    'NaN points'
+  ];
   for (const html of faulty) assert.equal((await faultsIn(html)).length, 1, html);
-  for (const html of ['Won by <b>Ash</b>.', 'Ash<i> · Premier</i>', 'A .csv file']) assert.deepEqual(await faultsIn(html), [], html);
+  for (const html of ['Won by <b>Ash</b>.', 'Ash<i> · Premier</i>', 'A .csv file'])
+    assert.deepEqual(await faultsIn(html), [], html);
 });

@@ -23,7 +23,8 @@ const at = (name, key = site.league.division) => `/league/${key}/${site.league.s
 async function open(t, address, role, viewport = laptop) {
   const page = await browser.open({ viewport });
   t.after(() => page.context().close());
-  if (role) await page.addInitScript(x => sessionStorage.setItem('touchline.token', JSON.stringify(x)), site.people[role]);
+  if (role)
+    await page.addInitScript(x => sessionStorage.setItem('touchline.token', JSON.stringify(x)), site.people[role]);
   await page.goto(site.base + address);
   return page;
 }
@@ -54,7 +55,11 @@ test('a matchday of three divisions fits on a laptop’s screen', async t => {
   const { date } = list.fixtures[0];
   const page = await open(t, at(`fixtures?day=${date}`), 'admin');
   assert.ok((await bottomOf(page.locator('.days .match').nth(12))) < laptop.height);
-  assert.deepEqual(await page.locator('.days h2').allInnerTexts(), ['Premier Division', 'Division One', 'Division Two']);
+  assert.deepEqual(await page.locator('.days h2').allInnerTexts(), [
+    'Premier Division',
+    'Division One',
+    'Division Two'
+  ]);
   await page.goto(site.base + at('schedule?show=all'));
   assert.ok((await bottomOf(page.locator('.fixture').nth(11))) < laptop.height);
   await page.goto(site.base + at('weekend?match=1'));
@@ -65,7 +70,12 @@ test('a matchday of three divisions fits on a laptop’s screen', async t => {
 test('a secretary’s menu is grouped, and Table leads to a division from a cup', async t => {
   const page = await open(t, at('table', 'millbrook.2'), 'admin');
   await entry(page, 'Settings').waitFor();
-  assert.deepEqual(await page.locator('nav.menu p').allInnerTexts(), ['Season', 'Membership', 'Website', 'Administration']);
+  assert.deepEqual(await page.locator('nav.menu p').allInnerTexts(), [
+    'Season',
+    'Membership',
+    'Website',
+    'Administration'
+  ]);
   assert.ok((await bottomOf(entry(page, 'History'))) < laptop.height);
   await page.selectOption('.picker select >> nth=0', site.league.cup);
   await page.locator('nav.menu [aria-current]', { hasText: 'Cups' }).waitFor();
@@ -88,7 +98,10 @@ test('Settings are found by other words, and a removal is red and names its divi
   await page.getByLabel('Competition').selectOption('millbrook.2');
   const find = async (query, count) => {
     await page.getByRole('searchbox').fill(query);
-    await page.getByRole('status').getByText(new RegExp(`^${count} setting`, 'u')).waitFor();
+    await page
+      .getByRole('status')
+      .getByText(new RegExp(`^${count} setting`, 'u'))
+      .waitFor();
     return page.locator('main a.row strong').allInnerTexts();
   };
   assert.deepEqual(await find(' LOGO ', 1), ['Public pages']);

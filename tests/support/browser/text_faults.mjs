@@ -4,7 +4,8 @@
 export function textFaults() {
   const signs = {
     'an empty placeholder': /\p{L} [.,:;?](?=\s|$)|\(\s*\)|“”|„“|· +·|· *$|^ *·\s/mu,
-    'an unfilled placeholder': /\{[a-zA-Z_]+[,}]|\b(?:undefined|NaN|Invalid Date)\b|\[object /u
+    // A payment link's help explains {reference}.
+    'an unfilled placeholder': /\{(?!reference\})[a-zA-Z_]+[,}]|\b(?:undefined|NaN|Invalid Date)\b|\[object /u
   };
   const isProse = x => x.getClientRects().length > 0 && !x.closest('pre, code, textarea, .address, .mark');
   const faults = [];

@@ -109,7 +109,7 @@ export class Demo {
       });
     await page.goto(new URL(address, this.base).href);
     // Until then the menu is a visitor's, whose Fixtures is another page.
-    if (account === accounts.secretary) await page.waitForSelector('nav.own-row', { state: 'attached' });
+    if (account === accounts.secretary) await page.waitForSelector('nav.menu a[href$="/weekend"]', { state: 'attached' });
     return page;
   }
 }

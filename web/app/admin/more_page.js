@@ -19,7 +19,12 @@ export function MorePage({ where }) {
     x => x.room === 'wide-only' && (administers(where) || committeePages(where.league).includes(x.page))
   );
   const link = ({ page, words, drawing, href = toLeague(where, page) }) =>
-    linkRow({ href, before: icon(...drawing), title: words, detail: administers(where) && texts.navigation.help[page] });
+    linkRow({
+      href,
+      before: icon(...drawing),
+      title: words,
+      detail: administers(where) && texts.navigation.help[page]
+    });
   return div(
     { class: 'middle' },
     heading(texts.navigation.office),

@@ -67,12 +67,14 @@ export const adminEntries = due => [
  * Gives the public pages their addresses. Table leads to a division, even from a cup's pages.
  * @param {any[]} entries
  * @param {import('../../shared/route.js').Competition} [division] A cup, if the league has no division.
+ *   Cups then takes the place of Teams in a phone's bar.
  */
 export function withPublicLinks(entries, division) {
   if (!division) return entries;
   const links = {
     home: { href: to('league', pyramidFor(division)) },
-    table: { href: toLeague(division, 'table'), ...(isCup(division) && { words: frameTexts.frame.bracket }) }
+    table: { href: toLeague(division, 'table'), ...(isCup(division) && { words: frameTexts.frame.bracket }) },
+    ...(isCup(division) && { cups: { room: '' }, teams: { room: 'wide-only' } })
   };
   return entries.map(x => ({ ...x, ...links[x.page] }));
 }
@@ -93,6 +95,8 @@ export function committeeEntries(league, due) {
 /** The entry of each page that has none of its own. */
 const parents = {
   appointments: 'weekend',
+  pitches: 'cups',
+  poster: 'cups',
   fixtures: 'schedule',
   match: 'schedule',
   mend: 'schedule',

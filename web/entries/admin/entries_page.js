@@ -32,7 +32,11 @@ const applicationsFirst = (x, y) =>
 function RemovalForm({ where, form, close }) {
   const path = /** @type {const} */ (`${pyramidPath(where)}entry-forms/${form.form}`);
   const save = () => send({ method: 'DELETE', path, label: form.terms.title }).then(refreshed);
-  return el(Form, { save, done: close, cancel: close, submit: sharedTexts.remove(form.terms.title), isDestructive: true }, p({}, texts.removeHelp));
+  return el(
+    Form,
+    { save, done: close, cancel: close, submit: sharedTexts.remove(form.terms.title), isDestructive: true },
+    p({}, texts.removeHelp)
+  );
 }
 
 /** @extends {Component<{where: Where}>} */
