@@ -11,6 +11,7 @@
 #include "league/files/season_label.hpp"
 #include "league/files/seasons/season_naming.hpp"
 #include "league/files/tables/match_table.hpp"
+#include "league/files/tables/setting_rows.hpp"
 #include "league/files/tables/sheet_layout.hpp"
 #include "text/text_encoding.hpp"
 
@@ -194,6 +195,7 @@ private:
   tl::expected<season_source, import_error> read_tables(std::vector<text_table> tables,
                                                         const char* format) {
     const auto season = known_season(how_, tables.empty() ? "" : tables.front().title, file_name_);
+    std::ranges::for_each(tables, take_setting_rows);
     auto source = read_match_tables(std::move(tables), season, how_);
     if (!source)
       return fail(source.error().code, source.error().message);

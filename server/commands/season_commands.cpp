@@ -1,7 +1,7 @@
 #include "server/commands/season_commands.hpp"
 
 #include "league/files/checks/plan_check.hpp"
-#include "messages/league/amount_text.hpp"
+#include "league/files/formats/currency.hpp"
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/values.hpp"
 #include "nodes/access/compaction.hpp"
@@ -51,8 +51,8 @@ std::string sponsor_lines(const played_season& season) {
         paid.set_minor_units(paid.minor_units() + payment.minor_units());
         ++teams;
       }
-    out += x.name() + " paid " + amount_text(paid) + " of " + amount_text(promised) + " to "
-           + counted(teams, "team") + '\n';
+    out += x.name() + " paid " + league::currency_text(paid) + " of "
+           + league::currency_text(promised) + " to " + counted(teams, "team") + '\n';
   }
   return out;
 }

@@ -1,7 +1,7 @@
 #include "server/entries/entry_email.hpp"
 
 #include "actors/league/entries/entry_workflow.hpp"
-#include "messages/league/amount_text.hpp"
+#include "league/files/formats/currency.hpp"
 #include "nodes/access/ask_entity.hpp"
 #include "nodes/security/sealed_text.hpp"
 #include "server/mail/email_language.hpp"
@@ -31,7 +31,7 @@ entry_wording approval_wording(const EntryApplication& entry) {
     out.paragraphs.push_back(phrase("entries.fee-text",
                                     "The entry fee is {amount}. Your club's officials can sign in "
                                     "to see the invoice and how to pay.",
-                                    {{"amount", amount_text(entry.outcome().fee())}}));
+                                    {{"amount", league::currency_phrase(entry.outcome().fee())}}));
   return out;
 }
 

@@ -1,7 +1,7 @@
 #include "server/exports/league_csv.hpp"
 
 #include "nodes/configuration/output_format.hpp"
-#include "server/exports/league_rows.hpp"
+#include "server/exports/people_sheet.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -12,7 +12,8 @@ namespace {
 
 /// A number has the sign of the country, and a text nothing that ends its cell.
 std::string csv_cell(std::string text, league::cell_kind kind, const league::csv_style& style) {
-  if (kind == league::cell_kind::number)
+  if (kind == league::cell_kind::number
+      && text.find_first_not_of("-.0123456789") == std::string::npos)
     std::ranges::replace(text, '.', style.decimal_sign);
   auto out = nodes::csv_field(text);
   return out.find(style.separator) == std::string::npos || out.starts_with('"') ? out
@@ -44,7 +45,7 @@ std::string csv_for(sheet x, const std::optional<league::csv_style>& style) {
     return csv_of(x.columns, x.rows);
   // Without the mark Excel takes the text for one in the encoding of the machine.
   constexpr const char* mark = "\xef\xbb\xbf";
-  auto shown = for_people(std::move(x));
+  auto shown = for_people(std::move(x), style->language);
   return mark + csv_of(shown.columns, shown.rows, *style);
 }
 

@@ -208,23 +208,6 @@ std::string rules_cell(const FixtureList& list) {
   return google::protobuf::util::MessageToJsonString(season, &out, options).ok() ? out : "";
 }
 
-sheet for_people(sheet x) {
-  for (size_t i = x.columns.size(); i-- > 0;) {
-    auto& heading = x.columns[i].heading;
-    if (heading == "home" || heading == "away" || heading == "team") {
-      x.columns.erase(x.columns.begin() + static_cast<std::ptrdiff_t>(i));
-      for (auto& row : x.rows)
-        row.erase(row.begin() + static_cast<std::ptrdiff_t>(i));
-      continue;
-    }
-    if (heading.ends_with("_name"))
-      heading.resize(heading.size() - std::string_view{"_name"}.size());
-    std::ranges::replace(heading, '_', ' ');
-    heading.front() = static_cast<char>(heading.front() - 'a' + 'A');
-  }
-  return x;
-}
-
 sheet table_sheet(const LeagueTable& table) {
   return {table_columns(), table_rows(table)};
 }

@@ -17,9 +17,6 @@ struct sheet {
   std::vector<std::vector<std::string>> rows;
 };
 
-/// For people: "home_goals" is "Home goals", and teams have names, no keys.
-sheet for_people(sheet x);
-
 /// One row for each team.
 sheet table_sheet(const LeagueTable& table);
 

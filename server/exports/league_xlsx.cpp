@@ -1,7 +1,8 @@
 #include "server/exports/league_xlsx.hpp"
 
 #include "league/files/formats/workbook.hpp"
-#include "server/exports/league_rows.hpp"
+#include "server/exports/people_sheet.hpp"
+#include "server/mail/email_language.hpp"
 
 #include <utility>
 
@@ -9,19 +10,21 @@ namespace touchline::front {
 
 namespace {
 
-std::string workbook_of(const std::string& title, sheet x) {
-  auto shown = for_people(std::move(x));
-  return league::write_workbook(title, shown.columns, shown.rows);
+std::string workbook_of(const phrase& title, sheet x, std::string_view language) {
+  auto shown = for_people(std::move(x), language);
+  return league::write_workbook(mail::language_tagged(language).text_of(title), shown.columns,
+                                shown.rows);
 }
 
 } // namespace
 
-std::string table_workbook(const LeagueTable& table) {
-  return workbook_of("Table", table_sheet(table));
+std::string table_workbook(const LeagueTable& table, std::string_view language) {
+  return workbook_of(phrase("export.table-sheet", "Table"), table_sheet(table), language);
 }
 
-std::string fixtures_workbook(const FixtureList& list) {
-  return workbook_of("Matches", fixture_sheet(list, false));
+std::string fixtures_workbook(const FixtureList& list, std::string_view language) {
+  return workbook_of(phrase("export.matches-sheet", "Matches"), fixture_sheet(list, false),
+                     language);
 }
 
 } // namespace touchline::front

@@ -5,11 +5,13 @@
 #include "messages/league/matches/fixtures.hpp"
 
 #include <string>
+#include <string_view>
 
 namespace touchline::front {
 
-/// Workbooks that open in any spreadsheet program. No name is read as a formula.
-std::string table_workbook(const LeagueTable& table);
-std::string fixtures_workbook(const FixtureList& list);
+/// Workbooks that open in any spreadsheet program. No name is read as a formula. For `language`,
+/// see `for_people`.
+std::string table_workbook(const LeagueTable& table, std::string_view language = {});
+std::string fixtures_workbook(const FixtureList& list, std::string_view language = {});
 
 } // namespace touchline::front

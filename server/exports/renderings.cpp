@@ -21,10 +21,13 @@ using text_result = tl::expected<std::string, problem>;
 constexpr const char* csv_type = "text/csv; charset=utf-8; header=present";
 
 /// Nothing for programs.
-tl::expected<std::optional<league::csv_style>, problem> style_of(const std::string& locale) {
+tl::expected<std::optional<league::csv_style>, problem> style_of(const csv_audience& audience) {
+  const auto& locale = audience.locale.empty() ? audience.language : audience.locale;
   if (locale.empty())
     return std::nullopt;
   auto style = league::csv_style_of(locale);
+  if (style && !audience.language.empty())
+    style->language = audience.language;
   if (style)
     return style;
   problem why;
@@ -36,6 +39,11 @@ tl::expected<std::optional<league::csv_style>, problem> style_of(const std::stri
   return tl::unexpected{std::move(why)};
 }
 
+/// Tells the forms of one file apart in caches.
+std::string variant_of(const csv_audience& x) {
+  return x.language.empty() ? x.locale : x.locale + '+' + x.language;
+}
+
 } // namespace
 
 rendering as_positions() {
@@ -44,38 +52,42 @@ rendering as_positions() {
           }};
 }
 
-tl::expected<rendering, problem> as_table_csv(const std::string& locale) {
-  return style_of(locale).map([&locale](const std::optional<league::csv_style>& style) {
+tl::expected<rendering, problem> as_table_csv(const csv_audience& audience) {
+  return style_of(audience).map([&audience](const std::optional<league::csv_style>& style) {
     return rendering{csv_type,
                      [style](const Message& x, int64_t) {
                        return text_result{table_csv(static_cast<const LeagueTable&>(x), style)};
                      },
-                     false, locale};
+                     false, variant_of(audience)};
   });
 }
 
-tl::expected<rendering, problem> as_fixtures_csv(const std::string& locale, bool played_only,
+tl::expected<rendering, problem> as_fixtures_csv(const csv_audience& audience, bool played_only,
                                                  bool with_postponed_from) {
-  return style_of(locale).map([&](const std::optional<league::csv_style>& style) {
+  return style_of(audience).map([&](const std::optional<league::csv_style>& style) {
     return rendering{csv_type,
                      [=](const Message& x, int64_t) {
                        return text_result{fixtures_csv(static_cast<const FixtureList&>(x),
                                                        played_only, style, with_postponed_from)};
                      },
-                     false, with_postponed_from ? locale + "+postponed" : locale};
+                     false, variant_of(audience) + (with_postponed_from ? "+postponed" : "")};
   });
 }
 
-rendering as_table_workbook() {
-  return {xlsx_type, [](const Message& x, int64_t) {
-            return text_result{table_workbook(static_cast<const LeagueTable&>(x))};
-          }};
+rendering as_table_workbook(const std::string& language) {
+  return {xlsx_type,
+          [language](const Message& x, int64_t) {
+            return text_result{table_workbook(static_cast<const LeagueTable&>(x), language)};
+          },
+          false, language};
 }
 
-rendering as_fixtures_workbook() {
-  return {xlsx_type, [](const Message& x, int64_t) {
-            return text_result{fixtures_workbook(static_cast<const FixtureList&>(x))};
-          }};
+rendering as_fixtures_workbook(const std::string& language) {
+  return {xlsx_type,
+          [language](const Message& x, int64_t) {
+            return text_result{fixtures_workbook(static_cast<const FixtureList&>(x), language)};
+          },
+          false, language};
 }
 
 rendering as_calendar(const std::string& team, calendar_reader read_parts) {

@@ -22,17 +22,23 @@ inline constexpr const char* xlsx_type
 /// Places by round, for the page.
 rendering as_positions();
 
-/// CSV for programs, or, with a country as `locale` has it ("de-AT"), for the people there. The
-/// problem names the parameter.
-tl::expected<rendering, problem> as_table_csv(const std::string& locale);
+/// Whom a CSV file is for. With neither field, it is for programs.
+struct csv_audience {
+  /// Such as "de-AT". It decides the separators, and by default the language.
+  std::string locale = {};
+  std::string language = {};
+};
+
+/// The problem names the parameter.
+tl::expected<rendering, problem> as_table_csv(const csv_audience& audience);
 
 /// The column `postponed_from` must be asked for. It would otherwise come and go during a season,
 /// and disturb the spreadsheets that read the file every week.
-tl::expected<rendering, problem> as_fixtures_csv(const std::string& locale, bool played_only,
+tl::expected<rendering, problem> as_fixtures_csv(const csv_audience& audience, bool played_only,
                                                  bool with_postponed_from = false);
 
-rendering as_table_workbook();
-rendering as_fixtures_workbook();
+rendering as_table_workbook(const std::string& language);
+rendering as_fixtures_workbook(const std::string& language);
 
 /// Makes the parts of a calendar from the list that was asked for and its time stamp. May wait.
 using calendar_reader = std::function<tl::expected<std::vector<calendar_part>, problem>(

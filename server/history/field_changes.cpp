@@ -3,7 +3,7 @@
 #include "actors/league/age_limits.hpp"
 #include "actors/league/calendar.hpp"
 #include "actors/league/referee_manager/referee_manager.hpp"
-#include "messages/league/amount_text.hpp"
+#include "league/files/formats/currency.hpp"
 #include "messages/league/competitions/cup_values.hpp"
 #include "messages/league/matches/grounds.hpp"
 #include "messages/league/matches/match_desk.hpp"
@@ -49,7 +49,7 @@ std::optional<phrase> item_text(const history_fact& fact, const proto_message& v
     const auto& part = index < 0 ? access.GetMessage(value, &field)
                                  : access.GetRepeatedMessage(value, &field, index);
     if (const auto* money = dynamic_cast<const Money*>(&part))
-      return phrase{money->minor_units() == 0 ? "" : amount_text(*money)};
+      return money->minor_units() == 0 ? phrase{} : league::currency_phrase(*money);
     if (const auto* dates = dynamic_cast<const DateRange*>(&part))
       return spoken_dates(*dates);
     if (const auto* closure = dynamic_cast<const PitchClosure*>(&part))
@@ -73,9 +73,9 @@ std::optional<phrase> item_text(const history_fact& fact, const proto_message& v
       return duty_text(text);
     if (name == "dates")
       return spoken_date(text);
-    const auto is_team
-      = name == "teams" || name == "order" || name == "entrants" || name == "reinstated";
-    return phrase{is_team ? fact.name_of(text) : text};
+    const auto is_named = name == "officials" || name == "teams" || name == "order"
+                          || name == "entrants" || name == "reinstated";
+    return phrase{is_named ? fact.name_of(text) : text};
   }
   if (field.name() == "crest" || field.name().ends_with("minor_units"))
     return std::nullopt;

@@ -4,6 +4,7 @@
 #include "server/history/history_reader.hpp"
 #include "server/history/history_stream.hpp"
 
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
@@ -116,6 +117,10 @@ bool was_changed_after(history_log& log, const std::string& competition, const s
 
 /// The present names of a tenant's teams, by key.
 std::shared_ptr<const history_names> team_names_of(history_log& log, const std::string& tenant);
+
+/// The name of an account's holder at a time, by default now. Empty if the account does not exist.
+std::string holder_name_of(history_log& log, const std::string& account,
+                           int64_t time_ms = INT64_MAX);
 
 /// These add sources to the log.
 void include_tenant_history(history_log& log, const std::string& tenant);

@@ -4,8 +4,8 @@
 #include "actors/league/match_values.hpp"
 #include "actors/league/pyramid/league_description.hpp"
 #include "actors/runtime/identity/identity.pb.h"
+#include "league/files/formats/currency.hpp"
 #include "messages/league/administration/undo.hpp"
-#include "messages/league/amount_text.hpp"
 #include "messages/league/clubs/clubs.pb.h"
 #include "messages/league/clubs/sponsors.pb.h"
 #include "messages/league/clubs/teams.pb.h"
@@ -389,7 +389,7 @@ phrase transfer_sentence(const history_fact& fact) {
      {"has_to", !x.to_team().empty()},
      {"to", fact.name_of(x.to_team())},
      {"has_fee", x.fee().minor_units() != 0},
-     {"fee", amount_text(x.fee())}});
+     {"fee", league::currency_phrase(x.fee())}});
 }
 
 phrase fine_sentence(const history_fact& fact) {
@@ -397,7 +397,7 @@ phrase fine_sentence(const history_fact& fact) {
   const auto is_refund = amount.minor_units() < 0;
   amount.set_minor_units(std::abs(amount.minor_units()));
   const phrase_parameter team{"team", fact.name_of(fact.team)};
-  const phrase_parameter size{"amount", amount_text(amount)};
+  const phrase_parameter size{"amount", league::currency_phrase(amount)};
   if (is_refund)
     return phrase("history.fine-refunded", "{team} were refunded a fine of {amount}", {team, size});
   return phrase("history.team-fined", "{team} were fined {amount}", {team, size});
@@ -639,9 +639,7 @@ void list_matches(const history_entry& entry, const std::vector<const history_fa
   out.set_changed(static_cast<uint32_t>(matches.size()));
   for (const auto* fact : matches) {
     if (out.matches_size() == max_listed_history_matches) {
-      add_detail(phrase("history.more-matches", "and {count} more",
-                        {{"count", matches.size() - max_listed_history_matches}}),
-                 out);
+      add_detail(omitted_matches(matches.size() - max_listed_history_matches), out);
       return;
     }
     auto& listed = *out.add_matches();
@@ -657,6 +655,17 @@ void list_matches(const history_entry& entry, const std::vector<const history_fa
 }
 
 } // namespace
+
+phrase season_fact_sentence(const history_fact& fact) {
+  if (!is_match_change(fact.kind) && fact.kind != HistoryEntry::PLAY_OFF_DRAWN)
+    return decision_sentence(fact);
+  return fact.is_in_cup && fact.is_consequence && !fact.before ? consequence_sentence(fact)
+                                                               : match_sentence(fact);
+}
+
+phrase omitted_matches(std::size_t count) {
+  return phrase("history.more-matches", "and {count} more", {{"count", count}});
+}
 
 HistoryEntry describe_entry(const history_entry& entry, const League& league) {
   std::vector<const history_fact*> matches;

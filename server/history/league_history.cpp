@@ -4,6 +4,7 @@
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/text.hpp"
+#include "server/history/history_log.hpp"
 #include "server/history/history_text.hpp"
 #include "server/history/known_seasons.hpp"
 #include "server/history/undo_tracker.hpp"
@@ -42,6 +43,12 @@ tl::expected<std::set<HistoryEntry::Kind>, refusal> kinds_named(const std::strin
 void set_obstacle(const phrase& why, HistoryEntry& out) {
   out.set_obstacle(why.text());
   out.set_obstacle_phrase(why.json());
+}
+
+void name_authors(history_reader& reader, const history_query& query, LeagueHistory& page) {
+  history_log log{reader, query};
+  for (auto& x : *page.mutable_entries())
+    x.set_account_name(holder_name_of(log, x.account(), x.time_ms()));
 }
 
 } // namespace
@@ -138,6 +145,7 @@ tl::expected<LeagueHistory, refusal> read_league_history(history_reader& reader,
       *x.mutable_undo() = entry.undo;
     }
   }
+  name_authors(reader, query, out);
   return out;
 }
 

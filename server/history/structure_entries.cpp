@@ -324,9 +324,18 @@ private:
                      present ? &history_as<Item>(present) : nullptr);
   }
 
-  std::shared_ptr<const history_names> names_for(const history_fact&,
+  std::shared_ptr<const history_names> names_for(const history_fact& fact,
                                                  history_log& log) const override {
-    return league_names_of(log);
+    const auto& before = history_as<Club>(fact.before).officials();
+    const auto& after = history_as<Club>(fact.after).officials();
+    if (std::ranges::equal(before, after))
+      return league_names_of(log);
+    auto names = std::make_shared<history_names>(*league_names_of(log));
+    for (const auto* officials : {&before, &after})
+      for (const auto& account : *officials)
+        if (auto name = holder_name_of(log, account); !name.empty())
+          names->emplace(account, std::move(name));
+    return names;
   }
 
   std::size_t own_bytes() const override { return bytes_of_values(items_); }

@@ -360,8 +360,16 @@ public:
   bool exists() const { return rights_ != nullptr; }
   const std::string& holder() const { return state_.rights().name(); }
 
+  /// An account can be handed over, and its new holder did not make the earlier changes.
+  const std::string& holder_at(int64_t time_ms) const {
+    const auto former = former_holders_.upper_bound(time_ms);
+    return former == former_holders_.end() ? holder() : former->second;
+  }
+
 private:
   void take_event(const actors::IdentityEvent& event) override {
+    if (event.has_changed() && event.changed().name() != holder())
+      former_holders_.emplace(record().handled_ms(), holder());
     if (event.has_created() || event.has_changed()) {
       auto shown = *state_.mutable_rights()
         = event.has_created() ? event.created() : event.changed();
@@ -402,9 +410,13 @@ private:
 
   std::string account() const { return owner() + '/' + key(); }
 
-  std::size_t own_bytes() const override { return 2 * state_.SpaceUsedLong(); }
+  std::size_t own_bytes() const override {
+    return (2 + former_holders_.size()) * state_.SpaceUsedLong();
+  }
 
   actors::IdentityState state_;
+  /// By the time at which each name was replaced.
+  std::map<int64_t, std::string> former_holders_;
   history_value rights_;
 };
 
@@ -748,6 +760,11 @@ private:
 
 std::shared_ptr<const history_names> team_names_of(history_log& log, const std::string& tenant) {
   return log.open<team_list_stream>("team-manager/" + tenant)->names();
+}
+
+std::string holder_name_of(history_log& log, const std::string& account, int64_t time_ms) {
+  return account.empty() ? std::string{}
+                         : log.open<account_stream>("identity/" + account)->holder_at(time_ms);
 }
 
 void include_tenant_history(history_log& log, const std::string& tenant) {

@@ -111,10 +111,9 @@ letter letter_writer::begin(const std::string& pyramid, const MailLetter& what,
   out.translation_note = language.translation_note();
   out.parts.push_back(
     {language.text_of(phrase("email.greeting", "Hello {name},", {{"name", to.name()}}))});
-  out.why = language.text_of(
-    phrase("email.footer",
-           "{league} sent you this email because this is the address of your account, {account}.",
-           {{"league", out.league}, {"account", to.account()}}));
+  out.why = language.text_of(phrase(
+    "email.footer", "{league} sent you this email because this is the address of your account.",
+    {{"league", out.league}}));
   if (!actors::can_unsubscribe(what.kind()))
     return out;
   out.why += ' '

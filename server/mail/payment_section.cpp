@@ -20,7 +20,7 @@ phrase unpaid_line(const ClubStatement::Line& line, const phrase& description) {
   return phrase("email.payment-line", "{document}, {description}: {amount}, due on {date}",
                 {{"document", entry.document()},
                  {"description", description},
-                 {"amount", league::currency_text(line.unpaid(), entry.currency())},
+                 {"amount", league::currency_phrase(line.unpaid(), entry.currency())},
                  {"date", day_text(due)}});
 }
 
@@ -52,13 +52,13 @@ optional_section payment_section(league_news& news, const MailItem& item) {
       }))
     return std::nullopt;
   email_section out;
-  std::vector<std::string> owed;
+  std::vector<phrase> owed;
   ClubStatement statement;
   size_t unpaid = 0;
   for (const auto& currency : actors::currencies_of(records)) {
     statement = accounts.statement(*account, currency, {});
     if (statement.club().balance() > 0)
-      owed.push_back(league::currency_text(statement.club().balance(), currency));
+      owed.push_back(league::currency_phrase(statement.club().balance(), currency));
     for (const auto& line : statement.lines())
       if (line.unpaid() > 0 && unpaid++ < max_reminder_lines)
         out.lines.push_back(

@@ -1,5 +1,5 @@
 // Emails about players: registrations, transfer offers and suspensions.
-#include "messages/league/amount_text.hpp"
+#include "league/files/formats/currency.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "server/mail/item_sections.hpp"
 #include "server/mail/match_text.hpp"
@@ -118,7 +118,8 @@ optional_section offer_section(league_news& news, const MailItem& item) {
     phrase("email.offer-title", "Transfer offer from {team}", {{"team", from->name()}}),
     {offer_text(*offer, *from, player)}};
   if (offer->fee().minor_units() != 0)
-    out.lines = {phrase("email.offer-fee", "Fee: {fee}", {{"fee", amount_text(offer->fee())}})};
+    out.lines
+      = {phrase("email.offer-fee", "Fee: {fee}", {{"fee", league::currency_phrase(offer->fee())}})};
   if (!seller.season().empty())
     if (const auto left = nodes::matches_to_miss(
           news.desk({seller.league(), seller.season()}, seller.team()), *offer);

@@ -138,7 +138,7 @@ std::string sports_event(const shown_match& match, const std::string& time_zone,
     dated.set_date(dated.postponed_from());
     dated.clear_time();
   }
-  if (dated.date().empty())
+  if (dated.date().empty() || match.venue.empty() || match.address.empty())
     return {};
   const auto named = [](const char* type, const std::string& name) {
     return json{{"@type", type}, {"name", name}};
@@ -151,10 +151,8 @@ std::string sports_event(const shown_match& match, const std::string& time_zone,
            {"eventStatus", std::string{"https://schema.org/"} + event_status(match.fixture)},
            {"homeTeam", named("SportsTeam", match.home)},
            {"awayTeam", named("SportsTeam", match.away)}};
-  if (!match.venue.empty())
-    out["location"] = named("Place", match.venue);
-  if (!match.venue.empty() && !match.address.empty())
-    out["location"]["address"] = match.address;
+  out["location"] = named("Place", match.venue);
+  out["location"]["address"] = named("PostalAddress", match.address);
   if (!league.name.empty())
     out["organizer"] = named("SportsOrganization", league.name);
   return out.dump(-1, ' ', false, json::error_handler_t::replace);

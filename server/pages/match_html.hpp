@@ -47,7 +47,8 @@ html match_list(const std::vector<shown_match>& matches, const language& words);
 /// A card for each date.
 html matches_by_date(const std::vector<shown_match>& matches, const language& words);
 
-/// The match as a schema.org SportsEvent. Empty if it has no date, which an event needs.
+/// The match as a schema.org SportsEvent. Empty without a date or a ground with an address,
+/// which search engines require.
 std::string sports_event(const shown_match& match, const std::string& time_zone,
                          const page_league& league);
 

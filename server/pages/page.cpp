@@ -48,6 +48,10 @@ html head_of(const page& what, const std::string& origin) {
     meta("property", "og:image",
          origin + path_of({"v1", "leagues", pyramid, "crest", "image"})
            + "?v=" + std::to_string(site.crest()));
+  // Safari keeps the manifest that it finds while the page loads.
+  const auto& app = pyramid.empty() ? what.app_league : pyramid;
+  const auto manifest = app.empty() ? "/page/offline/app.webmanifest" : path_of({"manifest", app});
+  out += void_element("link", {{"rel", "manifest"}, {"href", manifest}});
   // The page takes the league's colours from here until it has read them.
   meta("name", "league", pyramid);
   if (!pyramid.empty())

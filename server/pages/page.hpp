@@ -46,6 +46,8 @@ struct page {
   bool is_found = true;
   /// It was read from replicas that have no leader.
   bool is_stale = false;
+  /// For a page without `league`: the league whose manifest it links, if any.
+  std::string app_league = {};
 };
 
 /// `asked` is the parameter `language`, and `accepted` the header Accept-Language.

@@ -1,6 +1,6 @@
 // The stored records of a person's export, in words. Nothing is printed under its internal name.
 #include "actors/league/local_date.hpp"
-#include "messages/league/amount_text.hpp"
+#include "league/files/formats/currency.hpp"
 #include "server/people/export_words.hpp"
 #include "server/people/record_labels.hpp"
 
@@ -32,13 +32,11 @@ int64_t whole_number(const json& value) {
   return out;
 }
 
-std::string stored_amount(const json& value) {
+phrase stored_amount(const json& value) {
   Money amount;
   amount.set_minor_units(whole_number(value.is_object() ? value.at("minor_units") : value));
   amount.set_currency(value.is_object() ? value.value("currency", "") : "");
-  auto text = amount.minor_units() == 0 ? std::string{} : amount_text(amount);
-  text.erase(text.find_last_not_of(' ') + 1);
-  return text;
+  return amount.minor_units() == 0 ? phrase{} : league::currency_phrase(amount);
 }
 
 /// Empty for a command that did not come over HTTP.
@@ -201,7 +199,7 @@ private:
       case field_style::time:
         return words_.date(actors::local_date(whole_number(value), time_zone_));
       case field_style::amount:
-        return stored_amount(value);
+        return words_.say(stored_amount(value));
       case field_style::choice:
         return words_.choice(text);
       case field_style::key:

@@ -30,6 +30,9 @@ public:
   void find_named_tenants(const Grant& who, tenant_set tenants,
                           std::function<void(tenant_set)> done) override;
   bool holds_webhooks(const std::string& tenant) override;
+  std::shared_ptr<chat_writer> make_chat_writer(const std::string& tenant,
+                                                const std::string& language,
+                                                const std::string& topic) override;
   void each_worker(const worker_visitor& visit) const override;
   void show_metrics(caf::actor_system& system) const override;
   void close() override;

@@ -1,6 +1,6 @@
 // leagues, table, fixtures, results, teams, team, squad, ledger: for people who run a league.
 #include "actors/league/season_rules.hpp"
-#include "messages/league/amount_text.hpp"
+#include "league/files/formats/currency.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/competitions/tables.hpp"
 #include "messages/league/matches/fixtures.hpp"
@@ -68,7 +68,7 @@ result show_team(session& with, const invocation& how) {
   auto played = std::ranges::count_if(team->fixtures(), &Fixture::has_score);
   std::string balances;
   for (auto& x : team->balances())
-    balances += (balances.empty() ? "" : ", ") + amount_text(x);
+    balances += (balances.empty() ? "" : ", ") + league::currency_text(x);
   report out{nodes::to_json(*team), text_table{{{"Field"}, {"Value", false, 10}}, {}}};
   out.table->rows
     = {{"team", team->team()},
@@ -115,11 +115,11 @@ result show_ledger(session& with, const invocation& how) {
   for (const auto* part : {"balances", "ledger", "totals"})
     out.data[part] = data.contains(part) ? data[part] : json::array();
   for (auto& x : team->ledger())
-    out.table->rows.push_back({x.kind(), amount_text(x.amount()), x.reference()});
+    out.table->rows.push_back({x.kind(), league::currency_text(x.amount()), x.reference()});
   for (auto& x : team->totals())
-    out.after += "Total for " + x.kind() + ": " + amount_text(x.amount()) + '\n';
+    out.after += "Total for " + x.kind() + ": " + league::currency_text(x.amount()) + '\n';
   for (auto& x : team->balances())
-    out.after += "Balance: " + amount_text(x) + '\n';
+    out.after += "Balance: " + league::currency_text(x) + '\n';
   return out;
 }
 

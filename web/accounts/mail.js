@@ -25,6 +25,7 @@ import { audienceNote } from '../signed_in/audience.js';
 import { me, sendsMail } from '../signed_in/catalogue.js';
 import { send } from '../signed_in/outbox.js';
 import { texts } from '../signed_in/texts/office.js';
+import { holderName } from '../signed_in/account_names.js';
 
 /** What somebody typed as a way to reach a person is where the league writes to him, if it can. */
 export const mailIn = contact => (!sendsMail() ? {} : { mail: /^[^@\s]+@[^@\s]+$/u.test(contact) ? contact : '' });
@@ -153,7 +154,13 @@ export class MailForm extends Component {
 
 /** @param {QueuedEmail} x */
 const withReason = x =>
-  div({ class: 'grow' }, strong({}, x.account), ': ', texts.mail.kinds[x.kind], p({ class: 'quiet' }, x.reason));
+  div(
+    { class: 'grow' },
+    strong({}, holderName(x.account)),
+    ': ',
+    texts.mail.kinds[x.kind],
+    p({ class: 'quiet' }, x.reason)
+  );
 
 /**
  * Why emails are waiting: the queue is paused, or the server has put some of them off.

@@ -309,15 +309,16 @@ const isLasting = x =>
 const isDue = x =>
   !isLasting(x) && (!isSlow(x) || performance.now() - x.at > slowMs || x.problem || x.isSaved);
 
-/** @param {(url: string) => boolean} which Of the paths in sight, those to request again. */
-export function refresh(which = () => true) {
-  const now = performance.now();
+/** @param {(url: string) => boolean} [which] Of the paths in sight, those to request again. By default, all. */
+export function refresh(which) {
   for (const url of wanted) {
     const x = known.get(url);
-    if (x && which(url) && isDue(x) && !(x.problem && [401, 403].includes(x.problem.status)))
+    if (x && (!which || which(url)) && isDue(x) && !(x.problem && [401, 403].includes(x.problem.status)))
       load(x);
   }
-  lastFullCheck = now;
+  // The other paths keep their turn.
+  if (which) return;
+  lastFullCheck = performance.now();
   schedule(usualMs);
 }
 

@@ -26,7 +26,7 @@ function days(entries, names) {
       context: [
         timeOfMinute(localMinute(Number(entry.time_ms))),
         names.size > 1 && entry.leagues.map(x => names.get(x) ?? x).join(', '),
-        entry.account || texts.unknownAccount
+        entry.account_name || entry.account || texts.unknownAccount
       ]
     });
   return grouped(entries, x => localDate(Number(x.time_ms))).map(([date, ofDate]) =>

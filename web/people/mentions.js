@@ -3,6 +3,7 @@ import { checkField, hint, rowList, selectField } from '../components/controls.j
 import { a, div, el, li, p, ul } from '../components/elements.js';
 import { phraseText } from '../components/phrases.js';
 import { birthday } from '../shared/words.js';
+import { holderName } from '../signed_in/account_names.js';
 import { personDetail } from './people_search.js';
 import { personAddress } from './person_requests.js';
 import { texts as personTexts } from './texts/persons.js';
@@ -27,7 +28,7 @@ const mention = (x, ...controls) =>
     el('blockquote', { id: `text-${x.id}`, dir: 'auto' }, x.text),
     p(
       { class: 'quiet' },
-      `${placeOf(x)}${x.account && ` (${x.account})`}. `,
+      `${placeOf(x)}${x.account && ` (${holderName(x.account)})`}. `,
       `${texts.written(birthday(x.date), x.author_name || x.author)} ${texts.matches[x.match]}`
     ),
     x.other_person && hint(texts.probablyAbout(nameAndDetail(x.other_person))),

@@ -5,10 +5,10 @@ import { accountsOf } from '../signed_in/catalogue.js';
 import { deskOf } from '../signed_in/desk.js';
 import { aboutOf } from '../signed_in/matches.js';
 import { latest, send } from '../signed_in/outbox.js';
-import { leaguePath } from '../shared/route.js';
+import { leaguePath, pyramidOf } from '../shared/route.js';
 import { actsFor, clubsOf, isReadingLink, isUnclaimed, tenantsOf } from '../accounts/invitations.js';
 import { matchKey, refereeOf, titleOf } from '../fixtures/league_matches.js';
-import { seasonPath, teamId } from '../signed_in/league_season.js';
+import { divisionsOf, seasonPath, teamId } from '../signed_in/league_season.js';
 import { texts } from './texts/referees.js';
 import { isOnlyTreasurer, managesMatches } from '../signed_in/committee.js';
 
@@ -26,15 +26,31 @@ import { isOnlyTreasurer, managesMatches } from '../signed_in/committee.js';
 const isRefereeAccount = x => x.role === 'VIEWER' && !x.duties?.length;
 
 /**
+ * Gives a test for the own account of a team that has withdrawn, was a duplicate or has left the league.
+ * @param {Api.LeagueSeason} season
+ * @returns {(account: Api.AccountDetails) => boolean}
+ */
+function formerTeamsOf(season) {
+  const departed = divisionsOf(season).flatMap(({ where, entry }) => {
+    const { withdrawn = [], mergers = [] } = entry.list?.rules ?? {};
+    const teams = [...withdrawn.map(x => x.team), ...mergers.map(x => x.duplicate)];
+    return teams.map(team => `${pyramidOf(where.league)}/${team}`);
+  });
+  return x =>
+    x.role === 'TEAM_OWNER' && (x.league ? departed.includes(x.account) : x.account.endsWith(`/${x.teams[0]}`));
+}
+
+/**
  * The accounts that can be appointed, as `read` gives them.
  * @param {Api.LeagueSeason} season
  * @returns {{data: Api.AccountDetails[], problem: any}}
  */
 function readCandidates(season) {
   const sources = tenantsOf(season.league).map(accountsOf);
+  const isFormerTeam = formerTeamsOf(season);
   const data = sources
     .flatMap(x => x.data?.accounts ?? [])
-    .filter(x => !x.suspended && !isReadingLink(x) && !isUnclaimed(x) && !isOnlyTreasurer(x));
+    .filter(x => !x.suspended && !isReadingLink(x) && !isUnclaimed(x) && !isOnlyTreasurer(x) && !isFormerTeam(x));
   return /** @type {any} */ (sources.find(x => !x.data)) ?? { data, problem: null };
 }
 

@@ -4,8 +4,12 @@ import { action, buttonRow, selectField, textField } from '../components/control
 import { Component, div, h2, p } from '../components/elements.js';
 import { badge } from '../components/pieces.js';
 import { entriesOf } from '../shared/league_data.js';
+import { chatText, serviceNames } from './chat_fields.js';
 import { texts } from './texts/webhooks.js';
-import { choiceOf, formats } from './webhook_data.js';
+import { choiceOf, formats, hostOf } from './webhook_data.js';
+
+/** @param {Api.WebhookDetails} webhook */
+export const titleOf = ({ chat, url }) => (chat ? serviceNames[chat.service] : hostOf(url));
 
 /**
  * Whether the server paused it, not a person.
@@ -23,16 +27,17 @@ export function stateBadge(webhook) {
  * The server counts changes before it applies the filter.
  * @param {Api.WebhookDetails} details
  */
-export function waitingText({ lag, filter }) {
+export function waitingText({ lag, filter, chat }) {
   if (Number(lag) === 0) return texts.nothingWaiting;
-  return Object.keys(filter).length > 0 ? texts.waitingAtMost(Number(lag)) : texts.waiting(Number(lag));
+  return chat || Object.keys(filter).length > 0 ? texts.waitingAtMost(Number(lag)) : texts.waiting(Number(lag));
 }
 
 /**
  * "Results · Division One".
  * @param {Api.WebhookDetails} details
  */
-export function contentText({ filter, private_data: hasPrivateData }) {
+export function contentText({ filter, private_data: hasPrivateData, chat, tenant }) {
+  if (chat) return chatText(tenant, chat);
   const { league } = filter;
   const competition = entriesOf(league).find(x => x.league === league)?.name || league;
   return [texts.choices[choiceOf(filter)], competition, hasPrivateData && texts.withPrivateData]
@@ -61,15 +66,19 @@ export const addressField = (value, change, hosts) =>
 /**
  * @param {string} value A key of `formats`.
  * @param {(value: string) => void} change
+ * @param {boolean} [offersChats] The keys of `serviceNames` are values too.
  */
-export const formatField = (value, change) =>
+export const formatField = (value, change, offersChats = false) =>
   selectField({
     label: texts.format,
     name: 'content_type',
     value,
-    options: Object.entries(formats).map(([type, key]) => [type, texts.formats[key]]),
+    options: [
+      ...Object.entries(formats).map(([type, key]) => [type, texts.formats[key]]),
+      ...(offersChats ? Object.entries(serviceNames) : [])
+    ],
     change,
-    note: texts.formatHelp
+    note: serviceNames[value] ? texts.chat.help : texts.formatHelp
   });
 
 /** The server gives a secret only once. Properties: `secret` and `close()`. */

@@ -2,12 +2,14 @@
 import { action, hint, linkRow, rowList, selectField } from '../components/controls.js';
 import { load, read, readOnce } from '../components/data.js';
 import { Component, div, el, p } from '../components/elements.js';
+import { language } from '../components/language.js';
 import { card, instead, linkButton, notice } from '../components/pieces.js';
 import { competitionEntries, pyramidFor } from '../shared/league_data.js';
 import { go, pyramidOf } from '../shared/route.js';
 import { Form } from '../signed_in/forms.js';
 import { Editing } from '../signed_in/setup_pieces.js';
 import { texts as shared } from '../signed_in/texts/shared.js';
+import { chatFields, serviceNames, serviceOf } from './chat_fields.js';
 import { texts } from './texts/webhooks.js';
 import {
   change,
@@ -15,7 +17,6 @@ import {
   encodedUrl,
   filterOf,
   formats,
-  hostOf,
   nameFor,
   webhookAddress,
   webhookPath
@@ -28,8 +29,11 @@ import {
   hasStopped,
   SecretCard,
   stateBadge,
+  titleOf,
   waitingText
 } from './webhook_pieces.js';
+
+const [usualFormat] = Object.keys(formats);
 
 /** A league that has joined this one keeps its own key, and so its own webhooks. */
 const listPaths = where =>
@@ -51,7 +55,7 @@ export class StoppedWebhooks extends Component {
     return notice(
       'sign',
       texts.stopped(stopped.length),
-      texts.stoppedHelp([...new Set(stopped.map(x => hostOf(x.url)))]),
+      texts.stoppedHelp([...new Set(stopped.map(titleOf))]),
       linkButton(texts.viewWebhooks, webhookAddress(where))
     );
   }
@@ -65,27 +69,31 @@ function AddForm({ where, webhooks, hosts, hasFormats, done, cancel }) {
   const own = pyramidFor(where);
   const competitions = competitionEntries(where);
   const joined = competitions.filter(x => pyramidOf(x.league) !== own);
-  const draw = ({ url, choice, competition, format }, set) => {
-    const { hasCompetition } = choices[choice];
+  const draw = ({ url, choice, competition, format, chatChoices }, set) => {
+    const chat = serviceNames[format] && { ...chatChoices, service: format };
+    const hasCompetition = !chat && choices[choice].hasCompetition;
+    const setAddress = value =>
+      set({ url: value, format: serviceOf(value) ?? (serviceOf(url) ? usualFormat : format) });
     const league = hasCompetition ? competition : '';
     const save = () =>
       change({ tenant: league ? pyramidOf(league) : own }, 'POST', '', {
         name: nameFor(url, webhooks),
         url: encodedUrl(url),
-        filter: filterOf(choice, league),
-        ...(hasFormats && { content_type: format })
+        ...(chat ? { chat } : { filter: filterOf(choice, league), ...(hasFormats && { content_type: format }) })
       });
     return el(
       Form,
       { save, done, cancel, submit: texts.add },
-      addressField(url, value => set({ url: value }), hosts),
-      selectField({
-        label: texts.content,
-        name: 'choice',
-        value: choice,
-        options: Object.keys(choices).map(x => [x, texts.choices[x]]),
-        change: value => set({ choice: value })
-      }),
+      addressField(url, setAddress, hosts),
+      hasFormats && formatField(format, value => set({ format: value }), true),
+      !chat &&
+        selectField({
+          label: texts.content,
+          name: 'choice',
+          value: choice,
+          options: Object.keys(choices).map(x => [x, texts.choices[x]]),
+          change: value => set({ choice: value })
+        }),
       hasCompetition &&
         competitions.length > 1 &&
         selectField({
@@ -95,12 +103,19 @@ function AddForm({ where, webhooks, hosts, hasFormats, done, cancel }) {
           options: [['', texts.allCompetitions], ...competitions.map(x => [x.league, x.name || x.league])],
           change: value => set({ competition: value })
         }),
-      !league && joined.length > 0 && hint(texts.joined(joined.map(x => x.name || x.league))),
-      hasFormats && formatField(format, value => set({ format: value })),
-      p({ class: 'quiet' }, texts.privacy)
+      !league && joined.length > 0 && hint((chat ? texts.chat : texts).joined(joined.map(x => x.name || x.league))),
+      chat
+        ? chatFields(own, chat, x => set({ chatChoices: { ...chatChoices, ...x } }))
+        : p({ class: 'quiet' }, texts.privacy)
     );
   };
-  const initial = { url: '', choice: 'matches', competition: '', format: Object.keys(formats)[0] };
+  const initial = {
+    url: '',
+    choice: 'matches',
+    competition: '',
+    format: usualFormat,
+    chatChoices: { language, topic: '' }
+  };
   return card(texts.newWebhook, el(Editing, { initial, draw }));
 }
 
@@ -109,7 +124,7 @@ const webhookRow = (where, webhook) =>
   linkRow(
     {
       href: webhookAddress(where, webhook),
-      title: hostOf(webhook.url),
+      title: titleOf(webhook),
       detail: [div({}, contentText(webhook)), div({}, waitingText(webhook))]
     },
     stateBadge(webhook)
@@ -123,7 +138,7 @@ export class WebhooksPage extends Component {
   }
 
   showCreated(created) {
-    this.setState({ created: null });
+    this.setState({ isAdding: false, created: null });
     go(webhookAddress(this.props.where, created));
   }
 
@@ -145,7 +160,7 @@ export class WebhooksPage extends Component {
         webhooks,
         hosts,
         hasFormats,
-        done: body => this.setState({ isAdding: false, created: body }),
+        done: body => (body.chat ? this.showCreated(body) : this.setState({ isAdding: false, created: body })),
         cancel: () => this.setState({ isAdding: false })
       });
     return [

@@ -4,6 +4,7 @@
 #include "actors/league/revisions.hpp"
 #include "actors/league/task_replies.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
+#include "league/files/formats/currency.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/values.hpp"
@@ -46,7 +47,7 @@ std::optional<phrase> check_money(const Money& x) {
   if (x.minor_units() < 1 || x.minor_units() > max_sponsor_amount)
     return phrase("sponsor.invalid-amount",
                   "The amount per season must be more than 0 and at most {limit}.",
-                  {{"limit", limit_text(max_sponsor_amount, x.currency())}});
+                  {{"limit", league::currency_phrase(max_sponsor_amount, x.currency())}});
   return std::nullopt;
 }
 
@@ -57,10 +58,11 @@ std::optional<phrase> check_bonus(const PositionBonus& x, const std::string& cur
                   "{limit}, with the smaller number first.",
                   {{"from", x.from()}, {"to", x.to()}, {"limit", max_bonuses}});
   if (x.minor_units() < 1 || x.minor_units() > max_sponsor_amount)
-    return phrase(
-      "sponsor.invalid-bonus",
-      "The bonus for positions {from} to {to} must be more than 0 and at most {limit}.",
-      {{"from", x.from()}, {"to", x.to()}, {"limit", limit_text(max_sponsor_amount, currency)}});
+    return phrase("sponsor.invalid-bonus",
+                  "The bonus for positions {from} to {to} must be more than 0 and at most {limit}.",
+                  {{"from", x.from()},
+                   {"to", x.to()},
+                   {"limit", league::currency_phrase(max_sponsor_amount, currency)}});
   return std::nullopt;
 }
 
@@ -81,7 +83,7 @@ std::optional<phrase> check_bonuses(const SponsorDetails& deal) {
       if (most > max_sponsor_amount)
         return phrase("sponsor.total-too-large",
                       "The amount per season and all bonuses must not add up to more than {limit}.",
-                      {{"limit", limit_text(max_sponsor_amount, currency)}});
+                      {{"limit", league::currency_phrase(max_sponsor_amount, currency)}});
     }
   }
   return std::nullopt;

@@ -1,7 +1,7 @@
 #include "actors/league/team_manager/squad_rules.hpp"
 
 #include "actors/league/calendar.hpp"
-#include "messages/league/amount_text.hpp"
+#include "league/files/formats/currency.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/text.hpp"
@@ -72,8 +72,9 @@ std::optional<phrase> check_amount(const field_name& what, const Money& x, int64
   if (auto wrong = check_currency(x.currency()))
     return wrong;
   if (x.minor_units() < 0 || x.minor_units() > limit)
-    return phrase("team.invalid-amount", "{field} must be between 0 and {limit}.",
-                  {{"field", what.to_phrase()}, {"limit", limit_text(limit, x.currency())}});
+    return phrase(
+      "team.invalid-amount", "{field} must be between 0 and {limit}.",
+      {{"field", what.to_phrase()}, {"limit", league::currency_phrase(limit, x.currency())}});
   return std::nullopt;
 }
 
@@ -83,13 +84,6 @@ std::optional<phrase> check_currency(const std::string& currency) {
     return std::nullopt;
   return phrase("team.invalid-currency",
                 "The currency must be a code of three capital letters (ISO 4217), such as GBP.");
-}
-
-std::string limit_text(int64_t minor_units, const std::string& currency) {
-  Money limit;
-  limit.set_currency(currency);
-  limit.set_minor_units(minor_units);
-  return amount_text(limit);
 }
 
 std::optional<phrase> check_league_rules(const LeagueRules& x) {

@@ -44,9 +44,6 @@ std::optional<phrase> check_amount(const field_name& what, const Money& x,
 /// What is wrong with the code of a currency, if anything.
 std::optional<phrase> check_currency(const std::string& currency);
 
-/// A limit in minor units as people read it: "12.50 GBP".
-std::string limit_text(int64_t minor_units, const std::string& currency);
-
 /// What is wrong with the rules of a league, if anything.
 std::optional<phrase> check_league_rules(const LeagueRules& x);
 

@@ -5,6 +5,7 @@
 #include "actors/league/team_manager/ledger_reports.hpp"
 #include "actors/league/team_manager/squad.hpp"
 #include "actors/league/team_manager/team_phrases.hpp"
+#include "league/files/formats/currency.hpp"
 #include "messages/league/values.hpp"
 
 #include <algorithm>
@@ -23,9 +24,9 @@ event moved_to(const std::string& league) {
 }
 
 phrase balance_limit_reached(const std::string& team, const Money& amount) {
-  return phrase("team.balance-limit",
-                "This would take {team, team}'s balance past the limit of {limit}.",
-                {{"team", team}, {"limit", limit_text(max_balance, amount.currency())}});
+  return phrase(
+    "team.balance-limit", "This would take {team, team}'s balance past the limit of {limit}.",
+    {{"team", team}, {"limit", league::currency_phrase(max_balance, amount.currency())}});
 }
 
 /// Results are the season's, so a team does not store them.

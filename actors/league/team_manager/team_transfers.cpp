@@ -4,7 +4,7 @@
 #include "actors/league/team_manager/team.hpp"
 #include "actors/league/team_manager/team_phrases.hpp"
 #include "actors/league/transfer_manager/transfer_steps.hpp"
-#include "messages/league/amount_text.hpp"
+#include "league/files/formats/currency.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/league/values.hpp"
@@ -84,7 +84,7 @@ std::optional<refusal> check_buyer(const TeamDetails& details, const TransferRes
   if (fee.minor_units() > free)
     return refusal{CONFLICT,
                    phrase("transfer.cannot-afford", "{team} cannot afford the fee of {fee}.",
-                          {{"team", details.name()}, {"fee", amount_text(fee)}})};
+                          {{"team", details.name()}, {"fee", league::currency_phrase(fee)}})};
   return std::nullopt;
 }
 

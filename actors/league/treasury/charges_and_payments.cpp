@@ -42,7 +42,7 @@ std::optional<phrase> check_against_balance(const PaymentRecord::Item& item,
   if (item.amount().minor_units() <= most)
     return std::nullopt;
   const phrase_parameter club{"club", account.name()};
-  const phrase_parameter amount{"amount", league::currency_text(most, currency)};
+  const phrase_parameter amount{"amount", league::currency_phrase(most, currency)};
   if (item.kind() == MoneyEntry::REFUND)
     return phrase("money.refund-too-large", "You can refund at most {amount} to {club}.",
                   {amount, club});

@@ -101,6 +101,9 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all, const Web
   const auto* own = find_webhook(all, message.name());
   if (!own)
     return tl::unexpected{unknown_subscription(message.name())};
+  if ((message.has_chat() || message.has_chat_url()) && !own->webhook().has_chat())
+    return refuse(INVALID_ARGUMENT,
+                  "This webhook does not post to a chat. Create a new webhook for the chat.");
   webhook_decision out;
   if (message.has_position()) {
     add_webhook_move(out, *own, message.position(), 0);
@@ -119,6 +122,12 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all, const Web
     change.set_url(message.url());
   if (message.has_plain_json())
     change.set_plain_json(message.plain_json());
+  if (message.has_chat())
+    *change.mutable_chat() = message.chat();
+  if (message.has_chat_url() || message.has_new_secret())
+    *change.mutable_secrets() = own->webhook().secrets();
+  if (message.has_chat_url())
+    change.mutable_secrets()->set_chat_url(message.chat_url());
   if (message.has_new_secret()) {
     auto& secrets = *change.mutable_secrets();
     secrets.set_current(message.new_secret());

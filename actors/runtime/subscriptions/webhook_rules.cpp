@@ -28,6 +28,8 @@ void apply_webhook_event(Subscription& own, const WebhookEvent& change) {
     hook.set_url(change.url());
   if (change.has_plain_json())
     hook.set_plain_json(change.plain_json());
+  if (change.has_chat())
+    *hook.mutable_chat() = change.chat();
   if (change.has_owner())
     own.set_owner(change.owner());
   if (change.has_secrets())

@@ -51,6 +51,7 @@ std::optional<csv_style> csv_style_of(std::string_view locale) {
   csv_style out;
   if (U_SUCCESS(status) && sign[0] == u',')
     out = {';', ','};
+  out.language = name.substr(0, name.find_first_of("-_"));
   std::array<char, ULOC_COUNTRY_CAPACITY> country{};
   uloc_getCountry(name.c_str(), country.data(), static_cast<int32_t>(country.size()), &status);
   // They write 1.5 and separate with semicolons all the same.

@@ -3,6 +3,7 @@
 // How the spreadsheet programs of a country expect CSV.
 
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace touchline::league {
@@ -10,6 +11,8 @@ namespace touchline::league {
 struct csv_style {
   char separator = ',';
   char decimal_sign = '.';
+  /// Of the headings, such as "de".
+  std::string language = {};
 };
 
 /// The style of a country, named with a language as browsers do, "de-AT", or alone, "AT". Nothing

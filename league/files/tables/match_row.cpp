@@ -446,7 +446,9 @@ private:
     match_.stands = sheet_.has(column::award) && match_.status == match_status::abandoned;
     for (const auto& [word, to] : {std::pair{"home", award::home}, std::pair{"away", award::away},
                                    std::pair{"nobody", award::nobody}})
-      if (cell(column::award) == word && !is_edited(column::state)) {
+      if (!cell(column::award).empty()
+          && has_entry(known_words{word, "awards"}, joined_name(cell(column::award)))
+          && !is_edited(column::state)) {
         match_.status = match_status::awarded;
         match_.awarded_to = to;
       }

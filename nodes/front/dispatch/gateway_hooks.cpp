@@ -80,6 +80,11 @@ std::string gateway_hooks::tenant_in_url(const http_request& /*request*/) const 
   return {};
 }
 
+std::shared_ptr<chat_writer> gateway_hooks::make_chat_writer(const std::string&, const std::string&,
+                                                             const std::string&) {
+  return nullptr;
+}
+
 void gateway_hooks::each_worker(const worker_visitor& /*visit*/) const {}
 
 void gateway_hooks::show_metrics(caf::actor_system&) const {}

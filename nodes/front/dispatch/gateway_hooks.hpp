@@ -11,12 +11,14 @@
 #include <tl/expected.hpp>
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 
 namespace touchline::front {
 
+class chat_writer;
 class message_handler;
 
 /// The keys of tenants.
@@ -92,6 +94,12 @@ public:
 
   /// Whether the calls of a tenant's webhooks must wait. May block.
   virtual bool holds_webhooks(const std::string& tenant);
+
+  /// Writes a tenant's events for a chat group; see WebhookChat. The default is null, for an
+  /// application that has no sentences.
+  virtual std::shared_ptr<chat_writer> make_chat_writer(const std::string& tenant,
+                                                        const std::string& language,
+                                                        const std::string& topic);
 
   /// Visits the application's workers, for metrics and the shell.
   virtual void each_worker(const worker_visitor& visit) const;

@@ -4,6 +4,7 @@
 #include "actors/runtime/subscriptions/replacements.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "nodes/front/http/common_phrases.hpp"
+#include "nodes/front/subscriptions/chat_message.hpp"
 #include "nodes/front/subscriptions/subscription_requests.hpp"
 #include "nodes/records/flow_text.hpp"
 #include "nodes/subscriptions/feed_records.hpp"
@@ -14,6 +15,7 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -44,7 +46,12 @@ public:
       filter_{std::move(filter)},
       positions_{positions},
       history_end_{subscription.history_end()},
-      has_one_tenant_{!actors::tenant_of_feed(feed).empty()} {}
+      has_one_tenant_{!actors::tenant_of_feed(feed).empty()},
+      hook_{subscription.webhook()} {
+    if (hook_.has_chat())
+      writer_ = hooks.make_chat_writer(actors::tenant_of_feed(feed), hook_.chat().language(),
+                                       hook_.chat().topic());
+  }
 
   /// Nothing if the entry has no event for this subscription.
   tl::expected<std::optional<cloud_event>, problem> select(nodes::feed_records& records,
@@ -62,11 +69,26 @@ public:
     auto out = make_cloud_event(positions_.shown(position), event_id_of(entry, found->handled_ms),
                                 found->message, entry.address, found->handled_ms, found->data);
     out.position = position;
+    if (hook_.has_chat())
+      return for_chat(entry, std::move(out));
     return out;
   }
 
 private:
   using selection = tl::expected<std::optional<nodes::league_event>, problem>;
+
+  tl::expected<std::optional<cloud_event>, problem> for_chat(const nodes::feed_entry& entry,
+                                                             cloud_event event) {
+    if (!writer_)
+      return std::nullopt;
+    const auto sentences = writer_->sentences(entry.address, entry.position);
+    if (!sentences)
+      return tl::unexpected{sentences.error()};
+    if (sentences->empty())
+      return std::nullopt;
+    event.json = chat_message(hook_.chat().service(), *sentences, *writer_);
+    return event;
+  }
 
   static tl::expected<cluster::TailRecord, problem> record_of(nodes::feed_records& records,
                                                               const nodes::feed_entry& entry) {
@@ -136,6 +158,8 @@ private:
   const nodes::shown_positions& positions_;
   const uint64_t history_end_;
   const bool has_one_tenant_;
+  const Webhook& hook_;
+  std::shared_ptr<chat_writer> writer_;
   std::map<std::string, entity_view> views_;
 };
 

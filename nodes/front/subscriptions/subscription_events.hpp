@@ -27,6 +27,7 @@ struct cloud_event {
   std::string id;
   /// The name of the message that caused it.
   std::string type;
+  /// For a chat group, its message instead.
   std::string json;
 };
 

@@ -4,6 +4,7 @@
 #include "actors/runtime/subscriptions/webhook_rules.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/webhooks.hpp"
+#include "nodes/front/subscriptions/chat_message.hpp"
 #include "nodes/front/webhooks/webhook_connection.hpp"
 #include "nodes/security/password.hpp"
 
@@ -87,8 +88,13 @@ public:
   std::optional<WebhookDelivery> test(const Webhook& hook) {
     const auto data
       = nlohmann::json{{"name", id_.name}, {"tenant", actors::tenant_of_feed(id_.feed)}};
-    auto out = call(hook, make_cloud_event(0, "test_" + random_webhook_id(), "webhook.test",
-                                           id_.name, time_.now_ms(), data.dump()));
+    auto event = make_cloud_event(0, "test_" + random_webhook_id(), "webhook.test", id_.name,
+                                  time_.now_ms(), data.dump());
+    if (hook.has_chat())
+      if (const auto writer = services_.hooks.make_chat_writer(
+            actors::tenant_of_feed(id_.feed), hook.chat().language(), hook.chat().topic()))
+        event.json = chat_message(hook.chat().service(), {writer->test_sentence()}, *writer);
+    auto out = call(hook, event);
     report_.set_is_test(true);
     if (out)
       finish(false);

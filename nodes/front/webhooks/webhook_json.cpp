@@ -1,6 +1,7 @@
 #include "nodes/front/webhooks/webhook_json.hpp"
 
 #include "nodes/front/api/json_schema.hpp"
+#include "nodes/front/webhooks/webhook_chat.hpp"
 #include "nodes/front/webhooks/webhook_connection.hpp"
 
 #include <array>
@@ -38,6 +39,8 @@ nlohmann::json webhook_json(const std::string& tenant, const Subscription& subsc
   out["url"] = subscription.webhook().url();
   out["private_data"] = subscription.webhook().private_data();
   out["content_type"] = content_type_of(subscription.webhook());
+  if (subscription.webhook().has_chat())
+    out["chat"] = webhook_chat_json(subscription.webhook().chat());
   out["state"] = webhook_state(status);
   out["pause_reason"] = enum_name_in(webhook_pause_names, status.pause());
   out["failures"] = status.failures();
@@ -93,6 +96,7 @@ named_schema webhook_schema() {
   fields["url"] = webhook_url_field();
   fields["private_data"] = private_data_field();
   fields["content_type"] = webhook_content_type_field();
+  fields["chat"] = webhook_chat_schema();
   fields["state"] = webhook_choice("Whether events are being sent.",
                                    json::array({"active", "retrying", "paused"}));
   fields["pause_reason"] = webhook_choice("Why it is paused, or empty.", webhook_pause_names);
@@ -103,7 +107,7 @@ named_schema webhook_schema() {
   fields["deliveries"]
     = webhook_list_field("The latest 20 calls, newest first. Only a GET of one webhook has them.",
                          reference(delivery_schema().name));
-  return {"WebhookDetails", object_of(std::move(fields), {"secret", "deliveries"})};
+  return {"WebhookDetails", object_of(std::move(fields), {"chat", "secret", "deliveries"})};
 }
 
 named_schema webhook_list_schema() {
@@ -133,16 +137,18 @@ named_schema new_webhook_schema() {
   fields["url"] = webhook_url_field();
   fields["private_data"] = private_data_field();
   fields["content_type"] = webhook_content_type_field();
-  return {"NewWebhook",
-          object_of(std::move(fields), {"filter", "start", "private_data", "content_type"})};
+  fields["chat"] = webhook_chat_schema();
+  return {"NewWebhook", object_of(std::move(fields),
+                                  {"filter", "start", "private_data", "content_type", "chat"})};
 }
 
 named_schema webhook_change_schema() {
   return {"WebhookUpdate",
           object_of({{"paused", flag("True pauses it. False resumes it, and retries at once.")},
                      {"url", webhook_url_field()},
+                     {"chat", webhook_chat_schema()},
                      {"content_type", webhook_content_type_field()}},
-                    {"paused", "url", "content_type"})};
+                    {"paused", "url", "content_type", "chat"})};
 }
 
 } // namespace json_schema

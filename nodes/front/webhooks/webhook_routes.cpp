@@ -7,6 +7,7 @@
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
+#include "nodes/front/webhooks/webhook_chat.hpp"
 #include "nodes/front/webhooks/webhook_connection.hpp"
 #include "nodes/front/webhooks/webhook_json.hpp"
 #include "nodes/front/webhooks/webhook_signature.hpp"
@@ -50,6 +51,11 @@ nlohmann::json usable_content_types(nodes::league_access& access) {
   return out;
 }
 
+/// The part of a chat's URL that is not a secret.
+std::string chat_origin(const std::string& url) {
+  return parse_webhook_url(url).value_or(webhook_url{}).origin();
+}
+
 } // namespace
 
 webhook_routes::webhook_routes(route_list& routes, gateway& services, webhook_sender& sender)
@@ -83,7 +89,7 @@ webhook_routes::webhook_routes(route_list& routes, gateway& services, webhook_se
   add("GET", "/{name}", "get", on(manager_, &self::get),
       {.summary = "Get a webhook and its recent deliveries", .response = one});
   add("PATCH", "/{name}", "update", on(manager_, &self::update),
-      {.summary = "Pause or resume a webhook, or change its URL or content type",
+      {.summary = "Pause or resume a webhook, or change its URL, content type or chat",
        .request = json_schema::webhook_change_schema(),
        .response = one});
   add("DELETE", "/{name}", "delete", on(manager_, &self::remove),
@@ -141,7 +147,7 @@ webhook_routes::outcome webhook_routes::list(const exchange& x, const subscripti
 
 webhook_routes::outcome webhook_routes::create(const exchange& x, const subscription_query& query) {
   const auto body = read_json_object(
-    x.request, {"name", "url", "filter", "start", "private_data", "content_type"});
+    x.request, {"name", "url", "filter", "start", "private_data", "content_type", "chat"});
   if (!body)
     return tl::unexpected{body.error()};
   const auto url = read_url(*body);
@@ -159,9 +165,21 @@ webhook_routes::outcome webhook_routes::create(const exchange& x, const subscrip
   wanted.mutable_webhook()->set_private_data(*private_data);
   wanted.mutable_webhook()->set_plain_json(*plain_json);
   wanted.mutable_webhook()->mutable_secrets()->set_current(secret);
+  if (body->contains("chat")) {
+    if (*private_data)
+      return tl::unexpected{wrong(INVALID_ARGUMENT,
+                                  "A chat gets only public data. Omit the field private_data.",
+                                  "private_data")};
+    const auto chat = read_webhook_chat(body->at("chat"), query.tenant, sender_.services().hooks);
+    if (!chat)
+      return tl::unexpected{chat.error()};
+    *wanted.mutable_webhook()->mutable_chat() = *chat;
+    wanted.mutable_webhook()->mutable_secrets()->set_chat_url(*url);
+    wanted.mutable_webhook()->set_url(chat_origin(*url));
+  }
   auto out = create_subscription(services_, x, query, *body, std::move(wanted))
                .and_then([&](const Subscription& added) { return describe(query, added); });
-  if (out)
+  if (out && !body->contains("chat"))
     (*out)["secret"] = secret;
   return out;
 }
@@ -196,12 +214,12 @@ webhook_routes::outcome webhook_routes::remove(const exchange& x, const subscrip
 }
 
 webhook_routes::outcome webhook_routes::update(const exchange& x, const subscription_query& query) {
-  const auto body = read_json_object(x.request, {"paused", "url", "content_type"});
+  const auto body = read_json_object(x.request, {"paused", "url", "content_type", "chat"});
   if (!body)
     return tl::unexpected{body.error()};
   if (body->empty())
-    return tl::unexpected{
-      wrong(INVALID_ARGUMENT, "Set at least one of the fields paused, url and content_type.")};
+    return tl::unexpected{wrong(
+      INVALID_ARGUMENT, "Set at least one of the fields paused, url, content_type and chat.")};
   WebhookChange order;
   if (body->contains("paused")) {
     const auto paused = read_webhook_flag(*body, "paused");
@@ -220,6 +238,12 @@ webhook_routes::outcome webhook_routes::update(const exchange& x, const subscrip
     if (!plain_json)
       return tl::unexpected{plain_json.error()};
     order.set_plain_json(*plain_json);
+  }
+  if (body->contains("chat")) {
+    const auto chat = read_webhook_chat(body->at("chat"), query.tenant, sender_.services().hooks);
+    if (!chat)
+      return tl::unexpected{chat.error()};
+    *order.mutable_chat() = *chat;
   }
   return change(x, query, std::move(order));
 }
@@ -255,7 +279,13 @@ webhook_routes::outcome webhook_routes::change(const exchange& x, const subscrip
   order.set_feed(query.feed);
   order.set_name(x.path.field("name"));
   return find(x, query)
-    .and_then([&](const Subscription&) { return ask_for<Subscription>(services_, x, order); })
+    .and_then([&](const Subscription& found) {
+      if (found.webhook().has_chat() && order.has_url()) {
+        order.set_chat_url(order.url());
+        order.set_url(chat_origin(order.chat_url()));
+      }
+      return ask_for<Subscription>(services_, x, order);
+    })
     .and_then([&](const Subscription& changed) { return describe(query, changed); });
 }
 

@@ -7,6 +7,7 @@
 #include "nodes/security/password.hpp"
 #include "server/mail/email_language.hpp"
 #include "server/mail/subscription_key.hpp"
+#include "server/pages/html.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -32,7 +33,7 @@ http_response page(unsigned status, const mail::email_language& language, const 
              + "\"><head><meta charset=\"utf-8\">"
                "<meta name=\"viewport\" content=\"width=device-width\"><title>"
              + title + "</title></head><body><h1>" + title + "</h1>\n<p>"
-             + language.text_of(sentence) + "</p>\n" + form
+             + pages::html{language.text_of(sentence)}.markup() + "</p>\n" + form
              + (note.empty() ? "" : "<p><small>" + note + "</small></p>\n") + "</body></html>\n";
   out.set("Content-Type", "text/html; charset=utf-8");
   out.set("Content-Language", language.tag);
@@ -42,22 +43,19 @@ http_response page(unsigned status, const mail::email_language& language, const 
   return out;
 }
 
-/// Keys of accounts have no character that means something in HTML.
-http_response page_about(const mail::subscription& what, bool is_off,
+http_response page_about(const mail::subscription& what, const std::string& name, bool is_off,
                          const mail::email_language& language) {
-  const phrase_parameter account{"account", what.account};
+  const phrase_parameter account{"account", name.empty() ? what.account : name};
   const phrase_parameter emails{"emails", mail::words_of(what.kind)};
   constexpr unsigned ok = 200;
   if (is_off)
-    return page(ok, language,
-                phrase("email.unsubscribed", "The account {account} is unsubscribed from {emails}.",
-                       {account, emails}),
-                R"(<form method="post"><input type="hidden" name="on" value="1"><button>)"
-                  + language.text_of(phrase("email.subscribe", "Subscribe again"))
-                  + "</button></form>\n");
+    return page(
+      ok, language,
+      phrase("email.unsubscribed", "{account} is unsubscribed from {emails}.", {account, emails}),
+      R"(<form method="post"><input type="hidden" name="on" value="1"><button>)"
+        + language.text_of(phrase("email.subscribe", "Subscribe again")) + "</button></form>\n");
   return page(ok, language,
-              phrase("email.subscribed", "The account {account} is subscribed to {emails}.",
-                     {account, emails}),
+              phrase("email.subscribed", "{account} is subscribed to {emails}.", {account, emails}),
               R"(<form method="post"><button>)"
                 + language.text_of(phrase("email.unsubscribe", "Unsubscribe"))
                 + "</button></form>\n");
@@ -112,7 +110,7 @@ http_response answer_mail_link(const http_request& request, const std::string& t
         "The server cannot update your email preferences at the moment. Try again in a minute."));
   const bool is_off = std::ranges::find(now.without_mail(), static_cast<int>(what->kind))
                       != now.without_mail().end();
-  return page_about(*what, is_off, mail::language_tagged(now.language()));
+  return page_about(*what, now.name(), is_off, mail::language_tagged(now.language()));
 }
 
 http_response letter_is_on_its_way() {

@@ -1,4 +1,5 @@
 // Routes that serve tables and fixtures in other forms than JSON messages.
+#include "server/mail/email_language.hpp"
 #include "server/routes/route_groups.hpp"
 
 #include "messages/league/clubs/teams.hpp"
@@ -135,16 +136,28 @@ void serve_current_calendar(league_services& services, message_handler& messages
   });
 }
 
+constexpr route_parameter export_language_parameter{
+  "language", "query", "Write the file for people who speak this language, such as de"};
+
+/// Empty if none is asked for, and English if there is no translation.
+std::string export_language_of(exchange& x) {
+  const auto asked = take_parameter(x.request.query, "language");
+  return asked.empty() ? asked : mail::language_tagged(asked).tag;
+}
+
+csv_audience csv_audience_of(exchange& x) {
+  return {take_parameter(x.request.query, "locale"), export_language_of(x)};
+}
+
 tl::expected<rendering, problem> fixtures_csv_of(exchange& x) {
   const auto postponed = take_parameter(x.request.query, "postponed_from");
   if (!postponed.empty() && postponed != "true" && postponed != "false")
     return tl::unexpected{wrong(INVALID_ARGUMENT, "`postponed_from` must be true or false.")};
-  return as_fixtures_csv(take_parameter(x.request.query, "locale"), false, postponed == "true");
+  return as_fixtures_csv(csv_audience_of(x), false, postponed == "true");
 }
 
 void add_spreadsheet_routes(route_list& routes, league_services& services,
                             message_handler& messages) {
-  auto locale_of = [](exchange& x) { return take_parameter(x.request.query, "locale"); };
   auto add_csv = [&routes](const char* name, const char* summary, route_handler handler,
                            decltype(route_description::parameters) more = {}) {
     route_description about{
@@ -153,6 +166,7 @@ void add_spreadsheet_routes(route_list& routes, league_services& services,
       = {league_in_path,
          season_in_path,
          {"locale", "query", "Format the file for a language and region, such as de-AT"},
+         export_language_parameter,
          if_none_match},
       .content_type = "text/csv"};
     about.parameters.insert(about.parameters.end(), more.begin(), more.end());
@@ -160,27 +174,30 @@ void add_spreadsheet_routes(route_list& routes, league_services& services,
   };
   add_csv("table.csv", "Download the table as CSV",
           rendered<LeagueTableGet>(services, messages,
-                                   [=](exchange& x) { return as_table_csv(locale_of(x)); }));
+                                   [](exchange& x) { return as_table_csv(csv_audience_of(x)); }));
   add_csv("fixtures.csv", "Download the fixture list and results as CSV",
           rendered<FixtureListGet>(services, messages, fixtures_csv_of),
           {{"postponed_from", "query", "true adds the former dates of postponed matches"}});
   add_csv("results.csv", "Download the results as CSV",
-          of_results(services, rendered<FixtureListGet>(services, messages, [=](exchange& x) {
-                       return as_fixtures_csv(locale_of(x), true);
+          of_results(services, rendered<FixtureListGet>(services, messages, [](exchange& x) {
+                       return as_fixtures_csv(csv_audience_of(x), true);
                      })));
 
   auto add_workbook = [&routes](const char* name, const char* summary, route_handler handler) {
     routes.add({"GET", season_path(name), name, permission::reader, std::move(handler),
                 route_description{.summary = summary,
-                                  .parameters = {league_in_path, season_in_path, if_none_match},
+                                  .parameters = {league_in_path, season_in_path,
+                                                 export_language_parameter, if_none_match},
                                   .content_type = xlsx_type}});
   };
-  add_workbook(
-    "table.xlsx", "Download the table as an Excel workbook",
-    rendered<LeagueTableGet>(services, messages, [](exchange&) { return as_table_workbook(); }));
-  add_workbook(
-    "fixtures.xlsx", "Download the fixture list and results as an Excel workbook",
-    rendered<FixtureListGet>(services, messages, [](exchange&) { return as_fixtures_workbook(); }));
+  add_workbook("table.xlsx", "Download the table as an Excel workbook",
+               rendered<LeagueTableGet>(services, messages, [](exchange& x) {
+                 return as_table_workbook(export_language_of(x));
+               }));
+  add_workbook("fixtures.xlsx", "Download the fixture list and results as an Excel workbook",
+               rendered<FixtureListGet>(services, messages, [](exchange& x) {
+                 return as_fixtures_workbook(export_language_of(x));
+               }));
 }
 
 void add_calendar_routes(route_list& routes, league_services& services, message_handler& messages) {

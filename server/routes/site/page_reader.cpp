@@ -265,7 +265,7 @@ tl::expected<pages::page, problem> read_page(const visitor_reads& reads,
     case pages::page_area::competition:
       return reader.competition_under_any_key(where);
     case pages::page_area::signed_in:
-      return pages::page{.title = "Touchline"};
+      return pages::page{.title = "Touchline", .app_league = std::string{pyramid_of(where.key)}};
     case pages::page_area::unknown:
       break;
   }

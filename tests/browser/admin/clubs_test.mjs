@@ -57,7 +57,7 @@ async function asBoss(...hash) {
   await page.fill('input[name=account]', 'erika');
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector('a[aria-label="Account erika"]');
+  await page.waitForSelector('a[data-account="erika"]');
   await page.evaluate(
     x => {
       location.hash = x;
@@ -167,7 +167,7 @@ test('a club asks for another day, the other one agrees, and the league moves th
     await page.fill('input[name=account]', account);
     await page.fill('input[name=password]', password);
     await page.keyboard.press('Enter');
-    await page.waitForSelector(`a[aria-label="Account ${account}"]`);
+    await page.waitForSelector(`a[data-account="${account}"]`);
     await page.evaluate(x => {
       location.hash = x;
     }, `#/league/${league}/${season}/club`);
@@ -250,7 +250,7 @@ test('a league that wants it has referees, cards and line-ups', async () => {
   await elm.fill('input[name=account]', 'sunday/elm');
   await elm.fill('input[name=password]', password);
   await elm.keyboard.press('Enter');
-  await elm.waitForSelector('a[aria-label="Account sunday/elm"]');
+  await elm.waitForSelector('a[data-account="sunday/elm"]');
   await elm.evaluate(x => {
     location.hash = x;
   }, `#/league/${league}/${season}/club`);

@@ -53,7 +53,7 @@ before(async () => {
   await page.fill('input[name=account]', 'mill/ann');
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector('a[aria-label="Account mill/ann"]');
+  await page.waitForSelector('a[data-account="mill/ann"]');
 });
 
 after(async () => {
@@ -89,7 +89,7 @@ test('a player of another division is suspended and a team is fined', async () =
   await sees('2 of 2 matches left');
   await tap('Issue a fine');
   await submit({ team: 'mill.2/glen', amount: '12.50', reason: 'Late team sheet' });
-  await entry('Glen were fined 12.50 GBP').waitFor();
+  await entry('Glen were fined £12.50').waitFor();
   await checkPage(page, 'discipline-phone', { whole: true });
   await tap('Lift the suspension of Glen Player 2');
   await sees('Glen Player 2 can play again.');

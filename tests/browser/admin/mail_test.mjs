@@ -52,7 +52,7 @@ before(
     await page.fill('input[name=account]', 'erika-muster');
     await page.fill('input[name=password]', 'a whole sentence');
     await page.click('button[type=submit]');
-    await page.waitForSelector('a[aria-label^="Account erika-muster"]');
+    await page.waitForSelector('a[data-account="erika-muster"]');
   },
   { timeout: 180000 }
 );

@@ -90,7 +90,7 @@ test('the pages stay short on a phone, and a division is found and renamed', asy
   await page.fill('input[name=account]', 'op');
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector('a[aria-label^="Account op"]', { state: 'attached' });
+  await page.waitForSelector('a[data-account="op"]', { state: 'attached' });
   await show('league/fa', 'home', '.league-home .card');
   await show(`league/fa.${count}/${season}/table`, 'table', `text=Cove ${count}`);
   await show(`league/fa.3/${season}/teams`, 'teams', `text=This page shows 2 of the league’s ${count}`);

@@ -22,7 +22,7 @@ async function signedIn(name) {
   await phone.fill('input[name=account]', `${league.key}/${name}`);
   await phone.fill('input[name=password]', password);
   await phone.keyboard.press('Enter');
-  await phone.waitForSelector(`a[aria-label="Account ${league.key}/${name}"]`);
+  await phone.waitForSelector(`a[data-account="${league.key}/${name}"]`);
   return phone;
 }
 

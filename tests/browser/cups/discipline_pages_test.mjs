@@ -14,7 +14,7 @@ async function open(account, competition, path) {
   await page.fill('input[name=account]', account);
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector(`a[aria-label="Account ${account}"]`);
+  await page.waitForSelector(`a[data-account="${account}"]`);
   await page.goto(`${server.base}/league/${competition}/${season}/${path}`);
   return page;
 }

@@ -28,7 +28,7 @@ async function previewOnPage(file) {
   await page.fill('input[name=account]', 'op');
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector('a[aria-label^="Account op"]');
+  await page.waitForSelector('a[data-account="op"]');
   await page.goto(`${front.base}/#/office/new`);
   await page.setInputFiles('.drop input[type=file]', file);
   return page;

@@ -128,7 +128,7 @@ test('the withdrawal is undone in History', async () => {
   const page = await secretary();
   await open(page, 'History');
   const entry = page.locator('.history-entry').first();
-  await entry.getByText('millbrook/secretary').waitFor();
+  await entry.getByText('Pat Morgan').waitFor();
   await picture(page, 'history');
   await press(entry, 'Undo');
   await stored(match, x => x.state === 'SCHEDULED');

@@ -1,7 +1,9 @@
 // The tasks in docs/guide/webhooks.md. The demo allows no webhooks, so they have their own server.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { checkPage } from '../../support/browser/real_browser.mjs';
 import { sees } from '../../support/browser/secretary.mjs';
+import { ChatGroup } from '../../support/front/chat_services.mjs';
 import { WebhookSite } from '../../support/front/webhook_site.mjs';
 import { beside, copied, fill, open, press, read } from '../../support/demo/reader.mjs';
 
@@ -34,6 +36,37 @@ async function addAndRepair(site, page) {
   await receiver.waitFor('/new', 1);
 }
 
+async function addChat(site, page) {
+  await site.api('POST', '/v1/pyramids/en/clubs', { name: 'Bayside', teams: ['bay'] });
+  const group = new ChatGroup(site.receiver, 'discord');
+  await press(page, 'Add webhook');
+  // These addresses are only typed, and never saved.
+  for (const [address, format] of [
+    ['https://hooks.slack.com/services/T0/B0/x', 'Slack'],
+    ['https://discord.com/api/webhooks/1/x', 'Discord'],
+    [group.url, 'JSON']
+  ]) {
+    await fill(page, { 'Webhook address': address });
+    await page.locator('[name=content_type] option:checked', { hasText: format }).waitFor({ state: 'attached' });
+  }
+  await fill(page, { Format: 'Slack' });
+  await fill(page, { Format: 'Discord', Club: 'Bayside', Language: 'Deutsch' });
+  for (const width of [320, 1366, 390]) {
+    await page.setViewportSize({ width, height: 844 });
+    await checkPage(page, `chat-form-${width}`, { whole: true });
+  }
+  await press(page, 'Add webhook', 'Send test');
+  assert.match((await group.take(1))[0], /ein Test/u);
+  await sees(page, 'The test was posted');
+  await press(page, 'Change club or language');
+  await fill(page, { Language: 'English' });
+  await press(page, 'Save');
+  await sees(page, 'Bayside · English');
+  await site.enterResult('en.2', 1);
+  assert.match((await group.take(1))[0], /^<b>Two<\/b>: .* finished 2–1$/u);
+  await checkPage(page, 'chat-webhook', { whole: true });
+}
+
 test('a webhook is added, repaired and deleted', async t => {
   const site = new WebhookSite();
   t.after(() => site.stop());
@@ -54,4 +87,5 @@ test('a webhook is added, repaired and deleted', async t => {
   await press(page, 'New secret', 'Replace secret', 'Done', 'Delete webhook', 'Delete permanently');
   await read(page, 'Add webhook');
   assert.deepEqual(await site.webhooks(), []);
+  await addChat(site, page);
 });

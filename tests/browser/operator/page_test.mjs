@@ -40,7 +40,7 @@ async function signIn(page) {
   await page.fill('input[name=account]', 'operator');
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector('a[aria-label^="Account operator"]');
+  await page.waitForSelector('a[data-account="operator"]');
 }
 
 /** A league with squads, a transfer and scorers, which the results of real seasons have not. */
@@ -255,7 +255,7 @@ test('every page can be reached and used by keyboard alone', async () => {
   await page.keyboard.press('Tab');
   await page.keyboard.type(password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector('a[aria-label^="Account operator"]');
+  await page.waitForSelector('a[data-account="operator"]');
   await page.context().close();
 });
 

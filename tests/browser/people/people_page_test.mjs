@@ -36,7 +36,7 @@ before(async () => {
   await page.fill('input[name=account]', 'u14/admin');
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector('a[aria-label="Account u14/admin"]');
+  await page.waitForSelector('a[data-account="u14/admin"]');
 });
 
 after(async () => {

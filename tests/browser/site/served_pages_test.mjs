@@ -122,11 +122,23 @@ test('a match has structured data, with its kick-off as an instant', async () =>
     eventStatus: 'https://schema.org/EventScheduled',
     homeTeam: { '@type': 'SportsTeam', name: 'Ash' },
     awayTeam: { '@type': 'SportsTeam', name: 'Cove' },
-    location: { '@type': 'Place', name: 'Ash Park', address: '1 Mill Lane' },
+    location: { '@type': 'Place', name: 'Ash Park', address: { '@type': 'PostalAddress', name: '1 Mill Lane' } },
     organizer: { '@type': 'SportsOrganization', name: 'Town League' }
   });
-  const { event } = await headOf(`${premier}/match/4`);
+  assert.equal((await headOf(`${premier}/match/4`)).event, undefined, 'an event needs a location');
+  const ground = await town.send('POST', '/v1/pyramids/town/grounds', { name: 'Dale Park', teams: ['dale'] });
+  assert.equal((await headOf(`${premier}/match/4`)).event, undefined, 'a location needs an address');
+  await town.send('PATCH', `/v1/pyramids/town/grounds/${ground.ground_id}`, { ground: { address: '2 Mill Lane' }, mask: ['address'] });
+  const event = await eventually(async () => (await headOf(`${premier}/match/4`)).event, 'the event');
   assert.deepEqual([event.eventStatus, event.startDate], ['https://schema.org/EventPostponed', sunday(1)]);
+});
+
+test('the served HTML links the manifest of its league', async () => {
+  const manifestOf = path => headOf(path).then(() => attribute('link[rel=manifest]', 'href'));
+  const others = ['table', 'match/1', 'scorers', 'settings'].map(x => `${premier}/${x}`);
+  for (const path of ['/', '/league/town', '/league/town.101', '/team/town/ash', '/notices/town', ...others])
+    assert.equal(await manifestOf(path), '/manifest/town', path);
+  for (const path of ['/search', '/league/nowhere']) assert.equal(await manifestOf(path), '/page/offline/app.webmanifest');
 });
 
 test('each page has one canonical address, and pages that name players are not indexed', async () => {
@@ -193,6 +205,7 @@ test("users' text stays text, under the strict content policy", async () => {
     teams: [{ team: 'a', name: markup }, ...teamsOf('b')],
     fixtures: [fixture]
   });
+  await odd.send('POST', '/v1/pyramids/odd/grounds', { name: markup, address: markup, teams: ['a'] });
   await odd.send('POST', '/v1/pyramids/odd/notices', { title: markup, text: markup, on_home_page: true });
   await odd.send('PATCH', '/v1/pyramids/odd/legal', { privacy_notice: markup });
   const season = ['table', 'fixtures', 'team/a', 'match/1'].map(x => `/league/odd.1/${year}/${x}`);

@@ -149,7 +149,7 @@ test('on a phone, a person signs in with their address and chooses an account', 
   await page.getByText('Choose an account').waitFor();
   await checkPage(page, 'sign-in-choice', { whole: true });
   await page.getByRole('button', { name: 'Sign in as Sam (U16)' }).click();
-  await page.locator('a[aria-label^="Account u16/sam"]').waitFor();
+  await page.locator('a[data-account="u16/sam"]').waitFor();
   assert.deepEqual(urls.filter(x => x.includes('@')), []);
 });
 

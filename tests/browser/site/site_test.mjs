@@ -233,7 +233,7 @@ test('a league wears its colours and its crest, and can be read whatever they ar
   await page.fill('input[name=account]', 'erika');
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector('a[aria-label="Account erika"]');
+  await page.waitForSelector('a[data-account="erika"]');
   await go(page, `${girls}/site`);
   await page.waitForSelector('input[name=colour]');
   // Whatever somebody finds on his telephone, as large as it is.
@@ -299,7 +299,7 @@ test('the league removes a published text, and publishes it again', async () => 
   await page.fill('input[name=account]', 'erika');
   await page.fill('input[name=password]', password);
   await page.keyboard.press('Enter');
-  await page.waitForSelector('a[aria-label="Account erika"]');
+  await page.waitForSelector('a[data-account="erika"]');
   await go(page, `${girls}/site`);
   await page.fill('input[name=text]', 'Kim was late');
   await page.getByRole('button', { name: 'Remove text' }).click();

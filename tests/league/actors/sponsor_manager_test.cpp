@@ -205,7 +205,7 @@ BOOST_AUTO_TEST_CASE(a_sponsor_pays_from_one_unit_to_the_largest_amount) {
                       std::numeric_limits<int64_t>::min(), std::numeric_limits<int64_t>::max()})
     BOOST_TEST(league.refusal_of(sponsor_create("paper", amount))
                == "invalid-argument: The amount per season must be more than 0 and at most "
-                  "10000000000000.00 GBP.");
+                  "£10,000,000,000,000.00.");
 }
 
 BOOST_AUTO_TEST_CASE(a_currency_is_three_capital_letters) {
@@ -330,12 +330,12 @@ BOOST_AUTO_TEST_CASE(a_bonus_is_an_amount_and_all_of_them_stay_within_the_larges
   for (auto units : {int64_t{0}, int64_t{-1}, max_sponsor_amount + 1})
     BOOST_TEST(league.refusal_of(with_bonus(sponsor_create("paper", 100), 1, 2, units))
                == "invalid-argument: The bonus for positions 1 to 2 must be more than 0 and at "
-                  "most 10000000000000.00 GBP.");
+                  "most £10,000,000,000,000.00.");
   auto deal = sponsor_create("paper", max_sponsor_amount - 20);
   BOOST_TEST(league.refusal_of(with_bonus(deal, 1, 2, 10)) == "taken");
   BOOST_TEST(league.refusal_of(with_bonus(deal, 1, 2, 11))
              == "invalid-argument: The amount per season and all bonuses must not add up to more "
-                "than 10000000000000.00 GBP.");
+                "than £10,000,000,000,000.00.");
 }
 
 BOOST_AUTO_TEST_CASE(a_deal_starts_and_ends_on_dates_and_starts_first) {
@@ -453,7 +453,7 @@ BOOST_AUTO_TEST_CASE(an_update_to_wrong_bonuses_or_a_wrong_term_is_refused) {
                 "until 2023-07-01.");
   BOOST_TEST(league.refusal_of(with_bonus(sponsor_update("paper"), 1, 1, max_sponsor_amount))
              == "invalid-argument: The amount per season and all bonuses must not add up to more "
-                "than 10000000000000.00 GBP.");
+                "than £10,000,000,000,000.00.");
 }
 
 BOOST_AUTO_TEST_CASE(an_update_of_an_unknown_sponsor_is_refused) {
@@ -476,7 +476,7 @@ BOOST_AUTO_TEST_CASE(an_update_to_a_wrong_name_or_amount_is_refused) {
     *amount.mutable_amount_per_season() = pounds(units);
     BOOST_TEST(league.refusal_of(amount)
                == "invalid-argument: The amount per season must be more than 0 and at most "
-                  "10000000000000.00 GBP.");
+                  "£10,000,000,000,000.00.");
   }
   *amount.mutable_amount_per_season() = pounds(100, "");
   BOOST_TEST(league.refusal_of(amount)

@@ -826,7 +826,7 @@ BOOST_AUTO_TEST_CASE(a_fee_is_from_nothing_to_the_largest_one) {
   BOOST_TEST(refusal_of_fee(pounds(actors::max_transfer_fee)) == "taken");
   for (auto units : {int64_t{-1}, actors::max_transfer_fee + 1, INT64_MIN, INT64_MAX})
     BOOST_TEST(refusal_of_fee(pounds(units))
-               == "invalid-argument: The fee must be between 0 and 10000000000.00 GBP.");
+               == "invalid-argument: The fee must be between 0 and £10,000,000,000.00.");
   for (auto currency : {"", "GB", "gbp", "GBPX", "G1P"})
     BOOST_TEST(refusal_of_fee(pounds(1, currency))
                == "invalid-argument: The currency must be a code of three capital letters (ISO "

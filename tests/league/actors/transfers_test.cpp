@@ -154,7 +154,7 @@ BOOST_AUTO_TEST_CASE(a_buyer_without_the_money_refuses_and_nothing_has_changed) 
   *message.mutable_fee() = pounds(1'001);
   auto x = node.ask("t1", message);
   BOOST_TEST(x.code == CONFLICT);
-  BOOST_TEST(x.text.find("cannot afford the fee of 10.01 GBP") != std::string::npos, x.text);
+  BOOST_TEST(x.text.find("cannot afford the fee of £10.01") != std::string::npos, x.text);
   node.settle();
   BOOST_TEST(squads_of(node) == before);
   BOOST_TEST(money_of(node) == "1000 | 1000");

@@ -49,7 +49,7 @@ test('an approval creates the club, team, invitation and fee, or nothing', async
 
   const twice = await Promise.all([x.approve(elm), x.approve(elm)]);
   assert.deepEqual(twice.map(codeOf).sort(), [200, 'entries.already-decided']);
-  await x.emailTo(x.mailOf('Elm'), /approved.*120\.00 GBP/u);
+  await x.emailTo(x.mailOf('Elm'), /approved.*£120\.00/u);
   await x.emailTo(x.mailOf('Elm'), /#\/invitation\//u);
   assert.deepEqual([await clubsOf(x), await debtsOf(x)], [['Elm FC: elm (1)'], ['Elm FC 12000']]);
 

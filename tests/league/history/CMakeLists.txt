@@ -3,3 +3,4 @@ touchline_tests(history_tests TESTS direct_json_test history_cache_test LINKS to
 
 touchline_node_test(stored_history_test stored_history_test.mjs LABELS api)
 touchline_node_test(undo_property_test undo_property_test.mjs LABELS api)
+touchline_node_test(chat_test chat_test.mjs LABELS api)

@@ -61,7 +61,7 @@ void deal_with_players(sunday_league& x) {
   x.collect()
     .are({"secretary: Registrations to decide: Ash", "ash: Transfer offer from Elm"})
     .tell("secretary", {"Ash have asked to register 1 player in Premier Division."})
-    .tell("ash", {"Elm would like to sign Nell New.", "Fee: 25.00 GBP",
+    .tell("ash", {"Elm would like to sign Nell New.", "Fee: £25.00",
                   division_page + "club/ash?show=transfers"});
 }
 

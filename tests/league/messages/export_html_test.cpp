@@ -145,7 +145,7 @@ BOOST_AUTO_TEST_CASE(values_are_put_into_words) {
     BOOST_TEST(std::regex_search(text, std::regex{pattern}), text);
   };
   const json fee{{"minor_units", "1250"}, {"currency", "GBP"}};
-  has(stored_record("TransferOut", "fee", fee), "en", "22 November 2026.*Fee: +12.50 GBP");
+  has(stored_record("TransferOut", "fee", fee), "en", "22 November 2026.*Fee: +£12.50");
   has(stored_record("PlayerApprove", "approved", false), "en", "Approved: +No");
   has(stored_record("Grant", "issued_ms", "86400000"), "de", "Angemeldet: +2. Januar 1970");
   has({{"kind", "action"},

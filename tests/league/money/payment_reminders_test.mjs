@@ -32,9 +32,10 @@ test('each official of a club that owes gets one email, with how to pay', async 
   assert.deepEqual(await remind(), ['NO_ADDRESS', 'QUEUED']);
   assert.deepEqual(await remind(), ['ALREADY_REMINDED', 'NO_ADDRESS']);
   await becomes(counts, [1, 1, 0]);
-  assert.match(emails('jo')[0].headers.subject, /Ashford owe 200\.00 GBP/u);
-  assert.match(emails('jo')[0].text, /Town League, 12-34-56 12345678.*ASHF10\d.*Entry fee: 200\.00 GBP.*\/statement/su);
-  assert.match(emails('eva')[0].text, /Verwendungszweck/u);
+  assert.match(emails('jo')[0].headers.subject, /Ashford owe £200\.00/u);
+  assert.match(emails('jo')[0].text, /Town League, 12-34-56 12345678.*ASHF10\d.*Entry fee: £200\.00.*\/statement/su);
+  assert.match(emails('jo')[0].text, /the address of your account\. /u);
+  assert.match(emails('eva')[0].text, /Verwendungszweck.*200,00\s£/su);
 });
 
 test('overdue clubs are reminded at the chosen interval, also after a restart', async t => {

@@ -538,7 +538,7 @@ BOOST_AUTO_TEST_CASE(csv_for_people_opens_right_in_their_country) {
   BOOST_TEST_REQUIRE(made.status == 200, made.body);
   const auto path = season + "/fixtures.csv";
   auto german = site.admin("GET", path + "?locale=de-AT").body;
-  BOOST_TEST(german.starts_with("\xef\xbb\xbfNumber;Round;Date;Time;Home;Away;"), german);
+  BOOST_TEST(german.starts_with("\xef\xbb\xbfNummer;Runde;Datum;Uhrzeit;Heim;Gast;"), german);
   auto british = site.admin("GET", path + "?locale=en-GB").body;
   BOOST_TEST(british.starts_with("\xef\xbb\xbfNumber,Round,Date,"), british);
   BOOST_TEST(site.admin("GET", path).body.starts_with("number,round,date,time,home,home_name,"));
