@@ -81,13 +81,25 @@ export class Screen extends Component {
 
   timer = 0;
 
+  /** @type {Promise<WakeLockSentinel | undefined> | undefined} */
+  wakeLock;
+
+  /** The browser releases the lock whenever the page is hidden, and may refuse it to save power. */
+  keepAwake = () => {
+    if (!document.hidden) this.wakeLock = navigator.wakeLock?.request('screen').catch(() => undefined);
+  };
+
   componentDidMount() {
     // A paused screen is drawn again too, for its clock.
     this.timer = setInterval(() => this.setState(x => ({ turn: x.turn + (x.isPaused ? 0 : 1) })), turnMs);
+    this.keepAwake();
+    document.addEventListener('visibilitychange', this.keepAwake);
   }
 
   componentWillUnmount() {
     clearInterval(this.timer);
+    document.removeEventListener('visibilitychange', this.keepAwake);
+    this.wakeLock?.then(x => x?.release());
     if (document.fullscreenElement) document.exitFullscreen();
   }
 

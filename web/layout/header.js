@@ -20,7 +20,7 @@ function Logo({ scope }) {
   const { pyramid, competition } = scope;
   const name = withoutSeason(leagueEntry(competition?.league)?.pyramid_name ?? '');
   return a(
-    { class: 'logo', href: pyramid ? to('league', pyramid) : '/', title: texts.frame.toTheStart },
+    { class: 'logo', href: pyramid ? to('league', pyramid) : '/', title: texts.frame.home },
     crestImage(scope) ||
       svg(
         { viewBox: '0 0 32 32', width: 28, height: 28, 'aria-hidden': 'true' },

@@ -58,6 +58,8 @@ export function currentScope() {
   const pyramid = isOutside ? '' : named || own || last || defaultLeague(office);
   const entries = entriesOf(pyramid);
   setLeagueZone(entries.find(x => x.pyramid === pyramid)?.time_zone);
+  // Its season may have been replaced or undone from a cup's address.
+  if (lastDivision?.season !== lastCompetition?.season) lastDivision = undefined;
   if (where.season && isCup(where) === false) lastDivision = lastCompetition;
   const seen = pyramid === last ? lastCompetition : undefined;
   const first = firstCompetition(entries, pyramid);

@@ -70,7 +70,7 @@ function stacked(rows) {
 /** @returns {Row[]} */
 function rowsOf(text) {
   const cellsOf = line => line.split('\t').map(x => x.replace(/\s+/gu, ' ').trim());
-  const lines = text.replace(/[\u200b\u200e\u200f\ufeff]/gu, '').split(/\r\n|[\r\n\u2028]/u);
+  const lines = text.replace(/[\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/gu, '').split(/\r\n|[\r\n\u2028]/u);
   /** @type {ReturnType<typeof columnsOf>} */
   let columns = null;
   let division = '';

@@ -31,15 +31,18 @@ export function afterSignIn() {
   go(beforeSignIn.hasAsked ? beforeSignIn.address : '/');
 }
 
+/** @param {Api.LeagueEntry} entry */
+const newest = entry => ({ league: entry.league, season: entry.seasons.at(-1) ?? '' });
+
 /**
- * The newest season of a league's first division, or of its first cup if it has no division.
+ * The newest season of a league's first division, or of its latest cup if it has no division.
  * @param {Api.LeagueEntry[]} entries
  * @param {string} pyramid
  */
 export function firstCompetition(entries, pyramid) {
   const own = entries.filter(x => x.seasons.length > 0 && pyramidOfEntry(x) === pyramid);
-  const first = own.find(x => !x.cup) ?? own[0];
-  return first && { league: first.league, season: first.seasons.at(-1) ?? '' };
+  const first = own.find(x => !x.cup) ?? own.sort((x, y) => newest(x).season.localeCompare(newest(y).season)).pop();
+  return first && newest(first);
 }
 
 /**
@@ -99,7 +102,7 @@ function startAddress(entries, office) {
 function tableAddress(entries, key) {
   const played = entries.filter(x => x.seasons.length > 0);
   const entry = played.find(x => x.former_keys?.includes(key)) ?? played.find(x => x.league === key);
-  const where = entry ? { league: entry.league, season: entry.seasons.at(-1) ?? '' } : firstCompetition(entries, key);
+  const where = entry ? newest(entry) : firstCompetition(entries, key);
   return where ? toLeague(where, 'table') : '';
 }
 

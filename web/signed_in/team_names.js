@@ -1,14 +1,14 @@
 // What the names of teams and divisions say: the age group, and which teams belong to one club.
 import { keyOf } from './keys.js';
 
-/** A name without case, accents and punctuation, for comparing. */
+/** A name without case, accents and punctuation, for comparing. Vowel signs, as in Hindi or Thai, stay. */
 export const comparable = name =>
   name
     .normalize('NFD')
     .toLowerCase()
-    .replace(/[\u0300-\u036f'’‘"“”.]/gu, '')
+    .replace(/[\u0300-\u036f'’‘"“”.]|\p{Variation_Selector}/gu, '')
     .replace(/&/gu, ' and ')
-    .replace(/[^\p{L}\p{N}]+/gu, ' ')
+    .replace(/[^\p{L}\p{M}\p{N}]+/gu, ' ')
     .trim() || name;
 
 const age = /\b(?:u|under)[\s-]?(\d{1,2})(?:['’]?s)?\b/iu;

@@ -281,6 +281,62 @@ test('next year’s tournament is a new season of the same competition', async (
   assert.equal(page.url(), `${site.base}/league/${sixes}/2027/cups/manage`);
 });
 
+test('headings and long names are refused, and similar names in other scripts are not', async () => {
+  const page = await open('op', pageOf(sixes, 'cups/tournament'));
+  for (const [guests, answer] of [
+    ['भारत\nभारती\nバンビ\nパンビ\nالأهلي', '5 teams and 11 matches'],
+    ['Spring Fives\n1. Ash\n2. Elm', '“Spring Fives” looks like a heading'],
+    ['Ash\nElm\nNot paid yet:\nOak', '“Not paid yet” looks like a heading'],
+    [`Ash\n${'Elm '.repeat(30)}`, 'is too long'],
+    ...[3, 13, 64].map(length => [Array.from({ length }, (_, i) => `Team ${i}`).join('\n'), `${length} teams and`])
+  ]) {
+    await enter(page, { guests, pitches: '8' });
+    await sees(page, answer);
+  }
+});
+
+test('a later tournament keeps its guests apart from earlier ones, and the site opens on it', async () => {
+  const admin = await site.signUp('Fives');
+  const page = await open(admin, '/#/office/tournament');
+  await enter(page, { name: 'Spring', guests: 'Динамо\nСпартак' });
+  await create(page);
+  await page.goto(site.base + pageOf('fives.101', 'cups/tournament'));
+  await enter(page, { name: 'U9 Autumn', guests: 'Зенит\nДинамо', date: '2027-09-04' });
+  await sees(page, '2 teams and');
+  await create(page);
+  const keysAt = async path => (await api('GET', `${path}/cup`)).teams.map(x => x.team);
+  assert.deepEqual(await keysAt(pathOf('fives.101')), ['guest', 'guest-2']);
+  assert.deepEqual(await keysAt('/v1/leagues/fives.102/seasons/2027'), ['guest-3', 'guest']);
+  assert.equal((await api('GET', '/v1/leagues/fives/site')).people, 'NO_NAMES');
+  await page.goto(site.base);
+  await page.waitForURL('**/fives.102/2027/weekend');
+  const visitor = await open('', '/league/fives');
+  assert.doesNotMatch(await visitor.innerText('.home-cup:has-text("U9 Autumn")'), /Finished/u);
+});
+
+test('the screen keeps its device awake until it is closed', async () => {
+  const page = await open('', pageOf(sixes, 'fixtures'), television);
+  await page.evaluate(() => {
+    navigator.wakeLock.request = async () => {
+      document.body.dataset.awake = 'yes';
+      return { release: () => (document.body.dataset.awake = 'no') };
+    };
+  });
+  await tap(page, 'Clubhouse screen');
+  await page.waitForSelector('[data-awake=yes] .clubhouse');
+  await tap(page, 'Close');
+  await page.waitForSelector('[data-awake=no]');
+});
+
+test('a printed day of all competitions has the league’s name, even if it was never given one', async () => {
+  const page = await open('op', pageOf('vale.1', 'fixtures?day='), television);
+  await page.waitForSelector('.days .match');
+  assert.equal(await page.innerText('.logo'), 'Vale');
+  await page.emulateMedia({ media: 'print' });
+  assert.deepEqual(await shown(page, '.on-paper strong'), []);
+  assert.deepEqual(await shown(page, '.whole-league'), ['Vale']);
+});
+
 test('two-step sign-in shows its key as a QR code', async () => {
   const page = await open('op', '/#/account');
   await tap(page, 'Set up two-step sign-in');

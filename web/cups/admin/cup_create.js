@@ -9,11 +9,11 @@ import { dayOfSeason } from '../../shared/words.js';
 import { cupPath, sizeOf, toCupAdmin } from './cup_data.js';
 import { kickOffOn, proposeDates } from './cup_dates.js';
 import { furtherOptions } from './cup_options.js';
-import { cupKey, datesOfCup, formatOf, timeZoneOf, usualAnswers, withDates } from './cup_plan.js';
+import { cupKey, datesOfCup, formatOf, isYoung, timeZoneOf, usualAnswers, withDates } from './cup_plan.js';
 import { chosenEntrants, cupTeamsField, inSeedingOrder, leagueEntrants, teamRefs } from './cup_teams_field.js';
 import { Form } from '../../signed_in/forms.js';
 import { competitionsOf, cupsOf } from '../../signed_in/league_season.js';
-import { choiceField, isForYoungChildren, saveFirstChoices, youngDefault } from '../../publishing/choice.js';
+import { choiceField, saveFirstChoices, youngDefault } from '../../publishing/choice.js';
 import { Preview } from '../../fixtures/preview.js';
 import { publishedName } from '../../signed_in/setup_pieces.js';
 import { texts } from './texts/cups.js';
@@ -49,7 +49,7 @@ export class CreateCupForm extends Component {
   }
 
   entrants(answers) {
-    return inSeedingOrder(chosenEntrants(this.listed, answers), answers);
+    return inSeedingOrder(chosenEntrants(this.listed, answers, this.props.season), answers);
   }
 
   /**
@@ -109,10 +109,8 @@ export class CreateCupForm extends Component {
    * @param {Answers} answers
    */
   published(answers) {
-    const isYoung =
-      isForYoungChildren(answers) ||
-      this.entrants(answers).some(x => x.member && isForYoungChildren(x.member.division.entry.division));
-    return isYoung ? (this.state.edits.published ?? youngDefault) : undefined;
+    const entrants = this.entrants(answers);
+    return isYoung({ answers, entrants }) ? (this.state.edits.published ?? youngDefault) : undefined;
   }
 
   async save() {

@@ -57,7 +57,7 @@ export function TeamsForm({ where, season, cup, done, close }) {
   /** @param {Entrant} entrant */
   const seedOf = ({ id }) => (entered.includes(id) ? entered.indexOf(id) : entered.length);
   const draw = (choice, change) => {
-    const teams = teamRefs(chosenEntrants(listed, choice).sort((x, y) => seedOf(x) - seedOf(y)));
+    const teams = teamRefs(chosenEntrants(listed, choice, season).sort((x, y) => seedOf(x) - seedOf(y)));
     const save = () =>
       // An empty list would mean the present teams.
       teams.length < 2

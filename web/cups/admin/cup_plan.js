@@ -1,6 +1,7 @@
 // From the answers on the Create cup page to a cup.create.
 import { entriesOf } from '../../shared/league_data.js';
 import { grouped } from '../../fixtures/league_matches.js';
+import { isForYoungChildren } from '../../publishing/choice.js';
 import { comparable } from '../../signed_in/team_names.js';
 
 /** Cups are numbered from here, so that new divisions find their own numbers free. */
@@ -64,6 +65,13 @@ export function cupKey(season, name) {
  */
 export const timeZoneOf = season =>
   season.league.settings?.time_zone || (season.divisions.map(x => x.list?.rules?.time_zone).find(Boolean) ?? '');
+
+/**
+ * Whether the cup's name, a team's division or a guest's name shows that it is for young children.
+ * @param {{answers: Answers, entrants: Entrant[]}} plan
+ */
+export const isYoung = ({ answers, entrants }) =>
+  isForYoungChildren(answers) || entrants.some(x => isForYoungChildren(x.member?.division.entry.division ?? x));
 
 /** TieRules as the form has them, without settings that their format does not use. */
 export const tieRulesOf = ({ format, extra_time, away_goals, neutral, replays = 0 }) => ({

@@ -3,13 +3,18 @@ import { areaField, checkField } from '../../components/controls.js';
 import { read } from '../../components/data.js';
 import { div, fieldset, legend } from '../../components/elements.js';
 import { grouped } from '../../fixtures/league_matches.js';
-import { leaguePath } from '../../shared/route.js';
+import { entriesOf } from '../../shared/league_data.js';
+import { leaguePath, pyramidOf } from '../../shared/route.js';
+import { leagueOf } from '../../signed_in/catalogue.js';
 import { publishedName } from '../../signed_in/setup_pieces.js';
 import { comparable, uniqueKey } from '../../signed_in/team_names.js';
 import { isSeeded } from './cup_plan.js';
 import { texts as cupTexts } from './texts/cups.js';
 
 const words = cupTexts.teams;
+
+/** The number of cups, counted from the last, whose guests are recognised by name. */
+const mostGuestCups = 64;
 
 /**
  * A team that can enter a cup.
@@ -36,19 +41,38 @@ export function leagueEntrants(teams) {
 }
 
 /**
- * The ticked teams, and then the guests. A guest that has a listed team's name is that team.
- * @param {Entrant[]} listed
- * @param {{ticked: string[], guests: string}} choice
+ * The teams that are registered under a league's cups.
+ * @param {string} [pyramid]
  * @returns {Entrant[]}
  */
-export function chosenEntrants(listed, { ticked, guests }) {
-  const keys = new Set(listed.map(x => x.id));
+const earlierGuests = pyramid =>
+  entriesOf(pyramid)
+    .filter(x => x.cup && pyramidOf(x.league) === pyramid)
+    .slice(-mostGuestCups)
+    .map(x => read(`${leagueOf(x)}teams`).data)
+    .flatMap(x => (x ? [...x.teams, ...x.former] : []))
+    .map(x => ({ id: x.team, name: x.name, group: words.guests }));
+
+/**
+ * The ticked teams, and then the guests. A key means the same team throughout a league, so a guest
+ * with a known team's name is that team, and any other gets an unused key.
+ * @param {Entrant[]} listed
+ * @param {{ticked: string[], guests: string}} choice
+ * @param {Api.LeagueSeason} [season] Absent if there is no league yet.
+ * @returns {Entrant[]}
+ */
+export function chosenEntrants(listed, { ticked, guests }, season) {
+  const known = [...listed, ...earlierGuests(season?.league.pyramid).filter(x => listed.every(y => y.id !== x.id))];
+  const keys = new Set(known.map(x => x.id));
+  // Reversed, so that the first team with a name wins.
+  const byName = new Map(known.reverse().map(x => [comparable(x.name), x]));
   const chosen = listed.filter(x => ticked.includes(x.id));
+  const names = new Set(chosen.map(x => comparable(x.name)));
   for (const name of guests.split('\n').map(x => x.trim())) {
-    /** @param {Entrant} x */
-    const isNamed = x => comparable(x.name) === comparable(name);
-    if (!name || chosen.some(isNamed)) continue;
-    chosen.push(listed.find(isNamed) ?? { id: uniqueKey(name, keys, 'guest'), name, group: words.guests });
+    const plain = comparable(name);
+    if (!name || names.has(plain)) continue;
+    names.add(plain);
+    chosen.push(byName.get(plain) ?? { id: uniqueKey(name, keys, 'guest'), name, group: words.guests });
   }
   return chosen;
 }

@@ -1,9 +1,12 @@
 // From the answers on Start a tournament to a drawn cup, in a new league if there is none.
-import { isForYoungChildren, saveFirstChoices } from '../../publishing/choice.js';
+import { saveFirstChoices } from '../../publishing/choice.js';
 import { checkRoom } from '../../quotas/room.js';
 import { namesInList, readLines } from '../../setup/pasted_lines.js';
+import { longestName } from '../../setup/pasted_teams.js';
 import { isForChildren } from '../../setup/setup_plan.js';
 import { claimLeague, hideNames, ownPyramid, storeAudience, timeZone } from '../../setup/setup_store.js';
+import { texts as setupTexts } from '../../setup/texts/setup.js';
+import { pyramidOf } from '../../shared/route.js';
 import { divisionsOf } from '../../signed_in/league_season.js';
 import { send } from '../../signed_in/outbox.js';
 import { inTurn } from '../../signed_in/setup_pieces.js';
@@ -34,18 +37,37 @@ const previewLeague = 'tournament-preview';
 export const withoutGrounds = /** @type {Api.LeagueSeason} */ (/** @type {unknown} */ ({ grounds: [] }));
 
 /**
+ * A line that ends with a colon, or stands above a numbered or bulleted list. Its words do not
+ * decide, because "U10 Red" and "North" can be teams.
+ * @param {string} text
+ * @param {import('../../setup/pasted_lines.js').Line[]} lines
+ */
+function titleIn(text, lines) {
+  const leadsList = lines.length > 2 && lines.every((x, i) => (i === 0 ? !x.isListed : x.isListed));
+  return leadsList ? lines[0] : lines.find(x => x.kind === 'heading' && text.includes(`${x.text}:`));
+}
+
+/**
  * The names in a pasted list, without numbering or bullets, and what has to be corrected in it.
  * @param {string} text
  */
 export function pastedNames(text) {
   const words = texts.start;
   if (text.split('\n').filter(x => x.trim()).length > mostTeams) return { names: [], wrong: words.tooMany(mostTeams) };
-  // "U10 Red" looks like a division's heading, but here it is a team.
-  const names = readLines(text, {}).flatMap(x => (x.kind === 'list' ? namesInList(x.text) : [x.text]));
+  const lines = readLines(text, {});
+  const names = lines.flatMap(x => (x.kind === 'list' ? namesInList(x.text) : [x.text]));
   const ids = names.map(comparable);
   const twice = names.find((_, i) => ids.indexOf(ids[i]) !== i);
   const heading = names.find((_, i) => /^(?:group|pool|gruppe) \w$/u.test(ids[i]));
-  return { names, wrong: heading ? words.isHeading(heading) : twice ? words.twice(twice) : '' };
+  const title = titleIn(text, lines);
+  const long = names.find(x => x.length > longestName);
+  const problems = [
+    heading && words.isHeading(heading),
+    title && words.isTitle(title.text),
+    long && setupTexts.paste.tooLong(long.slice(0, 30), longestName),
+    twice && words.twice(twice)
+  ];
+  return { names, wrong: problems.find(Boolean) ?? '' };
 }
 
 /**
@@ -94,9 +116,12 @@ export function previewOf(plan) {
   return { path, body: { ...creation(unnamed), preview: true } };
 }
 
-/** @param {Pick<TournamentPlan, 'answers' | 'entrants'>} plan */
-export const isYoung = ({ answers, entrants }) =>
-  isForYoungChildren(answers) || entrants.some(x => isForYoungChildren(x.member?.division.entry.division ?? x));
+/**
+ * Without a division's age group, the server does not know to hide children's names.
+ * @param {TournamentPlan} plan
+ */
+const mustHideNames = ({ season, answers, entrants }) =>
+  (!season || divisionsOf(season).length === 0) && [answers, ...entrants].some(x => isForChildren(ageGroupOf(x.name)));
 
 /**
  * A league without divisions, named after the tournament.
@@ -105,13 +130,10 @@ export const isYoung = ({ answers, entrants }) =>
  */
 function storeLeague({ answers, entrants }, progress) {
   const league = { name: answers.name.trim(), teams: entrants, divisionsIn: () => [] };
-  const where = () => ({ league: progress.pyramid ?? '' });
   return inTurn([
     () => checkRoom(ownPyramid(), { teams: entrants.length, competitions: 1 }, true),
     () => claimLeague(league, progress, change => Object.assign(progress, change)),
-    () => storeAudience(where(), answers.isPublic),
-    // There is no division whose age group would make the server hide children's names.
-    async () => ([answers, ...entrants].some(x => isForChildren(ageGroupOf(x.name))) ? hideNames(where()) : undefined)
+    () => storeAudience({ league: progress.pyramid ?? '' }, answers.isPublic)
   ]);
 }
 
@@ -125,7 +147,10 @@ export async function storeTournament(plan, progress) {
   if (stored && !stored.ok) return stored;
   const where = placeOf(plan, progress.pyramid);
   const label = plan.answers.name;
-  const chosen = await saveFirstChoices([{ league: where.league, published: plan.published }]);
+  const chosen = await inTurn([
+    async () => (mustHideNames(plan) ? hideNames({ league: pyramidOf(where.league) }) : undefined),
+    () => saveFirstChoices([{ league: where.league, published: plan.published }])
+  ]);
   if (!chosen.ok) return chosen;
   const created = await send({ method: 'POST', path: cupPath(where), body: creation(plan), label });
   // If the draw fails, the tournament's page offers it again.

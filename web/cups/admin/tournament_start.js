@@ -21,18 +21,10 @@ import { hasGroups } from '../tree.js';
 import { sizeOf, toCupAdmin } from './cup_data.js';
 import { bound, tournamentFields } from './cup_fields.js';
 import { furtherOptions } from './cup_options.js';
-import { isSeeded, usualAnswers } from './cup_plan.js';
+import { isSeeded, isYoung, usualAnswers } from './cup_plan.js';
 import { chosenEntrants, inSeedingOrder, leagueEntrants, leagueTeamBoxes } from './cup_teams_field.js';
 import { texts } from './texts/cups.js';
-import {
-  isYoung,
-  pastedNames,
-  placeOf,
-  previewOf,
-  storeTournament,
-  usualGroups,
-  withoutGrounds
-} from './tournament_plan.js';
+import { pastedNames, placeOf, previewOf, storeTournament, usualGroups, withoutGrounds } from './tournament_plan.js';
 
 const words = texts.start;
 
@@ -77,7 +69,8 @@ export class TournamentForm extends Component {
     const { season, teams = [] } = this.props;
     const { edits } = this.state;
     const { names, wrong } = pastedNames(edits.guests ?? '');
-    const chosen = chosenEntrants(leagueEntrants(teams), { ticked: edits.ticked ?? [], guests: names.join('\n') });
+    const choice = { ticked: edits.ticked ?? [], guests: names.join('\n') };
+    const chosen = chosenEntrants(leagueEntrants(teams), choice, season);
     const answers = {
       ...usualAnswers,
       ticked: [],
