@@ -21,6 +21,7 @@ const harmless = {
   'document.exitFullscreen': 'called only in full screen',
   '.exitFullscreen()': 'called only in full screen',
   ':fullscreen': 'its rule is needed only in full screen',
+  'navigator.wakeLock': 'used only if it exists',
   pushManager: 'used only after the check for PushManager',
   '.showNotification()': 'called only for a push message',
   '@page': 'printing uses the margins of the browser',
