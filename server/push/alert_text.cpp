@@ -20,13 +20,23 @@ const Fixture* numbered_match(const FixtureList& list, uint32_t number) {
   return at == list.fixtures().end() ? nullptr : &*at;
 }
 
+bool is_unplayed_award(const Fixture& match) {
+  return match.state() == AWARDED && !match.has_former_score();
+}
+
 std::vector<phrase> result_lines(const Fixture& before, const Fixture& match,
                                  const SeasonRules& rules) {
   if (has_same_score(before, match))
     return {};
-  return {phrase("push.result",
-                 "{corrected, select, true {Corrected result} other {Result}}: {result}",
-                 {{"corrected", before.has_score()}, {"result", mail::result_text(match, rules)}})};
+  std::vector lines{
+    phrase("push.result", "{corrected, select, true {Corrected result} other {Result}}: {result}",
+           {{"corrected", before.has_score()}, {"result", mail::result_text(match, rules)}})};
+  // It can be weeks ahead, so the follower needs to know which day is now free.
+  if (is_unplayed_award(match)) {
+    lines.push_back(mail::day_text(match));
+    mail::add_reason(match.reason(), lines);
+  }
+  return lines;
 }
 
 match_alert summary_of_alerts(const std::vector<match_alert>& alerts) {
@@ -62,8 +72,10 @@ std::string payload_of(const match_alert& alert, const mail::email_language& lan
 } // namespace
 
 match_alert describe_change(mail::league_news& news, const PushChange& change,
-                            const FixtureList& shown, const PeopleRules& people) {
-  const auto& before = change.before();
+                            const FixtureList& shown, const PeopleRules& people, bool saw_result) {
+  auto before = change.before();
+  if (before.has_score() && !saw_result)
+    before.set_state(is_unplayed_award(before) ? VOID : PLAYED);
   const auto* match = numbered_match(shown, before.number());
   const auto* whole = news.fixtures({change.league(), change.season()});
   const auto* actual = whole ? numbered_match(*whole, before.number()) : nullptr;
@@ -79,6 +91,10 @@ match_alert describe_change(mail::league_news& news, const PushChange& change,
     const auto venue_of
       = [&](const Fixture& x) { return without_struck(news.venue(change.league(), x), people); };
     out.lines = mail::change_lines(before, venue_of(before), *match, venue_of(*actual));
+    if (saw_result)
+      out.lines.insert(out.lines.begin(),
+                       phrase("push.result-removed", "Result removed (was {result})",
+                              {{"result", mail::final_score_text(before.score())}}));
     if (!out.lines.empty())
       mail::add_reason(match->reason(), out.lines);
   }

@@ -27,9 +27,10 @@ struct match_alert {
 };
 
 /// Describes a change from `shown`, which is the fixture list as the subscriber may see it. It has
-/// no lines if they would notice no difference.
+/// no lines if they would notice no difference. `saw_result` says that the match had a result
+/// before the change, and that they may see it.
 match_alert describe_change(mail::league_news& news, const PushChange& change,
-                            const FixtureList& shown, const PeopleRules& people);
+                            const FixtureList& shown, const PeopleRules& people, bool saw_result);
 
 /// Translates the alerts, or their summary, for a device.
 void write_alerts(const std::vector<match_alert>& alerts, const std::string& language,

@@ -14,21 +14,24 @@
 #include <algorithm>
 #include <atomic>
 #include <map>
-#include <set>
 #include <vector>
 
 namespace touchline::push {
 
 namespace {
 
-enum class verdict : uint8_t { sent, expired, rejected, failed, service_busy };
+enum class verdict : uint8_t { sent, expired, invalid, rejected, failed, busy, unreachable };
 
 /// The status is 0 if there was no response.
 verdict verdict_of(uint32_t status) {
   if (status == 404 || status == 410)
     return verdict::expired;
-  if (status < 200 || status == 429 || status == 503)
-    return verdict::service_busy;
+  if (status == 400 || status == 401 || status == 403)
+    return verdict::invalid;
+  if (status < 200)
+    return verdict::unreachable;
+  if (status == 429 || status == 503)
+    return verdict::busy;
   if (status >= 500 || status == 408)
     return verdict::failed;
   return status < 300 ? verdict::sent : verdict::rejected;
@@ -41,21 +44,36 @@ std::string audience_of(const front::webhook_url& url) {
   return origin.substr(0, origin.size() - (origin.ends_with(port) ? port.size() : 0));
 }
 
+/// How a push service has replied in one batch.
+struct service_replies {
+  int busy_in_a_row = 0;
+  bool is_skipped = false;
+  bool has_accepted = false;
+  /// The devices whose alerts it called invalid or unauthorised.
+  std::vector<std::string> invalid;
+};
+
 class batch_sender {
 public:
   batch_sender(const nodes::identity_key& key, const nodes::push_settings& settings,
-               const push_metrics& metrics, const actors::clock& time,
+               const push_metrics& metrics, push_pauses& pauses, const actors::clock& time,
                const std::atomic<bool>& is_stopping)
     : key_{key},
       settings_{settings},
       metrics_{metrics},
+      pauses_{pauses},
       time_{time},
       connection_{options_, time, is_stopping} {}
 
   PushOutcome run(const PushSend& request, const PushAlerts& batch) {
     *outcome_.mutable_ended() = batch.ended();
     for (const auto& recipient : batch.recipients())
-      deliver(recipient);
+      deliver(recipient, request.pyramid() + ' ' + std::to_string(request.mailing()));
+    // If a service accepts nothing, the fault may be this server's, such as a wrong clock.
+    for (const auto& [origin, service] : services_)
+      if (service.has_accepted)
+        for (const auto& device : service.invalid)
+          outcome_.add_ended()->set_device(device);
     // These go last, so that one device that always fails does not hold up the others.
     outcome_.mutable_deferred()->Add(failed_.begin(), failed_.end());
     for (const auto& [service, status] : problems_)
@@ -63,14 +81,14 @@ public:
                    status == 0 ? "no response" : "status " + std::to_string(status));
     const auto backoff_ms
       = std::min(first_push_retry_ms << std::min(request.retries(), 20U), max_push_retry_ms);
-    outcome_.set_retry_ms(time_.now_ms() + std::max(backoff_ms, retry_after_ms_));
+    outcome_.set_retry_ms(time_.now_ms() + backoff_ms);
     metrics_.deferred->inc(outcome_.deferred_size());
     metrics_.expired->inc(outcome_.ended_size());
     return outcome_;
   }
 
 private:
-  void deliver(const PushAlerts::Recipient& recipient) {
+  void deliver(const PushAlerts::Recipient& recipient, const std::string& mailing) {
     const auto& device = recipient.device();
     const auto to = unseal_target(key_, recipient.sealed_target());
     if (!to)
@@ -78,20 +96,36 @@ private:
     const auto url = settings_.allowed_url(to->endpoint);
     if (!url)
       return metrics_.rejected->inc();
-    if (busy_.contains(url->origin()) || time_.steady_ms() > until_ms_)
+    auto& service = services_[url->origin()];
+    // Only for this mailing, so that a few throttled devices cannot silence other teams or leagues.
+    const auto service_key = mailing + ' ' + url->origin();
+    if (const auto now_ms = time_.steady_ms(); service.is_skipped || now_ms > until_ms_
+                                               || pauses_.holds(device, now_ms)
+                                               || pauses_.holds(service_key, now_ms))
       return outcome_.add_deferred(device);
     for (const auto& alert : recipient.alerts()) {
       const auto result = post(*to, *url, alert);
+      service.busy_in_a_row = result == verdict::busy ? service.busy_in_a_row + 1 : 0;
+      service.has_accepted = service.has_accepted || result == verdict::sent;
+      service.is_skipped
+        = result == verdict::unreachable || service.busy_in_a_row >= max_busy_push_replies;
+      if (service.is_skipped)
+        pause_as_asked(service_key);
       if (result == verdict::expired)
         return outcome_.add_ended()->set_device(device);
-      if (result == verdict::service_busy)
-        busy_.insert(url->origin());
-      if (result == verdict::service_busy || result == verdict::failed) {
-        retry_after_ms_ = std::max(retry_after_ms_, connection_.retry_after_ms());
+      if (result == verdict::busy || result == verdict::unreachable || result == verdict::failed) {
+        pause_as_asked(device);
         return failed_.push_back(device);
       }
       (result == verdict::sent ? metrics_.sent : metrics_.rejected)->inc();
+      if (result == verdict::invalid)
+        return service.invalid.push_back(device);
     }
+  }
+
+  void pause_as_asked(const std::string& key) {
+    if (const auto delay_ms = connection_.retry_after_ms(); delay_ms > 0)
+      pauses_.add(key, time_.steady_ms() + delay_ms);
   }
 
   verdict post(const target& to, const front::webhook_url& url, const PushAlerts::Alert& alert) {
@@ -133,6 +167,7 @@ private:
   const nodes::identity_key& key_;
   const nodes::push_settings& settings_;
   const push_metrics& metrics_;
+  push_pauses& pauses_;
   const actors::clock& time_;
   const int64_t began_ms_ = time_.now_ms();
   const int64_t until_ms_ = time_.steady_ms() + max_push_batch_ms;
@@ -140,12 +175,11 @@ private:
   front::webhook_connection connection_;
   /// By their claims.
   std::map<std::string, std::optional<std::string>> tokens_;
-  /// The services that are not called again in this batch.
-  std::set<std::string> busy_;
+  /// By origin.
+  std::map<std::string, service_replies> services_;
   /// Each service's last bad status.
   std::map<std::string, uint32_t> problems_;
   std::vector<std::string> failed_;
-  int64_t retry_after_ms_ = 0;
   PushOutcome outcome_;
 };
 
@@ -175,6 +209,17 @@ caf::telemetry::int_counter* outcome_counter(caf::telemetry::metric_registry& re
 
 } // namespace
 
+void push_pauses::add(const std::string& key, int64_t until_ms) {
+  const std::scoped_lock lock{mutex_};
+  ends_.put(key, until_ms);
+}
+
+bool push_pauses::holds(const std::string& key, int64_t now_ms) {
+  const std::scoped_lock lock{mutex_};
+  const auto* until_ms = ends_.find(key);
+  return until_ms != nullptr && now_ms < *until_ms;
+}
+
 push_metrics::push_metrics(caf::telemetry::metric_registry& registry)
   : sent{outcome_counter(registry, "sent")},
     deferred{outcome_counter(registry, "deferred")},
@@ -184,7 +229,8 @@ push_metrics::push_metrics(caf::telemetry::metric_registry& registry)
 
 tl::expected<PushOutcome, refusal> send_alerts(const nodes::task_host& host,
                                                const nodes::push_settings& settings,
-                                               const push_metrics& metrics, const PushSend& request,
+                                               const push_metrics& metrics, push_pauses& pauses,
+                                               const PushSend& request,
                                                const std::stop_token& stop) {
   if (!settings.enabled)
     return PushOutcome{};
@@ -202,7 +248,7 @@ tl::expected<PushOutcome, refusal> send_alerts(const nodes::task_host& host,
   }
   std::atomic<bool> is_stopping = false;
   const std::stop_callback on_stop{stop, [&is_stopping] { is_stopping = true; }};
-  return batch_sender{*key, settings, metrics, time, is_stopping}.run(request, *batch);
+  return batch_sender{*key, settings, metrics, pauses, time, is_stopping}.run(request, *batch);
 }
 
 } // namespace touchline::push

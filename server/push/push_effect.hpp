@@ -1,14 +1,18 @@
 // The effect push.send: has a gateway write a batch of alerts, and posts them (RFC 8030).
 #pragma once
 
+#include "actors/runtime/recent_table.hpp"
 #include "messages/league/push/push.hpp"
 #include "nodes/command_line/serving/background_tasks.hpp"
 #include "server/settings/push_settings.hpp"
 
 #include <caf/telemetry/metric_registry.hpp>
 
+#include <cstddef>
 #include <cstdint>
+#include <mutex>
 #include <stop_token>
+#include <string>
 
 namespace touchline::push {
 
@@ -16,11 +20,27 @@ namespace touchline::push {
 inline constexpr uint32_t max_push_senders = 4;
 /// After this time, the rest of a batch is deferred.
 inline constexpr int64_t max_push_batch_ms = 60'000;
-/// The delay before a retry doubles from the first to the longest, unless Retry-After is longer.
+/// The delay before a retry doubles from the first to the longest.
 inline constexpr int64_t first_push_retry_ms = 2'000;
 inline constexpr int64_t max_push_retry_ms = 3'600'000;
 /// How long a push service keeps an alert for a device that is offline.
 inline constexpr int64_t push_ttl_seconds = 86'400;
+
+/// A service can be busy for just one device. After this many in a row, a mailing waits for it.
+inline constexpr int max_busy_push_replies = 3;
+/// Delays that a node remembers. One more replaces the least recently used.
+inline constexpr size_t max_push_pauses = 10'000;
+
+/// The delays that push services have asked for with Retry-After, on the steady clock. Thread safe.
+class push_pauses {
+public:
+  void add(const std::string& key, int64_t until_ms);
+  bool holds(const std::string& key, int64_t now_ms);
+
+private:
+  std::mutex mutex_;
+  actors::recent_table<int64_t> ends_{max_push_pauses};
+};
 
 /// The counter touchline_push_alerts_total, by outcome.
 struct push_metrics {
@@ -36,7 +56,8 @@ struct push_metrics {
 /// Blocks.
 tl::expected<PushOutcome, refusal> send_alerts(const nodes::task_host& host,
                                                const nodes::push_settings& settings,
-                                               const push_metrics& metrics, const PushSend& request,
+                                               const push_metrics& metrics, push_pauses& pauses,
+                                               const PushSend& request,
                                                const std::stop_token& stop);
 
 } // namespace touchline::push

@@ -5,6 +5,7 @@
 #include "actors/league/fixture_manager/season_course.hpp"
 #include "actors/league/local_date.hpp"
 #include "actors/league/mail_alerts.hpp"
+#include "actors/league/match_values.hpp"
 #include "actors/league/push/push_limits.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "messages/league/pyramid.hpp"
@@ -45,6 +46,8 @@ PushChange change_for_alert(const FixtureManagerState& season, const Fixture& ma
   before.set_number(match.number());
   if (match.has_score())
     *before.mutable_score() = match.score();
+  if (match.has_former_score())
+    *before.mutable_former_score() = match.former_score();
   change.add_teams(match.home());
   change.add_teams(match.away());
   for (const auto& merger : season.rules().mergers())
@@ -79,7 +82,7 @@ void fixture_manager::note_for_alerts(const state& before, const header& head,
   PushNote note;
   note.set_pyramid(std::string{pyramid_of(before.league())});
   for (const auto& [number, match] : changed)
-    if (const auto& was = before.fixtures(static_cast<int>(number) - 1);
+    if (const auto was = as_told(before.fixtures(static_cast<int>(number) - 1));
         deserves_alert(was, *match, first_day))
       *note.add_changes() = change_for_alert(before, was);
   if (!note.changes().empty())

@@ -109,8 +109,13 @@ private:
         continue;
       auto shown = with_one_match(*list, change->before().number());
       filter_message(who, pyramid_, rules, shown);
-      auto& alert
-        = out.alerts.emplace_back(push::describe_change(news_, *change, shown, league_.people));
+      auto earlier = shown;
+      earlier.clear_fixtures();
+      *earlier.add_fixtures() = change->before();
+      filter_message(who, pyramid_, rules, earlier);
+      const bool saw_result = std::ranges::any_of(earlier.fixtures(), &Fixture::has_score);
+      auto& alert = out.alerts.emplace_back(
+        push::describe_change(news_, *change, shown, league_.people, saw_result));
       alert.summary_url = pages::path_of({"team", pyramid_, follow.team()});
     }
     return out;
@@ -131,7 +136,7 @@ private:
         if (part.list.league() != change->league() || part.list.season() != change->season())
           continue;
         auto& alert = out.alerts.emplace_back(
-          push::describe_change(news_, *change, part.list, league_.people));
+          push::describe_change(news_, *change, part.list, league_.people, false));
         alert.url = alert.summary_url = "/parents#" + key;
       }
     return out;

@@ -140,6 +140,16 @@ async function privateLeague(site, browser) {
   member.expectsRefusals = true;
   await button(member, 'Follow').click();
   await turnOn(member);
+  // As if someone else had turned them on, and their session had expired.
+  await member.evaluate(() => {
+    const key = 'touchline.alertReceipts';
+    localStorage.setItem(key, localStorage.getItem(key).replace('"account":"op"', '"account":"kids/pat"'));
+  });
+  const [ended] = await Promise.all([
+    member.waitForResponse('**/v1/alerts/cancellation'),
+    causes(member, 'subscription', () => member.reload())
+  ]);
+  assert.deepEqual(await ended.json(), { removed: true });
   await member.evaluate(() => (location.hash = '#/account'));
   assert.deepEqual(await causes(member, 'cancellation', () => button(member, 'Sign out').click()), { removed: true });
   await member.context().close();

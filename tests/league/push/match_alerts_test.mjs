@@ -7,19 +7,13 @@ import { test } from 'node:test';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { PushService } from '../../support/front/push_service.mjs';
 import { RealFront } from '../../support/front/real_front.mjs';
-import { AlertSite } from '../../support/league/alert_site.mjs';
+import { AlertSite, shows } from '../../support/league/alert_site.mjs';
 import { metricOf, postImport } from '../../support/league/import_requests.mjs';
 import { accountPath, addAccount } from '../../support/league/old_leagues.mjs';
 import { sunday, teamsOf, year } from '../../support/league/town_league.mjs';
 import { tracesIn, tracesInBytes } from '../../support/storage/file_traces.mjs';
 
 const keyOf = async site => (await site.must(undefined, 'GET', '/v1/alerts/key')).key;
-
-async function shows(device, pattern) {
-  const alert = await device.next();
-  assert.match(`${alert.title}\n${alert.body}`, pattern);
-  return alert;
-}
 
 async function offMovedAndEnded(site) {
   const x = await site.league('vale');
@@ -173,11 +167,7 @@ async function importAndLoad(site) {
   const x = await site.league('copy');
   const device = await x.follower();
   const rows = ['Ash,Bay', 'Ash,Cove', 'Ash,Dale', 'Bay,Ash'].map((pair, i) => `${sunday(i + 10)},${pair}`);
-  const imported = await postImport(
-    site,
-    [['name', `Copy ${year}`]],
-    ['Date,Home,Away', ...rows].join('\n')
-  );
+  const imported = await postImport(site, [['name', `Copy ${year}`]], ['Date,Home,Away', ...rows].join('\n'));
   assert.equal(imported.status, 200, imported.body.detail);
   await shows(device, /^4 matches have been updated/u);
 

@@ -1,4 +1,5 @@
 // A node with public reads that sends match alerts to a local push service, and small leagues on it.
+import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { eventually } from '../cluster/real_cluster.mjs';
@@ -8,6 +9,13 @@ import { signInFirst } from './family_league.mjs';
 import { password } from './old_leagues.mjs';
 import { Server } from './privacy_league.mjs';
 import { sunday, teamsOf, year } from './town_league.mjs';
+
+/** Checks the title and the text of a device's next alert. */
+export async function shows(device, pattern) {
+  const alert = await device.next();
+  assert.match(`${alert.title}\n${alert.body}`, pattern);
+  return alert;
+}
 
 export class AlertSite extends Server {
   static async open(t, node = new RealNode('alerts')) {

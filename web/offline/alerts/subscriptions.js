@@ -124,7 +124,9 @@ async function synchronise(source) {
   const wanted = chosenSources()
     .flatMap(topicsOf)
     .map(x => x.id);
-  discard(id => !wanted.includes(id));
+  const account = holder()?.account;
+  // Someone who signs in after a session has expired must not get that account's alerts.
+  discard((id, x) => !wanted.includes(id) || Boolean(account && x.account && x.account !== account));
   if (cancellations().length > 0 && Object.keys(receipts()).length === 0) await endSubscription();
   await sendCancellations();
   if (isPermitted() && topicsOf(source).some(x => wanted.includes(x.id))) await subscribe(source);
