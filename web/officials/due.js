@@ -5,6 +5,7 @@ import { aboutRequest, saidOf } from '../signed_in/desk.js';
 import { latest } from '../signed_in/outbox.js';
 import { openOffers } from '../money/transfers.js';
 import { later, today } from '../signed_in/weeks.js';
+import { liveReport, missingScorers } from './live_log.js';
 import { aboutClubReport } from './own_matches.js';
 import { isSameScore } from '../shared/result_rules.js';
 
@@ -60,6 +61,26 @@ export function reportsOf(item) {
 }
 
 /**
+ * Clubs report their own cards only where neither a referee nor the league does.
+ * @param {TeamMatch} item
+ */
+export const clubReportsCards = ({ desk, match, sheet }) =>
+  Boolean(desk.rules?.cards) &&
+  !desk.appointments.some(x => x.number === match.number && x.state !== 'REFUSED') &&
+  (!sheet || Boolean(sheet.from_clubs));
+
+/**
+ * Whether somebody else's result came before the club had reported its live scorers or cards.
+ * @param {TeamMatch} item
+ */
+export function hasUnreportedEntries(item) {
+  const { list, match, team } = item;
+  const live = liveReport(item);
+  if (!live || list.complete || !match.score || !isByGoals(match.score) || reportsOf(item).mine) return false;
+  return missingScorers(item, team).length > 0 || (live.cards.length > 0 && clubReportsCards(item));
+}
+
+/**
  * The kind of task that a match's result is for the club; "waiting" if it is up to others, and ''
  * if there is nothing to settle.
  * @param {TeamMatch} item
@@ -68,6 +89,7 @@ export function resultStep(item) {
   const { mine, theirs } = reportsOf(item);
   const own = mine ?? item.match.score;
   if (theirs && own && !isSameScore(own, theirs.score)) return 'dispute';
+  if (hasUnreportedEntries(item)) return 'confirmation';
   if (item.match.score) return isSameScore(own, item.match.score) ? '' : 'waiting';
   if (mine) return 'waiting';
   if (theirs) return 'confirmation';

@@ -80,7 +80,9 @@ export class LiveEntryForm extends Component {
           maxlength: longestName,
           autocomplete: 'off',
           autocapitalize: 'words',
-          note: audienceNote('live.record', 'entry', 'player', 'name'),
+          note: this.props.isCard
+            ? audienceNote('match.report', 'cards', 'name')
+            : audienceNote('live.record', 'entry', 'player', 'name'),
           change: value => this.setState({ typed: value })
         })
     ];

@@ -8,6 +8,7 @@ import { texts as liveTexts } from '../shared/texts/live.js';
 import { aboutOf, pairOf } from '../signed_in/matches.js';
 import { allAbout, send } from '../signed_in/outbox.js';
 import { withMinute } from './players.js';
+import { goalsToName } from './scorers.js';
 import { texts } from './texts/match_day.js';
 
 /** @import { Entry } from '../shared/live_entries.js' */
@@ -139,4 +140,16 @@ export function liveReport(item) {
       .filter(x => !isGoal(x))
       .flatMap(({ team, minute, kind, player }) => (player ? [{ team, minute, kind, ...player }] : []))
   };
+}
+
+/**
+ * A team's live scorers, if the match already has a result that names none for it.
+ * @param {OwnMatch} item
+ * @param {string} team
+ */
+export function missingScorers(item, team) {
+  const { match, goals } = item;
+  const live = liveReport(item)?.goals.filter(x => x.team === team);
+  if (!live || !match.score || goals.some(x => x.team === team)) return [];
+  return live.slice(0, goalsToName(match, match.score, team));
 }

@@ -8,7 +8,7 @@ import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
 import { leaguePath } from '../shared/route.js';
 import { cardFields, cardsDraft, draftedCards } from './cards.js';
 import { awaitsLeague } from './due.js';
-import { liveReport } from './live_log.js';
+import { liveReport, missingScorers } from './live_log.js';
 import { Movable } from './movable.js';
 import { aboutMatchReport } from './own_matches.js';
 import { refereedPlayers } from './players.js';
@@ -36,16 +36,21 @@ export const reportSoFar = item =>
   };
 
 /**
- * A referee's first report starts from their live entries. If the clubs' result came first, its
- * scorers stay.
+ * A referee's first report starts from their live entries. If a result came first, its scorers
+ * stay, and the live ones are added for a team that has none.
  * @param {RefereedMatch} item
  */
 function firstDraft(item) {
   const report = reportSoFar(item);
   const live = !item.sent && (!item.sheet || item.sheet.from_clubs) && liveReport(item);
   if (!live) return report;
-  const goals = item.match.score ? report.goals : live.goals;
-  return { ...report, goals, cards: live.cards.length > 0 ? live.cards : report.cards };
+  const added = [item.match.home, item.match.away].flatMap(team => missingScorers(item, team));
+  return {
+    ...report,
+    goals: item.match.score ? [...report.goals, ...added] : live.goals,
+    cards: live.cards.length > 0 ? live.cards : report.cards,
+    changedTeams: [...new Set(added.map(x => x.team))]
+  };
 }
 
 /**
@@ -86,11 +91,12 @@ export class ReportForm extends Movable {
   constructor(properties) {
     const { match, score } = properties;
     // What the server refused can be corrected and sent again.
-    const { goals, cards, text } = refusal(aboutMatchReport(properties))?.shown ?? firstDraft(properties);
+    const draft = refusal(aboutMatchReport(properties))?.shown ?? firstDraft(properties);
+    const { goals, cards, text, changedTeams = [] } = draft;
     super(properties, `report-form ${aboutMatchReport(properties)}`, {
       teamsWithScorers: goals.map(x => x.team),
       scorers: [match.home, match.away].map(team => scorersDraft(goals, team)),
-      changedTeams: /** @type {string[]} */ ([]),
+      changedTeams,
       cards: cardsDraft(cards),
       text,
       isChanged: Boolean(score && !match.score && !latest(aboutMatchReport(properties)))

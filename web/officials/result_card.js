@@ -9,14 +9,14 @@ import { texts as office } from '../signed_in/texts/office.js';
 import { weekdayAndTime } from '../shared/words.js';
 import { cardsLine } from './cards.js';
 import { differenceNotes } from './differences.js';
-import { reportsOf, resultStep } from './due.js';
+import { clubReportsCards, hasUnreportedEntries, reportsOf, resultStep } from './due.js';
 import { isBeingRecorded, takesLiveScore } from './live_log.js';
 import { liveButton, LiveRecorder } from './live_recorder.js';
 import { MatchDay } from './match_day.js';
 import { matchHeading } from './match_heading.js';
 import { Movable } from './movable.js';
 import { aboutClubReport } from './own_matches.js';
-import { clubReportsCards, ownEntries, ResultForm } from './result_form.js';
+import { ownEntries, ResultForm } from './result_form.js';
 import { goalsToName, scorersLine } from './scorers.js';
 import { texts } from './texts/club.js';
 import { isSameScore } from '../shared/result_rules.js';
@@ -64,12 +64,14 @@ export class ResultCard extends Movable {
     if (open === 'live') return el(LiveRecorder, { item, close });
     if (open === 'score') return show({ score });
     if (open === 'details') return show({ score, isScoreFixed: true, submit: () => words.save });
-    if (theirs && (open === 'accept' || !score))
+    const takesTheirs = theirs && (open === 'accept' || !score);
+    const offered = takesTheirs ? theirs.score : !theirs && hasUnreportedEntries(item) && score;
+    if (offered)
       return show({
-        score: theirs.score,
+        score: offered,
         isScoreFixed: true,
         changeScore: !open && words.wasDifferent,
-        submit: x => (isSameScore(x, theirs.score) ? words.confirm : words.report)(x)
+        submit: x => (isSameScore(x, offered) ? words.confirm : words.report)(x)
       });
     return score ? null : show({});
   }

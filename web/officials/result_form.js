@@ -10,8 +10,8 @@ import { mayDiscard, unsaved } from '../signed_in/unsaved.js';
 import { leaguePath } from '../shared/route.js';
 import { scoreText } from '../shared/words.js';
 import { cardFields, cardsDraft, draftedCards } from './cards.js';
-import { lineUpOf, reportsOf } from './due.js';
-import { liveReport } from './live_log.js';
+import { clubReportsCards, lineUpOf, reportsOf } from './due.js';
+import { liveReport, missingScorers } from './live_log.js';
 import { Movable } from './movable.js';
 import { aboutClubReport } from './own_matches.js';
 import { playersFrom } from './players.js';
@@ -24,15 +24,6 @@ import { isSameScore } from '../shared/result_rules.js';
 /** @typedef {import('./own_matches.js').TeamMatch} TeamMatch */
 
 const longestExplanation = 300;
-
-/**
- * Clubs report their own cards only where neither a referee nor the league does.
- * @param {TeamMatch} item
- */
-export const clubReportsCards = ({ desk, match, sheet }) =>
-  Boolean(desk.rules?.cards) &&
-  !desk.appointments.some(x => x.number === match.number && x.state !== 'REFUSED') &&
-  (!sheet || Boolean(sheet.from_clubs));
 
 /**
  * The club's own scorers and cards, including those that are still on their way from this device.
@@ -105,13 +96,14 @@ export class ResultForm extends Movable {
   /** A first report follows the live score until the user changes it. */
   liveDraft() {
     const { item, score } = this.props;
-    const isReported = Boolean(item.match.score ?? reportsOf(item).mine ?? refusal(aboutClubReport(item)));
+    const isReported = Boolean(reportsOf(item).mine ?? refusal(aboutClubReport(item)));
     const live = liveReport(item);
     if (!live || isReported || this.state.isChanged) return {};
+    const goals = item.match.score ? missingScorers(item, item.team) : live.goals;
     return {
       ...(!score && { score: scoreDraft(live.score) }),
-      ...(clubReportsCards(item) && { cards: cardsDraft(live.cards) }),
-      scorers: scorersDraft(live.goals, item.team)
+      ...(live.cards.length > 0 && clubReportsCards(item) && { cards: cardsDraft(live.cards) }),
+      ...(goals.length > 0 && { scorers: scorersDraft(goals, item.team) })
     };
   }
 

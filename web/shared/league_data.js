@@ -1,7 +1,7 @@
 // Which league a division belongs to, and keeping its data fresh: the event stream says when to
 // request it again.
 import { holder } from '../components/account.js';
-import { expire, invalidate, read, refresh, setPathRules } from '../components/data.js';
+import { expire, invalidate, isStreaming, read, refresh, setPathRules } from '../components/data.js';
 import { leaguePath, pyramidOf } from './route.js';
 
 const listPath = '/v1/leagues?';
@@ -13,6 +13,8 @@ setPathRules({
   isStreamed: isOfLeague,
   isSlow: x =>
     /^\/v1\/(pyramids\/[^/]+\/(home|usage)$|usage)/u.test(x.url) ||
+    // The home page has no stream, and reads these for several competitions.
+    (x.url.endsWith('/live-scores') && !isStreaming()) ||
     (x.url.startsWith(listPath) && x.data?.leagues.length > 0)
 });
 

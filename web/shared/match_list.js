@@ -1,8 +1,7 @@
 // Matches as lists have them: a line that leads to the match.
-import { a, classes, el, li, span } from '../components/elements.js';
+import { a, classes, li, span, strong } from '../components/elements.js';
 import { read } from '../components/data.js';
 import { texts } from '../components/language.js';
-import { later } from './lazy.js';
 import { hidesResults, leagueEntry } from './league_data.js';
 import { crest } from './league_pieces.js';
 import { localDate } from './league_time.js';
@@ -67,7 +66,12 @@ export const liveOf = (where, x) =>
     ? read(`${leaguePath(where)}live-scores`).data?.matches.find(y => y.number === x.number)
     : undefined;
 
-const LivePart = later(() => import('./live_mark.js').then(x => x.LivePart), true);
+/**
+ * Says that a live score is not final. Entries without a team are whistles.
+ * @param {Api.LiveScore} live
+ */
+export const liveText = live =>
+  texts.match.liveAfter[live.entries.filter(x => !x.team).at(-1)?.kind ?? ''] ?? texts.match.live;
 
 /**
  * `note` is shown below the teams: the date, in lists that do not say it otherwise, or the ground.
@@ -98,12 +102,9 @@ export function matchLine(where, names, x, note = '') {
     a(
       { href: toLeague(where, 'match', String(x.number)) },
       side(x.home, true),
-      span(
-        { class: 'score' },
-        live ? el(LivePart, { live }, goals) : goals || span({ class: 'kick-off' }, x.time || texts.match.versus)
-      ),
+      span({ class: 'score' }, goals || span({ class: 'kick-off' }, x.time || texts.match.versus)),
       side(x.away, false),
-      (live || beside) && span({ class: 'extra' }, live && el(LivePart, { live }), beside)
+      (live || beside) && span({ class: 'extra' }, live && [strong({ class: 'tag bad' }, liveText(live)), ' '], beside)
     )
   );
 }

@@ -37,7 +37,7 @@ tl::expected<const DeskMatch*, refusal> find_live_match(const MatchDeskState& de
 
 std::optional<phrase> check_live_date(const Fixture& match, const LiveRecord& message,
                                       const std::string& today) {
-  if ((!match.has_score() && !is_scheduled(match))
+  if ((!has_match_ended(match) && !is_scheduled(match))
       || (!message.date().empty() && message.date() != match.date()))
     return phrase("live.match-off",
                   "{match} has been moved or is not being played, so it cannot have a live score. "
@@ -118,10 +118,10 @@ LiveEntry live_entry_to_store(const LiveLog& log, const LiveRecord& message) {
   return merged;
 }
 
-/// 0 for an entry that arrives after the match's day or its result. It only helps with the report.
+/// 0 for an entry that arrives after the match's day or its end. It only helps with the report.
 int64_t live_expiry_ms(const MatchDeskState& desk, const Fixture& match, int64_t time_ms) {
   const auto date = parse_date(match.date());
-  if (!date || match.has_score())
+  if (!date || has_match_ended(match))
     return 0;
   // Without a time zone, the day ends where it ends last.
   constexpr int64_t half_day_ms = 43'200'000;
@@ -162,7 +162,7 @@ decided<MatchDeskEvent> match_desk::decide(const state& desk, const LiveRecord& 
   if (auto wrong = check_live_record(desk, match.fixture(), message, head))
     return tl::unexpected{*wrong};
   const auto log = live_log_of(match, message.team());
-  // Entries that a phone sends after the result are not mistakes, so they are not refused.
+  // Entries that a phone sends after the report are not mistakes, so they are not refused.
   if (!keeps_live_log(match, message.team()) || find_live_entry(log, message.entry().id()))
     return decision<event>{}.answer_with(log);
   if (count_live_entries(log) >= max_live_entries)

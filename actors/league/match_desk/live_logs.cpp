@@ -62,6 +62,9 @@ LiveScore live_score_of(const DeskMatch& match) {
   for (auto& x : *shown.mutable_entries()) {
     x.clear_started_ms();
     x.clear_merged();
+    // Who was booked is private, as it is in a match report.
+    if (is_live_card(x))
+      x.clear_player();
     if (is_live_goal(x) && x.team() == match.fixture().home())
       score.set_home(score.home() + 1);
     else if (is_live_goal(x))
@@ -111,7 +114,22 @@ LiveLog live_log_of(const DeskMatch& match, const std::string& team) {
 }
 
 bool keeps_live_log(const DeskMatch& match, const std::string& team) {
-  return !match.fixture().has_score() || (team.empty() && !match.has_referee_scorers());
+  if (!match.fixture().has_score())
+    return true;
+  if (team.empty())
+    return !match.has_referee_scorers();
+  return team == match.fixture().home() ? !match.has_home() && !match.has_home_scorers()
+                                        : !match.has_away() && !match.has_away_scorers();
+}
+
+void drop_reported_live_logs(DeskMatch& match) {
+  auto& logs = *match.mutable_live_logs();
+  const auto is_reported = [&match](const LiveLog& x) { return !keeps_live_log(match, x.team()); };
+  logs.erase(std::remove_if(logs.begin(), logs.end(), is_reported), logs.end());
+}
+
+bool has_match_ended(const Fixture& match) {
+  return match.has_score() || match.state() == ABANDONED;
 }
 
 void apply_live_change(const MatchDeskEvent::LiveChanged& change, DeskMatch& match) {
@@ -141,12 +159,12 @@ void update_live_logs(const Fixture& before, DeskMatch& match) {
   const auto& fixture = match.fixture();
   const bool is_off = fixture.date() != before.date() || fixture.home() != before.home()
                       || fixture.away() != before.away()
-                      || (!fixture.has_score() && fixture.state() != before.state());
-  auto& logs = *match.mutable_live_logs();
-  const auto is_over = [&](const LiveLog& x) { return is_off || !keeps_live_log(match, x.team()); };
-  logs.erase(std::remove_if(logs.begin(), logs.end(), is_over), logs.end());
+                      || (!has_match_ended(fixture) && fixture.state() != before.state());
+  if (is_off)
+    match.clear_live_logs();
+  drop_reported_live_logs(match);
   // A new kick-off time may only be a correction, so the next entry brings the score back.
-  if (is_off || fixture.has_score() || fixture.time() != before.time())
+  if (is_off || has_match_ended(fixture) || fixture.time() != before.time())
     match.clear_live_until_ms();
 }
 

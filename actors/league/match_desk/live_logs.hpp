@@ -28,15 +28,21 @@ void add_missing_player(const LiveEntry& from, LiveEntry& to);
 /// A team's log, or the referee's if `team` is empty. It has no entries if nothing is recorded.
 LiveLog live_log_of(const DeskMatch& match, const std::string& team);
 
-/// Whether a log is still needed: until the result, or for the referee until their report.
+/// Whether a log is still needed: until the match has a result and the log's owner has reported.
 bool keeps_live_log(const DeskMatch& match, const std::string& team);
+
+/// Removes the logs that are no longer needed.
+void drop_reported_live_logs(DeskMatch& match);
+
+/// Whether a match has a result or was abandoned. Its entries then only help with the reports.
+bool has_match_ended(const Fixture& match);
 
 void apply_live_change(const MatchDeskEvent::LiveChanged& change, DeskMatch& match);
 
 /// Removes a team's log, or the referee's if `team` is empty.
 void drop_live_log(const std::string& team, DeskMatch& match);
 
-/// Ends the live score if the match has got a result, or has been moved since `before`.
+/// Ends the live score if the match has ended, or has been moved since `before`.
 void update_live_logs(const Fixture& before, DeskMatch& match);
 
 /// Sends a match's live score to visitors, or withdraws it.

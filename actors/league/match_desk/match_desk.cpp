@@ -245,11 +245,11 @@ std::string first_match_date(const state& now, const std::string& otherwise) {
 /// private to their own club.
 void add_match_day(const eligibility& judge, const DeskMatch& match, const std::string& team,
                    Desk& reply) {
-  if (team.empty() || match.fixture().has_score())
+  if (team.empty())
     return;
   if (auto log = live_log_of(match, team); !log.entries().empty())
     *reply.add_live_logs() = std::move(log);
-  if (match.home_players().empty() || match.away_players().empty())
+  if (match.fixture().has_score() || match.home_players().empty() || match.away_players().empty())
     return;
   auto& theirs = *reply.add_opponent_line_ups();
   theirs = judge.line_up(match, match.fixture().home() == team);

@@ -323,12 +323,11 @@ void apply_report(const event::Reported& fact, DeskMatch& match) {
   match.clear_problem();
   match.clear_phrase();
   remember_scorers(fact, match);
-  if (!keeps_live_log(match, {}))
-    drop_live_log({}, match);
   auto& side = *(fact.referee() ? match.mutable_referee()
                  : fact.away()  ? match.mutable_away()
                                 : match.mutable_home());
   side = fact.report();
+  drop_reported_live_logs(match);
   update_remembered_scorers(match);
   if (!match.fixture().has_score()
       || !is_same_score(match.fixture().score(), side.report().score()))

@@ -69,12 +69,57 @@ test('a referee records a match, partly offline, while a visitor watches', async
   await check(visitor, 'match-phone');
 
   await tap(page, 'Full time');
-  await visitor.getByText('Full time, not final').waitFor();
+  await visitor.getByText('Full time, unconfirmed').waitFor();
   await tap(page, 'Continue with 1–1', 'Send report');
-  await visitor.getByText('Full time, not final').waitFor({ state: 'detached' });
+  await visitor.getByText('Full time, unconfirmed').waitFor({ state: 'detached' });
   await becomes(async () => (await x.op('GET', x.at('/goals'))).matches[0]?.goals.map(y => y.minute), [12, 58]);
   const [card] = (await x.desk(x.first)).sheets[0].cards;
   assert.deepEqual(card, { ...playerOf('birch', 3), team: 'birch', kind: 'YELLOW', minute: 30 });
+});
+
+test('live scorers and cards reach the reports when the league enters the result first', async t => {
+  const x = await new MatchDayLeague(server, 'late').create();
+  const scorers = async number => (await x.op('GET', x.at(`/goals?number=${number}`))).matches[0]?.goals.length;
+  async function play(number, team, sender) {
+    for (const [i, kind] of ['GOAL', 'RED'].entries()) {
+      const entry = { id: i + 1, kind, team, minute: 10, player: playerOf(team, 1) };
+      await x.op('POST', x.at('/live-entries'), { number, ...sender, entry });
+    }
+    await x.result(x.first, number, 1, 0);
+  }
+
+  await t.test('the referee', async () => {
+    await play(1, 'ash', { account: x.referee });
+    await tap(await open(x.referee, '/#/due'), 'Match report', 'Send report');
+    await becomes(() => scorers(1), 1);
+  });
+  await t.test('a club', async () => {
+    await play(2, 'cedar', { team: 'cedar' });
+    const page = await open(await x.official('cedar'), '/#/due');
+    await tap(page, 'Confirm 1–0');
+    await becomes(() => scorers(2), 1);
+    assert.equal((await x.desk(x.first, '?team=cedar')).sheets[0].cards[0].name, 'Ann Cedarley');
+    await page.locator('.result-form').waitFor({ state: 'detached' });
+  });
+});
+
+test("a live score adds only its own data to a visitor's first view", async () => {
+  const x = await new MatchDayLeague(server, 'light').create();
+  await x.op('POST', x.at('/live-entries'), { number: 1, team: 'ash', entry: { id: 1, kind: 'KICK_OFF' } });
+  const page = await open(null, pageOf(x, 'table'));
+  await page.getByText('Live, not final').waitFor();
+  assert.equal(await page.locator('link[href$="/pages.css"]').count(), 0);
+});
+
+test('the home page asks for live scores less often than it polls', async () => {
+  const x = await new MatchDayLeague(server, 'polling').create();
+  const page = await open(null, `/league/${x.key}`);
+  const starts = () =>
+    page.evaluate(() => performance.getEntries().flatMap(y => (y.name.endsWith('/live-scores') ? [y.startTime] : [])));
+  await becomes(async () => (await starts()).length > 0, true);
+  for (let i = 0; i < 2; ++i) await page.waitForResponse('**/site');
+  const [first, second = Infinity] = await starts();
+  assert.ok(second - first > 9000, `${second - first} ms`);
 });
 
 test('clubs exchange line-ups and numbers, report from a live score, and explain a difference', async () => {

@@ -127,20 +127,43 @@ test('several recorders count each goal once, and nothing counts until the resul
   await x.shows('1-0 Ann Ashley');
   await x.record(x.ash, second, { merge: true, seen: [colleagues.id] });
   await x.record(x.birch, red('birch', 20, playerOf('birch', 2)));
-  await x.shows('2-0 Ann Ashley,?,Bea Birchley');
+  await x.shows('2-0 Ann Ashley,?,?');
   for (const entry of [colleagues, second]) await x.remove(x.ash, entry);
-  await x.shows('1-0 Ann Ashley,Bea Birchley');
+  await x.shows('1-0 Ann Ashley,?');
   await x.record(x.birch, goal('birch', 30));
   await x.record(x.referee, goal('ash', 10));
   await x.record(x.referee, red('birch', 21, playerOf('birch', 3)));
-  await x.shows('1-0 Ann Ashley,Cleo Birchley');
+  await x.shows('1-0 Ann Ashley,?');
+  assert.doesNotMatch(await x.events(), /"RED"[^}]*Birchley/u);
   assert.deepEqual(await standing(), untouched);
 
   await x.result(x.first, 1, 1, 0);
   await x.shows();
-  assert.deepEqual((await x.record(x.ash, goal('ash', 80))).entries, []);
-  // The referee still needs theirs for the cards in their report.
-  assert.equal((await x.record(x.referee, goal('ash', 80))).entries.length, 3);
+});
+
+test('entries stay until their owner reports, even if they arrive after the result', async () => {
+  const x = await open('late');
+  const logs = async team => (await x.desk(x.first, `?team=${team}`)).live_logs.map(y => y.entries.length);
+  const report = who => server.must(who, 'POST', x.at('/reports'), { ...x.sender(who), score: { home: 2, away: 0 } });
+  for (const who of [x.ash, x.birch, x.referee]) await x.record(who, goal('ash', 10));
+  await x.shows('1-0 ?');
+  await report(x.birch);
+  await x.result(x.first, 1, 2, 0);
+  await x.shows();
+  for (const who of [x.ash, x.referee]) assert.equal((await x.record(who, goal('ash', 80))).entries.length, 2);
+  assert.deepEqual([await logs('ash'), await logs('birch')], [[2], []]);
+  await report(x.ash);
+  assert.deepEqual(await logs('ash'), []);
+  await x.shows();
+});
+
+test("an abandoned match keeps its cards for the referee's report", async () => {
+  const x = await open('abandoned');
+  await x.record(x.referee, red('ash', 60));
+  await x.shows('0-0 ?');
+  await x.op('POST', x.at('/results'), { number: 1, abandoned: 'TO_BE_REPLAYED' });
+  await x.shows();
+  assert.equal((await x.record(x.referee, red('birch', 61))).entries.length, 2);
   await x.shows();
 });
 
