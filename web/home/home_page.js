@@ -44,8 +44,14 @@ function teamFinder(competitions) {
         x.teams.map(y => option({ value: toLeague(x, 'team', y.team) }, y.name))
       )
     );
-  const onChange = event => go(event.currentTarget.value);
-  return groups.length > 0 && select({ 'aria-label': texts.findTeam, onChange }, option({}, texts.findTeam), groups);
+  // A key changes a closed list's value at once, so a keyboard user confirms their choice with Enter.
+  const onChange = ({ currentTarget: list }) => list.dataset.typing || (list.value && go(list.value));
+  const onKeyDown = event => {
+    event.currentTarget.dataset.typing = event.key === 'Enter' ? '' : 'yes';
+    onChange(event);
+  };
+  const onKeyUp = event => delete event.currentTarget.dataset.typing;
+  return groups.length > 0 && select({ 'aria-label': texts.findTeam, onChange, onKeyDown, onKeyUp, onBlur: onKeyUp }, option({ value: '' }, texts.findTeam), groups);
 }
 
 /** @param {Api.LeagueHome} home */

@@ -286,6 +286,7 @@ test('leaving asks before it discards input', async () => {
   assert.equal(await page.inputValue('input[name=reason]'), 'Late accounts');
   await discardAndOpen('More');
   await page.click('a.row >> text=Settings');
+  await page.click('a.row >> text=Import and export');
   await page.click('text=Paste results');
   await page.fill('textarea[name=pasted]', 'Ash 4-2 Bay');
   await page.click('text=Preview import');

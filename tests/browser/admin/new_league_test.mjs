@@ -174,7 +174,8 @@ test('settings and the calendar are changed in forms that show the present value
   await checkPage(page, 'settings-details', whole);
   await tap(page, 'Back to Settings');
   await page.click('a:has(strong:text-is("Divisions"))');
-  await enter(page, { [`name-${key}.3`]: 'Division Two' });
+  assert.ok(await page.isChecked('[name=separate_club_teams]'), 'set-up keeps reserve teams apart');
+  await enter(page, { [`name-${key}.3`]: 'Division Two', separate_club_teams: false });
   await tap(page, 'Save');
   await sees(page, 'Divisions saved.');
   await checkPage(page, 'settings-divisions', whole);

@@ -341,7 +341,7 @@ test('a result that was taken back by mistake returns with its scorers', async (
 
 test('a calendar is subscribed to, and a spreadsheet opens right', async () => {
   const page = await signedIn();
-  await go(page, ofLeague('settings/files'));
+  await go(page, ofLeague('settings', 'files'));
   await page.click('text=Get calendar link');
   const address = await page.inputValue('input[name=calendar]');
   const calendar = await fetch(address);
@@ -364,7 +364,7 @@ test('results are pasted from a chat, with or without their day', async () => {
     month: 'long',
     timeZone: 'UTC'
   });
-  await go(page, ofLeague('settings/files'));
+  await go(page, ofLeague('settings', 'files'));
   await page.click('text=Paste results');
   await page.fill(
     'textarea[name=pasted]',

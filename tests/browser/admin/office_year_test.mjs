@@ -490,6 +490,7 @@ test('a league is made of a file, and a later file asks about a name', async () 
   await page.waitForSelector('.league-table tr:has-text("Neudorf")');
   await tap('More', page.locator('nav.bottom'));
   await tap('Settings', page.locator('main'));
+  await tap('Import and export', page.locator('main'));
   // The same match on the same day would answer the question.
   await drop('more.csv', file('FC Neudorf', 21));
   await page.selectOption('.import-question select', 'TSV Neudorf');

@@ -48,6 +48,9 @@ test('the home page starts with the league’s name and colour, results, next ma
   await checkPage(page, 'home-desktop');
   await page.setViewportSize(sizes.phone);
   assert.ok((await bottomOf(page.locator('.match').nth(2))) < sizes.phone.height);
+  const finder = page.getByLabel('Find your team');
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await finder.press(key);
+  await page.waitForURL('**/team/ashby-town');
 });
 
 test('a matchday of three divisions fits on a laptop’s screen', async t => {
