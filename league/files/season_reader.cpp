@@ -195,7 +195,9 @@ private:
   tl::expected<season_source, import_error> read_tables(std::vector<text_table> tables,
                                                         const char* format) {
     const auto season = known_season(how_, tables.empty() ? "" : tables.front().title, file_name_);
-    std::ranges::for_each(tables, take_setting_rows);
+    for (auto& table : tables)
+      if (const auto wrong = take_setting_rows(table))
+        return fail(import_code::wrong_type, *wrong);
     auto source = read_match_tables(std::move(tables), season, how_);
     if (!source)
       return fail(source.error().code, source.error().message);

@@ -1,11 +1,13 @@
 #include "server/exports/people_sheet.hpp"
 
+#include "league/files/tables/point_decisions.hpp"
 #include "league/files/tables/setting_rows.hpp"
 #include "league/rules/rules.hpp"
 #include "server/history/field_labels.hpp"
 #include "server/mail/email_language.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <map>
 #include <string>
 #include <utility>
@@ -69,12 +71,35 @@ phrase sheet_tie_break(const std::string& name) {
   return name;
 }
 
+std::string translated_adjustments(const std::string& cell, const mail::email_language& words) {
+  std::vector<league::point_decision> all;
+  league::read_point_text(cell, {}, all);
+  // A reason that contains the separator would be cut short.
+  if (league::point_text(all) != cell)
+    return cell;
+  std::string out;
+  for (const auto& x : all) {
+    out += out.empty() ? "" : " | ";
+    out += words.text_of(phrase("export.adjustment",
+                                "{points} {taken, select, true {taken} other {given}}{dated, "
+                                "select, true { on {day}} other {}}",
+                                {{"points", std::to_string(std::abs(x.points))},
+                                 {"taken", x.points < 0},
+                                 {"dated", !x.date.empty()},
+                                 {"day", x.date}}));
+    out += x.reason.empty() ? "" : ": " + x.reason;
+  }
+  return out;
+}
+
 void translate_sheet_cell(const std::string& column, const mail::email_language& words,
                           std::string& cell) {
   if (cell.empty())
     return;
   if (column == "decided_by")
     cell = words.text_of(sheet_tie_break(cell));
+  else if (column == league::home_points_heading || column == league::away_points_heading)
+    cell = translated_adjustments(cell, words);
   else if (column == "state" || column == "award" || column == "play_off" || column == "decider"
            || column == "extra_time")
     cell = words.text_of(phrase("export.choice",

@@ -232,6 +232,9 @@ void season_follower::describe(const actors::FixtureManagerEvent& event) {
       SeasonImport named;
       named.set_import(import.import());
       named.set_file(import.file());
+      // As in the season's state, only a finished import has this field.
+      if (import.finished())
+        named.mutable_rules_after();
       fact.key = import.import();
       fact.after = history_copy(named);
       // An import is recorded when it begins, and again when it ends.

@@ -2,8 +2,10 @@
 #pragma once
 
 #include "league/files/formats/text_table.hpp"
+#include "touchline/phrase.hpp"
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,7 +18,8 @@ inline constexpr std::size_t max_setting_depth = 16;
 /// The values of a JSON object as lines such as "teams.1.name = Ash".
 std::vector<std::string> setting_lines(std::string_view json);
 
-/// Moves such lines, if they follow a row that says "Season rules", into `table.exported`.
-void take_setting_rows(text_table& table);
+/// Moves such lines into `table.exported`, in whatever order and column a spreadsheet has left
+/// them. Returns what is wrong if one of them cannot be read.
+std::optional<phrase> take_setting_rows(text_table& table);
 
 } // namespace touchline::league

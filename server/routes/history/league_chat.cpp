@@ -110,16 +110,8 @@ private:
       return club_key_.empty()
              || std::ranges::count(teams, team_id(pyramid_, rules.competition, team)) > 0;
     };
-    const auto read = [&]() -> optional_news {
-      const auto page = services_.histories.minutes.read({.season = season,
-                                                          .seasons_of = {rules.competition},
-                                                          .before_position = position + 1,
-                                                          .limit = 1});
-      if (!page)
-        return std::nullopt;
-      if (page->entries.empty() || page->entries.front().position != position)
-        return std::vector<phrase>{};
-      return nodes::public_news(page->entries.front(), rules, wants);
+    const auto read = [&] {
+      return nodes::public_news(services_.histories.minutes, season, position, rules, wants);
     };
     const auto done = std::make_shared<std::promise<optional_news>>();
     auto result = done->get_future();

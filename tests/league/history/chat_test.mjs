@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { RealNode } from '../../support/cluster/real_node.mjs';
 import { ChatGroup } from '../../support/front/chat_services.mjs';
 import { Receiver } from '../../support/front/webhook_receiver.mjs';
-import { startServer, sunday, teamsOf, TownLeague } from '../../support/league/town_league.mjs';
+import { startServer, sunday, teamsOf, TownLeague, year } from '../../support/league/town_league.mjs';
 
 const receiver = await new Receiver().start();
 let front;
@@ -37,6 +37,14 @@ class ChatLeague extends TownLeague {
   edit(division, number, change) {
     return this.send('PATCH', `${this.at(division)}/fixtures/${number}`, change);
   }
+}
+
+async function transfer(path, body) {
+  const headers = { Authorization: `Bearer ${server.tokens.op}` };
+  const reply = await fetch(front.base + path, { method: body ? 'POST' : 'GET', headers, body });
+  const bytes = Buffer.from(await reply.arrayBuffer());
+  assert.ok(reply.ok, String(bytes));
+  return bytes;
 }
 
 const create = key => new ChatLeague(server, key).create();
@@ -97,10 +105,27 @@ test('unpublished results and competitions, requests and struck texts are not po
   await town.send('POST', `${town.at(1)}/requests`, { number: 3, team: 'ash', postponed: true, reason: 'A funeral' });
   await town.edit(1, 4, { ground: 'Garden of Zofia' });
   await town.edit(1, 5, { postponed: true });
-  assert.deepEqual(await group.take(2), [
+  await town.send('POST', `${town.at(1)}/results`, { number: 6, score: { award: 'TO_HOME' } });
+  assert.deepEqual(await group.take(3), [
     'Premier: Dale v Bay was moved to Garden of […]',
-    'Premier: Dale v Ash was postponed from 20 September'
+    'Premier: Dale v Ash was postponed from 20 September',
+    'Premier: Bay v Cove was declared void'
   ]);
+});
+
+test('an import is one message, and loading the league repeats nothing', async () => {
+  const town = await create('bulk');
+  const group = await town.chat('slack');
+  const rows = (await town.matches(1)).slice(0, 10).map(x => `${x.date},${x.home},${x.away},1-0`);
+  await transfer(`/v1/imports?into=bulk.1&season=${year}`, ['Date,Home,Away,Score', ...rows].join('\n'));
+  await town.play(1, 11);
+  assert.deepEqual(
+    (await group.take(2)).map(x => x.match(/finished/gu).length),
+    [10, 1]
+  );
+  await transfer('/v1/league-data?replace=true', await transfer('/v1/leagues/bulk.1/data'));
+  await town.play(2, 1);
+  assert.deepEqual(await group.take(1), ['Division One: Elm v Fir finished 2–1']);
 });
 
 test('names stay text, and long messages are shortened', async () => {

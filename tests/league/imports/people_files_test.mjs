@@ -39,6 +39,7 @@ before(async () => {
   ];
   await send('POST', '/fixtures/changes', { matches, reason: 'Rain' });
   await send('POST', '/adjustments', { team: 'bay', points: -3, reason: 'Late accounts' });
+  await send('POST', '/adjustments', { team: 'bay', points: 1, date: '2099-09-20', reason: 'Appeal' });
 });
 after(() => front.stop());
 
@@ -46,6 +47,7 @@ test('headings and states are translated, and no cell has JSON', async () => {
   for (const file of ['fixtures', 'results']) {
     const text = await textOf(`${file}.csv?locale=de-DE`);
     assert.match(text, /^\ufeffNummer;Runde;Datum;Uhrzeit;Heim;Gast;Tore Heim;.*;Gast;;;nein;gewertet;/su);
+    assert.match(text, /;3 abgezogen.*: Late accounts \| 1 gutgeschrieben am 2099-09-20: Appeal/u);
     assert.doesNotMatch(text + (await textOf(`${file}.csv?locale=en-GB`)), /[{}]/u);
   }
   assert.match(await textOf('table.csv?locale=AT'), /^\ufeffPosition;Mannschaft;Spiele;/u);
@@ -72,8 +74,24 @@ test('every form gives the same copy', async () => {
     assert.equal(await copyOf(`fixtures.${file}`), expected, file);
 });
 
-test('damaged rules do not break the import', async () => {
+test('the rules survive sorting and a new first column', async () => {
+  const [headings, ...rows] = (await textOf('fixtures.csv?locale=de-DE')).slice(1).trim().split('\r\n');
+  const rulesOf = async lines => {
+    const { status, text, at } = await importCopy(lines.join('\r\n'));
+    assert.equal(status, 200, text);
+    return { ...(await town.get(`${at}/fixtures`)).rules, adjustments: [] };
+  };
+  const all = rows.map(x => x.replace('Europe/London', 'Asia/Tokyo'));
+  const expected = await rulesOf([headings, ...all]);
+  assert.equal(expected.time_zone, 'Asia/Tokyo');
+  assert.deepEqual(await rulesOf([headings, ...[...all].sort((x, y) => x.localeCompare(y))]), expected);
+  assert.deepEqual(await rulesOf([headings, ...[...all].reverse()]), expected);
+  assert.deepEqual(await rulesOf([headings, ...all].map(x => `;${x}`)), expected);
+});
+
+test('a damaged rule is refused with its row', async () => {
   const text = await textOf('fixtures.csv?locale=en-GB');
-  for (const line of ['teams.4000000000.name = X', 'teams.name = X', 'teams.1.name.a = X', 'a.'.repeat(5000) + 'a = 1'])
-    assert.ok((await importCopy(text + line)).status < 500, line);
+  const names = ['teams.4000000000.name', 'teams.name', 'teams.1.name.a', 'teams.1.name', 'rules.'.repeat(5000)];
+  for (const line of [...names.map(x => `${x} = X`), 'rules.meetings: 2'])
+    assert.match((await importCopy(text + line)).text, /The season rule in row \d+/u, line.slice(0, 30));
 });
