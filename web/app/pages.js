@@ -15,7 +15,12 @@ const LegalPage = later(() => import('../notices/legal_page.js').then(x => x.Leg
 /** Pages outside a competition, by `where.area`. They get `where` and `site`. */
 export const areaPages = {
   start: StartPage,
-  home: later(() => import('../home/home_page.js').then(x => x.HomePage)),
+  // It is often the first view, and needs none of the later pages' shared styles and texts.
+  home: later(
+    () => import('../home/home_page.js').then(x => x.HomePage),
+    false,
+    load => Promise.all([load(), loadStyle('/page/shared/site.css')]).then(([x]) => x)
+  ),
   search: later(() => import('../home/search_page.js').then(x => x.SearchPage)),
   notices: later(() => import('../notices/notices_page.js').then(x => x.NoticesPage)),
   'sign-up': later(() => import('../sign_up/sign_up_page.js').then(x => x.SignUpPage)),

@@ -80,8 +80,9 @@ const loadPage = load =>
  * A page in a file of its own. Until it is there, it says that it comes.
  * @param {() => Promise<any>} load Gives the component.
  * @param {boolean} [isPart] It is only a part of a page, and shows nothing until then.
+ * @param {(load: () => Promise<any>) => Promise<any>} [prepare] Loads it with its styles and texts.
  */
-export function later(load, isPart = false) {
+export function later(load, isPart = false, prepare = loadPage) {
   const asked = { yet: false };
   /** @type {any} */
   let page = null;
@@ -90,7 +91,7 @@ export function later(load, isPart = false) {
       if (page) return el(page, properties);
       if (!asked.yet) {
         asked.yet = true;
-        loadPage(load).then(
+        prepare(load).then(
           found => {
             page = found;
             redraw();

@@ -63,6 +63,24 @@ declare namespace Api {
         over: number;
         under: number;
     };
+    type AlertCancellation = {
+        removed: boolean;
+    };
+    type AlertKey = {
+        key: string;
+    };
+    type AlertReceipt = {
+        receipt: string;
+    };
+    type AlertRequest = {
+        auth: string;
+        endpoint: string;
+        key: string;
+        language: string;
+        p256dh: string;
+        pyramid: string;
+        team: string;
+    };
     type Aliases = {
         league: string;
         teams: TeamNames[];
@@ -252,6 +270,7 @@ declare namespace Api {
     };
     type ClubReport = {
         goals: Goal[];
+        note: string;
         reported_ms: string | number;
         score: Score;
     };
@@ -726,6 +745,8 @@ declare namespace Api {
         declined: Appointment[];
         league: string;
         line_ups: LineUp[];
+        live_logs: LiveLog[];
+        opponent_line_ups: LineUp[];
         registrations: Registration[];
         reports: ReportedMatch[];
         rules: DeskRules;
@@ -1295,6 +1316,7 @@ declare namespace Api {
     };
     type HistoryEntry = {
         account: string;
+        account_name: string;
         changed: number;
         detail_phrases: string[];
         details: string[];
@@ -1766,11 +1788,13 @@ declare namespace Api {
     type LinedPlayer = {
         age: "WITHIN_LIMITS" | "TOO_OLD" | "TOO_YOUNG" | "NO_DATE_OF_BIRTH";
         barred: string;
+        captain: boolean;
         name: string;
         phrase: string;
         player: string;
         shirt_number: number;
         substitute: boolean;
+        suspended: boolean;
     };
     type Link = {
         key: string;
@@ -1793,6 +1817,33 @@ declare namespace Api {
         pyramid: string;
         roles: string[];
         teams: PersonTeam[];
+    };
+    type LiveEntry = {
+        id: number;
+        kind: "NO_KIND" | "KICK_OFF" | "HALF_TIME" | "SECOND_HALF" | "FULL_TIME" | "GOAL" | "PENALTY_GOAL" | "OWN_GOAL" | "YELLOW" | "SECOND_YELLOW" | "RED";
+        merged: number[];
+        minute: number;
+        player: LivePlayer;
+        started_ms: string | number;
+        team: string;
+    };
+    type LiveLog = {
+        entries: LiveEntry[];
+        number: number;
+        team: string;
+    };
+    type LivePlayer = {
+        name: string;
+        player: string;
+    };
+    type LiveScore = {
+        entries: LiveEntry[];
+        number: number;
+        score: Score;
+        until_ms: string | number;
+    };
+    type LiveScores = {
+        matches: LiveScore[];
     };
     type LoadedLeague = {
         entities: number;
@@ -1880,6 +1931,14 @@ declare namespace Api {
         remove: FixtureRemove;
         remove_result: ResultWithdraw;
         update: FixtureUpdate;
+    };
+    type MatchContacts = {
+        officials: MatchContacts_Official[];
+    };
+    type MatchContacts_Official = {
+        name: string;
+        phone: string;
+        team: string;
     };
     type MatchDay = {
         kick_offs: string[];
@@ -1987,8 +2046,10 @@ declare namespace Api {
         write_offs: string | number;
     };
     type NamedPlayer = {
+        captain: boolean;
         name: string;
         player: string;
+        substitute: boolean;
     };
     type NewLink = {
         league: string;
@@ -2004,6 +2065,11 @@ declare namespace Api {
         start: "now" | "beginning";
     };
     type NewWebhook = {
+        chat: {
+            language: string;
+            service: "slack" | "discord";
+            topic: string;
+        };
         content_type: "application/cloudevents+json" | "application/json";
         filter: {
             [key: string]: string;
@@ -2029,6 +2095,9 @@ declare namespace Api {
     type Notices = {
         next: number;
         notices: Notice[];
+    };
+    type OwnPhone = {
+        phone: string;
     };
     type PasswordLock = {
         failures: number;
@@ -2326,6 +2395,7 @@ declare namespace Api {
         appointments: Appointment[];
         cards: boolean;
         line_ups: LineUp[];
+        live_logs: LiveLog[];
         scorer_differences: ScorerDifference[];
         scores: RefereeScore[];
         sheets: MatchSheet[];
@@ -2911,6 +2981,11 @@ declare namespace Api {
     };
     type WebhookDetails = {
         acknowledged_ms: number;
+        chat: {
+            language: string;
+            service: "slack" | "discord";
+            topic: string;
+        };
         complete: boolean;
         content_type: "application/cloudevents+json" | "application/json";
         created_ms: number;
@@ -2940,6 +3015,11 @@ declare namespace Api {
         position: number;
     };
     type WebhookUpdate = {
+        chat: {
+            language: string;
+            service: "slack" | "discord";
+            topic: string;
+        };
         content_type: "application/cloudevents+json" | "application/json";
         paused: boolean;
         url: string;
@@ -3093,6 +3173,16 @@ declare namespace Api {
             };
             reply: Holder;
         };
+        "GET /v1/accounts/{}/phone": {
+            request: Record<string, any>;
+            reply: OwnPhone;
+        };
+        "PUT /v1/accounts/{}/phone": {
+            request: {
+                phone: string;
+            };
+            reply: Committed;
+        };
         "GET /v1/accounts/{}/rights": {
             request: Record<string, any>;
             reply: Rights;
@@ -3130,6 +3220,18 @@ declare namespace Api {
         "DELETE /v1/accounts/{}/tokens/{}": {
             request: Record<string, any>;
             reply: Committed;
+        };
+        "POST /v1/alerts/cancellation": {
+            request: AlertReceipt;
+            reply: AlertCancellation;
+        };
+        "GET /v1/alerts/key": {
+            request: Record<string, any>;
+            reply: AlertKey;
+        };
+        "POST /v1/alerts/subscription": {
+            request: AlertRequest;
+            reply: AlertReceipt;
         };
         "GET /v1/cluster/actors": {
             request: Record<string, any>;
@@ -3525,6 +3627,10 @@ declare namespace Api {
             };
             reply: Fixture;
         };
+        "GET /v1/leagues/{}/seasons/{}/fixtures/{}/contacts": {
+            request: Record<string, any>;
+            reply: MatchContacts;
+        };
         "POST /v1/leagues/{}/seasons/{}/fixtures/{}/note/acknowledgement": {
             request: {
                 text: string;
@@ -3600,6 +3706,31 @@ declare namespace Api {
             };
             reply: LineUp;
         };
+        "POST /v1/leagues/{}/seasons/{}/live-entries": {
+            request: {
+                account: string;
+                date: string;
+                entry: LiveEntry;
+                merge: boolean;
+                number: number;
+                seen: number[];
+                team: string;
+            };
+            reply: LiveLog;
+        };
+        "POST /v1/leagues/{}/seasons/{}/live-removals": {
+            request: {
+                account: string;
+                entry: number;
+                number: number;
+                team: string;
+            };
+            reply: LiveLog;
+        };
+        "GET /v1/leagues/{}/seasons/{}/live-scores": {
+            request: Record<string, any>;
+            reply: LiveScores;
+        };
         "POST /v1/leagues/{}/seasons/{}/match-reports": {
             request: {
                 account: string;
@@ -3666,6 +3797,7 @@ declare namespace Api {
             request: {
                 cards: Card[];
                 goals: Goal[];
+                note: string;
                 number: number;
                 score: Score;
                 team: string;

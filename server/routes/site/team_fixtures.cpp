@@ -152,15 +152,14 @@ void check_team_link(league_services& services, const std::string& key,
   const auto with_link = [&services, done](const tl::expected<checked_link, problem>& found) {
     if (!found || found->link.teams().empty())
       return done(tl::unexpected{found ? revoked_link() : found.error()});
-    const auto with_maker
-      = [done, place = team_of_link(found->link)](const tl::expected<Grant, problem>& maker) {
-          if (maker)
-            return done(shared_team{*maker, place});
-          // The refusal would name the maker.
-          const bool is_final = maker.error().code == FORBIDDEN;
-          done(
-            tl::unexpected{is_final ? revoked_link() : wrong(UNAVAILABLE, records_unavailable())});
-        };
+    const auto with_maker =
+      [done, place = team_of_link(found->link)](const tl::expected<Grant, problem>& maker) {
+        if (maker)
+          return done(shared_team{*maker, place});
+        // The refusal would name the maker.
+        const bool is_final = maker.error().code == FORBIDDEN;
+        done(tl::unexpected{is_final ? revoked_link() : wrong(UNAVAILABLE, records_unavailable())});
+      };
     extend_grant(services.rules, grant_of_maker(found->maker), with_maker);
   };
   check_link(services.base.client, services.published, services.base.key, key, link_scope::team,

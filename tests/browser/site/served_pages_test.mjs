@@ -236,7 +236,7 @@ test("a crawler that may not use the API keeps the server's HTML, which is acces
   await page.context().close();
 });
 
-test("a visitor's first view, with all of its data, is under 50 kB", async () => {
+test("a visitor's first view, with all of its data, is under 50 kB", async t => {
   const large = new RealFront('first-view');
   try {
     await large.run('', 'season', 'replay', `${process.env.TOUCHLINE_SOURCE_DIR}/data/2022-23/en.1.json`);
@@ -250,6 +250,7 @@ test("a visitor's first view, with all of its data, is under 50 kB", async () =>
         performance.getEntries().flatMap(x => (x.encodedBodySize ? [[x.name, x.encodedBodySize]] : []))
       );
       const bytes = sent.reduce((sum, x) => sum + x[1], 0);
+      t.diagnostic(`${path}: ${bytes} bytes`);
       assert.ok(bytes > 10000 && bytes < 50000, `${path}: ${bytes} bytes\n${sent.join('\n')}`);
       await page.context().close();
     }
