@@ -55,9 +55,8 @@ std::string_view chosen_branch(std::string_view branches, std::string_view exact
 /// "one", "few" and so on. Anything but a whole number in digits is "other".
 std::string plural_category(std::string_view text, const std::string& language, UPluralType type) {
   int64_t number = 0;
-  const auto* end = text.data() + text.size();
-  if (const auto read = std::from_chars(text.data(), end, number);
-      read.ec != std::errc{} || read.ptr != end)
+  if (const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
+      read.ec != std::errc{} || read.ptr != text.data() + text.size())
     return "other";
   // Entities write English phrases while they decide, which must be quick and the same on every
   // node.

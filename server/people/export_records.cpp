@@ -1,6 +1,7 @@
 // The stored records of a person's export, in words. Nothing is printed under its internal name.
 #include "actors/league/local_date.hpp"
 #include "league/files/formats/currency.hpp"
+#include "messages/league/values.hpp"
 #include "server/people/export_words.hpp"
 #include "server/people/record_labels.hpp"
 

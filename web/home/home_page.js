@@ -51,7 +51,14 @@ function teamFinder(competitions) {
     onChange(event);
   };
   const onKeyUp = event => delete event.currentTarget.dataset.typing;
-  return groups.length > 0 && select({ 'aria-label': texts.findTeam, onChange, onKeyDown, onKeyUp, onBlur: onKeyUp }, option({ value: '' }, texts.findTeam), groups);
+  return (
+    groups.length > 0 &&
+    select(
+      { 'aria-label': texts.findTeam, onChange, onKeyDown, onKeyUp, onBlur: onKeyUp },
+      option({ value: '' }, texts.findTeam),
+      groups
+    )
+  );
 }
 
 /** @param {Api.LeagueHome} home */

@@ -54,5 +54,7 @@ export function SettingsPage({ where }) {
       instead(source, texts.theSettings) ?? el(subPages[name], { where, season: source.data, key: name }),
       p({}, a({ class: 'more', href: toLeague(where, 'settings') }, texts.back))
     );
+  // A group that came later would move the links under the user's finger.
+  if (!source.data && !source.problem) return page(texts.title, instead(source, texts.theSettings));
   return el(SettingsList, { where, season: source.data });
 }

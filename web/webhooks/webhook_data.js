@@ -146,6 +146,8 @@ export async function change(id, method, suffix, body) {
   const outcome = await ask({ method, path: webhookPath(id, suffix), body, timeout: timeoutMs });
   const paths = [webhookPath({ tenant: id.tenant })];
   if (id.name && method !== 'DELETE') paths.push(webhookPath(id));
+  // A deleted webhook may have had the same name, and its details may still be cached.
+  if (!id.name && outcome.ok) paths.push(webhookPath({ tenant: id.tenant, name: outcome.body.name }));
   await Promise.all(paths.map(reload));
   return outcome;
 }

@@ -150,7 +150,7 @@ async function open(address, account, prepare = async () => {}) {
 
 test('the page reads only the league that it shows, wherever that is in the list', async () => {
   const { page, queries } = await open('/league/zed');
-  await page.waitForSelector('text=Zed-rovers');
+  await page.waitForSelector('.league-table >> text=Zed-rovers');
   assert.deepEqual([...queries], ['?pyramid=zed']);
   const secretary = await open('/', 'zed/admin');
   await secretary.page.waitForURL(`**/league/zed/${year}/weekend`);
