@@ -16,7 +16,7 @@ export function textFaults() {
   check(document.title);
   for (const x of [...document.body.querySelectorAll('*')].filter(isProse)) {
     check(x.getAttribute('aria-label') ?? '');
-    const own = [...x.childNodes].filter(node => node.nodeType === Node.TEXT_NODE);
+    const own = [...x.childNodes].filter(node => node.nodeType === Node.TEXT_NODE && node.data);
     // A browser shows the two spaces around a missing word as one.
     if (own.some(node => /\p{L} {2}\p{L}/u.test(node.data))) faults.push(`"${x.textContent}" has an empty placeholder`);
     if (own.length === 0) continue;
