@@ -101,7 +101,9 @@ function matchCard(title, matches, competitions) {
       return own.length > 0 && [words && h3({ class: 'day' }, words), ul({ class: 'compact' }, own.map(line))];
     })
   );
-  return card(title, groups, more(`${toLeague(matches[0], 'fixtures')}?day=${dates[0]}`, texts.allMatches));
+  // A tournament's schedule has no view of the whole league's day.
+  const linked = matches.find(x => competitions.some(y => y.league === x.league && !y.cup)) ?? matches[0];
+  return card(title, groups, more(`${toLeague(linked, 'fixtures')}?day=${dates[0]}`, texts.allMatches));
 }
 
 /** @param {Api.HomeCompetition} division */

@@ -15,6 +15,9 @@ const ofWholeLeague = [
   'calendar',
   'rollover',
   'cups',
+  'entries',
+  'notices',
+  'join',
   'appointments'
 ];
 

@@ -24,7 +24,7 @@ import { withoutSeason } from '../shared/words.js';
 
 const barEntries = 5;
 /** A league with more competitions lists them only in the header's picker. */
-const mostCompetitions = 12;
+const maxMenuCompetitions = 12;
 
 /** Which entries stay in a phone's bar, the most important first. */
 const priority = ['due', 'club', 'referee', 'table', 'fixtures', 'groups', 'home', 'myTeam', 'scorers'];
@@ -104,7 +104,7 @@ function entriesOf({ where, office, competition, division, pyramid, site, isAdmi
       words: withoutSeason(name || league),
       group: texts.frame.otherCompetitions
     }));
-  return [...all, ...(others.length < mostCompetitions ? others : [])].map(x => ({
+  return [...all, ...(others.length < maxMenuCompetitions ? others : [])].map(x => ({
     ...x,
     room: inBar.includes(x) ? '' : 'wide-only'
   }));

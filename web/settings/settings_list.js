@@ -47,7 +47,11 @@ export class SettingsList extends Component {
           card(
             texts.groups[name],
             name === 'competition' && field,
-            rowList(settings, x => linkRow(x), x => x.href)
+            rowList(
+              settings,
+              x => linkRow(x),
+              x => x.href
+            )
           )
         )
       )

@@ -52,10 +52,18 @@ BOOST_AUTO_TEST_CASE(only_what_proves_who_somebody_is_may_hold_secrets) {
     if (may_hold_secrets(*message.descriptor))
       names.push_back(message.name);
   // A reply and a schedule can contain any other message.
-  std::vector<std::string> expected{
-    "account.activate",         "account.setpassword",  "token.issue",
-    "feed.subscribe",           "webhook.change",       "entity.reply",
-    "cluster.schedules.update", "token.service.create", "token.service.check",
-    "account.addfactor",        "account.removefactor"};
+  std::vector<std::string> expected{"account.activate",
+                                    "account.setpassword",
+                                    "token.issue",
+                                    "feed.subscribe",
+                                    "webhook.change",
+                                    "entity.reply",
+                                    "cluster.schedules.update",
+                                    "token.service.create",
+                                    "token.service.check",
+                                    "account.addfactor",
+                                    "account.removefactor",
+                                    "push.subscribe",
+                                    "push.adopt"};
   BOOST_TEST(names == expected, boost::test_tools::per_element());
 }

@@ -15,7 +15,7 @@ const released = new RealFront('move-released');
 let source, target, file;
 
 /** Routes about the server, and those that a move changes on purpose. */
-const isOfServer = address => /^\/v1\/(cluster|flows|accounts$|first-account)|\/(data|usage)$/.test(address);
+const isOfServer = address => /^\/v1\/(alerts|cluster|flows|accounts$|first-account)|\/(data|usage)$/.test(address);
 
 async function views({ server }, who) {
   const replies = [...(await server.readEverything(who))].filter(([address]) => !isOfServer(address));

@@ -14,7 +14,7 @@ import { texts as cupTexts } from './texts/cups.js';
 const words = cupTexts.teams;
 
 /** The number of cups, counted from the last, whose guests are recognised by name. */
-const mostGuestCups = 64;
+const maxGuestCups = 64;
 
 /**
  * A team that can enter a cup.
@@ -48,7 +48,7 @@ export function leagueEntrants(teams) {
 const earlierGuests = pyramid =>
   entriesOf(pyramid)
     .filter(x => x.cup && pyramidOf(x.league) === pyramid)
-    .slice(-mostGuestCups)
+    .slice(-maxGuestCups)
     .map(x => read(`${leagueOf(x)}teams`).data)
     .flatMap(x => (x ? [...x.teams, ...x.former] : []))
     .map(x => ({ id: x.team, name: x.name, group: words.guests }));
