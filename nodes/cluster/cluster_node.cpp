@@ -119,9 +119,7 @@ void replace_key_file(const std::filesystem::path& directory, std::string_view b
   const auto key = identity_key::of_bytes(bytes);
   if (!key)
     return;
-  std::error_code ignored;
-  std::filesystem::remove(directory / identity_key_file, ignored);
-  if (const auto kept = key->keep_in(directory); !kept)
+  if (const auto kept = key->replace_in(directory); !kept)
     spdlog::warn("cannot save the cluster's signing key: {}", kept.error().text);
 }
 

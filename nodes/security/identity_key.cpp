@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <cerrno>
+#include <cstdio>
 #include <system_error>
 
 #include <fcntl.h>
@@ -43,9 +44,12 @@ tl::unexpected<refusal> failed(const std::filesystem::path& path, const char* wh
                               + std::system_category().message(errno) + "."}};
 }
 
+enum class existing_key : bool { keep, replace };
+
 /// Writes a new key next to its place and gives it its name in one step: whoever finds the file
-/// finds all of it. Another process may be faster; then its key is the key.
-tl::expected<void, refusal> create(const std::filesystem::path& path, const key_bytes& bytes) {
+/// finds all of it. With `keep`, the first of several processes wins.
+tl::expected<void, refusal> create(const std::filesystem::path& path, const key_bytes& bytes,
+                                   existing_key existing = existing_key::keep) {
   auto unnamed = path;
   unnamed += ".new";
   ::unlink(unnamed.c_str());
@@ -56,7 +60,9 @@ tl::expected<void, refusal> create(const std::filesystem::path& path, const key_
         || ::fsync(out.get()) != 0)
       return failed(path, "written");
   }
-  auto linked = ::link(unnamed.c_str(), path.c_str()) == 0 || errno == EEXIST;
+  auto linked = existing == existing_key::replace
+                  ? std::rename(unnamed.c_str(), path.c_str()) == 0
+                  : ::link(unnamed.c_str(), path.c_str()) == 0 || errno == EEXIST;
   if (!linked)
     return failed(path, "written");
   ::unlink(unnamed.c_str());
@@ -128,6 +134,11 @@ tl::expected<identity_key, refusal> identity_key::open(
 tl::expected<void, refusal> identity_key::keep_in(
   const std::filesystem::path& data_directory) const {
   return create(data_directory / identity_key_file, bytes_);
+}
+
+tl::expected<void, refusal> identity_key::replace_in(
+  const std::filesystem::path& data_directory) const {
+  return create(data_directory / identity_key_file, bytes_, existing_key::replace);
 }
 
 std::string identity_key::sign(std::string_view purpose, std::string_view content) const {

@@ -35,6 +35,9 @@ public:
   /// Makes this the key of a data directory that has none yet.
   tl::expected<void, refusal> keep_in(const std::filesystem::path& data_directory) const;
 
+  /// Replaces a data directory's key atomically. On failure the directory still has a key.
+  tl::expected<void, refusal> replace_in(const std::filesystem::path& data_directory) const;
+
   /// The signature of `content` for a purpose, 32 bytes: one for another purpose does not fit.
   std::string sign(std::string_view purpose, std::string_view content) const;
 

@@ -135,6 +135,21 @@ BOOST_AUTO_TEST_CASE(a_data_directory_has_one_key_that_nobody_else_can_read) {
              != first->sign("purpose", "content"));
 }
 
+BOOST_AUTO_TEST_CASE(the_old_key_stays_until_its_replacement_is_written) {
+  const temporary_folder folder;
+  const auto holds = [&folder](const identity_key& key) {
+    return identity_key::open(folder.path()).value().bytes() == key.bytes();
+  };
+  BOOST_TEST_REQUIRE(key_of(1).keep_in(folder.path()).has_value());
+  const auto obstacle = folder / identity_key_file + ".new";
+  std::filesystem::create_directory(obstacle);
+  BOOST_TEST(!key_of(2).replace_in(folder.path()).has_value());
+  std::filesystem::remove(obstacle);
+  BOOST_TEST(holds(key_of(1)));
+  BOOST_TEST(key_of(2).replace_in(folder.path()).has_value());
+  BOOST_TEST(holds(key_of(2)));
+}
+
 BOOST_AUTO_TEST_CASE(a_key_file_that_is_not_one_is_refused_in_one_sentence) {
   temporary_folder folder;
   auto file = folder / identity_key_file;
