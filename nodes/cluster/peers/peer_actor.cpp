@@ -376,6 +376,9 @@ caf::result<Reply> peer_actor::ask(const peer_request& x) {
   auto promise = make_response_promise();
   requests_.emplace(++last_token_, pending_request{promise, now_ms() + options_.request_ms});
   outbox_.place(bytes.size() + overhead_bytes).requests.push_back({last_token_, std::move(bytes)});
+  // A node handles a batch's commands before its requests, and so with the earlier credentials.
+  if (x.body.who().introduces())
+    outbox_.end_batch();
   added();
   return promise;
 }

@@ -37,7 +37,8 @@ bool peer_outbox::has_room(size_t bytes, size_t share) const {
 }
 
 wire_batch& peer_outbox::place(size_t bytes) {
-  if (!queue_.empty() || bytes > options_.piece_bytes || !window_.is_open(next_.bytes + bytes))
+  if (!queue_.empty() || next_.is_ended || bytes > options_.piece_bytes
+      || !window_.is_open(next_.bytes + bytes))
     return queue(bytes);
   next_.bytes += bytes;
   return next_.content;
@@ -61,7 +62,8 @@ wire_batch& peer_outbox::place_urgent(size_t bytes) {
 wire_batch& peer_outbox::queue(size_t bytes) {
   // The first may have been cut already.
   auto is_cut = queue_.size() == 1 && !cut_.empty();
-  if (queue_.empty() || is_cut || queue_.back().bytes + bytes > options_.piece_bytes)
+  if (queue_.empty() || is_cut || queue_.back().is_ended
+      || queue_.back().bytes + bytes > options_.piece_bytes)
     queue_.emplace_back();
   queue_.back().bytes += bytes;
   queued_bytes_ += bytes;

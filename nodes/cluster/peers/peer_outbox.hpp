@@ -42,6 +42,10 @@ public:
   /// Where something of this size has to be added, now.
   wire_batch& place(size_t bytes);
 
+  /// Ends the batch that `place` has just returned. A batch groups its content by kind, so order is
+  /// kept only within a kind and between batches.
+  void end_batch() { (queue_.empty() ? next_ : queue_.back()).is_ended = true; }
+
   /// The same for a message of consensus: a short one is in a hurry, unless another one of its
   /// partition waits.
   wire_batch& place_consensus(uint32_t partition, size_t bytes);
@@ -65,6 +69,7 @@ private:
   struct parcel {
     wire_batch content;
     size_t bytes = 0;
+    bool is_ended = false;
   };
 
   wire_batch& queue(size_t bytes);

@@ -152,3 +152,47 @@ BOOST_AUTO_TEST_CASE(a_question_is_given_up_in_its_time_also_after_a_slow_handsh
   owner->send_exit(connection, caf::exit_reason::user_shutdown);
   owner->wait_for(connection);
 }
+
+// A node handles a batch's commands before its requests, so a command in the same batch as a
+// sign-in would have the rights from before it.
+BOOST_AUTO_TEST_CASE(a_command_does_not_overtake_a_change_of_credentials) {
+  // With a window of one message, everything after the first batch is queued.
+  for (const size_t window : {64U, 1U}) {
+    caf::actor_system_config config;
+    // The only worker runs the client to its end before the connection can send anything.
+    config.set("caf.scheduler.max-threads", 1);
+    caf::actor_system system{with_types(config)};
+    const caf::scoped_actor owner{system};
+    const caf::scoped_actor node{system};
+    auto environment = std::make_shared<peer_environment>();
+    environment->time = &actors::system_clock();
+    environment->owner = owner;
+    environment->options.outbox.window_messages = window;
+    peer_identity who;
+    who.node = a_node;
+    auto connection = system.spawn<peer_actor>(environment, who, caf::actor{node});
+    owner->send(connection, news_output{});
+    node->receive([](const wire_batch&) {});
+    const auto client = system.spawn([connection](caf::event_based_actor* self) {
+      for (const auto* token : {"ann", "bob"}) {
+        Request sign_in;
+        sign_in.mutable_who()->set_token(token);
+        sign_in.mutable_who()->set_introduces(true);
+        self->send(connection, peer_request{sign_in});
+        self->send(connection, header{}, TeamUpdate{});
+        self->send(connection, header{}, TeamUpdate{});
+      }
+    });
+    owner->wait_for(client);
+    node->send(connection, wire_receipt{1});
+    std::string handled;
+    while (handled.size() < 6)
+      node->receive([&](const wire_batch& x) {
+        handled.append(x.messages.size(), 'c').append(x.requests.size(), 'S');
+        node->send(connection, wire_receipt{x.number});
+      });
+    BOOST_TEST(handled == "SccScc");
+    owner->send_exit(connection, caf::exit_reason::user_shutdown);
+    owner->wait_for(connection);
+  }
+}
