@@ -274,6 +274,30 @@ test('a secretary starts one from Cups, on all of a ground’s pitches, and its 
   await check(page, 'ranking');
 });
 
+test('a children’s tournament in an adult league hides its players’ names', async () => {
+  await api('PATCH', '/v1/leagues/vale/rules', { disclosure: { audience: 'EVERYBODY' }, mask: ['audience'] });
+  const page = await open('op', pageOf('vale.1', 'cups/tournament'));
+  await enter(page, { name: 'Festival', guests: 'Reds U14\nBlues U13' });
+  await sees(page, '2 teams and');
+  await check(page, 'age-limit');
+  const refusal = { status: 422, json: { detail: 'The limit was refused.' } };
+  await page.route('**/desk', x => (x.request().method() === 'PATCH' ? x.fulfill(refusal) : x.continue()));
+  await tap(page, 'Create tournament');
+  await sees(page, refusal.json.detail);
+  await page.unroute('**/desk');
+  await create(page);
+  assert.equal(page.url(), site.base + pageOf('vale.102', 'cups/manage'));
+
+  const at = pathOf('vale.102');
+  const [{ number, home }] = await fixturesOf('vale.102');
+  await api('POST', `${at}/results`, { number, score: { home: 1 }, goals: [{ team: home, player: 'Mia Young' }] });
+  const readsName = async who => JSON.stringify(await site.must(who, 'GET', `${at}/stats`)).includes('Mia Young');
+  await eventually(() => readsName('op'), 'the scorer');
+  await eventually(async () => !(await readsName()), 'the hidden name');
+  assert.equal((await api('GET', `${at}/desk`)).rules.age_limits.under, 14);
+  assert.ok(!(await api('GET', `${pathOf('vale.101')}/desk`)).rules.age_limits);
+});
+
 test('next year’s tournament is a new season of the same competition', async () => {
   const page = await open('op', pageOf(sixes, 'cups/tournament'));
   await enter(page, { name: 'Summer Sixes', guests: 'Ash Rovers\nElm', date: '2027-06-05' });

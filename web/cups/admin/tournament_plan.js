@@ -6,11 +6,11 @@ import { longestName } from '../../setup/pasted_teams.js';
 import { isForChildren } from '../../setup/setup_plan.js';
 import { claimLeague, hideNames, ownPyramid, storeAudience, timeZone } from '../../setup/setup_store.js';
 import { texts as setupTexts } from '../../setup/texts/setup.js';
-import { pyramidOf } from '../../shared/route.js';
+import { leaguePath, pyramidOf } from '../../shared/route.js';
 import { divisionsOf } from '../../signed_in/league_season.js';
 import { send } from '../../signed_in/outbox.js';
 import { inTurn } from '../../signed_in/setup_pieces.js';
-import { ageGroupOf, comparable } from '../../signed_in/team_names.js';
+import { ageGroupOf, comparable, underAgeOf } from '../../signed_in/team_names.js';
 import { cupPath } from './cup_data.js';
 import { tournamentOf } from './cup_fields.js';
 import { cupKey, firstCupNumber, formatOf, timeZoneOf, usualAnswers } from './cup_plan.js';
@@ -22,7 +22,8 @@ import { texts } from './texts/cups.js';
 /**
  * @typedef {object} TournamentPlan
  * @property {Api.LeagueSeason} [season] Absent if the organiser has no league.
- * @property {import('./cup_plan.js').Answers & {tournament: any, isPublic: boolean, drawsNow: boolean}} answers
+ * @property {import('./cup_plan.js').Answers & {tournament: any, isPublic: boolean, drawsNow: boolean,
+ *   limitsAge: boolean}} answers
  * @property {Entrant[]} entrants
  * @property {string} published What visitors see.
  */
@@ -124,6 +125,18 @@ const mustHideNames = ({ season, answers, entrants }) =>
   (!season || divisionsOf(season).length === 0) && [answers, ...entrants].some(x => isForChildren(ageGroupOf(x.name)));
 
 /**
+ * The age limit to offer for a children's tournament, or 0. In a league with divisions, only such a
+ * limit hides the names of the guests' players.
+ * @param {TournamentPlan} plan
+ */
+export function suggestedAgeLimit({ season, answers, entrants }) {
+  if (!season || divisionsOf(season).length === 0 || entrants.every(x => x.member)) return 0;
+  const ages = entrants.map(x => underAgeOf(x.member?.division.entry.division.age_group || x.name) ?? 0);
+  const under = underAgeOf(answers.name) ?? Math.max(...ages);
+  return isForChildren(`U${under}`) ? under : 0;
+}
+
+/**
  * A league without divisions, named after the tournament.
  * @param {TournamentPlan} plan
  * @param {import('../../setup/setup_store.js').Progress} progress
@@ -138,11 +151,11 @@ function storeLeague({ answers, entrants }, progress) {
 }
 
 /**
- * Who may see the tournament is stored before it exists. A refused attempt can be repeated.
+ * Who may see the tournament is stored before it exists.
  * @param {TournamentPlan} plan
  * @param {import('../../setup/setup_store.js').Progress} progress
  */
-export async function storeTournament(plan, progress) {
+async function createTournament(plan, progress) {
   const stored = plan.season ? null : await storeLeague(plan, progress);
   if (stored && !stored.ok) return stored;
   const where = placeOf(plan, progress.pyramid);
@@ -157,4 +170,24 @@ export async function storeTournament(plan, progress) {
   if (created.ok && plan.answers.drawsNow && created.body.stages[0].ready_to_draw)
     await send({ method: 'POST', path: `${cupPath(where)}/draws`, body: { stage: 1 }, label });
   return created;
+}
+
+/**
+ * A refused attempt can be repeated, without creating a second tournament.
+ * @param {TournamentPlan} plan
+ * @param {import('../../setup/setup_store.js').Progress &
+ *   {created?: Awaited<ReturnType<typeof createTournament>>}} progress
+ */
+export async function storeTournament(plan, progress) {
+  const created = progress.created ?? (await createTournament(plan, progress));
+  const under = plan.answers.limitsAge && suggestedAgeLimit(plan);
+  if (!created.ok || !under) return created;
+  Object.assign(progress, { created });
+  const limited = await send({
+    method: 'PATCH',
+    path: `${leaguePath(created.body)}desk`,
+    body: { rules: { age_limits: { under } } },
+    label: plan.answers.name
+  });
+  return limited.ok ? created : limited;
 }

@@ -24,7 +24,15 @@ import { furtherOptions } from './cup_options.js';
 import { isSeeded, isYoung, usualAnswers } from './cup_plan.js';
 import { chosenEntrants, inSeedingOrder, leagueEntrants, leagueTeamBoxes } from './cup_teams_field.js';
 import { texts } from './texts/cups.js';
-import { pastedNames, placeOf, previewOf, storeTournament, usualGroups, withoutGrounds } from './tournament_plan.js';
+import {
+  pastedNames,
+  placeOf,
+  previewOf,
+  storeTournament,
+  suggestedAgeLimit,
+  usualGroups,
+  withoutGrounds
+} from './tournament_plan.js';
 
 const words = texts.start;
 
@@ -81,6 +89,7 @@ export class TournamentForm extends Component {
       tournament: { ...usualDay, date: today() },
       isPublic: true,
       drawsNow: true,
+      limitsAge: true,
       ...edits
     };
     const plan = { season, answers, entrants: inSeedingOrder(chosen, answers) };
@@ -113,6 +122,7 @@ export class TournamentForm extends Component {
     const isComplete = !wrong && entrants.length > 1 && answers.tournament.date >= '1000';
     if (!this.isSaving) preview.follow(isComplete ? previewOf(plan) : null);
     const { outcome } = preview;
+    const ageLimit = suggestedAgeLimit(plan);
     return el(
       Form,
       { save: () => this.save(), done: created => go(toCupAdmin(created)), submit: words.create },
@@ -134,6 +144,7 @@ export class TournamentForm extends Component {
       furtherOptions(answers, change, entrants, false),
       !isSeeded(answers.draw) && checkField(field('drawsNow')),
       !season && checkField(field('isPublic')),
+      ageLimit > 0 && checkField(bound(answers, change, 'limitsAge', words.limitsAge(ageLimit))),
       choiceField({
         name: 'published',
         value: published,
