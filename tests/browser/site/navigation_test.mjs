@@ -70,6 +70,11 @@ test('a matchday of three divisions fits on a laptop’s screen', async t => {
   assert.ok((await page.locator('.entries').first().boundingBox()).height < laptop.height - 180);
 });
 
+test('a day that is not a date shows the next matchday', async t => {
+  const firstMatch = async day => (await open(t, at(`fixtures?day=${day}`))).getAttribute('.days .match a', 'href');
+  assert.equal(await firstMatch('nonsense'), await firstMatch(''));
+});
+
 test('a secretary’s menu is grouped, and Table leads to a division from a cup', async t => {
   const page = await open(t, at('table', 'millbrook.2'), 'admin');
   await entry(page, 'Settings').waitFor();
