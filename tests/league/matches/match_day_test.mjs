@@ -1,5 +1,6 @@
 // Line-ups, telephone numbers and live scores: who may change and see them, and when they end.
 import assert from 'node:assert/strict';
+import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { RealNode } from '../../support/cluster/real_node.mjs';
@@ -219,6 +220,26 @@ test('a live score follows hidden names, erasure, unpublished results and a priv
     const { text } = await server.ask('op', 'GET', x.at(rest));
     assert.deepEqual([text.includes('Ann Ashley'), text.includes('Bea Ashley')], [true, false]);
   }
+});
+
+test('a live score continues after a restore, and ends with its season', async () => {
+  const x = await open('restored');
+  await x.record(x.ash, goal('ash', 5));
+  await x.shows('1-0 ?');
+  await front.mustRun('backup', 'backups');
+  await front.kill();
+  rmSync(front.data, { recursive: true });
+  await front.mustRun('restore', 'backups');
+  await front.start('--config', path.join(front.folder, 'front.conf'));
+  for (const account of ['op', x.ash]) await server.signIn(account);
+  await x.shows('1-0 ?');
+  await x.record(x.ash, goal('birch', 30));
+  await x.shows('1-1 ?,?');
+
+  await x.op('POST', x.at('/end'), { how: 'WITHOUT_RESULT' });
+  await x.op('POST', `/v1/pyramids/${x.key}/seasons/${season}/rollover`, { next_season: '2025-26' });
+  await x.shows();
+  assert.equal(await statusOf(...x.request(x.ash, goal('ash', 60))), 409);
 });
 
 test('a forgotten live score ends after three hours, and its entries stay for the report', async () => {
