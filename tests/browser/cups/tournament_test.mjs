@@ -277,6 +277,8 @@ test('a secretary starts one from Cups, on all of a ground’s pitches, and its 
 test('a children’s tournament in an adult league hides its players’ names', async () => {
   await api('PATCH', '/v1/leagues/vale/rules', { disclosure: { audience: 'EVERYBODY' }, mask: ['audience'] });
   const page = await open('op', pageOf('vale.1', 'cups/tournament'));
+  await enter(page, { name: 'U9 and U12 Gala', guests: 'Reds U9\nBlues U12' });
+  await sees(page, 'Players must be under 12');
   await enter(page, { name: 'Festival', guests: 'Reds U14\nBlues U13' });
   await sees(page, '2 teams and');
   await check(page, 'age-limit');

@@ -80,6 +80,9 @@ export const usualGroups = teams => ({
   count: String(2 ** Math.max(0, Math.floor(Math.log2(teams / 3))))
 });
 
+/** @param {Api.LeagueSeason} [season] */
+const hasDivisions = season => Boolean(season && divisionsOf(season).length > 0);
+
 /**
  * Where a tournament is stored. Without divisions, each calendar year is a season.
  * @param {Omit<TournamentPlan, 'published'>} plan
@@ -88,7 +91,7 @@ export const usualGroups = teams => ({
 export function placeOf({ season, answers }, pyramid) {
   const year = answers.tournament.date.slice(0, 4);
   if (!season) return { league: `${pyramid}.${firstCupNumber}`, season: year };
-  const key = divisionsOf(season).length === 0 && /^\d{4}$/u.test(season.season) ? year : season.season;
+  const key = !hasDivisions(season) && /^\d{4}$/u.test(season.season) ? year : season.season;
   return { league: cupKey({ ...season, season: key }, answers.name), season: key };
 }
 
@@ -122,7 +125,7 @@ export function previewOf(plan) {
  * @param {TournamentPlan} plan
  */
 const mustHideNames = ({ season, answers, entrants }) =>
-  (!season || divisionsOf(season).length === 0) && [answers, ...entrants].some(x => isForChildren(ageGroupOf(x.name)));
+  !hasDivisions(season) && [answers, ...entrants].some(x => isForChildren(ageGroupOf(x.name)));
 
 /**
  * The age limit to offer for a children's tournament, or 0. In a league with divisions, only such a
@@ -130,9 +133,9 @@ const mustHideNames = ({ season, answers, entrants }) =>
  * @param {TournamentPlan} plan
  */
 export function suggestedAgeLimit({ season, answers, entrants }) {
-  if (!season || divisionsOf(season).length === 0 || entrants.every(x => x.member)) return 0;
+  if (!hasDivisions(season) || entrants.every(x => x.member)) return 0;
   const ages = entrants.map(x => underAgeOf(x.member?.division.entry.division.age_group || x.name) ?? 0);
-  const under = underAgeOf(answers.name) ?? Math.max(...ages);
+  const under = Math.max(underAgeOf(answers.name) ?? 0, ...ages);
   return isForChildren(`U${under}`) ? under : 0;
 }
 
