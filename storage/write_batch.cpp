@@ -362,9 +362,11 @@ void write_batch::add(verb what, table where, std::string_view name, std::string
   // Room for the operations of a typical command, in one allocation each.
   constexpr std::size_t typical_operations = 4;
   constexpr std::size_t typical_bytes = 768;
+  // A small operation often follows a large one, which it must not move.
+  constexpr std::size_t spare_bytes = 128;
   operations_.reserve(typical_operations);
   if (const auto needed = offset + key.view().size() + value_bytes; needed > bytes_.capacity())
-    bytes_.reserve(std::max({needed, typical_bytes, 2 * offset}));
+    bytes_.reserve(std::max({needed + spare_bytes, typical_bytes, 2 * offset}));
   bytes_ += key.view();
   if (what != verb::erase) {
     bytes_.append(value_header_bytes, '\0').append(payload_head).append(payload);

@@ -9,8 +9,10 @@ namespace {
 /// Addresses that are listed at a time.
 constexpr std::size_t listed_addresses = 256;
 
-/// A step takes no further block once it has read or written this many bytes.
+/// A step takes no further block once it has read or written this many bytes, or so many for
+/// each of `archive_options::step_operations` if that is more.
 constexpr std::size_t max_step_bytes = std::size_t{2} << 20;
+constexpr std::size_t step_bytes_per_operation = 256;
 
 /// New records are merged into an entity's last block at once if they are this part of its size.
 constexpr std::size_t merged_fraction = 4;
@@ -237,9 +239,11 @@ bool archive_planner::is_older(std::int64_t handled_ms, std::int64_t age_ms) con
 }
 
 bool archive_planner::is_full() const noexcept {
+  const auto max_bytes
+    = std::max(max_step_bytes, request_.options.step_operations * step_bytes_per_operation);
   return out_.batch.operations().size() >= request_.options.step_operations
-         || id_rows_ >= request_.options.step_id_rows || read_bytes_ >= max_step_bytes
-         || out_.batch.size_bytes() >= max_step_bytes;
+         || id_rows_ >= request_.options.step_id_rows || read_bytes_ >= max_bytes
+         || out_.batch.size_bytes() >= max_bytes;
 }
 
 } // namespace touchline::storage

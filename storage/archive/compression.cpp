@@ -2,6 +2,7 @@
 
 #include <zstd.h>
 
+#include <memory>
 #include <new>
 
 namespace touchline::storage {
@@ -11,12 +12,22 @@ namespace {
 /// Higher levels save under a tenth of the space on records, in twice the time.
 constexpr int compression_level = 3;
 
+/// Setting up a context takes longer than compressing a snapshot, so each thread keeps one. It has
+/// at most 1.3 MB.
+ZSTD_CCtx* compression_context() {
+  thread_local const std::unique_ptr<ZSTD_CCtx, decltype(&ZSTD_freeCCtx)> context{ZSTD_createCCtx(),
+                                                                                  ZSTD_freeCCtx};
+  if (!context)
+    throw std::bad_alloc{};
+  return context.get();
+}
+
 } // namespace
 
 std::string compress(std::string_view bytes) {
   std::string frame(ZSTD_compressBound(bytes.size()), '\0');
-  const auto size
-    = ZSTD_compress(frame.data(), frame.size(), bytes.data(), bytes.size(), compression_level);
+  const auto size = ZSTD_compressCCtx(compression_context(), frame.data(), frame.size(),
+                                      bytes.data(), bytes.size(), compression_level);
   // With a buffer of the full bound, only an allocation can fail.
   if (ZSTD_isError(size) != 0)
     throw std::bad_alloc{};

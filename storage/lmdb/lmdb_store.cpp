@@ -5,6 +5,7 @@
 #include "storage/journal/journaled_fields.hpp"
 #include "storage/journal/redo_journal.hpp"
 #include "storage/layout.hpp"
+#include "storage/lmdb/insertion_order.hpp"
 #include "storage/lmdb/lmdb_environment.hpp"
 #include "storage/lmdb/lmdb_key_change.hpp"
 #include "storage/lmdb/lmdb_log.hpp"
@@ -43,6 +44,9 @@ constexpr std::string_view last_record_row = "touchline/journal-last";
 
 // Replicas are asked to cut the entries that lie beyond so many eighths of the journal.
 constexpr std::uint64_t expiring_eighths = 5;
+
+// How often that boundary moves while the journal is filled once.
+constexpr std::uint64_t expiring_steps = 32;
 
 // Appends wait while so many blocks of the journal are wiped.
 constexpr std::uint64_t wiped_blocks = 256;
@@ -89,6 +93,7 @@ struct lmdb_store::implementation {
   bool writes_meta(std::string_view key) const;
   attempt write();
   attempt put_all(MDB_txn* txn);
+  attempt put_table(MDB_txn* txn, std::size_t first, std::size_t end);
   attempt apply(MDB_cursor* cursor, std::size_t i);
   attempt append(MDB_cursor* cursor, std::size_t i);
   attempt check_gaps(MDB_txn* txn) const;
@@ -254,8 +259,8 @@ result<void> lmdb_store::change_key(const lmdb_options& options) {
   auto done = check_room_for_key_change(self.env, self.journal_used);
   if (done && options.before_key_change)
     options.before_key_change(key_id());
-  if (done && self.journal)
-    done = self.commit({}, self.journal->last()).and_then([this] { return forget_journal(); });
+  if (done)
+    done = drain_journal();
   return done.and_then(
     [&] { return replace_data_file(self.env, options.keys, options.compaction, self.format()); });
 }
@@ -309,14 +314,31 @@ result<void> lmdb_store::open_journal(const lmdb_options& options) {
   if (self.journal_id != 0)
     if (auto recovered = recover_journal(options); !recovered)
       return recovered;
-  if (options.journal_bytes == 0)
-    return {};
+  return options.journal_bytes == 0 ? result<void>{} : add_journal(options.journal_bytes);
+}
+
+result<void> lmdb_store::add_journal(std::uint64_t bytes) {
+  auto& self = *impl_;
   // Without a journal, or with the old one, everything works, only slower.
-  auto made = resize_journal(options.journal_bytes);
+  auto made = resize_journal(bytes);
   if (!made && made.error().code != error_code::disk_full)
     return made;
   self.appends = self.journal.has_value();
   return {};
+}
+
+result<void> lmdb_store::remove_journal() {
+  auto& self = *impl_;
+  self.appends = false;
+  return drain_journal().and_then([&self] { return self.release_journal(); });
+}
+
+/// Afterwards the data file no longer depends on the journal.
+result<void> lmdb_store::drain_journal() {
+  auto& self = *impl_;
+  if (!self.journal)
+    return {};
+  return self.commit({}, self.journal->last()).and_then([this] { return forget_journal(); });
 }
 
 result<void> lmdb_store::resize_journal(std::uint64_t bytes) {
@@ -326,12 +348,8 @@ result<void> lmdb_store::resize_journal(std::uint64_t bytes) {
     if (self.journal->room_bytes() == (blocks - 1) * redo_journal::block_bytes
         || !self.env.directory().has_room_for(bytes + self.journal->used_bytes()))
       return {};
-    if (auto done = self.commit({}, self.journal->last()); !done)
-      return done;
-    if (auto done = forget_journal(); !done)
-      return done;
   }
-  return make_journal(bytes);
+  return drain_journal().and_then([&] { return make_journal(bytes); });
 }
 
 result<void> lmdb_store::forget_journal() {
@@ -568,22 +586,28 @@ attempt lmdb_store::implementation::write() {
 }
 
 attempt lmdb_store::implementation::put_all(MDB_txn* txn) {
-  cursor_handle cursor;
   after_gaps.clear();
-  for (std::size_t i = 0; i < operations.size(); ++i) {
-    if (operations[i].where == table::log)
+  for (std::size_t first = 0, end = 0; first < operations.size(); first = end) {
+    const auto where = operations[first].where;
+    while (end < operations.size() && operations[end].where == where)
+      ++end;
+    if (where == table::log)
       continue; // see lmdb_log
-    if (i == 0 || operations[i - 1].where != operations[i].where) {
-      int rc = MDB_SUCCESS;
-      cursor = open_cursor(txn, env.dbi(operations[i].where), rc);
-      if (rc != MDB_SUCCESS)
-        return {rc};
-    }
-    if (!operations.superseded(i))
-      if (auto done = apply(cursor.get(), i); done.rc != MDB_SUCCESS || done.refused)
-        return done;
+    if (auto done = put_table(txn, first, end); done.rc != MDB_SUCCESS || done.refused)
+      return done;
   }
   return check_gaps(txn);
+}
+
+attempt lmdb_store::implementation::put_table(MDB_txn* txn, std::size_t first, std::size_t end) {
+  int rc = MDB_SUCCESS;
+  const auto cursor = open_cursor(txn, env.dbi(operations[first].where), rc);
+  if (rc != MDB_SUCCESS)
+    return {rc};
+  for (const auto i : insertion_order(operations, first, end))
+    if (auto done = apply(cursor.get(), i); done.rc != MDB_SUCCESS || done.refused)
+      return done;
+  return {};
 }
 
 /// An append may follow a record that is archived or deleted, also by this same transaction.
@@ -742,7 +766,8 @@ result<bool> lmdb_store::journal(std::span<const write_batch* const> batches) {
     return false;
   if (self.env.cipher() && !self.encrypt_for_journal(batches))
     return false;
-  if (self.is_ring)
+  // Every program that reads the archive also reads a ring.
+  if (self.is_ring || self.env.has(table::archive))
     self.journal->allow_wrapping();
   auto record = self.journal->append(batches);
   if (record && record->number == 0 && self.commit({}, self.journal->due_for_release()))
@@ -780,7 +805,10 @@ void lmdb_store::implementation::index_record(const journal_extent& record,
         log.journaled(batch, op, record.number, offsets[i] + op.offset + op.key_bytes);
       else
         fields.put(batch.key(op), batch.value(op), record.number);
-  journal_used = journal->used_bytes();
+  // Replicas must learn of it before the next transaction, which would copy their entries.
+  const auto step = journal->room_bytes() / expiring_steps;
+  if (journal_used.exchange(journal->used_bytes()) / step != journal->used_bytes() / step)
+    expiring_record = journal->newest_beyond(expiring_eighths);
 }
 
 /// Whether the transaction changes what the journal may hold. Reading the journal again after a

@@ -148,6 +148,14 @@ public:
   /// them. Any thread may call it: it takes turns with the writer, in short steps.
   result<void> scrub_logs();
 
+  /// Starts to use a journal, as with `lmdb_options::journal_bytes`. Nobody else may use the store
+  /// meanwhile.
+  result<void> add_journal(std::uint64_t bytes);
+
+  /// Moves the journal's entries to the data file, and removes the journal if there is one. Nobody
+  /// else may use the store meanwhile.
+  result<void> remove_journal();
+
   /// The numbers of the pieces that are staged for `group`.
   result<std::vector<std::uint64_t>> staged_pieces(std::string_view group) const;
 
@@ -182,6 +190,7 @@ private:
   result<void> recover_journal(const lmdb_options& options);
   result<void> resize_journal(std::uint64_t bytes);
   result<void> change_key(const lmdb_options& options);
+  result<void> drain_journal();
   result<void> forget_journal();
   result<void> make_journal(std::uint64_t bytes);
   result<void> replay(std::vector<journal_record> records);

@@ -105,6 +105,38 @@ BOOST_AUTO_TEST_CASE(what_is_in_the_journal_can_be_read_at_once_and_after_a_rest
   }
 }
 
+BOOST_AUTO_TEST_CASE(a_journal_is_removed_without_its_entries_also_after_a_crash) {
+  const temporary_folder folder;
+  const temporary_folder crashed;
+  {
+    auto store = open_store(folder.path());
+    value_of(store->add_journal(journal_bytes));
+    auto batch = entry_batch("1", 1, "one");
+    batch.put_replica("1", "vote", "of term 7");
+    BOOST_TEST(journal(*store, batch));
+    copy_files(folder.path(), crashed.path());
+    value_of(store->remove_journal());
+    BOOST_TEST(!journal(*store, entry_batch("1", 2, "two")));
+  }
+  value_of(open_store(crashed.path())->remove_journal());
+  for (const auto& path : {folder.path(), crashed.path()}) {
+    BOOST_TEST(!fs::exists(path / "journal"));
+    const auto store = open_store(path);
+    BOOST_TEST(entry(*store, "1", 1) == "one");
+    BOOST_TEST(value_of(store->read_replica("1", "vote")).value_or("") == "of term 7");
+  }
+}
+
+BOOST_AUTO_TEST_CASE(entries_are_reported_as_expiring_before_a_transaction_copies_them) {
+  const temporary_folder folder;
+  auto store = open_with_journal(folder.path());
+  use_as_ring(*store);
+  // Five eighths of the 15 blocks hold nine records.
+  for (std::uint64_t index = 1; index <= 12; ++index)
+    BOOST_TEST(journal(*store, entry_batch("1", index, "entry")));
+  BOOST_TEST(store->expiring_log_index("1") == 3U);
+}
+
 BOOST_AUTO_TEST_CASE(entries_that_are_still_needed_move_to_lmdb_when_the_journal_is_full) {
   for (const auto is_ring : {false, true}) {
     const temporary_folder folder;
