@@ -3,6 +3,7 @@
 #include "nodes/telemetry/process_limits.hpp"
 #include "nodes/telemetry/program_version.hpp"
 
+#include <caf/scheduler/abstract_coordinator.hpp>
 #include <spdlog/spdlog.h>
 
 #include <thread>
@@ -43,6 +44,8 @@ tl::expected<std::unique_ptr<front>, refusal> front::start(nodes::league_access&
     return found ? found->statistics() : server_statistics{};
   });
   auto options = within_limits(config.server);
+  if (options.threads == 0)
+    options.threads = (around.node ? *around.node : league.system()).scheduler().num_workers();
   options.upload_limit = std::bind_front(&front_service::upload_limit, out->service_.get());
   options.share_of = std::bind_front(&front_service::share_of, out->service_.get());
   auto server = http_server::start(

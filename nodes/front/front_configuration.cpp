@@ -20,6 +20,7 @@ void read_limits(settings_section from, front_configuration& out) {
   constexpr int64_t kib = 1'024;
   constexpr int64_t mib = 1'024 * kib;
   auto& server = out.server.limits;
+  from.optional_number("threads", 0, 256, out.server.threads);
   from.optional_number("connections", 1, 100'000, server.connections);
   from.optional_number("header-bytes", kib, mib, server.header_bytes);
   from.optional_number("body-bytes", kib, 64 * mib, server.body_bytes);

@@ -67,6 +67,7 @@ actors::share_key front_service::share_of(const http_request& request) {
 }
 
 front_service::~front_service() {
+  dispatcher_.close();
   actor_.stop();
   services_.views.close();
   // Their jobs can open event streams.

@@ -80,6 +80,9 @@ struct custom_route {
   bool is_rate_limited = true;
   /// Whether it can be answered from replicas. If not, leaders answer a request that allows them.
   bool reads_replicas = false;
+  /// Whether visitors who ask the same may share a response; see shared_reads.hpp. It must not be
+  /// a stream, or depend on the visitor's IP address.
+  bool is_shared = false;
   /// A body limit above the usual one, for accounts that belong to no tenant; 0 for none.
   size_t upload_bytes = 0;
   /// Runs before the permission is checked; may be empty.

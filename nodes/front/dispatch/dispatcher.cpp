@@ -57,20 +57,30 @@ void dispatcher::handle(http_request request, reply_function reply) {
     return x->refuse(wrong(UNAVAILABLE, server_busy()));
   if (services_.around.is_held_back() && !is_probe(x->request.path))
     return x->refuse(wrong(UNAVAILABLE, records_unavailable()));
+  shared_.handle(x);
+}
+
+/// True if other visitors may share the response.
+bool dispatcher::pass_to_route(const shared_exchange& x) {
   if (x->request.method == "GET" || x->request.method == "HEAD") {
     x->request.query = without_marks(x->request.query);
     x->url_credential = hooks_.take_url_credential(x->request);
     const auto wanted = requirement_of(x->request);
-    if (!wanted)
-      return x->refuse(wanted.error());
+    if (!wanted) {
+      x->refuse(wanted.error());
+      return false;
+    }
     x->wanted = *wanted;
   }
-  if (!handle_custom(x))
-    handle_message(x);
+  const bool is_visitor = x->url_credential.empty();
+  bool is_shared = false;
+  if (!handle_custom(x, is_shared))
+    handle_message(x, is_shared);
+  return is_visitor && is_shared;
 }
 
 /// False if the request is not for a hand-written route.
-bool dispatcher::handle_custom(const shared_exchange& x) {
+bool dispatcher::handle_custom(const shared_exchange& x, bool& is_shared) {
   std::vector<std::string> methods;
   auto method = x->request.method == "HEAD" ? std::string_view{"GET"} : x->request.method;
   // Most are of another length.
@@ -96,6 +106,7 @@ bool dispatcher::handle_custom(const shared_exchange& x) {
       }
       if (!route.reads_replicas)
         x->wanted = {};
+      is_shared = route.is_shared;
       authorize(services_, hooks_, x, route);
       return true;
     }
@@ -114,7 +125,7 @@ bool dispatcher::handle_custom(const shared_exchange& x) {
   return true;
 }
 
-void dispatcher::handle_message(const shared_exchange& x) {
+void dispatcher::handle_message(const shared_exchange& x, bool& is_shared) {
   x->where = services_.routes.match(x->request.method, x->request.path);
   auto& where = x->where;
   if (x->request.path == "*" && x->request.method == "OPTIONS")
@@ -134,6 +145,9 @@ void dispatcher::handle_message(const shared_exchange& x) {
     if (!info.descriptor->options().GetExtension(reads_replicas))
       x->wanted = {};
     x->is_reading = is_open_to_viewers(info);
+  } else {
+    // Unlike a query, an entity is not told who reads it.
+    is_shared = x->is_reading && !info.aside;
   }
   x->shown = hooks_.rendering_for(*where.found->info, x->request);
   authenticate(services_, hooks_, x, [this, x] { messages_.serve(x); });

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "nodes/front/dispatch/message_handler.hpp"
+#include "nodes/front/dispatch/shared_reads.hpp"
 
 namespace touchline::front {
 
@@ -14,19 +15,25 @@ public:
     : services_{services},
       hooks_{hooks},
       messages_{messages},
-      routes_{routes} {}
+      routes_{routes},
+      shared_{services, std::bind_front(&dispatcher::pass_to_route, this)} {}
 
   /// Calls `reply` once, now or later.
   void handle(http_request request, reply_function reply);
 
+  /// Call it when the server has stopped, before the services close.
+  void close() { shared_.close(); }
+
 private:
-  bool handle_custom(const shared_exchange& x);
-  void handle_message(const shared_exchange& x);
+  bool pass_to_route(const shared_exchange& x);
+  bool handle_custom(const shared_exchange& x, bool& is_shared);
+  void handle_message(const shared_exchange& x, bool& is_shared);
 
   gateway& services_;
   gateway_hooks& hooks_;
   message_handler& messages_;
   const route_list& routes_;
+  shared_reads shared_;
 };
 
 } // namespace touchline::front

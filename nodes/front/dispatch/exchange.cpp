@@ -39,6 +39,10 @@ void exchange::respond(http_response out) {
     open_to_sites(out);
   if (request.method == "OPTIONS" && config.public_reads)
     answer_preflight(request, out);
+  send(std::move(out));
+}
+
+void exchange::send(http_response out) {
   const auto elapsed = std::chrono::steady_clock::now() - began;
   metrics.count(operation, out.status,
                 std::chrono::duration_cast<std::chrono::microseconds>(elapsed).count());

@@ -60,9 +60,14 @@ struct exchange {
   bool is_incomplete = false;
   /// Is told of a refusal, for a caller that does not use HTTP; may be empty.
   std::function<void(const problem&)> on_refusal = {};
+  /// The rate limit has already let the request in.
+  bool is_counted = false;
 
   /// Sends the response. Call this or `refuse` exactly once.
   void respond(http_response out);
+
+  /// The last step of `respond`, for a response that has all of its headers.
+  void send(http_response out);
 
   /// Responds with an error, and logs it if access was denied.
   void refuse(const problem& why);

@@ -45,8 +45,12 @@ std::string gateway::caller_of(const exchange& x, const std::optional<std::strin
   return caller ? std::move(*caller) : "address " + x.request.peer;
 }
 
+int64_t gateway::count_request(const exchange& x, const std::optional<std::string>& token) {
+  return x.is_counted ? 0 : limiter.take(caller_of(x, token), time.steady_ms());
+}
+
 bool gateway::admit(exchange& x, const std::optional<std::string>& token) {
-  auto wait_ms = limiter.take(caller_of(x, token), time.steady_ms());
+  auto wait_ms = count_request(x, token);
   if (wait_ms == 0)
     return true;
   auto why = wrong(

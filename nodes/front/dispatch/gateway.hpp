@@ -33,7 +33,10 @@ struct gateway {
   /// The name under which limits count a caller: the account of a valid token, else the address.
   std::string caller_of(const exchange& x, const std::optional<std::string>& token);
 
-  /// Counts a request against the rate limit. Beyond it, refuses the request and returns false.
+  /// Counts a request against the rate limit. Returns the milliseconds to wait; 0 within the limit.
+  int64_t count_request(const exchange& x, const std::optional<std::string>& token);
+
+  /// The same, but beyond the limit it refuses the request and returns false.
   bool admit(exchange& x, const std::optional<std::string>& token);
 
   /// Visits the workers below, with their names in metrics.

@@ -27,6 +27,9 @@ constexpr const char* end_of_rights
   = "event: end\ndata: {\"reason\": \"unauthenticated\", \"detail\": \"The token has expired or "
     "been revoked. Sign in again.\"}\n\n";
 
+/// A stream is written once so many bytes of events are collected for it, and after each poll.
+constexpr size_t collected_event_bytes = 8'192;
+
 /// Whether a client that has seen `seen` gets all of what was found from `from` to `to`.
 bool joins(const event_cursor& seen, const event_cursor& from, const event_cursor& to) {
   for (uint32_t i = 0; i < to.partitions(); ++i) {
@@ -325,12 +328,18 @@ void event_hub::deliver_live(tail_batch& what) {
         send(x, gap_text(what.lost_entries()));
   auto before = what.from;
   auto after = what.from;
+  std::vector<listener*> collecting;
   for (auto& x : what.records) {
     after.set(x.stored->partition(), x.behind);
-    for (const auto number : listeners_for(x)) {
+    const auto numbers = listeners_for(x);
+    const auto id = numbers.empty() ? std::string{} : after.text();
+    for (const auto number : numbers) {
       auto& to = listeners_.at(number);
       if (!is_full(to)) {
-        offer(to, what, x, after);
+        const auto was_empty = to.unsent.empty();
+        offer(to, what, x, id);
+        if (was_empty && !to.unsent.empty())
+          collecting.push_back(&to);
         continue;
       }
       to.seen = before;
@@ -339,6 +348,8 @@ void event_hub::deliver_live(tail_batch& what) {
     }
     before.set(x.stored->partition(), x.behind);
   }
+  for (auto* to : collecting)
+    flush(*to);
 }
 
 /// Those that are behind read for themselves, as fast as their clients read, some in each round.
@@ -382,7 +393,8 @@ bool event_hub::deliver(listener& to, tail_batch& what) {
     seen.set(x.stored->partition(), x.behind);
     if (nodes::is_replacement(x.stored->address())
         || std::ranges::binary_search(x.keys, std::string_view{to.key}))
-      offer(to, what, x, seen);
+      offer(to, what, x, seen.text());
+    flush(to);
   }
   for (uint32_t i = 0; i < what.to.partitions(); ++i)
     if (auto end = what.to.at(i); end && (!seen.at(i) || seen.at(i)->index < end->index))
@@ -391,7 +403,7 @@ bool event_hub::deliver(listener& to, tail_batch& what) {
 }
 
 void event_hub::offer(listener& to, tail_batch& what, tail_batch::record& x,
-                      const event_cursor& id) {
+                      const std::string& id) {
   if (to.may->are_over()) {
     next_check_ms_ = 0;
     return to.stream->finish(end_of_rights);
@@ -400,20 +412,29 @@ void event_hub::offer(listener& to, tail_batch& what, tail_batch::record& x,
   const auto* event = what.shown_to(*to.may->holder(), x);
   decoded_ += std::exchange(what.decoded, 0);
   if (event && nodes::is_replacement(event->address)) {
-    send(to, "id: " + id.text() + '\n' + gap_text(0));
+    send(to, "id: " + id + '\n' + gap_text(0));
   } else if (event && to.filter.wants(*event)) {
-    send(to, event_text(*event, id.text(), to.may->takes_names()));
+    to.unsent += event_text(*event, id, to.may->takes_names());
     ++events_;
+    if (to.unsent.size() >= collected_event_bytes)
+      flush(to);
   }
 }
 
-void event_hub::send(listener& to, std::string text) {
-  to.stream->write(std::move(text));
+void event_hub::send(listener& to, std::string_view text) {
+  to.unsent += text;
+  flush(to);
+}
+
+void event_hub::flush(listener& to) {
+  if (to.unsent.empty())
+    return;
+  to.stream->write(std::exchange(to.unsent, {}));
   to.sent_ms = now_ms();
 }
 
 bool event_hub::is_full(const listener& x) const {
-  return x.stream->waiting() >= options_.waiting_bytes;
+  return x.stream->waiting() + x.unsent.size() >= options_.waiting_bytes;
 }
 
 void event_hub::check_streams() {

@@ -115,6 +115,8 @@ private:
     std::string key = key_of_filter(filter);
     /// Reads from `seen`; null until that is needed.
     std::unique_ptr<cluster::log_follower> logs = nullptr;
+    /// Events that are collected, so that they share one write.
+    std::string unsent = {};
   };
 
   void run();
@@ -130,10 +132,11 @@ private:
   void deliver_live(tail_batch& what);
   void catch_up();
   bool deliver(listener& to, tail_batch& what);
-  void offer(listener& to, tail_batch& what, tail_batch::record& x, const event_cursor& id);
+  void offer(listener& to, tail_batch& what, tail_batch::record& x, const std::string& id);
   void check_streams();
   bool check_stream(listener& x, int64_t now);
-  void send(listener& to, std::string text);
+  void send(listener& to, std::string_view text);
+  void flush(listener& to);
   bool is_full(const listener& x) const;
 
   nodes::league_access& league_;

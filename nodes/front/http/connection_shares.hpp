@@ -13,7 +13,7 @@ namespace touchline::front {
 /// In the order in which connections are displaced.
 enum class connection_use : uint8_t { idle, answering, streaming };
 
-/// What `connection_shares` needs of a connection.
+/// What `connection_shares` needs of a connection. Other connections' threads call it too.
 class shared_connection {
 public:
   /// Of two connections with the same use, the one with the earlier time is displaced.
@@ -30,7 +30,7 @@ public:
   virtual void displace() = 0;
 };
 
-/// Belongs to the server's thread.
+/// Not thread safe.
 class connection_shares {
 public:
   /// Counts a new connection as a visitor's that names no tenant. False if there is no room.

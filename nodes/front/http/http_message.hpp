@@ -62,7 +62,7 @@ public:
   /// Throws away what waits, sends `last`, and ends the connection.
   virtual void finish(std::string last) = 0;
 
-  /// Calls `then` on the server's thread, `pause_ms` after the client has taken all that was
+  /// Calls `then` on the connection's thread, `pause_ms` after the client has taken all that was
   /// written. It is dropped if the stream ends first. Only one can wait at a time.
   virtual void when_sent(int64_t pause_ms, std::function<void()> then) = 0;
 
@@ -73,7 +73,7 @@ public:
   virtual bool has_ended() const = 0;
 };
 
-/// Takes the stream of a response whose head was sent. Called on the server's thread.
+/// Takes the stream of a response whose head was sent. Called on the connection's thread.
 using stream_callback = std::function<void(std::shared_ptr<response_stream>)>;
 
 /// What it is answered.
@@ -85,6 +85,8 @@ struct http_response {
   stream_callback stream = {};
   /// The body is a large download; see `max_large_transfer_bytes`.
   bool is_large = false;
+  /// If set, it is sent in place of this one; see `share_response`.
+  std::shared_ptr<const http_response> shared = {};
 
   /// In place of a header of the same name, if there is one.
   void set(std::string name, std::string value) {
@@ -105,10 +107,18 @@ struct http_response {
   }
 };
 
+/// A stand-in for a finished response without a stream, which is cheap to copy for many clients.
+inline http_response share_response(http_response whole) {
+  http_response out;
+  out.status = whole.status;
+  out.shared = std::make_shared<const http_response>(std::move(whole));
+  return out;
+}
+
 /// Takes the response to one request: called once, on any thread.
 using reply_function = std::function<void(http_response)>;
 
-/// Answers a request, at once or later; must not block. Called on the server's thread.
+/// Answers a request, at once or later; must not block. Called on all of the server's threads.
 using request_handler = std::function<void(http_request, reply_function)>;
 
 } // namespace touchline::front

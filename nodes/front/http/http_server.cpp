@@ -4,9 +4,9 @@
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/connection_shares.hpp"
 #include "nodes/front/http/http_reading.hpp"
+#include "nodes/front/http/io_threads.hpp"
 #include "nodes/security/readable_file.hpp"
 
-#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -22,9 +22,11 @@
 #include <ctime>
 #include <deque>
 #include <functional>
+#include <mutex>
 #include <optional>
 #include <set>
 #include <thread>
+#include <tuple>
 
 namespace touchline::front {
 
@@ -115,11 +117,10 @@ problem upload_too_large(size_t limit) {
 
 class any_session : public shared_connection {
 public:
-  /// Ends now, or, when a request is being answered, after its response.
+  /// Ends now, or, when a request is being answered, after its response. Thread safe.
   virtual void end(bool at_once) = 0;
 };
 
-/// The counters are written by the server's thread alone.
 struct counters {
   std::atomic<uint64_t> open = 0;
   std::atomic<uint64_t> accepted = 0;
@@ -142,10 +143,11 @@ struct session_environment {
   std::function<size_t(const http_request&)> upload_limit;
   std::function<actors::share_key(const http_request&)> share_of;
   counters count;
-  /// Of the server's thread.
+  std::atomic<bool> draining = false;
+  /// Guards the members below.
+  std::mutex mutex;
   std::set<any_session*> sessions;
   connection_shares shares;
-  bool draining = false;
   size_t large_bytes = 0;
 };
 
@@ -155,7 +157,7 @@ template <class Stream>
 class session_stream;
 
 /// Reads one request after the other; a client that sends several at once finds their responses in
-/// their order. Lives as long as something is under way.
+/// their order. Lives as long as something is under way, and belongs to the thread of its socket.
 template <class Stream>
 class session final : public any_session, public std::enable_shared_from_this<session<Stream>> {
 public:
@@ -164,15 +166,14 @@ public:
   session(session_environment& environment, Stream&& stream)
     : environment_{environment},
       stream_{std::move(stream)},
+      executor_{beast::get_lowest_layer(stream_).get_executor()},
       timer_{stream_.get_executor()},
       idle_timer_{stream_.get_executor()},
       buffer_{environment.limits.header_bytes + environment.limits.body_bytes + spare_bytes} {
     error_code ignored;
     peer_
       = beast::get_lowest_layer(stream_).socket().remote_endpoint(ignored).address().to_string();
-    environment_.sessions.insert(this);
     ++environment_.count.open;
-    is_spare_ = !environment_.shares.add(*this, environment_.limits.connections);
   }
 
   session(const session&) = delete;
@@ -181,16 +182,26 @@ public:
   ~session() override {
     if (facts_)
       facts_->ended = true;
+    const std::lock_guard guard{environment_.mutex};
     environment_.large_bytes -= large_bytes_;
     environment_.sessions.erase(this);
     environment_.shares.remove(*this);
     --environment_.count.open;
   }
 
+  /// Counts a new connection, and passes it to its thread.
+  static void start(session_environment& environment, Stream&& stream) {
+    auto self = std::make_shared<session>(environment, std::move(stream));
+    const auto executor = self->executor_;
+    const std::lock_guard guard{environment.mutex};
+    environment.sessions.insert(self.get());
+    self->is_spare_ = !environment.shares.add(*self, environment.limits.connections);
+    self->idle_until_ = steady_timer::clock_type::now() + milliseconds{self->idle_ms()};
+    net::post(executor, [self = std::move(self)] { self->begin(); });
+  }
+
   void begin() {
     if constexpr (is_tls) {
-      is_idle_ = true;
-      idle_until_ = steady_timer::clock_type::now() + milliseconds{idle_ms()};
       expire_after(idle_ms());
       stream_.async_handshake(net::ssl::stream_base::server,
                               [self = this->shared_from_this()](error_code wrong) {
@@ -206,26 +217,32 @@ public:
   }
 
   void end(bool at_once) override {
-    ending_ = true;
-    if (at_once || is_idle_)
-      beast::get_lowest_layer(stream_).cancel();
+    net::post(executor_, [session = this->weak_from_this(), at_once] {
+      const auto self = session.lock();
+      if (!self)
+        return;
+      self->ending_ = true;
+      if (at_once || self->is_idle_ || (self->is_displaced_ && self->is_streaming_))
+        beast::get_lowest_layer(self->stream_).cancel();
+    });
   }
 
   activity current_activity() const override {
     if (is_idle_)
-      return {connection_use::idle, idle_until_};
-    return {facts_ ? connection_use::streaming : connection_use::answering, idle_until_};
+      return {connection_use::idle, idle_until_.load()};
+    return {is_streaming_ ? connection_use::streaming : connection_use::answering,
+            idle_until_.load()};
   }
 
   void displace() override {
     ++environment_.count.displaced;
     is_displaced_ = true;
-    end(facts_ != nullptr);
+    end(false);
   }
 
   // -- a response that goes on --------------------------------------------------------------------
 
-  executor_type executor() { return beast::get_lowest_layer(stream_).get_executor(); }
+  executor_type executor() const { return executor_; }
   const std::shared_ptr<stream_facts>& facts() const { return facts_; }
 
   void stream_write(std::string bytes) {
@@ -318,7 +335,7 @@ private:
 
   void start_idle_timer() {
     is_watched_ = true;
-    idle_timer_.expires_at(idle_until_);
+    idle_timer_.expires_at(idle_until_.load());
     // It must not keep alive what has ended.
     idle_timer_.async_wait([session = this->weak_from_this()](error_code) {
       auto self = session.lock();
@@ -327,7 +344,7 @@ private:
       self->is_watched_ = false;
       if (!self->is_idle_)
         return;
-      if (steady_timer::clock_type::now() < self->idle_until_)
+      if (steady_timer::clock_type::now() < self->idle_until_.load())
         return self->start_idle_timer();
       self->is_late_ = true;
       beast::get_lowest_layer(self->stream_).cancel();
@@ -384,6 +401,9 @@ private:
 
   /// Replaces this connection's share of the memory for large transfers; false without room.
   bool hold_large(size_t bytes) {
+    if (bytes == large_bytes_)
+      return true;
+    const std::lock_guard guard{environment_.mutex};
     environment_.large_bytes -= std::exchange(large_bytes_, 0);
     if (bytes > max_large_transfer_bytes - environment_.large_bytes)
       return false;
@@ -535,6 +555,7 @@ private:
   void assign_share(http_request& request) {
     request.share = environment_.share_of(request);
     is_spare_ = false;
+    const std::lock_guard guard{environment_.mutex};
     if (is_displaced_
         || environment_.shares.assign(*this, request.share, environment_.limits.connections))
       return;
@@ -543,8 +564,8 @@ private:
     ending_ = true;
   }
 
-  /// Holds a session until its response comes. Any thread may answer or drop it, but only the
-  /// server's thread may destroy the session, so both hand the session back to that thread.
+  /// Holds a session until its response comes. Any thread may answer or drop it, but only its
+  /// own thread may destroy the session, so both hand the session back to that thread.
   class waiting_session {
   public:
     explicit waiting_session(std::shared_ptr<session> held) : held_{std::move(held)} {}
@@ -588,6 +609,7 @@ private:
       if (wrong)
         return;
       self->facts_ = std::make_shared<stream_facts>();
+      self->is_streaming_ = true;
       self->watch_for_end();
       begun(std::make_shared<session_stream<Stream>>(self));
     });
@@ -597,7 +619,10 @@ private:
   void watch_for_end() {
     beast::get_lowest_layer(stream_).expires_never();
     buffer_.clear();
-    read_some(spare_bytes, [self = this->shared_from_this()](error_code wrong, size_t) {
+    // Thousands of streams can be open, and none needs its request's buffer any more.
+    buffer_.shrink_to_fit();
+    constexpr size_t ignored_bytes = 256;
+    read_some(ignored_bytes, [self = this->shared_from_this()](error_code wrong, size_t) {
       if (!wrong && !self->finishing_ && !self->facts_->ended)
         self->watch_for_end();
       else if (wrong)
@@ -675,8 +700,10 @@ private:
       return begin_stream(std::move(out));
     // A server that drains ends its connections with their next response.
     keep_alive_ = keep_alive_ && !ending_ && !environment_.draining;
-    head_ = head_of(out, version_, keep_alive_);
-    body_ = is_head_ ? std::string{} : std::move(out.body);
+    response_ = std::move(out);
+    const auto& sent = response_.shared ? *response_.shared : response_;
+    head_ = head_of(sent, version_, keep_alive_);
+    body_ = is_head_ ? std::string_view{} : sent.body;
     send_response();
   }
 
@@ -709,8 +736,9 @@ private:
   }
 
   void finish_response() {
-    if (large_bytes_ > 0)
-      std::string{}.swap(body_);
+    // An assignment would keep the body's memory.
+    std::ignore = std::exchange(response_, {});
+    body_ = {};
     hold_large(0);
     if (keep_alive_)
       wait_for_request();
@@ -742,27 +770,31 @@ private:
 
   session_environment& environment_;
   Stream stream_;
+  const executor_type executor_;
   /// Of the request that is being read.
   steady_timer timer_;
   steady_timer idle_timer_;
-  steady_timer::time_point idle_until_;
   beast::flat_buffer buffer_;
   std::optional<request_parser> parser_;
   /// Of a request whose body comes so.
   std::optional<chunked_body> chunks_;
   /// The response that is being sent.
+  http_response response_;
   std::string head_;
-  std::string body_;
+  std::string_view body_;
   /// Of the large upload or download that is under way.
   size_t large_bytes_ = 0;
   std::string peer_;
   unsigned version_ = http_1_1;
   bool keep_alive_ = true;
   bool is_head_ = false;
-  bool is_idle_ = false;
+  /// Other threads use these four to displace a connection.
+  std::atomic<steady_timer::time_point> idle_until_;
+  std::atomic<bool> is_idle_ = true;
+  std::atomic<bool> is_streaming_ = false;
+  std::atomic<bool> is_displaced_ = false;
   /// Accepted beyond the limit, and without a request so far.
   bool is_spare_ = false;
-  bool is_displaced_ = false;
   bool is_watched_ = false;
   bool is_reading_ = false;
   bool is_late_ = false;
@@ -777,7 +809,7 @@ private:
   bool finishing_ = false;
 };
 
-/// Hands what is written over to the thread of the sockets. Does not keep the session alive.
+/// Hands what is written over to the session's thread. Does not keep the session alive.
 template <class Stream>
 class session_stream final : public response_stream {
 public:
@@ -869,10 +901,11 @@ public:
     if (wrong)
       return unusable("The address " + where, wrong);
     port_ = acceptor_.local_endpoint().port();
+    protocol_ = endpoint.protocol();
     accept();
     if (tls_)
       watch_certificate();
-    thread_ = std::thread{[this] { io_.run(); }};
+    threads_.start();
     return {};
   }
 
@@ -880,11 +913,8 @@ public:
 
   bool drain(int64_t timeout_ms) override {
     net::post(io_, [this] {
-      error_code ignored;
-      acceptor_.close(ignored);
       environment_.draining = true;
-      for (auto* x : environment_.sessions)
-        x->end(false);
+      end_sessions(false);
     });
     constexpr int64_t step_ms = 5;
     for (int64_t waited_ms = 0; environment_.count.open.load() > 0; waited_ms += step_ms) {
@@ -896,16 +926,13 @@ public:
   }
 
   void stop() override {
-    if (!thread_.joinable())
+    if (!threads_.is_running())
       return;
     net::post(io_, [this] {
-      error_code ignored;
-      acceptor_.close(ignored);
-      for (auto* x : environment_.sessions)
-        x->end(true);
-      io_.stop();
+      end_sessions(true);
+      threads_.request_stop();
     });
-    thread_.join();
+    threads_.join();
   }
 
   tl::expected<void, refusal> reload_certificate() override {
@@ -922,6 +949,14 @@ public:
   }
 
 private:
+  void end_sessions(bool at_once) {
+    error_code ignored;
+    std::ignore = acceptor_.close(ignored);
+    const std::lock_guard guard{environment_.mutex};
+    for (auto* x : environment_.sessions)
+      x->end(at_once);
+  }
+
   static tl::unexpected<refusal> unusable(const std::string& what, const error_code& wrong) {
     return tl::unexpected<refusal>{
       {UNAVAILABLE, what + " cannot be used: " + wrong.message() + '.'}};
@@ -1004,30 +1039,35 @@ private:
         socket.write_some(net::buffer(no_room.data(), no_room.size()), ignored);
       return;
     }
+    tcp_stream stream{threads_.next().get_executor()};
+    const auto descriptor = socket.release(ignored);
+    if (stream.socket().assign(protocol_, descriptor, ignored)) {
+      ++environment_.count.turned_away;
+      ::close(descriptor);
+      return;
+    }
+    std::ignore = stream.socket().non_blocking(true, ignored);
     ++environment_.count.accepted;
-    tcp_stream stream{std::move(socket)};
+    using tls_stream = beast::ssl_stream<tcp_stream>;
     if (tls_)
-      std::make_shared<session<beast::ssl_stream<tcp_stream>>>(
-        environment_, beast::ssl_stream<tcp_stream>{std::move(stream), *tls_})
-        ->begin();
+      session<tls_stream>::start(environment_, tls_stream{std::move(stream), *tls_});
     else
-      std::make_shared<session<tcp_stream>>(environment_, std::move(stream))->begin();
+      session<tcp_stream>::start(environment_, std::move(stream));
   }
 
   const server_options options_;
   // Before the context of the sockets, whose end ends the sessions.
   session_environment environment_;
-  /// Null without TLS. Of the server's thread, once there is one; connections keep what they have.
+  /// Null without TLS. Of the first thread, once there is one; connections keep what they have.
   std::shared_ptr<net::ssl::context> tls_;
-  net::io_context io_{1};
-  /// A request that is being answered needs the thread, although nothing waits for a socket.
-  net::executor_work_guard<net::io_context::executor_type> work_{io_.get_executor()};
+  io_threads threads_{options_.threads};
+  net::io_context& io_ = threads_.first();
+  tcp protocol_ = tcp::v4();
   tcp_acceptor acceptor_;
   steady_timer pause_{io_};
   steady_timer look_{io_};
   /// Of the certificate that is shown.
   std::array<std::filesystem::file_time_type, 2> shown_files_{};
-  std::thread thread_;
   uint16_t port_ = 0;
 };
 

@@ -27,11 +27,13 @@ struct server_options {
   int64_t certificate_look_ms = 60'000;
   server_limits limits;
   /// The largest body for a request, without its body, whose Content-Length is beyond
-  /// `limits.body_bytes`; 0 for no more than that. Called on the server's thread. May be empty.
+  /// `limits.body_bytes`; 0 for no more than that. Must be thread safe. May be empty.
   std::function<size_t(const http_request&)> upload_limit = {};
-  /// The share of a request, and so of its connection. Called on the server's thread. If it is
+  /// The share of a request, and so of its connection. Must be thread safe. If it is
   /// empty, a full server refuses every new connection.
   std::function<actors::share_key(const http_request&)> share_of = {};
+  /// Threads that serve connections. For a gateway, 0 is as many as its node has workers.
+  size_t threads = 0;
 };
 
 /// What a server has seen. Grows, but for `open`.
@@ -47,7 +49,7 @@ struct server_statistics {
   uint64_t displaced = 0;
 };
 
-/// Listens on one address, on one thread of its own.
+/// Listens on one address, and serves its connections on threads of its own.
 class http_server {
 public:
   /// Listens at once. One sentence when the address is not to be had or a file is unusable.

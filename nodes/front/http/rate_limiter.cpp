@@ -14,7 +14,8 @@ int64_t rate_limiter::take(const std::string& caller, int64_t now_ms) {
   // Bounded before it is multiplied: a caller may have been away for long.
   auto away_ms = std::clamp<int64_t>(now_ms - x->filled_ms, 0, full / rate_ + 1);
   x->level = std::min(full, x->level + away_ms * rate_);
-  x->filled_ms = now_ms;
+  // Threads can read the clock in one order and get here in another.
+  x->filled_ms = std::max(x->filled_ms, now_ms);
   if (x->level < one)
     return (one - x->level + rate_ - 1) / rate_;
   x->level -= one;

@@ -144,6 +144,8 @@ void front_metrics::set_gauges(const guarded_client& client, const server_statis
                     "Client connections closed to make room for another share.", server.displaced);
   nodes::show_total(system_, "front-streams-displaced",
                     "Event streams closed to make room for another share.", events.displaced);
+  nodes::show_total(system_, "front-shared-responses",
+                    "Requests that shared the response to an equal one.", shared_);
   nodes::show_gauge(system_, "front-connections", "Open client connections.", server.open);
   nodes::show_total(system_, "front-connections-accepted", "Client connections accepted.",
                     server.accepted);

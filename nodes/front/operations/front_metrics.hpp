@@ -9,6 +9,7 @@
 #include <caf/telemetry/counter.hpp>
 #include <caf/telemetry/histogram.hpp>
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -47,6 +48,9 @@ public:
   /// One request that a limit has refused.
   void count_overload(const actors::share_key& share);
 
+  /// So many requests got the response to an equal one.
+  void count_shared(size_t requests) { shared_ += requests; }
+
   /// The whole registry in Prometheus' text format, with the states of the breakers (0 closed, 1
   /// open, 2 half-open), of the server and of the streams as they are now. Beside a node: its
   /// registry, and what the front counts. `show_more` updates further metrics first.
@@ -69,6 +73,7 @@ private:
 
   caf::actor_system& system_;
   caf::actor_system* node_;
+  std::atomic<uint64_t> shared_ = 0;
   std::mutex counted_mutex_;
   std::map<std::string, counted, std::less<>> counted_;
   std::set<std::string> overloaded_tenants_;

@@ -22,7 +22,7 @@ inline constexpr std::size_t max_cached_lookups = 8'192;
 inline constexpr std::size_t max_waiting_lookups = 8'192;
 inline constexpr std::size_t max_lookup_threads = 16;
 /// A store can lag behind its log, so for this long after a change a value lasts only one lease.
-inline constexpr int64_t lookup_settle_ms = 3'000;
+inline constexpr int64_t lookup_settle_ms = 5'000;
 /// The lease for `lookup_reuse::also_on_failure`, which outlasts an election.
 inline constexpr int64_t long_lookup_lease_ms = 4'000;
 /// Even an unchanged value is read again after this time.

@@ -113,7 +113,7 @@ void serve_league_page(league_services& services, const shared_exchange& x) {
   auto& base = services.base;
   // The page is sent without content rather than wait for a leader or refuse the visitor.
   if ((!base.replicas && base.access.partition_without_leader())
-      || base.limiter.take(base.caller_of(*x, std::nullopt), base.time.steady_ms()) != 0
+      || base.count_request(*x, std::nullopt) != 0
       || !services.page_writer.post([&services, x] { x->respond(write_page(services, *x)); },
                                     x->request.share))
     x->respond(page_without_content(services, *x));
@@ -121,11 +121,10 @@ void serve_league_page(league_services& services, const shared_exchange& x) {
 
 void add_league_page_routes(route_list& routes, league_services& services) {
   const auto add_page = [&routes, &services](const std::string& path) {
-    routes
-      .add({"GET", path, "page", permission::anyone,
-            std::bind_front(serve_league_page, std::ref(services)), outside_api})
-      .is_rate_limited
-      = false;
+    auto& added = routes.add({"GET", path, "page", permission::anyone,
+                              std::bind_front(serve_league_page, std::ref(services)), outside_api});
+    added.is_rate_limited = false;
+    added.is_shared = true;
   };
   for (const auto* path : {"/", "/search", "/notices/{pyramid}", "/privacy/{pyramid}",
                            "/legal/{pyramid}", "/team/{pyramid}/{team}"})

@@ -27,5 +27,6 @@ touchline_test(front_fuzzed_test SOURCES front_fuzzed_test.cpp ${PROJECT_SOURCE_
 touchline_joined(front_fuzzed_test)
 
 touchline_node_test(busy_league_test busy_league_test.mjs LABELS front)
+touchline_node_test(shared_reads_test shared_reads_test.mjs LABELS front)
 touchline_node_test(cluster_lists_test cluster_lists_test.mjs LABELS cluster)
 touchline_node_test(entity_inspection_test entity_inspection_test.mjs LABELS front)

@@ -8,6 +8,8 @@
 #include "tests/support/front/tls_visitor.hpp"
 #include "tests/support/temporary_folder.hpp"
 
+#include <array>
+#include <atomic>
 #include <ctime>
 #include <fstream>
 #include <future>
@@ -32,6 +34,7 @@ std::unique_ptr<http_server> serve(const server_limits& limits = {},
   server_options options;
   options.listen.port = 0;
   options.limits = limits;
+  options.threads = 3;
   auto server = http_server::start(options, std::move(handler));
   BOOST_TEST_REQUIRE(server.has_value());
   return std::move(*server);
@@ -46,6 +49,7 @@ server_options with_certificate(const replaced_certificate& files) {
   options.listen.port = 0;
   options.certificate = files.certificate();
   options.key = files.key();
+  options.threads = 3;
   return options;
 }
 
@@ -96,6 +100,21 @@ BOOST_AUTO_TEST_CASE(a_connection_answers_one_request_after_the_other) {
     BOOST_TEST(reply.status == 200);
     BOOST_TEST(reply.body == "POST /a?b=c {}");
   }
+}
+
+BOOST_AUTO_TEST_CASE(connections_are_served_by_several_threads_at_once) {
+  std::atomic<int> entered = 0;
+  auto server = serve({}, [&entered](const http_request&, const reply_function& reply) {
+    ++entered;
+    reply({200, {}, eventually([&entered] { return entered == 3; }) ? "together" : "alone"});
+  });
+  std::array clients{http_client{server->port()}, http_client{server->port()},
+                     http_client{server->port()}};
+  BOOST_TEST_REQUIRE(eventually([&server] { return server->statistics().open == 3; }));
+  for (auto& x : clients)
+    x.send(request_bytes("GET", "/"));
+  for (auto& x : clients)
+    BOOST_TEST(x.receive().body == "together");
 }
 
 BOOST_AUTO_TEST_CASE(pipelined_requests_are_answered_in_their_order) {
