@@ -165,6 +165,8 @@ struct drop_request {
 struct activity_query {
   /// Only of flows that had begun by then, in milliseconds since 1970; 0 for everything.
   int64_t begun_until_ms = 0;
+  /// Committed records count as under way until they can be read from the store.
+  bool waits_for_store = true;
 };
 
 /// `idle`: nothing waits, nothing is being written, every message is acknowledged. `handled` grows

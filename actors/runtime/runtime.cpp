@@ -81,7 +81,7 @@ runtime::~runtime() {
     std::this_thread::sleep_for(std::chrono::microseconds{100});
 }
 
-bool runtime::settle(int64_t timeout_ms, int64_t begun_until_ms) {
+bool runtime::settle(int64_t timeout_ms, int64_t begun_until_ms, bool waits_for_store) {
   caf::scoped_actor self{system_};
   auto deadline = time_.steady_ms() + timeout_ms;
   uint64_t handled_before = 0;
@@ -94,7 +94,9 @@ bool runtime::settle(int64_t timeout_ms, int64_t begun_until_ms) {
       idle = idle && partition;
       if (!partition)
         continue;
-      self->request(partition, std::chrono::seconds{1}, activity_query{begun_until_ms})
+      self
+        ->request(partition, std::chrono::seconds{1},
+                  activity_query{begun_until_ms, waits_for_store})
         .receive(
           [&](const activity& x) {
             idle = idle && x.idle;
@@ -107,7 +109,7 @@ bool runtime::settle(int64_t timeout_ms, int64_t begun_until_ms) {
     idle_before = idle;
     handled_before = handled;
     if (!idle)
-      std::this_thread::sleep_for(std::chrono::milliseconds{1});
+      std::this_thread::sleep_for(std::chrono::microseconds{500});
   }
   return false;
 }

@@ -86,8 +86,9 @@ public:
 
   /// Waits until nothing is under way: every message handled, every record durable, every outbox
   /// empty. False after `timeout_ms`, or when the node failed.
-  /// With `begun_until_ms`, flows that begin later are not waited for.
-  bool settle(int64_t timeout_ms, int64_t begun_until_ms = 0);
+  /// With `begun_until_ms`, flows that begin later are not waited for. Without `waits_for_store`,
+  /// the records may be only in the log yet.
+  bool settle(int64_t timeout_ms, int64_t begun_until_ms = 0, bool waits_for_store = true);
 
   /// Entities in memory.
   uint64_t active_entities();

@@ -123,9 +123,18 @@ loaded_catalogue& loaded() {
   return instance;
 }
 
+/// Keys are among a message's first fields, so this is faster than Protobuf's hash table.
+const google::protobuf::FieldDescriptor* find_key_field(const google::protobuf::Descriptor& type,
+                                                        std::string_view name) {
+  for (int i = 0; i < type.field_count(); ++i)
+    if (type.field(i)->name() == name)
+      return type.field(i);
+  return nullptr;
+}
+
 /// Appends the value of a string field to `out`; false when it is empty or not there.
 bool append_field(const google::protobuf::Message& body, std::string_view name, std::string& out) {
-  const auto* field = body.GetDescriptor()->FindFieldByName(std::string{name});
+  const auto* field = find_key_field(*body.GetDescriptor(), name);
   if (!field || field->cpp_type() != google::protobuf::FieldDescriptor::CPPTYPE_STRING)
     return false;
   std::string scratch;
@@ -165,6 +174,8 @@ bool append_key(const google::protobuf::Message& body, std::string_view key, std
 /// The kind is a placeholder too in entity.delete, which goes to entities of any kind.
 bool append_address(const google::protobuf::Message& body, const message_receiver& receiver,
                     std::string& out) {
+  constexpr size_t usual_address_bytes = 63;
+  out.reserve(usual_address_bytes);
   if (receiver.key_template.empty() || !append_key(body, receiver.kind, out))
     return false;
   out += '/';

@@ -76,7 +76,7 @@ void stringify_at(std::string& out, const void* place) {
   static_cast<void>(inspect_at(f, place));
 }
 
-caf::message make_message(header head, const message_info& info,
+caf::message make_message(header&& head, const message_info& info,
                           const google::protobuf::Message& body) {
   assert(typeid(body) == typeid(*info.type.prototype));
   auto data = caf::detail::message_data::make_uninitialized(

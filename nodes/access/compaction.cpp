@@ -54,7 +54,8 @@ void note_sizes(const cluster::AdminReply& reply, compaction_report& report) {
 tl::expected<cluster::NodeCompactions, refusal> run_compaction_step(league_access& access,
                                                                     cluster::Request request,
                                                                     compaction_report& report) {
-  for (;; request.mutable_admin()->set_compact(cluster::COMPACTION_STATUS)) {
+  for (std::chrono::milliseconds waited{0};;
+       request.mutable_admin()->set_compact(cluster::COMPACTION_STATUS)) {
     const auto reply = ask_node(access, request);
     if (!reply)
       return tl::unexpected{reply.error()};
@@ -64,7 +65,11 @@ tl::expected<cluster::NodeCompactions, refusal> run_compaction_step(league_acces
       return statuses;
     if (auto why = access.failure())
       return tl::unexpected{std::move(*why)};
-    std::this_thread::sleep_for(compaction_poll_interval);
+    // Polling then adds at most a twentieth to the time of the step.
+    const auto pause
+      = std::clamp(waited / 20, std::chrono::milliseconds{2}, compaction_poll_interval);
+    std::this_thread::sleep_for(pause);
+    waited += pause;
   }
 }
 

@@ -34,6 +34,9 @@ public:
   bool settle(int64_t timeout_ms) override {
     return node_->runtime().settle(timeout_ms, actors::system_clock().now_ms());
   }
+  bool settle_messages(int64_t timeout_ms) override {
+    return node_->runtime().settle(timeout_ms, actors::system_clock().now_ms(), false);
+  }
   void passivate_all() override { node_->runtime().passivate_all(); }
   answer drop_dead_letter(const std::string& id) override;
   std::string summary() const override { return node_->summary(); }

@@ -37,7 +37,8 @@ std::string embedded_node::summary() const {
     out += name + std::string(32 - name.size(), ' ') + value + '\n';
   };
   line("Records committed", std::to_string(metrics.records->value()));
-  line("Disk syncs", std::to_string(node_->writer_statistics().transactions));
+  const auto written = node_->writer_statistics();
+  line("Disk syncs", std::to_string(written.transactions + written.journal_records));
   line("Restarts",
        std::to_string(metrics.entity_restarts->value() + metrics.partition_restarts->value()));
   line("Dead letters", std::to_string(metrics.dead_letters->value()));

@@ -77,6 +77,9 @@ public:
   /// Flows that others begin meanwhile are not waited for.
   virtual bool settle(int64_t timeout_ms) = 0;
 
+  /// The same for a caller that goes on with messages, and does not read the store.
+  virtual bool settle_messages(int64_t timeout_ms) { return settle(timeout_ms); }
+
   /// Makes idle entities leave memory.
   virtual void passivate_all() = 0;
 

@@ -8,6 +8,7 @@
 #include "nodes/application/installed_application.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
 #include "nodes/cluster/background_thread.hpp"
+#include "nodes/cluster/bulk_writes.hpp"
 #include "nodes/cluster/health/backup_age.hpp"
 #include "nodes/cluster/health/clock_watch.hpp"
 #include "nodes/cluster/health/compaction_watch.hpp"
@@ -94,6 +95,28 @@ bool has_others(const cluster_node_setup& setup) {
   return setup.id != 0 && cluster->replicas > 1 && (cluster->nodes.size() > 1 || setup.join);
 }
 
+storage::writer_options writer_options_of(const configuration& config,
+                                          const std::shared_ptr<cluster::replica_table>& replicas) {
+  // Enough for what a replica applies at a time, which would otherwise rewrite its pages twice.
+  constexpr size_t transaction_operations = 16'384;
+  constexpr uint32_t effects_delay_ms = 100;
+  storage::writer_options out;
+  out.max_transaction_operations = transaction_operations;
+  out.source_of = [](storage::commit_token token) {
+    return static_cast<uint8_t>(cluster::write_token::partition(token));
+  };
+  out.schedule_wake = [](std::function<void()> wake) {
+    actors::at_end_of_turn(actors::turn_stage::output, std::move(wake));
+  };
+  if (config.cluster && !config.writes_in_bulk)
+    out.max_delay_ms = effects_delay_ms;
+  if (config.cluster || config.writes_in_bulk)
+    out.on_journaled = [replicas](std::span<const storage::commit_token> tokens) {
+      cluster::tell_replicas(*replicas, tokens, nullptr, true);
+    };
+  return out;
+}
+
 /// One of several gets from the others what it lacks: until then it goes on with what it has, if
 /// that can be read, and takes no part.
 storage::result<std::unique_ptr<storage::lmdb_store>> open_damaged(
@@ -163,7 +186,7 @@ tl::expected<std::unique_ptr<cluster_node>, refusal> cluster_node::start(
   cluster::register_cluster_types();
   std::unique_ptr<cluster_node> node{new cluster_node};
   for (auto step : {&cluster_node::open, &cluster_node::check_schema, &cluster_node::identify,
-                    &cluster_node::adopt, &cluster_node::run})
+                    &cluster_node::adopt, &cluster_node::prepare_journal, &cluster_node::run})
     if (auto done = ((*node).*step)(setup); !done)
       return tl::unexpected{done.error()};
   auto done = setup.id == 0 ? node->wait_until_leading() : node->listen(setup);
@@ -354,6 +377,19 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   return commit(*store_, std::move(batch));
 }
 
+/// A standalone directory has a journal only during bulk writes, or if these were killed.
+tl::expected<void, refusal> cluster_node::prepare_journal(const cluster_node_setup& setup) {
+  if (setup.id != 0)
+    return {};
+  writes_in_bulk_ = setup.config.writes_in_bulk;
+  const auto done = writes_in_bulk_ && has_room_for_bulk_journal(data_directory_)
+                      ? store_->add_journal(bulk_journal_bytes)
+                      : store_->remove_journal();
+  if (!done && done.error().code != storage::error_code::disk_full)
+    return tl::unexpected{actors::to_refusal(done.error())};
+  return {};
+}
+
 whole_store_opener cluster_node::whole_store(const cluster_node_setup& setup) {
   return [this, open = setup.open_whole_store](
            std::function<bool()> stop) -> whole_store_opener::result_type {
@@ -371,33 +407,19 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   system_ = std::make_unique<caf::actor_system>(*caf_config_);
   clock_ = std::make_unique<cluster::clock_watch>(actors::system_clock(), *store_,
                                                   config.runtime.clock_trust_delay_ms);
-  storage::writer_options writer;
-  writer.source_of = [](storage::commit_token token) {
-    return static_cast<uint8_t>(cluster::write_token::partition(token));
-  };
-  writer.schedule_wake = [](std::function<void()> wake) {
-    actors::at_end_of_turn(actors::turn_stage::output, std::move(wake));
-  };
-  if (config.cluster) {
-    constexpr uint32_t effects_delay_ms = 100;
-    writer.max_delay_ms = effects_delay_ms;
-    writer.on_journaled = [replicas = replicas_](std::span<const storage::commit_token> tokens) {
-      cluster::tell_replicas(*replicas, tokens, nullptr, true);
-    };
-  }
   writer_ = std::make_unique<storage::writer>(
     *store_,
     [replicas = replicas_](std::span<const storage::commit_token> tokens,
                            const storage::storage_error* error) {
       cluster::tell_replicas(*replicas, tokens, error);
     },
-    writer);
+    writer_options_of(config, replicas_));
   replica_environment_ = std::make_shared<cluster::replica_environment>();
   auto& x = *replica_environment_;
-  x.options = replica_options_of(config);
+  x.options = config.writes_in_bulk ? bulk_replica_options() : replica_options_of(config);
   log_ = std::make_unique<cluster::replicated_log>(replicas_, queues_, x.options);
   actors::runtime_setup inside;
-  inside.options = config.runtime;
+  inside.options = config.writes_in_bulk ? bulk_runtime_options(config.runtime) : config.runtime;
   inside.options.partitions = partitions_;
   inside.node = setup.id == 0 ? config.node : config.cluster->find(setup.id)->name();
   inside.kinds = setup.seams.kinds;
@@ -489,6 +511,8 @@ tl::expected<void, refusal> cluster_node::run(const cluster_node_setup& setup) {
   env.at_tick = [this, compactions = cluster::compaction_watch{*system_, store_->compaction()}](
                   int64_t now_ms) mutable {
     compactions.look(now_ms);
+    if (writes_in_bulk_)
+      store_->trim();
     if (stall_watch_)
       stall_watch_->beat();
     load_.sample(now_ms);
@@ -694,6 +718,9 @@ cluster_node::~cluster_node() {
   if (has_door_) {
     remove_node_door(data_directory_);
     write_snapshots();
+  } else if (writes_in_bulk_ && node_ && !failure()) {
+    constexpr int64_t timeout_ms = 2'000;
+    std::ignore = wait_until_readable(timeout_ms);
   }
   if (side_reads_)
     side_reads_->close();
@@ -716,6 +743,9 @@ cluster_node::~cluster_node() {
   background_.reset();
   if (writer_)
     writer_->stop();
+  // If that fails, the journal stays valid, and the next start removes it.
+  if (writes_in_bulk_)
+    std::ignore = store_->remove_journal();
   environment_.reset();
   if (peer_environment_)
     peer_environment_->owner = nullptr;

@@ -170,6 +170,7 @@ private:
   tl::expected<void, refusal> identify(const cluster_node_setup& setup);
   tl::expected<void, refusal> check_schema(const cluster_node_setup& setup);
   tl::expected<void, refusal> adopt(const cluster_node_setup& setup);
+  tl::expected<void, refusal> prepare_journal(const cluster_node_setup& setup);
   tl::expected<void, refusal> run(const cluster_node_setup& setup);
   whole_store_opener whole_store(const cluster_node_setup& setup);
   void prepare_purges(const cluster_node_setup& setup);
@@ -217,6 +218,7 @@ private:
   uint16_t port_ = 0;
   bool tls_ = false;
   bool has_door_ = false;
+  bool writes_in_bulk_ = false;
   int64_t started_ms_ = 0;
   std::filesystem::path data_directory_;
   std::shared_ptr<actors::node_failure> failure_ = std::make_shared<actors::node_failure>();

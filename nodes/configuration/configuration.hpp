@@ -30,6 +30,8 @@ struct configuration {
   std::filesystem::path data_directory = program_name() + "-data";
   /// Go on without what a damaged data directory lacks. Said on the command line, for one start.
   bool accept_loss = false;
+  /// A command that writes much has the data directory to itself; see bulk_writes.hpp.
+  bool writes_in_bulk = false;
   /// Where the keys of data directories come from; see `load_storage_keys`.
   encryption_settings encryption;
   /// What the node is called in the records of what it handled.

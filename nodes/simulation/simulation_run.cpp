@@ -72,6 +72,8 @@ cluster_options drawn_options(uint64_t seed, uint32_t nodes) {
   archive.step_operations
     = one_of<size_t>(chance, std::array<size_t, 2>{8, archive.step_operations});
   x.archive_from_us = one_of<int64_t>(chance, std::array<int64_t, 3>{0, 0, 8 * second});
+  replica.burst_delay_ms = 3 * replica.apply_delay_ms;
+  replica.burst_bytes = one_of<size_t>(chance, std::array<size_t, 2>{1'000, replica.burst_bytes});
   return x;
 }
 

@@ -20,7 +20,7 @@ namespace touchline::nodes {
 
 namespace {
 
-/// A committed record reaches the store within about a second.
+/// A committed record reaches the store within about three seconds.
 constexpr int64_t stored_record_timeout_ms = 5'000;
 constexpr std::chrono::milliseconds stored_record_poll_interval{20};
 

@@ -38,7 +38,9 @@ int simulate_pyramid(const season_options& options, const pyramid_configuration&
   if (auto model = pyramid_model::make(config, what.seed); !model)
     return fail(model.error());
   auto began_ms = actors::system_clock().steady_ms();
-  auto access = open_access(options);
+  auto bulk = options;
+  bulk.config.writes_in_bulk = true;
+  auto access = open_access(bulk);
   if (!access)
     return fail(access.error().text);
   progress display{stderr};

@@ -282,7 +282,9 @@ int undo_import(const common_options& options, const std::string& league, const 
 }
 
 int simulate_seasons(const season_options& options, const simulation& what) {
-  auto access = open_access(options);
+  auto bulk = options;
+  bulk.config.writes_in_bulk = what.seasons > 1;
+  auto access = open_access(bulk);
   if (!access)
     return fail(access.error().text);
   progress display{stderr};

@@ -59,6 +59,16 @@ tl::expected<void, refusal> season_client::settle() {
     return done;
   if (access_.settle(rest_deadline_ms))
     return {};
+  return why_unsettled();
+}
+
+tl::expected<void, refusal> season_client::settle_messages() {
+  if (auto done = finish(); !done || access_.settle_messages(rest_deadline_ms))
+    return done;
+  return why_unsettled();
+}
+
+tl::unexpected<refusal> season_client::why_unsettled() const {
   if (auto why = access_.failure())
     return tl::unexpected{*why};
   return tl::unexpected{

@@ -15,6 +15,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace touchline::nodes {
 
@@ -78,6 +79,21 @@ public:
     return parse_reply<Reply>(reply);
   }
 
+  /// Sends several reads at once. The replies are in their order.
+  template <class Reply, class Message>
+  tl::expected<std::vector<Reply>, refusal> read_all(std::vector<Message> messages) {
+    std::vector<Reply> replies(messages.size());
+    for (size_t i = 0; i < messages.size(); ++i)
+      client_.post("read/" + std::to_string(++reads_), std::move(messages[i]),
+                   [this, &reply = replies[i]](const answer& x) {
+                     if (auto parsed = parse_reply<Reply>(x))
+                       reply = std::move(*parsed);
+                     else
+                       fail(parsed.error());
+                   });
+    return finish().map([&replies] { return std::move(replies); });
+  }
+
   /// Sends a read about a division or cup, and about one of its seasons if the read has a season.
   template <class Reply, class Message>
   tl::expected<Reply, refusal> read_about(const std::string& league,
@@ -102,10 +118,15 @@ public:
   /// Waits until every message of every flow has come to rest, after `finish`.
   tl::expected<void, refusal> settle();
 
+  /// The same, but the store need not have the records yet.
+  tl::expected<void, refusal> settle_messages();
+
   /// Waits until everything that was sent is answered, or something was refused.
   void wait();
 
 private:
+  tl::unexpected<refusal> why_unsettled() const;
+
   league_access& access_;
   actors::client client_;
   std::optional<refusal> failed_;

@@ -67,7 +67,7 @@ tl::expected<void, refusal> cup_player::create() {
     else if (!x.ok())
       client_.fail({x.code, x.text});
   });
-  return client_.settle();
+  return client_.settle_messages();
 }
 
 std::vector<std::string> cup_player::dates() const {
@@ -114,7 +114,7 @@ tl::expected<void, refusal> cup_player::draw_round(size_t round) {
   draw.set_seed(static_cast<uint32_t>(
     league::counter_draw{key.seed, league::draw_purpose::cup_draw}.stream(key.season).bits(round)));
   client_.send(creation_.season(), std::move(draw));
-  return client_.settle();
+  return client_.settle_messages();
 }
 
 tl::expected<void, refusal> cup_player::play_leg(size_t round, size_t leg) {
@@ -135,7 +135,7 @@ tl::expected<void, refusal> cup_player::play_leg(size_t round, size_t leg) {
     if (client_.failed())
       break;
   }
-  return client_.settle();
+  return client_.settle_messages();
 }
 
 ResultCreate cup_player::draw_match(const FixtureList& list, const actors::cup_model& cup,

@@ -22,13 +22,17 @@ namespace {
 /// or waits to be started again, in the middle of it.
 constexpr int64_t deadline_ms = 31'536'000'000;
 
-constexpr actors::client_options patient{1'024, deadline_ms, 20};
+/// More commands at a time would need no fewer syncs, and only wait in the outboxes.
+constexpr actors::client_options patient{256, deadline_ms, 20};
 
 /// Scope of the commands that come before the first season.
 constexpr const char* setup = "setup";
 
 /// More than the rounds and legs that any play-offs have.
 constexpr int most_play_off_days = 16;
+
+/// Finished seasons are unloaded after so many, at the latest. That unloads the teams as well.
+constexpr uint32_t seasons_in_memory = 10;
 
 } // namespace
 
@@ -51,7 +55,7 @@ pyramid_player::pyramid_player(league_access& access, const pyramid_configuratio
 tl::expected<void, refusal> pyramid_player::open() {
   pace_.begin();
   // What an earlier run left under way.
-  if (auto rested = client_.settle(); !rested)
+  if (auto rested = client_.settle_messages(); !rested)
     return rested;
   auto known = read_pyramid();
   if (!known && known.error().code != NOT_FOUND)
@@ -60,7 +64,7 @@ tl::expected<void, refusal> pyramid_player::open() {
     return create_pyramid();
   return create_teams()
     .and_then([this] { return create_sponsors(); })
-    .and_then([this] { return client_.settle(); })
+    .and_then([this] { return client_.settle_messages(); })
     .and_then([this] { return create_pyramid(); });
 }
 
@@ -101,7 +105,7 @@ tl::expected<void, refusal> pyramid_player::create_pyramid() {
     else if (!x.ok())
       client_.fail({x.code, x.text});
   });
-  return client_.settle();
+  return client_.settle_messages();
 }
 
 // -- a season -------------------------------------------------------------------------------------
@@ -112,11 +116,21 @@ tl::expected<PyramidDetails, refusal> pyramid_player::read_pyramid() {
   return client_.read<PyramidDetails>(std::move(query));
 }
 
-tl::expected<FixtureList, refusal> pyramid_player::read_fixtures(const std::string& league) {
-  FixtureListGet query;
-  query.set_league(league);
-  query.set_season(now_.key);
-  return client_.read<FixtureList>(std::move(query));
+tl::expected<void, refusal> pyramid_player::read_fixtures(bool only_with_play_offs) {
+  std::vector<FixtureListGet> queries;
+  std::vector<size_t> tiers;
+  for (int tier = 0; tier < creation_.tiers_size(); ++tier) {
+    if (only_with_play_offs && creation_.tiers(tier).play_offs() == 0)
+      continue;
+    tiers.push_back(static_cast<size_t>(tier));
+    queries.emplace_back().set_league(creation_.tiers(tier).league());
+    queries.back().set_season(now_.key);
+  }
+  now_.lists.resize(static_cast<size_t>(creation_.tiers_size()));
+  return client_.read_all<FixtureList>(std::move(queries)).map([&](auto lists) {
+    for (size_t i = 0; i < tiers.size(); ++i)
+      now_.lists[tiers[i]] = std::move(lists[i]);
+  });
 }
 
 tl::expected<season_report, refusal> pyramid_player::play_season() {
@@ -133,6 +147,8 @@ tl::expected<season_report, refusal> pyramid_player::play_season() {
     return tl::unexpected{refusal{DAMAGED, *wrong}};
   if (details->completed_seasons() > season_) {
     pass_over_season();
+    if (auto read = read_fixtures(true); !read)
+      return tl::unexpected{read.error()};
   } else {
     auto played = take_up(*details).and_then([this] { return play_to_the_end(); });
     display_.end();
@@ -161,16 +177,10 @@ tl::expected<void, refusal> pyramid_player::take_up(const PyramidDetails& detail
   if (details.season() != now_.key)
     return tl::unexpected{refusal{DAMAGED, "The league is in season " + details.season()
                                              + ", but the simulation expected " + now_.key + "."}};
-  for (auto& tier : details.tiers()) {
+  for (auto& tier : details.tiers())
     for (auto& team : tier.teams())
       now_.leagues[team.team()] = tier.league();
-    auto list = read_fixtures(tier.league());
-    if (!list)
-      return tl::unexpected{list.error()};
-    now_.lists.push_back(std::move(*list));
-  }
-  show_progress();
-  return {};
+  return read_fixtures(false).map([this] { show_progress(); });
 }
 
 void pyramid_player::show_progress() {
@@ -218,7 +228,7 @@ tl::expected<void, refusal> pyramid_player::renew_squads() {
       client_.send(now_.key, std::move(message));
     }
   take_contenders();
-  return client_.settle();
+  return client_.settle_messages();
 }
 
 /// The windows of the season, each after the matches of the days before it, and the other matches.
@@ -251,7 +261,7 @@ tl::expected<void, refusal> pyramid_player::move_players(const season_window& wi
     client_.send(now_.key, std::move(message));
   }
   take_contenders();
-  return client_.settle();
+  return client_.settle_messages();
 }
 
 // -- matches --------------------------------------------------------------------------------------
@@ -314,9 +324,11 @@ tl::expected<void, refusal> pyramid_player::play_matches(const std::string& from
     for (auto& x : now_.lists[static_cast<size_t>(tier)].fixtures())
       if (!x.play_off() && from <= x.date() && x.date() < to)
         matches.emplace_back(&x, tier);
-  std::ranges::stable_sort(matches, {}, [](auto& x) { return x.first->date(); });
+  std::ranges::stable_sort(matches, {}, [](auto& x) { return std::string_view{x.first->date()}; });
   for (auto& [fixture, tier] : matches) {
     auto result = draw(tier, *fixture);
+    // The fixture manager then need not search for the teams.
+    result.set_number(fixture->number());
     if (!fixture->has_score())
       send_result(now_.key, tier, std::move(result));
     else if (auto wrong = check_recorded(*fixture, result))
@@ -324,22 +336,19 @@ tl::expected<void, refusal> pyramid_player::play_matches(const std::string& from
     if (client_.failed())
       break;
   }
-  return matches.empty() ? client_.finish() : client_.settle();
+  return matches.empty() ? client_.finish() : client_.settle_messages();
 }
 
 /// Every round follows from the results of the one before.
 tl::expected<void, refusal> pyramid_player::play_play_offs() {
   for (int day = 0; day < most_play_off_days; ++day) {
+    if (auto read = read_fixtures(true); !read)
+      return read;
     size_t played = 0;
-    for (int tier = 0; tier < creation_.tiers_size(); ++tier) {
-      if (creation_.tiers(tier).play_offs() == 0)
-        continue;
-      auto sent = play_open_play_offs(tier);
-      if (!sent)
-        return tl::unexpected{sent.error()};
-      played += *sent;
-    }
-    if (auto rested = client_.settle(); !rested || played == 0)
+    for (int tier = 0; tier < creation_.tiers_size(); ++tier)
+      if (creation_.tiers(tier).play_offs() > 0)
+        played += play_open_play_offs(tier);
+    if (auto rested = client_.settle_messages(); !rested || played == 0)
       return rested;
   }
   return tl::unexpected{refusal{DAMAGED, "The play-offs of " + now_.key + " did not finish."}};
@@ -348,13 +357,11 @@ tl::expected<void, refusal> pyramid_player::play_play_offs() {
 /// Plays the play-off matches of a tier that can be played now, and says how many they are. Two
 /// teams may meet in the play-offs with the result that they had in the league: so the scope of the
 /// command is another one.
-tl::expected<size_t, refusal> pyramid_player::play_open_play_offs(int tier) {
-  auto list = read_fixtures(creation_.tiers(tier).league());
-  if (!list)
-    return tl::unexpected{list.error()};
-  const auto model = actors::model_of_play_offs(*list);
+size_t pyramid_player::play_open_play_offs(int tier) {
+  const auto& list = now_.lists[static_cast<size_t>(tier)];
+  const auto model = actors::model_of_play_offs(list);
   size_t sent = 0;
-  for (auto& x : list->fixtures()) {
+  for (auto& x : list.fixtures()) {
     if (!x.play_off() || x.has_score())
       continue;
     auto result = draw(tier, x);
@@ -401,12 +408,9 @@ tl::expected<season_report, refusal> pyramid_player::report() {
     auto table = client_.read<LeagueTable>(std::move(query));
     if (!table)
       return tl::unexpected{table.error()};
-    tl::expected<FixtureList, refusal> list;
-    if (x.play_offs() > 0)
-      list = read_fixtures(x.league());
-    if (!list)
-      return tl::unexpected{list.error()};
-    result.leagues.push_back(report_league(creation_, tier, std::move(*table), *list));
+    const auto& list
+      = x.play_offs() > 0 ? now_.lists[static_cast<size_t>(tier)] : FixtureList::default_instance();
+    result.leagues.push_back(report_league(creation_, tier, std::move(*table), list));
   }
   if (config_.cup) {
     auto cup = report_cup(client_, config_, now_.key);
@@ -417,8 +421,16 @@ tl::expected<season_report, refusal> pyramid_player::report() {
   return result;
 }
 
+tl::expected<void, refusal> pyramid_player::release_memory() {
+  // An entity leaves memory only once the store has its records.
+  return client_.settle().map([this] {
+    access_.passivate_all();
+    release_free_memory();
+  });
+}
+
 tl::expected<void, refusal> pyramid_player::check() {
-  auto sound = check_store(access_.store());
+  auto sound = client_.settle().and_then([this] { return check_store(access_.store()); });
   return played_now_ > 0 && sound ? check_outcome(client_, config_, model_) : sound;
 }
 
@@ -446,7 +458,6 @@ std::optional<std::string> check_membership(const PyramidCreate& creation,
 namespace {
 
 tl::expected<std::vector<season_report>, refusal> play_seasons(pyramid_player& player,
-                                                               league_access& access,
                                                                uint32_t count) {
   std::vector<season_report> reports;
   for (uint32_t i = 0; i < count; ++i) {
@@ -454,9 +465,9 @@ tl::expected<std::vector<season_report>, refusal> play_seasons(pyramid_player& p
     if (!season)
       return tl::unexpected{season.error()};
     reports.push_back(std::move(*season));
-    // Entities of a season that is over are not needed again.
-    access.passivate_all();
-    release_free_memory();
+    if ((i + 1) % seasons_in_memory == 0 || i + 1 == count)
+      if (auto released = player.release_memory(); !released)
+        return tl::unexpected{released.error()};
   }
   if (auto sound = player.check(); !sound)
     return tl::unexpected{sound.error()};
@@ -481,7 +492,7 @@ tl::expected<played_pyramid, refusal> play_pyramid(league_access& access,
   pyramid_player player{access, config, std::move(*model), what.seed, pace, display};
   if (auto opened = player.open(); !opened)
     return tl::unexpected{opened.error()};
-  auto reports = play_seasons(player, access, what.seasons);
+  auto reports = play_seasons(player, what.seasons);
   if (!reports)
     return tl::unexpected{reports.error()};
   return played_pyramid{std::move(*reports), player.played_now()};

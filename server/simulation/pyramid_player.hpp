@@ -44,6 +44,9 @@ public:
   /// refuses.
   tl::expected<season_report, refusal> play_season();
 
+  /// Makes idle entities leave memory, and returns free memory to the system.
+  tl::expected<void, refusal> release_memory();
+
   /// Audits the store, and when this run has played matches holds it against what was played as
   /// well: see `check_outcome`. When it has not, a longer run may have begun the next season.
   tl::expected<void, refusal> check();
@@ -60,7 +63,7 @@ private:
     actors::season_days days{};
     /// The league of each team.
     std::map<std::string, std::string> leagues;
-    /// By tier, as they were when the season was taken up.
+    /// By tier, as they were last read.
     std::vector<FixtureList> lists;
   };
 
@@ -69,7 +72,7 @@ private:
   done create_pyramid();
 
   tl::expected<PyramidDetails, refusal> read_pyramid();
-  tl::expected<FixtureList, refusal> read_fixtures(const std::string& league);
+  done read_fixtures(bool only_with_play_offs);
   done take_up(const PyramidDetails& details);
   done play_to_the_end();
   done renew_squads();
@@ -79,7 +82,7 @@ private:
   done play_dates(const std::string& from, const std::string& to);
   done play_matches(const std::string& from, const std::string& to);
   done play_play_offs();
-  tl::expected<size_t, refusal> play_open_play_offs(int tier);
+  size_t play_open_play_offs(int tier);
   done check_completed();
   void pass_over_season();
   tl::expected<season_report, refusal> report();

@@ -722,6 +722,8 @@ bool entity_actor::address_messages(const header& head,
       continue;
     const auto& info = *catalogue_data::find(message.number);
     const auto addresses = catalogue_data::addresses_of(info, *message.body);
+    if (out.empty())
+      out.reserve(addresses.size() + messages.size() - 1);
     all_have_receivers = all_have_receivers && (!addresses.empty() || info.receivers.empty());
     for (const auto& to : addresses) {
       const auto* receiver = environment_->kinds->find(kind_of(to));

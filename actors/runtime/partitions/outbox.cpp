@@ -169,6 +169,7 @@ delivery outbox::prepared(const pair_queue& queue, size_t index) const {
 
 std::vector<delivery> outbox::take_ready() {
   std::vector<delivery> result;
+  result.reserve(ready_.empty() ? 0 : std::min<size_t>(size_, window_));
   for (auto& [from, to] : ready_) {
     auto* found = find_queue(from, to);
     if (!found)

@@ -87,7 +87,7 @@ caf::behavior partition_actor::make_behavior() {
           [this](archive_all) { return archive_everything(); },
           [this](const resign& x) { fail_upward(x.why.code, x.why.text); },
           [this](const drop_request& x) { return drop_dead_letter(x.dead_letter); },
-          [this](activity_query x) { return current_activity(x.begun_until_ms); },
+          [this](activity_query x) { return current_activity(x); },
           [this](const entity_rows_query& x) { return rows(x); },
           [this](census_query) { return take_census(); },
           [this](const restart_request& x) { return restart_entity_now(x.address); },
@@ -1058,6 +1058,11 @@ void partition_actor::passivate_idle() {
     if (passivate(x) && excess > 0)
       --excess;
   }
+  // The rest cannot leave before the store has their records, which a busy replica delays.
+  if (excess > 0 && !unapplied_.empty() && barrier_ticket_ <= applied_ticket_) {
+    submit({});
+    barrier_ticket_ = last_ticket_;
+  }
 }
 
 void partition_actor::forget(slot& x) {
@@ -1124,7 +1129,8 @@ void partition_actor::update_marks() {
     hurry_archiving();
 }
 
-activity partition_actor::current_activity(int64_t begun_until_ms) {
+activity partition_actor::current_activity(activity_query query) {
+  const auto begun_until_ms = query.begun_until_ms;
   awaited_flows::progress last{handled_, last_ticket_};
   const auto is_through
     = [&last](const auto& queue) { return queue.empty() || queue.front().ticket > last.ticket; };
@@ -1135,6 +1141,8 @@ activity partition_actor::current_activity(int64_t begun_until_ms) {
     // What waits here for its entity is still in the outbox of its sender.
     quiet = open_ && is_through(in_flight_) && !outbox_.has_flow_until(begun_until_ms);
   }
+  if (!query.waits_for_store)
+    return {quiet, last.handled, slots_.size()};
   // Who asks wants to read what was done: it is put where it can be read.
   if (quiet && !is_through(unapplied_)
       && std::min(unapplied_.back().ticket, last.ticket) > barrier_ticket_) {

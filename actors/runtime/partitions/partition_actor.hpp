@@ -354,7 +354,7 @@ private:
   void run_in_background(std::function<void()> job) const;
   void update_marks();
   void show_gauges(const std::array<int64_t, 3>& values);
-  activity current_activity(int64_t begun_until_ms);
+  activity current_activity(activity_query query);
   int64_t now_ms() const;
 
   partition_environment environment_;

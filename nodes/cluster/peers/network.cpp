@@ -188,6 +188,7 @@ cluster::replica_options replica_options_of(const configuration& config) {
   // Long enough that entities in use are written once for many commands, short enough that a new
   // leader has little to catch up with.
   constexpr int64_t apply_delay_ms = 1'000;
+  constexpr int64_t burst_delay_ms = 3'000;
   cluster::replica_options out;
   if (!config.cluster)
     return out;
@@ -198,6 +199,9 @@ cluster::replica_options replica_options_of(const configuration& config) {
   out.core.max_message_bytes = x.limits.append_bytes;
   out.core.max_cached_bytes = x.limits.cached_bytes;
   out.apply_delay_ms = apply_delay_ms;
+  out.burst_delay_ms = burst_delay_ms;
+  if (x.limits.journal_bytes > 0)
+    out.node_apply_bytes = x.limits.journal_bytes / 2;
   out.piece_bytes = x.limits.chunk_bytes;
   out.max_kept_entries = x.limits.kept_entries;
   return out;

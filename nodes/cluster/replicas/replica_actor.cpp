@@ -26,6 +26,9 @@ using storage::urgency;
 /// Enough to know that there is room again: more than the pages of a small transaction.
 constexpr size_t probe_bytes = size_t{256} << 10;
 
+/// Entries that become one batch of effects. A larger batch would be copied again as it grows.
+constexpr size_t apply_step_bytes = size_t{96} << 10;
+
 refusal led_elsewhere(uint32_t partition) {
   return {UNAVAILABLE, "Partition " + std::to_string(partition)
                          + " is no longer led by this node. The command may or may not have taken "
@@ -45,6 +48,8 @@ replica_actor::replica_actor(caf::actor_config& config,
     partition_{partition},
     generation_{generation},
     group_{group_of(partition)},
+    schedule_{options_, partition, environment_->partitions,
+              consensus::node_of(environment_->self)},
     log_{options_},
     transfer_{*environment_->store, group_,
               [partition, all = environment_->partitions](std::string_view address) {
@@ -139,7 +144,7 @@ void replica_actor::load() {
   written_commit_ = state->stored.committed;
   applying_bytes_ = 0;
   awaited_ = 0;
-  waits_since_ms_ = 0;
+  schedule_.note_applied();
   log_.reset(state->stored.first_index, state->entry_bytes);
   if (state->stored.hard.term <= 1)
     new_until_ms_ = environment_->time->steady_ms() + options_.balance_ms;
@@ -275,6 +280,7 @@ void replica_actor::perform(effects fx) {
     auto bytes = encode_entry(fx.append[i]);
     batch.put_log(group_, fx.first_index + i, bytes);
     log_.append(fx.first_index + i, bytes.size());
+    schedule_.note_entry(bytes.size(), environment_->time->steady_ms());
   }
   if (!fx.append.empty()) {
     what.entries_to = fx.first_index + fx.append.size() - 1;
@@ -572,7 +578,7 @@ void replica_actor::publish_new_leadership() {
 }
 
 /// Stores the last commit of a quiet log, among other things.
-void replica_actor::maintain_history() {
+void replica_actor::maintain_history(bool stores_commit) {
   publish_history();
   const auto refused = core_->refused_leader();
   if (std::exchange(refused_leader_, refused) != refused && refused != 0)
@@ -580,7 +586,8 @@ void replica_actor::maintain_history() {
       "partition {}: this node refuses to follow node {}, which lacks committed entries",
       partition_, consensus::node_of(refused));
   storage::write_batch batch;
-  add_commit_index(batch);
+  if (stores_commit)
+    add_commit_index(batch);
   if (!batch.empty())
     write_log(std::move(batch), {});
 }
@@ -705,32 +712,19 @@ void replica_actor::written(const written_notice& notice) {
 
 /// The log has what is committed: it goes into the content late and together, unless somebody wants
 /// to read it, or an entity that comes to life does.
-bool replica_actor::apply_is_due() const {
-  return options_.apply_delay_ms == 0 || !readers_.empty()
-         || (awaited_ > applying_ && awaited_ <= core_->commit_index())
-         || apply_turn(environment_->time->steady_ms()) != apply_turn(waits_since_ms_);
-}
-
-/// Turns are as long as `apply_delay_ms` and begin at another time in each partition, and on each
-/// node: they share disks.
-int64_t replica_actor::apply_turn(int64_t time_ms) const {
-  constexpr int64_t nodes = 3;
-  auto share = options_.apply_delay_ms / environment_->partitions;
-  auto node = static_cast<int64_t>(consensus::node_of(environment_->self)) % nodes;
-  return (time_ms + partition_ * share + node * share / nodes) / options_.apply_delay_ms;
+bool replica_actor::apply_is_due() {
+  return schedule_.is_due(environment_->time->steady_ms()) || !readers_.empty()
+         || (awaited_ > applying_ && awaited_ <= core_->commit_index());
 }
 
 /// Effects go with the next entries that are written, or a moment later.
 void replica_actor::apply() {
   if (core_->installing() || transfer_.is_unpacking())
     return;
-  if (applying_ == core_->commit_index())
-    waits_since_ms_ = 0;
-  else if (waits_since_ms_ == 0)
-    waits_since_ms_ = environment_->time->steady_ms();
   auto due = applying_ < core_->commit_index() && apply_is_due();
   while (due && applying_ < apply_up_to() && applying_bytes_ < options_.max_applying_bytes) {
-    auto entries = core_->entries(applying_ + 1, apply_up_to(), options_.max_entry_bytes);
+    auto entries = core_->entries(applying_ + 1, apply_up_to(),
+                                  std::min(options_.max_entry_bytes, apply_step_bytes));
     if (entries.empty()) {
       stop({storage::error_code::io_error, "committed entry " + std::to_string(applying_ + 1)
                                              + " of partition " + group_ + " cannot be read"});
@@ -763,6 +757,8 @@ void replica_actor::apply() {
     if (!core_)
       return;
   }
+  if (applying_ == core_->commit_index())
+    schedule_.note_applied();
   tell_partition();
 }
 
@@ -857,19 +853,23 @@ uint64_t replica_actor::expiring_entry() const {
 void replica_actor::compact(bool at_once) {
   if (!core_ || core_->installing() || transfer_.is_unpacking())
     return;
-  auto from
-    = log_.first_kept(applied_, wanted_entries(), offered_entry(), at_once, expiring_entry());
+  const auto expiring = expiring_entry();
+  const auto from = log_.first_kept(applied_, wanted_entries(), offered_entry(), at_once, expiring);
+  // Entries keep expiring between two batches of effects, and LMDB would get those that stay.
+  const auto is_gradual = !at_once && expiring >= log_.first();
   if (from)
-    cut_before(*from, false, {});
+    cut_before(*from, is_gradual ? further_cuts::several : further_cuts::one, {});
 }
 
-/// Consensus cuts only once at each index, so the newest one is left for the last cut.
-bool replica_actor::cut_before(uint64_t from, bool is_last, pending_write what) {
+/// Consensus cuts only once at each index, so newer ones are left for further cuts.
+bool replica_actor::cut_before(uint64_t from, further_cuts further, pending_write what) {
   // A purge could not cut again at this index, and a quiet partition gets no further one.
   if (const auto marker = read_marker(*environment_->store, partition_, environment_->partitions);
       marker.index < applied_)
     from = std::max(from, marker.index + 1);
-  const auto index = is_last || from >= applied_ ? applied_ : applied_ - 1;
+  auto index = applied_;
+  if (further != further_cuts::none && from < applied_)
+    index = further == further_cuts::one ? applied_ - 1 : from;
   effects fx;
   auto point = core_->compact(index, index + 1 - from, now(), fx);
   perform(std::move(fx));
@@ -1055,15 +1055,14 @@ void replica_actor::upkeep() {
   obey_conflicts();
   if (transfer_.is_fetching())
     go_on_fetching();
+  // In a burst, the next entry carries the commit index without a sync of its own.
   if (core_)
-    maintain_history();
+    maintain_history(!schedule_.is_in_burst(environment_->time->steady_ms()));
   if (!core_)
     return;
   mark_content();
   if (reach_.term > 0)
     environment_->reaches->note(partition_, reach_);
-  if (log_.bytes_from(applying_ + 1) >= options_.apply_bytes)
-    awaited_ = core_->commit_index();
   watch_members();
   watch_disk();
   purge();

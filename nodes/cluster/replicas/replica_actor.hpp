@@ -9,6 +9,7 @@
 
 #include "actors/runtime/runtime.hpp"
 #include "actors/runtime/time/clock.hpp"
+#include "nodes/cluster/replicas/apply_schedule.hpp"
 #include "nodes/cluster/replicas/content_marks.hpp"
 #include "nodes/cluster/replicas/content_transfer.hpp"
 #include "nodes/cluster/replicas/lag_watch.hpp"
@@ -194,7 +195,7 @@ private:
   void add_commit_index(storage::write_batch& batch);
   void publish_history() const;
   void publish_new_leadership();
-  void maintain_history();
+  void maintain_history(bool stores_commit = true);
   /// Stops or resumes the replica as the node's conflicts demand. True while it is stopped.
   bool obey_conflicts();
 
@@ -207,8 +208,7 @@ private:
 
   // -- content ------------------------------------------------------------------------------------
 
-  bool apply_is_due() const;
-  int64_t apply_turn(int64_t time_ms) const;
+  bool apply_is_due();
   void apply();
   void tell_partition();
   void note_applied();
@@ -216,8 +216,10 @@ private:
   void mark_content() const;
   /// `at_once`: also when it is not too long.
   void compact(bool at_once = false);
-  /// `is_last`: no further cut may be needed before the next entry. False if nothing was cut.
-  bool cut_before(uint64_t from, bool is_last, pending_write what);
+  /// How many further cuts may be needed before more entries are applied.
+  enum class further_cuts : uint8_t { none, one, several };
+  /// False if nothing was cut.
+  bool cut_before(uint64_t from, further_cuts further, pending_write what);
   std::vector<uint64_t> wanted_entries() const;
   uint64_t offered_entry() const;
   uint64_t expiring_entry() const;
@@ -332,8 +334,7 @@ private:
   uint64_t ahead_to_ = 0;
   /// Somebody waits for the content up to here.
   uint64_t awaited_ = 0;
-  /// Since when something that is committed waits to be put into the content; 0 for never.
-  int64_t waits_since_ms_ = 0;
+  apply_schedule schedule_;
   log_extent log_;
   log_reach reach_;
   std::optional<shrink_request> shrink_request_;

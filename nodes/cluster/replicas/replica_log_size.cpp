@@ -10,9 +10,7 @@ namespace touchline::cluster {
 
 namespace {
 
-/// An operator's cut waits until readers of live events have seen the entries, and at most so long
-/// for them to be applied.
-constexpr int64_t min_shrink_wait_ms = 300;
+/// An operator's cut waits at most so long for the entries to be applied.
 constexpr int64_t max_shrink_wait_ms = 5'000;
 
 } // namespace
@@ -30,6 +28,8 @@ caf::response_promise replica_actor::ask_to_shrink() {
       refusal{UNAVAILABLE, "The log of partition " + group_ + " cannot be cut at the moment."});
   else
     shrink_request_ = {promise, log_.end(), environment_->time->steady_ms()};
+  if (core_ && options_.shrink_wait_ms == 0)
+    shrink();
   return promise;
 }
 
@@ -48,7 +48,7 @@ void replica_actor::shrink() {
   auto is_requested = false;
   if (shrink_request_) {
     auto& request = *shrink_request_;
-    const auto wait_ms = applied_ + 1 >= request.end ? min_shrink_wait_ms : max_shrink_wait_ms;
+    const auto wait_ms = applied_ + 1 >= request.end ? options_.shrink_wait_ms : max_shrink_wait_ms;
     is_requested = request.is_under_way = time - request.since_ms >= wait_ms;
     if (is_requested && may_cut)
       old_end = std::max(old_end, request.end);
@@ -57,7 +57,9 @@ void replica_actor::shrink() {
     const auto is_last = old_end > applied_ && std::ranges::all_of(wanted, [this](auto index) {
                            return index >= applied_;
                          });
-    is_cleaning_log_ = cut_before(*from, is_last, {.then = &replica_actor::clean_log}) && core_;
+    is_cleaning_log_ = cut_before(*from, is_last ? further_cuts::none : further_cuts::one,
+                                  {.then = &replica_actor::clean_log})
+                       && core_;
   }
   if (is_requested && core_ && !is_cleaning_log_)
     clean_log();

@@ -49,6 +49,17 @@ struct replica_options {
   /// records. 0: at once.
   int64_t apply_delay_ms = 0;
   size_t apply_bytes = size_t{4} << 20;
+  /// A burst begins with so many bytes of entries, and ends with a gap of so long between two.
+  size_t burst_bytes = size_t{64} << 10;
+  int64_t burst_gap_ms = 100;
+  /// In a burst, entries wait up to about this long instead; 0 if bursts make no difference. That
+  /// must not collect more entries than a new leader applies quickly, or more bytes in all
+  /// partitions together than the journal holds.
+  int64_t burst_delay_ms = 0;
+  uint64_t burst_entries = 1'024;
+  size_t node_apply_bytes = size_t{16} << 20;
+  /// An operator's cut of the log waits so long, until readers of live events have the entries.
+  int64_t shrink_wait_ms = 300;
   /// Patience with a piece of content, in milliseconds; until it is asked for again; and when the
   /// node that has it is not connected.
   int64_t fetch_timeout_ms = 60'000;

@@ -31,7 +31,7 @@ void replica_actor::purge() {
   if (applied_ <= marker.index)
     return;
   if (log_.first() <= marker.index
-      && !(is_cut_due(marker) && cut_before(marker.index + 1, true, {}) && core_))
+      && !(is_cut_due(marker) && cut_before(marker.index + 1, further_cuts::none, {}) && core_))
     return;
   erase_staged(marker.number);
 }

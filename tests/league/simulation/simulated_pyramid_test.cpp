@@ -2,6 +2,7 @@
 #define BOOST_TEST_DYN_LINK
 #include <boost/test/unit_test.hpp>
 
+#include "tests/support/eventually.hpp"
 #include "tests/support/league/pyramid_file.hpp"
 
 #include <chrono>
@@ -159,10 +160,30 @@ BOOST_AUTO_TEST_CASE(killed_at_random_and_restarted_it_ends_with_the_same_bytes)
     BOOST_TEST(kills > 0);
     BOOST_TEST(last.status == 0, last.err);
     BOOST_TEST(last.out == alone);
+    BOOST_TEST(!std::filesystem::exists(folder / "data/journal"));
     auto audit = folder.audit();
     BOOST_TEST(audit["adds_up"] == true);
     BOOST_TEST(audit["dead_letters"] == 0);
   }
+}
+
+BOOST_AUTO_TEST_CASE(the_next_command_takes_over_the_journal_of_a_killed_simulation) {
+  const pyramid_folder folder;
+  auto arguments = folder.arguments(3, "7", "json");
+  arguments.insert(arguments.begin(), program);
+  arguments.insert(arguments.end(), {"--pace", "20"});
+  process killed{folder, arguments};
+  BOOST_TEST_REQUIRE(eventually(
+    [&killed] { return killed.error_so_far().find("matches played") != std::string::npos; }));
+  killed.send(SIGKILL);
+  killed.wait();
+  BOOST_TEST(std::filesystem::exists(folder / "data/journal"));
+  const auto compacted = run(folder, {"compact", "--data-dir", folder / "data"});
+  BOOST_TEST(compacted.status == 0, compacted.err);
+  BOOST_TEST(!std::filesystem::exists(folder / "data/journal"));
+  const auto resumed = folder.play(3);
+  BOOST_TEST(resumed.out == played(3));
+  BOOST_TEST(resumed.err.find("team.create") == std::string::npos, resumed.err);
 }
 
 BOOST_AUTO_TEST_CASE(seasons_are_added_to_those_that_were_played) {
