@@ -33,8 +33,7 @@ struct measured_season {
   std::exit(1);
 }
 
-measured_season play_season(nodes::pyramid_player& player, nodes::league_access& access,
-                            const std::filesystem::path& folder) {
+measured_season play_season(nodes::pyramid_player& player, const std::filesystem::path& folder) {
   measured_season result;
   auto played_before = player.played_now();
   auto begin = std::chrono::steady_clock::now();
@@ -42,8 +41,8 @@ measured_season play_season(nodes::pyramid_player& player, nodes::league_access&
   if (!season)
     stop(season.error().text);
   auto played = std::chrono::steady_clock::now();
-  access.passivate_all();
-  nodes::release_free_memory();
+  if (auto released = player.release_memory(); !released)
+    stop(released.error().text);
   result.name = season->season;
   result.passivation_seconds = seconds_since(played);
   result.seconds = seconds_since(begin);
@@ -82,7 +81,9 @@ int main(int argc, char** argv) {
   if (!model)
     stop(model.error());
   scratch_folder folder;
-  auto access = start_access(folder.path());
+  nodes::configuration bulk;
+  bulk.writes_in_bulk = true;
+  auto access = start<nodes::embedded_access>(folder.path(), bulk);
   nodes::progress silent{nullptr};
   auto begin = std::chrono::steady_clock::now();
   nodes::pyramid_player player{*access, *config, std::move(*model), seed, 0, silent};
@@ -91,7 +92,7 @@ int main(int argc, char** argv) {
   std::printf("season     seconds passiv.  matches/s resident MiB  anonymous MiB data file MiB\n");
   std::vector<measured_season> seasons;
   for (int i = 0; i < count; ++i) {
-    seasons.push_back(play_season(player, *access, folder.path()));
+    seasons.push_back(play_season(player, folder.path()));
     print_row(seasons.back());
   }
   auto seconds = seconds_since(begin);

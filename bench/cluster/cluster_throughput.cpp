@@ -13,6 +13,7 @@
 
 #include <fmt/format.h>
 
+#include <csignal>
 #include <map>
 
 using namespace touchline::bench;
@@ -57,10 +58,25 @@ void add_costs(report& out, const std::string& load, const costs& x, const std::
   out.add(load + ": messages", x.messages);
   out.add(load + ": syncs", x.syncs);
   out.add(load + ": bytes written", x.bytes_written);
+  out.add(load + ": bytes that reach the disk", x.disk_bytes);
 }
 
 std::string load_name(size_t clients) {
   return fmt::format("{} client{}", clients, clients == 1 ? "" : "s");
+}
+
+/// Seconds from killing all nodes until every league has answered a command again.
+double measure_recovery(trial_cluster& cluster) {
+  for (uint32_t id = 1; id <= cluster.size(); ++id)
+    cluster.node(id).signal(SIGKILL);
+  const auto began = steady::now();
+  for (uint32_t id = 1; id <= cluster.size(); ++id) {
+    cluster.node(id).kill();
+    cluster.start(id);
+  }
+  if (const auto figures = measure_count(cluster, leagues, leagues); figures.failed > 0)
+    give_up("The cluster did not recover: " + figures.why);
+  return seconds(steady::now() - began);
 }
 
 figures_by_clients measure_touchline(std::chrono::seconds duration, report& out) {
@@ -80,6 +96,10 @@ figures_by_clients measure_touchline(std::chrono::seconds duration, report& out)
     out.add(name + ": p99, ms", load.figures.p99_ms);
     add_costs(out, name, load.per_command, aims[clients]);
   }
+  constexpr double mebibyte = 1 << 20;
+  out.add("anonymous memory of a node afterwards, MiB",
+          static_cast<double>(cluster.node(1).anonymous_bytes()) / mebibyte);
+  out.add("recovery after killing all nodes, s", measure_recovery(cluster), 0, "<= 2");
   return figures;
 }
 

@@ -3,6 +3,9 @@
 #include <ctime>
 #include <fstream>
 
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+
 namespace touchline::bench {
 
 namespace {
@@ -24,6 +27,20 @@ double sum_in(const std::filesystem::path& file, std::string_view label) {
     if (double value = 0; word.ends_with(label) && in >> value)
       sum += value;
   return sum;
+}
+
+double bytes_sent_to_disk() {
+  constexpr int written_sectors_field = 7;
+  constexpr double sector_bytes = 512;
+  struct stat folder {};
+  if (::stat(".", &folder) != 0)
+    return 0;
+  std::ifstream in{"/sys/dev/block/" + std::to_string(major(folder.st_dev)) + ':'
+                   + std::to_string(minor(folder.st_dev)) + "/stat"};
+  double sectors = 0;
+  for (int field = 0; field < written_sectors_field; ++field)
+    in >> sectors;
+  return sectors * sector_bytes;
 }
 
 double counter_in(const cluster::NodeStatus& status, const std::string& name) {
@@ -68,6 +85,7 @@ costs sum_of(const std::vector<costs>& nodes) {
 costs read_costs(trial_cluster& cluster) {
   auto out = sum_of(read_node_costs(cluster));
   out.client_us = processor_us(getpid());
+  out.disk_bytes = bytes_sent_to_disk();
   return out;
 }
 

@@ -8,7 +8,8 @@
 
 namespace touchline::bench {
 
-/// Totals since the processes started. All but `client_us` are sums over the nodes.
+/// Totals since the processes started. All but `client_us` and `disk_bytes` are sums over the
+/// nodes.
 struct costs {
   /// Processor time, in microseconds.
   double nodes_us = 0;
@@ -18,17 +19,20 @@ struct costs {
   /// programs that do not report them.
   double messages = 0;
   double syncs = 0;
-  /// As the kernel counts them.
+  /// As the kernel counts them for a process: a changed page counts for its whole folio.
   double bytes_written = 0;
+  /// What the disk of the working directory received from all processes; 0 if that is unknown.
+  double disk_bytes = 0;
 };
 
 inline constexpr std::array cost_fields{
-  &costs::nodes_us, &costs::client_us, &costs::context_switches,
-  &costs::messages, &costs::syncs,     &costs::bytes_written};
+  &costs::nodes_us, &costs::client_us,     &costs::context_switches, &costs::messages,
+  &costs::syncs,    &costs::bytes_written, &costs::disk_bytes};
 
 costs read_costs(trial_cluster& cluster);
 
-/// The same for each node alone, in the order of their ids, and without `client_us`.
+/// The same for each node alone, in the order of their ids, and without `client_us` and
+/// `disk_bytes`.
 std::vector<costs> read_node_costs(trial_cluster& cluster);
 
 costs sum_of(const std::vector<costs>& nodes);
