@@ -4,14 +4,18 @@ namespace touchline::storage {
 
 namespace {
 
-/// One in so many rows of this size fits into the room that splits leave; 0 if none does.
+/// One in so many rows of this size fits into the room that splits leave; 0 if none does. More
+/// would split the pages again. The fewer rows a page of 4 KiB holds, the fuller a split leaves it.
 std::size_t filler_interval(const ordered_operation& op) {
-  constexpr std::size_t small_row_bytes = 490;
-  constexpr std::size_t medium_row_bytes = 660;
+  constexpr std::size_t nine_rows_a_page = 440;
+  constexpr std::size_t seven_rows_a_page = 570;
+  constexpr std::size_t five_rows_a_page = 800;
   const auto bytes = op.key.size() + op.value.size();
-  if (bytes > medium_row_bytes)
-    return 0;
-  return bytes <= small_row_bytes ? 3 : 4;
+  if (bytes <= nine_rows_a_page)
+    return 3;
+  if (bytes <= seven_rows_a_page)
+    return 4;
+  return bytes <= five_rows_a_page ? 5 : 0;
 }
 
 /// Whether no other operation depends on when this one is done. It has both neighbours.

@@ -32,11 +32,11 @@ BOOST_AUTO_TEST_CASE(the_facts_of_a_store_count_its_entries) {
 }
 
 BOOST_AUTO_TEST_CASE(records_that_go_between_other_streams_fill_most_of_their_pages) {
-  for (const std::size_t record_bytes : {200U, 350U, 520U}) {
+  for (const std::size_t record_bytes : {200U, 350U, 450U, 520U, 620U}) {
     const temporary_folder folder;
     auto store = open_store(folder.path());
     write_batch later_stream;
-    later_stream.append("team/b", 1, "one");
+    later_stream.append("team/b", 1, std::string(record_bytes, 'r'));
     value_of(commit(*store, later_stream));
     write_batch batch;
     for (std::uint64_t position = 1; position <= 8'000; ++position)
@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(records_that_go_between_other_streams_fill_most_of_their_pa
     value_of(commit(*store, batch));
     BOOST_TEST(value_of(store->statistics()).records == 8'001U);
     // In key order, they take at least 1.5 times their size.
-    BOOST_TEST(value_of(store->statistics()).used_bytes < batch.size_bytes() * 147 / 100);
+    BOOST_TEST(value_of(store->statistics()).used_bytes < batch.size_bytes() * 14 / 10);
   }
 }
 
