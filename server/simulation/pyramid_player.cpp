@@ -22,8 +22,10 @@ namespace {
 /// or waits to be started again, in the middle of it.
 constexpr int64_t deadline_ms = 31'536'000'000;
 
-/// More commands at a time would need no fewer syncs, and only wait in the outboxes.
-constexpr actors::client_options patient{256, deadline_ms, 20};
+constexpr actors::client_options patient{1'024, deadline_ms, 20};
+
+/// Without a network, more commands at a time would save no syncs, and only wait in the outboxes.
+constexpr actors::client_options within_process{256, deadline_ms, patient.retry_ms};
 
 /// Scope of the commands that come before the first season.
 constexpr const char* setup = "setup";
@@ -42,7 +44,7 @@ pyramid_player::pyramid_player(league_access& access, const pyramid_configuratio
   : config_{config},
     model_{std::move(model)},
     access_{access},
-    client_{access, patient},
+    client_{access, access.routes().here(0) ? within_process : patient},
     pace_{per_second},
     display_{display},
     creation_{config.pyramid} {

@@ -61,6 +61,9 @@ partition_actor::partition_actor(caf::actor_config& config, partition_environmen
     return caf::delegated<caf::message>{};
   });
   set_down_handler([this](const caf::down_msg& down) {
+    // An entity that is unloaded has said so itself. Searching for each would take quadratic time.
+    if (!down.reason)
+      return;
     for (auto& [id, x] : slots_)
       if (x.actor && x.actor.address() == down.source) {
         entity_ended({id, x.incarnation, UNAVAILABLE,
