@@ -25,7 +25,8 @@ constexpr int64_t deadline_ms = 31'536'000'000;
 constexpr actors::client_options patient{1'024, deadline_ms, 20};
 
 /// Without a network, more commands at a time would save no syncs, and only wait in the outboxes.
-constexpr actors::client_options within_process{256, deadline_ms, patient.retry_ms};
+constexpr size_t local_window = 256;
+constexpr actors::client_options within_process{local_window, deadline_ms, patient.retry_ms};
 
 /// Scope of the commands that come before the first season.
 constexpr const char* setup = "setup";
