@@ -1,5 +1,6 @@
 #include "nodes/access/compaction.hpp"
 
+#include "nodes/access/embedded_access.hpp"
 #include "nodes/access/node_request.hpp"
 #include "storage/lmdb/lmdb_store.hpp"
 #include "text/program_name.hpp"
@@ -131,11 +132,14 @@ tl::expected<compaction_report, refusal> compact_nodes(league_access& access,
 
 std::string compact_after_bulk_writes(league_access& access) {
   const auto* own = dynamic_cast<const storage::lmdb_store*>(&access.store());
-  if (!own)
+  auto* embedded = dynamic_cast<embedded_access*>(&access);
+  if (!own || !embedded)
     return {};
   const auto facts = own->statistics().value_or(storage::lmdb_statistics{});
+  // A slow run has archived most of its records already, which left free pages.
+  const auto written = static_cast<uint64_t>(embedded->node().runtime().metrics().records->value());
   if (facts.log_bytes < bulk_log_bytes
-      && (facts.records < bulk_records || !access.routes().uses_archive()))
+      && (std::max(facts.records, written) < bulk_records || !access.routes().uses_archive()))
     return {};
   const auto report = compact_nodes(access);
   const auto errors = report ? report->errors() : report.error().text.text();

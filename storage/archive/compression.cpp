@@ -12,8 +12,7 @@ namespace {
 /// Higher levels save under a tenth of the space on records, in twice the time.
 constexpr int compression_level = 3;
 
-/// Setting up a context takes longer than compressing a snapshot, so each thread keeps one. It has
-/// at most 1.3 MB.
+/// Each thread keeps a context, so that its tables are not allocated again for every snapshot.
 ZSTD_CCtx* compression_context() {
   thread_local const std::unique_ptr<ZSTD_CCtx, decltype(&ZSTD_freeCCtx)> context{ZSTD_createCCtx(),
                                                                                   ZSTD_freeCCtx};

@@ -28,8 +28,6 @@ caf::response_promise replica_actor::ask_to_shrink() {
       refusal{UNAVAILABLE, "The log of partition " + group_ + " cannot be cut at the moment."});
   else
     shrink_request_ = {promise, log_.end(), environment_->time->steady_ms()};
-  if (core_ && options_.shrink_wait_ms == 0)
-    shrink();
   return promise;
 }
 

@@ -146,14 +146,16 @@ BOOST_AUTO_TEST_CASE(neither_command_creates_a_directory) {
   BOOST_TEST(!std::filesystem::exists(none.data));
 }
 
-BOOST_AUTO_TEST_CASE(a_large_simulation_leaves_a_small_store) {
-  const own_directory simulated;
-  simulated.out(
-    {"season", "simulate", "--pyramid", project_file("config/england.conf"), "--seed", "1"});
-  const auto facts = simulated.open()->statistics().value();
-  BOOST_TEST(facts.records == 0U);
-  BOOST_TEST(facts.log_bytes < 2U << 20);
-  BOOST_TEST(simulated.bytes() < 5U << 20);
+BOOST_AUTO_TEST_CASE(a_large_simulation_leaves_a_small_store_at_any_pace) {
+  for (const auto* option : {"--seed=1", "--pace=200"}) {
+    BOOST_TEST_INFO_SCOPE(option);
+    const own_directory simulated;
+    simulated.out({"season", "simulate", "--pyramid", project_file("config/england.conf"), option});
+    const auto facts = simulated.open()->statistics().value();
+    BOOST_TEST(facts.records == 0U);
+    BOOST_TEST(facts.log_bytes < 2U << 20);
+    BOOST_TEST(simulated.bytes() < 5U << 20);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(an_idle_server_cuts_its_log_and_shrinks_its_file) {
