@@ -1,6 +1,6 @@
 // Time without service when the node that leads is killed (kill -9), for a client that sends one
 // command after another, beside etcd with its default election; and when our leader hangs
-// (SIGSTOP).
+// (SIGSTOP), or is killed under the load of other clients.
 //
 //   bench_cluster_failover [KILLS] [HANGS] [touchline|etcd]    20 and 5; else one side only
 #include "actors/runtime/client.hpp"
@@ -10,6 +10,9 @@
 #include "bench/scratch_folder.hpp"
 
 #include <nlohmann/json.hpp>
+
+#include <future>
+#include <thread>
 
 #include <signal.h>
 
@@ -24,9 +27,24 @@ constexpr auto patience = std::chrono::seconds{60};
 /// A put is given up after so long and tried through the next member.
 [[maybe_unused]] constexpr auto put_patience = std::chrono::milliseconds{20};
 
+/// Starts a load that outlasts one interruption. Returns once the followers have had time to
+/// collect entries, which a new leader must apply first.
+std::future<load_figures> start_load(trial_cluster& cluster, int round) {
+  constexpr size_t clients = 256;
+  constexpr std::chrono::seconds interruption{2};
+  // Replicas apply at intervals of up to three seconds, and each round meets another part of one.
+  const std::chrono::milliseconds warm_up{3'000 + round % 5 * 600};
+  auto load = std::async(std::launch::async, [&cluster, duration = warm_up + interruption] {
+    return measure_commands(cluster, clients, duration);
+  });
+  std::this_thread::sleep_for(warm_up);
+  return load;
+}
+
 /// The gaps of our cluster when the node that leads the partition of one league after another gets
 /// a signal, and is there again before the next.
-std::vector<double> interrupt_touchline(trial_cluster& cluster, int times, int signal) {
+std::vector<double> interrupt_touchline(trial_cluster& cluster, int times, int signal,
+                                        bool is_loaded = false) {
   std::vector<double> gaps;
   // Sent again as soon as another node is known to lead.
   const actors::client_options options{.window = 1, .deadline_ms = 30'000, .retry_ms = 1};
@@ -36,6 +54,7 @@ std::vector<double> interrupt_touchline(trial_cluster& cluster, int times, int s
   for (int league = 0; league < times; ++league) {
     if (!cluster.wait_until_well(patience))
       give_up("The cluster was not well again in time.");
+    auto load = is_loaded ? start_load(cluster, league) : std::future<load_figures>{};
     auto victim = cluster.leader_of(cluster.partition_of(league));
     if (victim == 0)
       give_up("The partition has no leader.");
@@ -44,6 +63,8 @@ std::vector<double> interrupt_touchline(trial_cluster& cluster, int times, int s
       return client.ask("failover/" + std::to_string(number), update_command(league, number)).ok();
     };
     gaps.push_back(longest_gap_ms(send, [&] { cluster.node(victim).signal(signal); }));
+    if (const auto done = is_loaded ? load.get() : load_figures{}; done.failed > 0)
+      give_up(std::to_string(done.failed) + " commands failed. " + done.why);
     if (signal == SIGSTOP)
       cluster.node(victim).signal(SIGCONT);
     else
@@ -103,12 +124,14 @@ int main(int argc, char** argv) {
   scratch_folder folder;
   std::vector<double> killed;
   std::vector<double> hung;
+  std::vector<double> loaded;
   std::vector<double> theirs;
   if (only != "etcd") {
     trial_cluster cluster{folder.path() / "touchline"};
     cluster.create_leagues();
     killed = interrupt_touchline(cluster, kills, SIGKILL);
     hung = interrupt_touchline(cluster, hangs, SIGSTOP);
+    loaded = interrupt_touchline(cluster, kills, SIGKILL, true);
   }
   if (only != "touchline") {
 #ifdef TOUCHLINE_BENCH_ETCD
@@ -119,8 +142,10 @@ int main(int argc, char** argv) {
 #endif
   }
   print_rows("kill -9", killed, theirs, "< 0.1", "");
+  print_rows("kill -9, loaded", loaded, {}, "", "");
   print_rows("SIGSTOP", hung, {}, "< 1000 ms", "< 1000 ms");
   std::printf("%s\n", json{{"touchline_kill", to_json(killed)},
+                           {"touchline_loaded_kill", to_json(loaded)},
                            {"touchline_stop", to_json(hung)},
                            {"etcd_kill", to_json(theirs)}}
                         .dump()

@@ -8,6 +8,7 @@ namespace touchline::cluster {
 namespace {
 
 constexpr int64_t staggered_nodes = 3;
+constexpr int64_t election_pause_ms = 300;
 
 } // namespace
 
@@ -26,6 +27,12 @@ void apply_schedule::note_entry(size_t bytes, int64_t now_ms) {
   ++entries_;
 }
 
+void apply_schedule::pause_for_elections(int64_t now_ms) {
+  // A connection that keeps failing must not stop the turns.
+  if (now_ms >= paused_until_ms_ + options_.apply_delay_ms)
+    paused_until_ms_ = now_ms + election_pause_ms;
+}
+
 bool apply_schedule::is_in_burst(int64_t now_ms) const {
   return options_.burst_delay_ms > 0 && burst_bytes_ >= options_.burst_bytes
          && now_ms - last_entry_ms_ < options_.burst_gap_ms;
@@ -36,9 +43,9 @@ bool apply_schedule::is_due(int64_t now_ms) {
     waiting_since_ms_ = now_ms;
     turn_ = turn_at(now_ms);
   }
-  if (options_.apply_delay_ms > 0 && turn_at(now_ms) == turn_)
+  if (options_.apply_delay_ms > 0 && (turn_at(now_ms) == turn_ || now_ms < paused_until_ms_))
     return bytes_ >= options_.apply_bytes;
-  if (!is_in_burst(now_ms) || !can_skip_turn(now_ms - *waiting_since_ms_))
+  if (is_successor_ || !is_in_burst(now_ms) || !can_skip_turn(now_ms - *waiting_since_ms_))
     return true;
   turn_ = turn_at(now_ms);
   return false;

@@ -27,6 +27,14 @@ public:
   /// No committed entry waits any more.
   void note_applied();
 
+  /// Whether this replica would stand for election first. It then skips no turn, because a new
+  /// leader cannot answer before it has applied every entry.
+  void set_successor(bool is_successor) { is_successor_ = is_successor; }
+
+  /// A node was lost. Turns wait for a moment, because a transaction would hold up the elections
+  /// of all partitions on this node.
+  void pause_for_elections(int64_t now_ms);
+
   /// Whether entries keep arriving; see `replica_options::burst_bytes`.
   bool is_in_burst(int64_t now_ms) const;
 
@@ -45,6 +53,8 @@ private:
   size_t bytes_ = 0;
   int64_t last_entry_ms_ = 0;
   size_t burst_bytes_ = 0;
+  bool is_successor_ = false;
+  int64_t paused_until_ms_ = 0;
 };
 
 } // namespace touchline::cluster

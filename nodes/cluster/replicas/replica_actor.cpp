@@ -524,25 +524,32 @@ void replica_actor::propose_queued() {
 }
 
 /// The voters stand one after another, in an order that differs between partitions.
+std::optional<size_t> replica_actor::election_rank() const {
+  if (!core_ || core_->leader() == 0)
+    return std::nullopt;
+  std::vector<consensus::server_id> voters;
+  for (const auto& server : core_->members().servers)
+    if (server.role == server_role::voter && server.id != core_->leader())
+      voters.push_back(server.id);
+  const auto at = std::ranges::find(voters, environment_->self);
+  if (at == voters.end())
+    return std::nullopt;
+  return (static_cast<size_t>(at - voters.begin()) + partition_) % voters.size();
+}
+
 void replica_actor::lost_peer(uint32_t node) {
+  schedule_.pause_for_elections(environment_->time->steady_ms());
   if (!core_ || core_->role() != consensus::member_role::follower || core_->leader() == 0
       || consensus::node_of(core_->leader()) != node)
     return;
   perform(core_->leader_lost(now()));
   settle();
-  if (!core_ || core_->leader() == 0)
+  const auto rank = election_rank();
+  if (!rank)
     return;
-  std::vector<consensus::server_id> voters;
-  for (auto& server : core_->members().servers)
-    if (server.role == server_role::voter && server.id != core_->leader())
-      voters.push_back(server.id);
-  auto at = std::ranges::find(voters, environment_->self);
-  if (at == voters.end())
-    return;
-  auto rank = (static_cast<size_t>(at - voters.begin()) + partition_) % voters.size();
   spdlog::info("partition {}: lost the leader, node {}", partition_, node);
   delayed_send(caf::actor{this},
-               std::chrono::milliseconds{options_.stagger_ms * static_cast<int64_t>(rank)},
+               std::chrono::milliseconds{options_.stagger_ms * static_cast<int64_t>(*rank)},
                stand_now{core_->term()});
 }
 
@@ -1063,6 +1070,7 @@ void replica_actor::upkeep() {
   mark_content();
   if (reach_.term > 0)
     environment_->reaches->note(partition_, reach_);
+  schedule_.set_successor(election_rank() == size_t{0});
   watch_members();
   watch_disk();
   purge();

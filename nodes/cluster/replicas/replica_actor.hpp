@@ -187,6 +187,8 @@ private:
   void drop_queue();
   void left_queue(const proposal& x);
   void lost_peer(uint32_t node);
+  /// How many voters stand before this one if the leader is lost; nothing if it would not stand.
+  std::optional<size_t> election_rank() const;
 
   // -- conflicts ----------------------------------------------------------------------------------
 

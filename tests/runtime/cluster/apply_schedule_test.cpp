@@ -58,6 +58,22 @@ BOOST_AUTO_TEST_CASE(a_burst_skips_turns_within_its_limits_of_time_entries_and_b
   BOOST_TEST(last_wait_ms(10, 20'000) == 1'000);
 }
 
+BOOST_AUTO_TEST_CASE(the_successor_of_a_leader_skips_no_turn) {
+  loaded_replica x;
+  x.schedule.set_successor(true);
+  BOOST_TEST(x.run(10, 1'000).size() == 12U);
+}
+
+BOOST_AUTO_TEST_CASE(a_turn_waits_for_elections_once_however_often_a_node_is_lost) {
+  loaded_replica x;
+  BOOST_TEST(!x.schedule.is_due(x.now_ms));
+  const auto lost_ms = x.now_ms + 1'000;
+  for (const auto later_ms : {0, 100, 200, 300}) {
+    x.schedule.pause_for_elections(lost_ms + later_ms);
+    BOOST_TEST(x.schedule.is_due(lost_ms + later_ms) == (later_ms == 300));
+  }
+}
+
 BOOST_AUTO_TEST_CASE(many_bytes_do_not_wait_for_a_turn) {
   BOOST_TEST(last_wait_ms(10, size_t{1} << 20) <= 40);
 }
