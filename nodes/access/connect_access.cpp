@@ -333,11 +333,15 @@ public:
     return use({{}, std::move(mint), {}, {}});
   }
 
+  bool settle(int64_t timeout_ms) override { return wait_until_idle(timeout_ms, false); }
+  bool settle_messages(int64_t timeout_ms) override { return wait_until_idle(timeout_ms, true); }
+
   /// At rest when all partitions were, twice in a row and with nothing handled in between.
-  bool settle(int64_t timeout_ms) override {
+  bool wait_until_idle(int64_t timeout_ms, bool ignores_store) {
     const auto& time = actors::system_clock();
     Request question;
     question.set_activity(true);
+    question.set_ignores_store(ignores_store);
     question.set_begun_until_ms(time.now_ms());
     uint64_t handled_before = 0;
     bool idle_before = false;

@@ -200,8 +200,9 @@ bool view_index::note_record(const std::string& address, uint64_t position, cons
   // this.
   if (!make_room(guard, 2))
     return false;
+  const auto kind = kind_of(address);
   for (const auto& source : installed_application().views) {
-    if (source->kind != kind_of(address) || named(source->of.name).kinds.empty())
+    if (source->kind != kind || named(source->of.name).kinds.empty())
       continue;
     auto& x = named(source->of.name);
     const auto saved = table_->find(x.stored.mark_key(address));

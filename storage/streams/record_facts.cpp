@@ -135,4 +135,16 @@ std::string without_content(std::string_view record) {
   return out;
 }
 
+std::optional<std::string> only_events(std::string_view record) {
+  std::string out;
+  while (!record.empty()) {
+    const auto field = take_field(record);
+    if (!field)
+      return std::nullopt;
+    if (field->number == record_field::event)
+      out += field->encoded;
+  }
+  return out;
+}
+
 } // namespace touchline::storage

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -49,5 +50,8 @@ record_facts facts_of(std::string_view record);
 
 /// The record without its events, messages and timers: what a tombstone keeps of it.
 std::string without_content(std::string_view record);
+
+/// A record that has this one's events and no other field; nothing if the bytes are not a record.
+std::optional<std::string> only_events(std::string_view record);
 
 } // namespace touchline::storage

@@ -5,6 +5,7 @@
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/address_pattern.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "nodes/cluster/reads/record_digests.hpp"
 #include "nodes/cluster/replicas/log_reach.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "storage/layout.hpp"
@@ -179,14 +180,15 @@ namespace {
 class tail_reader {
 public:
   /// `share`: of the bounds of an answer, the reciprocal.
-  tail_reader(const storage::store& from, const TailQuery& query, size_t share)
+  tail_reader(const storage::store& from, const TailQuery& query, size_t share, TailBatch& out)
     : from_{from},
       query_{query},
       limit_{std::max<size_t>(
         1, (query.limit() == 0 ? default_tail : std::min(query.limit(), max_tail)) / share)},
-      max_bytes_{max_tail_bytes / share} {}
+      max_bytes_{max_tail_bytes / share},
+      out_{out} {}
 
-  /// Goes through the log of a partition behind the cursor.
+  /// Adds what follows the cursor in the log of a partition to the batch. Call it once.
   void read(uint32_t partition, uint64_t committed) {
     auto group = group_of(partition);
     auto seen = committed;
@@ -218,18 +220,17 @@ public:
     auto& cursor = *out_.add_cursor();
     cursor.set_partition(partition);
     cursor.set_index(seen);
-  }
-
-  TailBatch take_batch() {
     for (auto& x : newest_)
       *out_.add_record() = std::move(x);
-    return std::move(out_);
+    std::move(digests_).move_to(out_);
   }
 
 private:
   /// What is in order goes on in the next answer.
   bool is_full() const {
-    return query_.in_order() && (newest_.size() >= limit_ || bytes_ >= max_bytes_);
+    return query_.in_order()
+           && (newest_.size() + digests_.size() >= limit_
+               || bytes_ + digests_.bytes() >= max_bytes_);
   }
 
   bool is_wanted(std::string_view address) const {
@@ -255,14 +256,14 @@ private:
       auto record = storage::open_value(operation.where, key, batch.value(operation));
       if (!record)
         continue;
-      TailRecord x;
-      x.set_partition(partition);
-      x.set_index(index);
-      x.set_address(std::string{parts.name});
-      x.set_position(storage::read_big_endian(parts.suffix));
-      x.set_record(std::string{*record});
+      const logged_record x{partition, index, parts.name, storage::read_big_endian(parts.suffix),
+                            *record};
+      if (query_.digests() && query_.in_order()) {
+        digests_.add(x);
+        continue;
+      }
       bytes_ += record->size();
-      newest_.push_back(std::move(x));
+      newest_.push_back(x.copy());
       while (!query_.in_order()
              && (newest_.size() > limit_ || (bytes_ > max_bytes_ && newest_.size() > 1)))
         drop_oldest();
@@ -281,7 +282,8 @@ private:
   size_t max_bytes_;
   std::deque<TailRecord> newest_;
   size_t bytes_ = 0;
-  TailBatch out_;
+  record_digests digests_;
+  TailBatch& out_;
 };
 
 } // namespace
@@ -296,13 +298,7 @@ TailBatch read_tail(const storage::store& from, const TailQuery& query,
       continue;
     }
     // Each has its share, so that a busy one does not push out the others.
-    tail_reader reader{from, query, committed.size()};
-    reader.read(i, led->second);
-    auto part = reader.take_batch();
-    out.mutable_record()->MergeFrom(part.record());
-    out.mutable_cursor()->MergeFrom(part.cursor());
-    out.set_dropped(out.dropped() + part.dropped());
-    out.set_lost_entries(out.lost_entries() + part.lost_entries());
+    tail_reader{from, query, committed.size(), out}.read(i, led->second);
   }
   return out;
 }
@@ -341,9 +337,11 @@ TailBatch merge_tails(const TailQuery& query, std::vector<TailBatch> batches) {
   for (auto partition : missing)
     out.add_missing_partition(partition);
   // Those of an entry stay in their order.
-  std::ranges::stable_sort(*out.mutable_record(), {}, [](const TailRecord& x) {
-    return std::pair{x.partition(), x.index()};
-  });
+  auto& records = *out.mutable_record();
+  std::stable_sort(
+    records.pointer_begin(), records.pointer_end(), [](const TailRecord* x, const TailRecord* y) {
+      return std::pair{x->partition(), x->index()} < std::pair{y->partition(), y->index()};
+    });
   return out;
 }
 

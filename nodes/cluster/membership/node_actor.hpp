@@ -159,7 +159,7 @@ private:
   caf::result<Reply> serve(const serve_request& x);
   caf::result<Reply> serve_partition(const PartitionQuery& x);
   caf::result<Reply> serve_status();
-  caf::result<Reply> serve_activity(int64_t begun_until_ms);
+  caf::result<Reply> serve_activity(const Request& question);
 
   // -- node_health.cpp ----------------------------------------------------------------------------
 

@@ -58,7 +58,7 @@ caf::result<Reply> node_actor::serve(const serve_request& x) {
       return reply;
     }
     case Request::kActivity:
-      return serve_activity(x.body.begun_until_ms());
+      return serve_activity(x.body);
     case Request::kPassivate:
       for (uint32_t i = 0; i < environment_->partitions; ++i)
         if (auto here = environment_->runtime->routes().here(i))
@@ -170,7 +170,8 @@ caf::result<Reply> node_actor::serve_status() {
   return promise;
 }
 
-caf::result<Reply> node_actor::serve_activity(int64_t begun_until_ms) {
+caf::result<Reply> node_actor::serve_activity(const Request& question) {
+  const actors::activity_query query{question.begun_until_ms(), !question.ignores_store()};
   auto all = std::make_shared<collection>();
   all->promise = make_response_promise();
   auto& sum = *all->reply.mutable_activity();
@@ -180,7 +181,7 @@ caf::result<Reply> node_actor::serve_activity(int64_t begun_until_ms) {
     if (!here)
       continue;
     ++all->open;
-    request(here, std::chrono::seconds{5}, actors::activity_query{begun_until_ms})
+    request(here, std::chrono::seconds{5}, query)
       .then(
         [all, i](const actors::activity& x) {
           auto& out = *all->reply.mutable_activity();

@@ -43,6 +43,7 @@ log_follower::log_follower(tail_function tail, const log_filter& filter, const l
   query_.set_open_only(filter.open_only);
   query_.set_limit(filter.limit == 0 ? max_tail : std::min(filter.limit, max_tail));
   query_.set_in_order(!filter.drops_oldest);
+  query_.set_digests(filter.digests);
   seek(from);
 }
 

@@ -40,6 +40,8 @@ struct log_filter {
   uint32_t limit = 0;
   /// Records beyond the limit are dropped, the oldest first, and do not wait for the next batch.
   bool drops_oldest = false;
+  /// Digests will do instead of whole records.
+  bool digests = false;
 };
 
 /// The result of one poll.

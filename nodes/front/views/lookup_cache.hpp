@@ -55,7 +55,7 @@ struct lookup_options {
   /// The kinds of the entities that reusable values are computed from. A record of one invalidates
   /// its tenant's values, or all values if it has no tenant.
   std::vector<std::string> kinds;
-  /// Whether a record's events can change a value.
+  /// Whether a record's events can change a value. It may be a digest: see `TailQuery.digests`.
   bool (*matters)(std::string_view kind, const Record&) = nullptr;
 };
 

@@ -243,7 +243,8 @@ void view_keeper::implementation::start_following(const cluster::log_cursors& fr
   for (const auto& x : watchers_)
     kinds.insert(x.first.begin(), x.first.end());
   follower_.emplace([this](const cluster::TailQuery& query) { return access_.tail(query); },
-                    cluster::log_filter{.kinds = {kinds.begin(), kinds.end()}}, from);
+                    cluster::log_filter{.kinds = {kinds.begin(), kinds.end()}, .digests = true},
+                    from);
 }
 
 /// Returns the partitions whose records have all been noted.

@@ -46,6 +46,7 @@ public:
 
   /// The same for each record of some kinds, after the views have noted it. The record is null if
   /// it cannot be parsed. The address is empty if records may have been missed, as at the start.
+  /// A record may be a digest of several, with few fields: see `TailQuery.digests`.
   using watcher = std::function<void(const std::string& address, const Record* record)>;
 
   /// `access` must outlive it. Without a `place`, the rows are held in memory.
