@@ -2,7 +2,7 @@
 // command after another, beside etcd with its default election; and when our leader hangs
 // (SIGSTOP), or is killed under the load of other clients.
 //
-//   bench_cluster_failover [KILLS] [HANGS] [touchline|etcd]    20 and 5; else one side only
+//   bench_cluster_failover [KILLS] [HANGS] [all|touchline|etcd] [LOADED_KILLS]    20, 5, all, KILLS
 #include "actors/runtime/client.hpp"
 #include "bench/cluster/etcd_cluster.hpp"
 #include "bench/cluster/service_gap.hpp"
@@ -121,6 +121,7 @@ int main(int argc, char** argv) {
   auto kills = argc > 1 ? std::atoi(argv[1]) : 20;
   auto hangs = argc > 2 ? std::atoi(argv[2]) : 5;
   const std::string only = argc > 3 ? argv[3] : "";
+  const auto loaded_kills = argc > 4 ? std::stoi(argv[4]) : kills;
   scratch_folder folder;
   std::vector<double> killed;
   std::vector<double> hung;
@@ -131,7 +132,7 @@ int main(int argc, char** argv) {
     cluster.create_leagues();
     killed = interrupt_touchline(cluster, kills, SIGKILL);
     hung = interrupt_touchline(cluster, hangs, SIGSTOP);
-    loaded = interrupt_touchline(cluster, kills, SIGKILL, true);
+    loaded = interrupt_touchline(cluster, loaded_kills, SIGKILL, true);
   }
   if (only != "touchline") {
 #ifdef TOUCHLINE_BENCH_ETCD
