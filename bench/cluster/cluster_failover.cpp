@@ -12,6 +12,7 @@
 #include <nlohmann/json.hpp>
 
 #include <future>
+#include <sstream>
 #include <thread>
 
 #include <signal.h>
@@ -121,7 +122,9 @@ int main(int argc, char** argv) {
   auto kills = argc > 1 ? std::atoi(argv[1]) : 20;
   auto hangs = argc > 2 ? std::atoi(argv[2]) : 5;
   const std::string only = argc > 3 ? argv[3] : "";
-  const auto loaded_kills = argc > 4 ? std::stoi(argv[4]) : kills;
+  auto loaded_kills = kills;
+  if (argc > 4 && !(std::istringstream{argv[4]} >> loaded_kills))
+    give_up("LOADED_KILLS must be a number.");
   scratch_folder folder;
   std::vector<double> killed;
   std::vector<double> hung;
