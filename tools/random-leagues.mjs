@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Plays random seasons on a real server, and checks invariants after each action (docs/developer/testing.md).
+// Plays random seasons on a real server, and checks invariants after each action (docs/reference/testing.md).
 //
 //   tools/random-leagues.mjs [--seeds 3] [--first-seed N] [--steps 60] [--logs FOLDER] [--counts]
 //

@@ -1,4 +1,4 @@
-// Every action of the random tester. docs/developer/testing.md says how to add one.
+// Every action of the random tester. docs/reference/testing.md says how to add one.
 import { actions as clubs } from './clubs.mjs';
 import { actions as cups } from './cups.mjs';
 import { actions as discipline } from './discipline.mjs';
