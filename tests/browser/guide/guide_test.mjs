@@ -27,6 +27,7 @@ import { found, withoutNumbers } from '../../support/demo/reader.mjs';
 const folder = path.join(process.env.TOUCHLINE_SOURCE_DIR, 'docs', 'guide');
 const guide = readdirSync(folder)
   .filter(x => x.endsWith('.md'))
+  .concat('../reference/administration.md')
   .map(x => readFileSync(path.join(folder, x), 'utf8'))
   .join('\n');
 

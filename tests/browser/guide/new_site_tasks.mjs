@@ -1,4 +1,4 @@
-// The tasks of docs/guide/secretary.md that start from an empty server.
+// The tasks of docs/guide/secretary.md and docs/reference/administration.md that need an empty server.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sees } from '../../support/browser/secretary.mjs';

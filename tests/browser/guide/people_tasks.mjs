@@ -1,4 +1,4 @@
-// Invitations, squads and discipline in docs/guide/secretary.md.
+// Invitations, squads and discipline in docs/guide/{secretary,players,teams}.md.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sees } from '../../support/browser/secretary.mjs';

@@ -1,4 +1,4 @@
-// The calendar, clubs, grounds and the change of season in docs/guide/secretary.md.
+// The calendar, clubs, grounds and the change of season in docs/guide/{secretary,teams,seasons}.md.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sees } from '../../support/browser/secretary.mjs';

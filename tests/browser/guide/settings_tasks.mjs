@@ -1,4 +1,4 @@
-// The public site, files, History and the language in docs/guide/secretary.md.
+// The public site, files, History and the language in docs/guide/{public-site,moving,secretary}.md.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
