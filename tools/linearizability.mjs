@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Checks that a real cluster is linearizable under random faults (docs/developer/consistency.md).
+// Checks that a real cluster is linearizable under random faults (docs/reference/testing.md).
 //
 //   tools/linearizability.mjs [--seed 1] [--rounds 40] [--consistency linearizable]
 //

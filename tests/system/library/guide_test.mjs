@@ -1,4 +1,5 @@
 // Follows docs/developer/actors.md: its files are those of examples/counter, and its commands run as they are printed.
+// Then adds the workflow of docs/developer/workflows.md to that counter.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,11 +7,13 @@ import { readFileSync, readdirSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { freePorts } from '../../support/free_ports.mjs';
+import { blocksOf } from '../documents/pages.mjs';
 import { Installed } from '../packaging/installed.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { Project, attempt, skip, source, succeed, useCompilerCache } from './project.mjs';
 
 const guide = readFileSync(path.join(source, 'docs/developer/actors.md'), 'utf8');
+const workflowGuide = readFileSync(path.join(source, 'docs/developer/workflows.md'), 'utf8');
 const example = path.join(source, 'examples/counter');
 
 test('the guide prints the files of the counter, which has at most 30 lines of C++', () => {
@@ -62,4 +65,25 @@ test('the commands of the guide lead from an empty folder to a restored cluster'
   assert.equal(JSON.parse(succeed('build/counter', read, options)).value, '42');
   const misspelt = read.map(word => word.replace('counter.get', 'counter.gte'));
   assert.match(attempt('build/counter', misspelt, options).text, /Did you mean counter\.get\?/);
+
+  await t.test('the first workflow survives a restart, runs its effect and compensates', async () => {
+    const [messages, includes, code, build, pledge, confirm, expire] = blocksOf(workflowGuide).map(x => x.content);
+    const run = commands => succeed('bash', ['-ec', commands], options);
+    counter.write('counter.proto', counter.read('counter.proto') + messages);
+    counter.write('main.cpp', includes + counter.read('main.cpp'));
+    counter.edit('main.cpp', /^int main.*/ms, code);
+    await stop();
+    run(build);
+    await start();
+    assert.equal(JSON.parse(run(pledge)).value, '5');
+
+    await stop();
+    await start();
+    assert.deepEqual(run(confirm).match(/^Thank you.*/gm), ['Thank you for pledge/p1']);
+
+    const [secondPledge, wait, readFund] = expire.trim().split('\n');
+    assert.equal(JSON.parse(run(secondPledge)).value, '25');
+    run(wait);
+    await eventually(() => JSON.parse(run(readFund)).value === '5', 'the expired pledge is subtracted');
+  });
 });

@@ -1,5 +1,5 @@
 // HTTP clients that use the addresses of grounds as registers while nodes fail, and record what
-// they see. docs/developer/consistency.md describes the check.
+// they see. docs/reference/testing.md describes the check.
 import { eventually, pause } from '../../../support/cluster/real_cluster.mjs';
 import { FaultyCluster, partitions } from './faulty_cluster.mjs';
 import { findViolation } from './register_check.mjs';
