@@ -224,7 +224,7 @@ step('an account becomes the treasurer, and its second factor is reset', () => {
 });
 
 step('backups by hand, by schedule and with a key', async () => {
-  assert.match(type('backup', 'Back up and restore'), /Backup 1 covers[^]*You can restore/);
+  assert.match(type('backup', 'Make a backup'), /Backup 1 covers[^]*You can restore/);
   assert.match(type('backup', 'Encrypt backups'), /Backup 1 covers/);
   // The service adds to what root has begun.
   const schedule = blocksOf(read('docs/operator/backup.md')).find(x => x.content.startsWith('backup {'));
@@ -376,6 +376,10 @@ step('the cluster is restored, as a whole and in part', async () => {
   type('backup', 'Restore', /stop|mv -T \/var\/lib/);
   // The line for one league is an alternative to the usual one.
   assert.match(type('backup', oneLeague, /--beside/, { fill }), /The consistency check passed/);
+  server.run('sudo rm -r /var/lib/touchline/node-1');
+  // Copying the signing key is optional. This restore goes without it, and the change of partitions keeps it.
+  type('backup', 'Restore', /./, { block: 2 });
+  server.run('sudo -u touchline cmp /var/lib/touchline/node-1{,.old}/identity.key');
   server.run('sudo rm -r /var/lib/touchline/node-1');
   assert.match(type('backup', 'Restore', /./, { fill }), /The consistency check passed[^]*into copy/);
   startOthers();
