@@ -63,21 +63,21 @@ void read_listen(settings_section& from, node_configuration& out) {
 }
 
 void read_roles(settings_section& from, node_configuration& out) {
-  const auto data = data_role();
-  const std::set<std::string> known_roles{data, "front"};
-  auto roles = from.texts_or("roles", {data, "front"});
+  const std::set<std::string> known_roles{"data", data_role(), "front"};
+  auto roles = from.texts_or("roles", {"data", "front"});
+  std::ranges::replace(roles, data_role(), "data");
   for (auto& role : roles) {
     if (known_roles.contains(role))
       continue;
     auto nearest = nearest_name(role, known_roles);
     from.refuse("roles", "contains the unknown role \"" + excerpt(role) + "\"; "
                            + (nearest ? "the closest match is \"" + *nearest + '"'
-                                      : R"(the roles are ")" + data + R"(" and "front")"));
+                                      : R"(the roles are "data" and "front")"));
   }
-  out.hosts_partitions = std::ranges::find(roles, data) != roles.end();
+  out.hosts_partitions = std::ranges::find(roles, "data") != roles.end();
   out.front = std::ranges::find(roles, "front") != roles.end();
   if (roles.empty())
-    from.refuse("roles", R"(must have ")" + data + R"(", "front" or both)");
+    from.refuse("roles", R"(must have "data", "front" or both)");
 }
 
 node_configuration read_node(settings_section& from, const std::filesystem::path& data_directory) {

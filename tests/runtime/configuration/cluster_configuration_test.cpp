@@ -75,6 +75,14 @@ BOOST_AUTO_TEST_CASE(there_are_no_more_replicas_than_nodes_that_can_have_them) {
   BOOST_TEST(!cluster.nodes[1].hosts_partitions);
 }
 
+BOOST_AUTO_TEST_CASE(league_is_an_alias_of_the_role_data) {
+  for (const std::string role : {"data", "league"}) {
+    const auto line = "port = 7402, roles = [\"" + role + "\"]\n";
+    const auto node = read(changed(small_cluster, "port = 7402\n", line)).nodes[1];
+    BOOST_TEST((node.hosts_partitions && !node.front), role);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(every_setting_is_read) {
   auto cluster = read(with_settings(R"(  replicas = 1
   election-timeout = 2s
