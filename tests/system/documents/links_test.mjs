@@ -37,8 +37,8 @@ test('every link leads to a file, and to a heading of it', () => {
   assert.deepEqual(broken, []);
 });
 
-test('README.md leads to every page', () => {
-  const linked = linksOf('README.md').map(x => path.normalize(x.file));
+test('README.md and the contents page lead to every page', () => {
+  const linked = ['README.md', 'docs/README.md'].flatMap(linksOf).map(x => path.normalize(x.file));
   assert.deepEqual(
     [...pages, 'docs/reference/catalogue.md'].filter(x => x !== 'README.md' && !linked.includes(x)),
     []
