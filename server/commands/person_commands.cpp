@@ -227,7 +227,7 @@ void add_person_commands(CLI::App& app, arguments& args, chosen_command& chosen)
                     erase_person_command);
   erase->footer("Without --yes it lists what would be erased, changes nothing, and exits with "
                 "status 1. If an erasure is interrupted, run the same command again.");
-  add_repeated_option(*erase, "--also", own->also, "Also strike free text with these words");
+  add_repeated_option(*erase, "--also", own->also, "Also redact free text with these words");
   add_repeated_option(*erase, "--keep", own->keep, "ID of a text to leave unchanged");
   add_repeated_option(*erase, "--remove-name", own->remove_name,
                       "ID of a text to remove only the name from");

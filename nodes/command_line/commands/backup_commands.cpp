@@ -800,7 +800,7 @@ void add_node(CLI::App& command, const shared_backup_arguments& args) {
       "ID of the node that gets the data (default: the configured or surviving node, otherwise 1)")
     ->check(CLI::Range(std::uint32_t{1}, max_node_id));
   command.add_flag("--accept-problems", args->accept_problems,
-                   "Continue even if the consistency check finds problems");
+                   "Continue despite a failed consistency check or uncertain dates");
 }
 
 void add_backup(CLI::App& app, arguments& common, chosen_command& chosen,

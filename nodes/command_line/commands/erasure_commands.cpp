@@ -132,7 +132,7 @@ void add_erasure_commands(CLI::App& app, arguments& args, chosen_command& chosen
   start->add_option("--tenant", own->query.tenant, "Tenant that has the person's data, if any");
   start->add_option("--id", own->query.ids, "Id of the person, such as a user name");
   start->add_option("--name", own->query.names, "Name of the person, where it has no id");
-  start->add_option("--also", own->query.mentions, "Also strike free text with these words");
+  start->add_option("--also", own->query.mentions, "Also redact free text with these words");
   start->add_flag("--yes", own->is_confirmed, "Erase the person");
   on_chosen(
     *start, args, chosen,
