@@ -1,6 +1,7 @@
 #include "nodes/backup/backup_folder.hpp"
 
 #include "nodes/records/flow_text.hpp"
+#include "storage/streams/stored_time.hpp"
 
 #include <algorithm>
 
@@ -25,6 +26,16 @@ std::string time_label(std::string time) {
   std::ranges::replace(time, ' ', 'T');
   std::erase(time, ':');
   return time + 'Z';
+}
+
+void bound_head_times(BackupHead& head) {
+  head.set_moment_ms(storage::bounded_time(head.moment_ms()));
+  head.set_ahead_ms(storage::bounded_time(head.ahead_ms()));
+  head.set_behind_ms(storage::bounded_time(head.behind_ms()));
+  if (head.has_date_ms())
+    head.set_date_ms(storage::bounded_time(head.date_ms()));
+  if (head.has_late_from_ms())
+    head.set_late_from_ms(storage::bounded_time(head.late_from_ms()));
 }
 
 } // namespace
@@ -72,7 +83,10 @@ tl::expected<void, std::string> read_backup_head(stored_backup& x, const optiona
   if (piece.head().format() < first_backup_layout || piece.head().format() > backup_layout)
     return tl::unexpected{"The backup " + x.name + " was made by a newer version of Touchline, "
                           + piece.head().version() + ". Use that version to read it."};
+  if (piece.head().partitions() == 0)
+    return tl::unexpected{"The backup " + x.name + " is damaged: its header has no partitions."};
   x.head = std::move(*piece.mutable_head());
+  bound_head_times(x.head);
   return {};
 }
 

@@ -1,5 +1,6 @@
 #include "nodes/backup/record_dates.hpp"
 
+#include "storage/streams/stored_time.hpp"
 #include "touchline/time.hpp"
 
 #include <algorithm>
@@ -13,7 +14,7 @@ void record_dates::add(BackupEntity part, const stored_backup& backup, const sto
   if (part.has_deleted_ms()) {
     // An index has no tombstone's record.
     auto facts = storage::facts_of(part.tombstone());
-    facts.handled_ms = part.deleted_ms();
+    facts.handled_ms = storage::bounded_time(part.deleted_ms());
     // A backup also has the tombstones of entities that were deleted while it was being made.
     const auto is_later = facts.handled_ms > backup.head.moment_ms() && !part.has_written();
     if (!is_later || next)

@@ -1,5 +1,6 @@
 #include "storage/streams/record_facts.hpp"
 
+#include "storage/streams/stored_time.hpp"
 #include "storage/varint.hpp"
 
 #include <algorithm>
@@ -41,6 +42,17 @@ struct wire_field {
   std::string_view bytes;
   /// The field as it is encoded, with its tag.
   std::string_view encoded;
+  wire_type type = wire_type::varint;
+
+  // Protobuf treats a field with another wire type as unknown, and writes it back unchanged.
+  bool is_integer(std::uint64_t wanted) const noexcept {
+    return number == wanted && type == wire_type::varint;
+  }
+  bool is_bytes(std::uint64_t wanted) const noexcept {
+    return number == wanted && type == wire_type::bytes;
+  }
+
+  std::int64_t time_ms() const noexcept { return bounded_time(static_cast<std::int64_t>(integer)); }
 };
 
 /// Removes the next field from `message`; nothing at its end, or where it is not valid.
@@ -51,7 +63,8 @@ std::optional<wire_field> take_field(std::string_view& message) noexcept {
     return std::nullopt;
   std::optional<std::uint64_t> integer = 0;
   std::optional<std::string_view> bytes;
-  switch (static_cast<wire_type>(*tag & 7)) {
+  const auto type = static_cast<wire_type>(*tag & 7);
+  switch (type) {
     case wire_type::varint:
       integer = take_varint(message);
       bytes.emplace();
@@ -68,12 +81,13 @@ std::optional<wire_field> take_field(std::string_view& message) noexcept {
   }
   if (!integer || !bytes)
     return std::nullopt;
-  return wire_field{*tag >> 3, *integer, *bytes, start.substr(0, start.size() - message.size())};
+  return wire_field{*tag >> 3, *integer, *bytes, start.substr(0, start.size() - message.size()),
+                    type};
 }
 
 std::string_view bytes_of_field(std::string_view message, std::uint64_t number) noexcept {
   while (const auto field = take_field(message))
-    if (field->number == number)
+    if (field->is_bytes(number))
       return field->bytes;
   return {};
 }
@@ -81,18 +95,18 @@ std::string_view bytes_of_field(std::string_view message, std::uint64_t number) 
 void add_cause_facts(std::string_view cause, record_facts& facts) noexcept {
   facts.begins_flow = true;
   while (const auto field = take_field(cause)) {
-    if (field->number == cause_field::message)
+    if (field->is_integer(cause_field::message))
       facts.message = static_cast<std::uint32_t>(field->integer);
-    else if (field->number == cause_field::id)
+    else if (field->is_bytes(cause_field::id))
       facts.command = field->bytes;
-    else if (field->number == cause_field::from)
+    else if (field->is_bytes(cause_field::from))
       facts.is_from_entity = !field->bytes.empty();
-    else if (field->number == cause_field::correlation)
+    else if (field->is_bytes(cause_field::correlation))
       facts.flow = field->bytes;
-    else if (field->number == cause_field::causation)
+    else if (field->is_bytes(cause_field::causation))
       facts.begins_flow = field->bytes.empty();
-    else if (field->number == cause_field::time_ms)
-      facts.began_ms = std::max<std::int64_t>(static_cast<std::int64_t>(field->integer), 0);
+    else if (field->is_integer(cause_field::time_ms))
+      facts.began_ms = std::max<std::int64_t>(field->time_ms(), 0);
   }
 }
 
@@ -105,22 +119,22 @@ bool record_facts::has_command(std::string_view id) const noexcept {
 record_facts facts_of(std::string_view record) {
   record_facts facts;
   while (const auto field = take_field(record)) {
-    if (field->number == record_field::cause) {
+    if (field->is_bytes(record_field::cause)) {
       add_cause_facts(field->bytes, facts);
-    } else if (field->number == record_field::ahead_ms) {
-      facts.ahead_ms = static_cast<std::int64_t>(field->integer);
-    } else if (field->number == record_field::dead_letter) {
+    } else if (field->is_integer(record_field::ahead_ms)) {
+      facts.ahead_ms = field->time_ms();
+    } else if (field->is_bytes(record_field::dead_letter)) {
       facts.is_set_aside = !field->bytes.empty();
-    } else if (field->number == record_field::deferred) {
+    } else if (field->is_integer(record_field::deferred)) {
       facts.is_deferred = field->integer != 0;
-    } else if (field->number == record_field::late_answer) {
+    } else if (field->is_bytes(record_field::late_answer)) {
       facts.late_commands.push_back(bytes_of_field(field->bytes, late_answer_id_field));
-    } else if (field->number == record_field::handled_ms) {
-      facts.handled_ms = static_cast<std::int64_t>(field->integer);
-    } else if (field->number == record_field::ends_entity) {
+    } else if (field->is_integer(record_field::handled_ms)) {
+      facts.handled_ms = field->time_ms();
+    } else if (field->is_integer(record_field::ends_entity)) {
       facts.ends_entity = field->integer != 0;
-    } else if (field->number == record_field::behind_ms) {
-      facts.behind_ms = static_cast<std::int64_t>(field->integer);
+    } else if (field->is_integer(record_field::behind_ms)) {
+      facts.behind_ms = field->time_ms();
     }
   }
   return facts;
@@ -141,7 +155,7 @@ std::optional<std::string> only_events(std::string_view record) {
     const auto field = take_field(record);
     if (!field)
       return std::nullopt;
-    if (field->number == record_field::event)
+    if (field->is_bytes(record_field::event))
       out += field->encoded;
   }
   return out;

@@ -25,6 +25,7 @@
 #include "actors/league/revisions.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
+#include "actors/runtime/entities/event_checks.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/runtime/person_matcher.hpp"
 #include "messages/runtime/text.hpp"
@@ -141,8 +142,10 @@ void take_news(const DeskNews& x, state& now) {
     now.set_fair_play(x.fair_play());
   if (!x.tie_rules().empty())
     *now.mutable_tie_rules() = x.tie_rules();
+  // Well above the fixtures and play-offs of the largest season.
+  constexpr size_t max_match_number = 65'536;
   for (auto& fixture : x.fixtures()) {
-    while (now.matches_size() < static_cast<int>(fixture.number()))
+    while (now.matches_size() < size_in_event(fixture.number(), max_match_number))
       now.add_matches();
     apply_fixture(fixture, *now.mutable_matches(static_cast<int>(fixture.number()) - 1));
   }

@@ -2,6 +2,7 @@
 
 #include "actors/league/league_values.hpp"
 #include "actors/league/season_calendar/calendar_check.hpp"
+#include "actors/runtime/entities/event_checks.hpp"
 
 #include <algorithm>
 
@@ -96,8 +97,8 @@ decided<CalendarEvent> season_calendar::decide(const state& now, const CalendarG
 
 void season_calendar::apply(state& now, const event& fact) {
   auto& operations = *now.mutable_operations();
-  const auto find = [&operations](uint32_t number) {
-    return std::ranges::find(operations, number, &ScheduleOperation::number);
+  const auto find = [&operations](uint32_t number) -> ScheduleOperation& {
+    return item_of_event(operations, number, &ScheduleOperation::number);
   };
   switch (fact.event_case()) {
     case event::kStored:
@@ -114,17 +115,17 @@ void season_calendar::apply(state& now, const event& fact) {
       now.set_last_operation(fact.started().number());
       break;
     case event::kAnswered:
-      apply_answered(fact.answered(), *find(fact.answered().operation()));
+      apply_answered(fact.answered(), find(fact.answered().operation()));
       break;
     case event::kAdvanced: {
-      auto& operation = *find(fact.advanced().operation());
+      auto& operation = find(fact.advanced().operation());
       operation.set_phase(fact.advanced().phase());
       *operation.mutable_waiting() = fact.advanced().waiting();
       operation.clear_matches();
       break;
     }
     case event::kFinished:
-      operations.erase(find(fact.finished()));
+      operations.erase(std::ranges::find(operations, fact.finished(), &ScheduleOperation::number));
       break;
     case event::EVENT_NOT_SET:
       break;

@@ -4,6 +4,7 @@
 #include "actors/league/revisions.hpp"
 #include "actors/league/task_replies.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
+#include "actors/runtime/entities/event_checks.hpp"
 #include "league/files/formats/currency.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
@@ -204,13 +205,13 @@ void remember_season(state& now, const std::string& league, const std::string& s
 }
 
 void remember_correction(state& now, const event::Distributed& fact) {
-  auto& league = *std::ranges::find(*now.mutable_paid(), fact.league(), &state::PaidLeague::league);
+  auto& league = item_of_event(*now.mutable_paid(), fact.league(), &state::PaidLeague::league);
   league.set_corrected(fact.season());
   league.set_corrections(fact.correction());
 }
 
 void forget_season(state& now, const event::Distributed& fact) {
-  auto& league = *std::ranges::find(*now.mutable_paid(), fact.league(), &state::PaidLeague::league);
+  auto& league = item_of_event(*now.mutable_paid(), fact.league(), &state::PaidLeague::league);
   auto& seasons = *league.mutable_seasons();
   seasons.erase(std::remove(seasons.begin(), seasons.end(), fact.season()), seasons.end());
   if (league.corrected() == fact.season()) {
@@ -224,7 +225,7 @@ void forget_season(state& now, const event::Distributed& fact) {
 }
 
 void remember_last_day(state& now, const event::Distributed& fact) {
-  auto& league = *std::ranges::find(*now.mutable_paid(), fact.league(), &state::PaidLeague::league);
+  auto& league = item_of_event(*now.mutable_paid(), fact.league(), &state::PaidLeague::league);
   league.set_last_season(fact.season());
   league.set_last_day(fact.last_day());
 }

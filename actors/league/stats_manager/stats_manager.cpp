@@ -5,6 +5,8 @@
 #include "actors/league/season_rules.hpp"
 #include "actors/league/season_standings.hpp"
 #include "actors/league/task_replies.hpp"
+#include "actors/league/team_manager/team_limits.hpp"
+#include "actors/runtime/entities/event_checks.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/league/values.hpp"
 
@@ -140,7 +142,7 @@ uint32_t count_of(const team_counts& counts, int team) {
 }
 
 void count_one(team_counts& counts, uint32_t team) {
-  auto place = static_cast<int>(team);
+  auto place = size_in_event(team, max_directory_teams);
   if (counts.size() <= place)
     counts.Resize(place + 1, 0);
   ++counts[place];
@@ -511,7 +513,7 @@ void stats_manager::apply(state& now, const event& fact) {
         now.set_needed_results(x.needed_results());
         now.set_changes(x.changes());
       }
-      while (now.teams_size() < static_cast<int>(x.teams()))
+      while (now.teams_size() < size_in_event(x.teams(), max_directory_teams))
         now.add_teams();
       auto& team = *now.mutable_teams(static_cast<int>(x.index()));
       now.set_known_teams(now.known_teams() + (team.team().empty() ? 1 : 0));

@@ -1,6 +1,8 @@
 #include "actors/league/team_manager/entered_cups.hpp"
 
 #include "actors/league/team_manager/team_index.hpp"
+#include "actors/league/team_manager/team_limits.hpp"
+#include "actors/runtime/entities/event_checks.hpp"
 
 #include <algorithm>
 #include <set>
@@ -97,7 +99,7 @@ void store_cup_entry(const TeamManagerEvent::CupEntered& entry, TeamManagerState
     std::ranges::sort(all, {}, order);
   }
   auto& teams = *std::ranges::lower_bound(all, order(entry), {}, order)->mutable_teams();
-  const auto size = static_cast<int>(std::max(entry.teams(), entry.index() + 1));
+  const auto size = size_in_event(std::max(entry.teams(), entry.index() + 1), max_directory_teams);
   if (teams.size() > size)
     teams.DeleteSubrange(size, teams.size() - size);
   while (teams.size() < size)

@@ -1,5 +1,6 @@
 #include "actors/runtime/subscriptions/subscription_list.hpp"
 
+#include "actors/runtime/entities/event_checks.hpp"
 #include "actors/runtime/subscriptions/webhook_rules.hpp"
 #include "messages/runtime/feeds.hpp"
 #include "messages/runtime/text.hpp"
@@ -130,17 +131,16 @@ decided<SubscriptionEvent> subscription_list::decide(const state& all, const Sub
 
 void subscription_list::apply(state& all, const event& change) {
   auto& list = *all.mutable_subscriptions();
-  const auto at = std::ranges::find(list, change.name(), &Subscription::name);
   if (change.has_created()) {
     *list.Add() = change.created();
     std::sort(list.pointer_begin(), list.pointer_end(),
               [](const auto* a, const auto* b) { return a->name() < b->name(); });
   } else if (change.has_moved()) {
-    move_subscription(*at, change.moved());
+    move_subscription(item_of_event(list, change.name(), &Subscription::name), change.moved());
   } else if (change.has_webhook()) {
-    apply_webhook_event(*at, change.webhook());
+    apply_webhook_event(item_of_event(list, change.name(), &Subscription::name), change.webhook());
   } else if (change.deleted()) {
-    list.erase(at);
+    list.erase(std::ranges::find(list, change.name(), &Subscription::name));
   }
 }
 

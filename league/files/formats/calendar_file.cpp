@@ -97,7 +97,9 @@ std::pair<std::string, std::string> start_of(calendar_entry& event,
   constexpr std::size_t hour = 9;
   constexpr std::size_t minute = 11;
   const auto& start = event.properties["DTSTART"];
-  if (start.size() < minute + 2)
+  // Cutting by bytes would split any character that is not ASCII.
+  if (start.size() < minute + 2
+      || std::ranges::any_of(start.substr(0, minute + 2), [](unsigned char c) { return c > 0x7f; }))
     return {start, {}};
   auto time
     = start.substr(0, hour - 1) + ' ' + start.substr(hour, 2) + ':' + start.substr(minute, 2);

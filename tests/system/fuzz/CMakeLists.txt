@@ -2,7 +2,9 @@
 #
 # A target is a source with one function and the seeds that it begins with. Its replay runs it on its seeds, on what was
 # found before (found/TARGET/), and on some changes of both.
-set(fuzz_targets request peer season settings bank)
+#
+# tools/fuzz reads this list, so keep it on one line.
+set(fuzz_targets request peer season settings bank stored schedule value)
 
 if(NOT TOUCHLINE_FUZZ)
   add_library(touchline_fuzz_parts STATIC fuzz_target.cpp small_league.cpp)

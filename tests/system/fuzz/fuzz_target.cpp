@@ -7,7 +7,12 @@
 #include <fstream>
 #include <iterator>
 
+#include <sys/mman.h>
+#include <unistd.h>
+
 namespace touchline::fuzz {
+
+constexpr std::string_view part_separator = "\n~~\n";
 
 void must(bool holds, const char* what) {
   if (holds)
@@ -56,6 +61,33 @@ uint8_t take_choice(std::string_view& input) {
 
 std::string chosen(uint8_t choice, std::string_view rest) {
   return static_cast<char>(choice) + std::string{rest};
+}
+
+std::string join_parts(const std::vector<std::string>& parts) {
+  std::string out;
+  for (const auto& x : parts)
+    out.append(part_separator).append(x);
+  return out.erase(0, part_separator.size());
+}
+
+std::vector<std::string> split_parts(std::string_view input) {
+  std::vector<std::string> out;
+  for (;;) {
+    const auto end = input.find(part_separator);
+    out.emplace_back(input.substr(0, end));
+    if (end == std::string_view::npos)
+      return out;
+    input.remove_prefix(end + part_separator.size());
+  }
+}
+
+std::string memory_file(std::string_view bytes) {
+  static const int memory = ::memfd_create("input", MFD_CLOEXEC);
+  static const auto path = "/proc/self/fd/" + std::to_string(memory);
+  must(::ftruncate(memory, 0) == 0
+         && ::pwrite(memory, bytes.data(), bytes.size(), 0) == static_cast<ssize_t>(bytes.size()),
+       "a file in memory can be written");
+  return path;
 }
 
 } // namespace touchline::fuzz

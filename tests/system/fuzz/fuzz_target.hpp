@@ -32,6 +32,15 @@ uint8_t take_choice(std::string_view& input);
 /// An input for a choice.
 std::string chosen(uint8_t choice, std::string_view rest);
 
+/// Several parts as one input. A separator, unlike a length, lets the fuzzer resize a part.
+std::string join_parts(const std::vector<std::string>& parts);
+
+/// The parts of an input; always at least one.
+std::vector<std::string> split_parts(std::string_view input);
+
+/// The path of a file in memory, which has these bytes until the next call.
+std::string memory_file(std::string_view bytes);
+
 } // namespace touchline::fuzz
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* bytes, std::size_t size);

@@ -31,7 +31,6 @@ namespace {
 
 namespace http = boost::beast::http;
 using boost::system::error_code;
-using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
 /// Requests of one connection that are read.
@@ -180,44 +179,6 @@ void answer(const front::http_request& request) {
 
 // -- seeds ----------------------------------------------------------------------------------------
 
-/// Gives every field a value, parts included.
-void fill(Message& message, int depth) {
-  constexpr int max_depth = 3;
-  const auto& type = *message.GetDescriptor();
-  const auto& access = *message.GetReflection();
-  for (int i = 0; i < type.field_count() && depth < max_depth; ++i) {
-    const auto* field = type.field(i);
-    auto name = field->name();
-    auto text = name == "league"   ? "en.1"
-                : name == "season" ? "2022-23"
-                : name == "away"   ? "elm"
-                : name == "date"   ? "2022-08-06"
-                                   : "ash";
-    switch (field->cpp_type()) {
-      case FieldDescriptor::CPPTYPE_STRING:
-        field->is_repeated() ? access.AddString(&message, field, text)
-                             : access.SetString(&message, field, text);
-        break;
-      case FieldDescriptor::CPPTYPE_MESSAGE:
-        if (!field->is_map())
-          fill(field->is_repeated() ? *access.AddMessage(&message, field)
-                                    : *access.MutableMessage(&message, field),
-               depth + 1);
-        break;
-      case FieldDescriptor::CPPTYPE_UINT32:
-        if (!field->is_repeated())
-          access.SetUInt32(&message, field, 1);
-        break;
-      case FieldDescriptor::CPPTYPE_INT64:
-        if (!field->is_repeated())
-          access.SetInt64(&message, field, 100);
-        break;
-      default:
-        break;
-    }
-  }
-}
-
 std::string sent(const std::string& method, const std::string& target, const std::string& body,
                  const std::string& headers = {}) {
   auto out = method + ' ' + target + " HTTP/1.1\r\nHost: touchline\r\n" + headers;
@@ -230,7 +191,7 @@ std::string sent(const std::string& method, const std::string& target, const std
 std::string request_for(const front::route& x) {
   std::unique_ptr<Message> message{
     google::protobuf::MessageFactory::generated_factory()->GetPrototype(x.info->descriptor)->New()};
-  fill(*message, 0);
+  fill_fields(*message);
   std::string target;
   for (auto& segment : x.segments) {
     auto name = front::parameter_of(segment);

@@ -11,9 +11,6 @@
 #include "server/settings/pyramid_configuration.hpp"
 #include "tests/system/fuzz/fuzz_target.hpp"
 
-#include <sys/mman.h>
-#include <unistd.h>
-
 namespace touchline::fuzz {
 
 namespace {
@@ -21,12 +18,7 @@ namespace {
 enum choice : uint8_t { of_configuration, of_line, of_words };
 
 void take_configuration(std::string_view text) {
-  static const int memory = ::memfd_create("touchline.conf", MFD_CLOEXEC);
-  static const auto path = "/proc/self/fd/" + std::to_string(memory);
-  must(::ftruncate(memory, 0) == 0
-         && ::pwrite(memory, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()),
-       "a file in memory can be written");
-  auto file = nodes::settings_file::read(path);
+  auto file = nodes::settings_file::read(memory_file(text));
   if (!file) {
     must(!file.error().text.empty(), "a mistake is a sentence");
     return;

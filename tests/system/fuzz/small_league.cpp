@@ -15,6 +15,7 @@ namespace touchline::fuzz {
 
 namespace {
 
+using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
 /// Messages of one flow that are followed.
@@ -51,7 +52,60 @@ const actors::entity_kinds& kinds() {
   return actors::installed_kinds();
 }
 
+void add_record(std::vector<Record>& stream, uint32_t message, const auto& decided) {
+  auto& record = stream.emplace_back();
+  record.set_position(stream.size());
+  record.set_handled_ms(now_ms);
+  record.mutable_cause()->set_message(message);
+  for (const auto& x : decided.events)
+    record.add_event(x);
+  for (const auto& x : decided.messages)
+    for (const auto& to : catalogue_data::addresses_of(*catalogue_data::find(x.number), *x.body)) {
+      auto& sent = *record.add_outgoing();
+      sent.set_to(to);
+      sent.set_message(x.number);
+      sent.set_body(stable_bytes(*x.body));
+    }
+}
+
 } // namespace
+
+void fill_fields(Message& message, int depth) {
+  constexpr int max_depth = 3;
+  const auto& type = *message.GetDescriptor();
+  const auto& access = *message.GetReflection();
+  for (int i = 0; i < type.field_count() && depth < max_depth; ++i) {
+    const auto* field = type.field(i);
+    auto name = field->name();
+    auto text = name == "league"   ? "en.1"
+                : name == "season" ? "2022-23"
+                : name == "away"   ? "elm"
+                : name == "date"   ? "2022-08-06"
+                                   : "ash";
+    switch (field->cpp_type()) {
+      case FieldDescriptor::CPPTYPE_STRING:
+        field->is_repeated() ? access.AddString(&message, field, text)
+                             : access.SetString(&message, field, text);
+        break;
+      case FieldDescriptor::CPPTYPE_MESSAGE:
+        if (!field->is_map())
+          fill_fields(field->is_repeated() ? *access.AddMessage(&message, field)
+                                           : *access.MutableMessage(&message, field),
+                      depth + 1);
+        break;
+      case FieldDescriptor::CPPTYPE_UINT32:
+        if (!field->is_repeated())
+          access.SetUInt32(&message, field, 1);
+        break;
+      case FieldDescriptor::CPPTYPE_INT64:
+        if (!field->is_repeated())
+          access.SetInt64(&message, field, 100);
+        break;
+      default:
+        break;
+    }
+  }
+}
 
 small_league::small_league() {
   for (auto& [name, text] : founding) {
@@ -60,7 +114,7 @@ small_league::small_league() {
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(info.descriptor)->New()};
     must(google::protobuf::TextFormat::ParseFromString(text, body.get()),
          "the founding is written as Protobuf's text");
-    run(states_, info, *body);
+    run(states_, info, *body, &records_);
   }
   must(states_.size() > 5, "the league was founded");
 }
@@ -70,7 +124,8 @@ void small_league::take(const message_info& info, const Message& body) const {
   run(all, info, body);
 }
 
-void small_league::run(states& all, const message_info& info, const Message& body) {
+void small_league::run(states& all, const message_info& info, const Message& body,
+                       record_streams* records) {
   std::deque<step> waiting;
   auto send = [&waiting](const header& head, uint32_t number, std::shared_ptr<const Message> what) {
     for (auto& to : catalogue_data::addresses_of(*catalogue_data::find(number), *what)) {
@@ -105,6 +160,8 @@ void small_league::run(states& all, const message_info& info, const Message& bod
     must(again->load(before), "a state can be read back");
     for (auto& event : decided->events)
       must(again->apply(event), "an event can be read back");
+    if (records)
+      add_record((*records)[head.to], number, *decided);
     entity->apply_decided();
     auto after = entity->save();
     must(again->save() == after, "what was recorded makes the state that was decided");

@@ -3,11 +3,19 @@
 
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/header.hpp"
+#include "messages/runtime/record.pb.h"
 
 #include <map>
 #include <string>
+#include <vector>
 
 namespace touchline::fuzz {
+
+/// Records by address.
+using record_streams = std::map<std::string, std::vector<Record>>;
+
+/// Gives fields, including nested ones, values that fit the small league.
+void fill_fields(google::protobuf::Message& message, int depth = 0);
 
 /// A league "en.1" with two teams, a season and results, which never changes.
 class small_league {
@@ -19,13 +27,18 @@ public:
   /// what was decided, or when a message that follows cannot be sent.
   void take(const message_info& info, const google::protobuf::Message& body) const;
 
+  /// The records that created the league.
+  const record_streams& records() const noexcept { return records_; }
+
 private:
   /// States by address, as bytes.
   using states = std::map<std::string, std::string, std::less<>>;
 
-  static void run(states& all, const message_info& info, const google::protobuf::Message& body);
+  static void run(states& all, const message_info& info, const google::protobuf::Message& body,
+                  record_streams* records = nullptr);
 
   states states_;
+  record_streams records_;
 };
 
 } // namespace touchline::fuzz
