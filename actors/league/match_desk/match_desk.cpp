@@ -25,8 +25,8 @@
 #include "actors/league/revisions.hpp"
 #include "actors/league/season_phrases.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
-#include "actors/runtime/entities/event_checks.hpp"
 #include "messages/league/field_names.hpp"
+#include "messages/runtime/event_checks.hpp"
 #include "messages/runtime/person_matcher.hpp"
 #include "messages/runtime/text.hpp"
 

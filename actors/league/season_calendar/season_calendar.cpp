@@ -2,7 +2,7 @@
 
 #include "actors/league/league_values.hpp"
 #include "actors/league/season_calendar/calendar_check.hpp"
-#include "actors/runtime/entities/event_checks.hpp"
+#include "messages/runtime/event_checks.hpp"
 
 #include <algorithm>
 

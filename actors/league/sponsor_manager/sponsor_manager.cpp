@@ -4,12 +4,12 @@
 #include "actors/league/revisions.hpp"
 #include "actors/league/task_replies.hpp"
 #include "actors/league/team_manager/squad_rules.hpp"
-#include "actors/runtime/entities/event_checks.hpp"
 #include "league/files/formats/currency.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/pyramid.hpp"
 #include "messages/league/values.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/event_checks.hpp"
 #include "messages/runtime/text.hpp"
 
 #include <google/protobuf/util/message_differencer.h>

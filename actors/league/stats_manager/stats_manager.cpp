@@ -6,9 +6,9 @@
 #include "actors/league/season_standings.hpp"
 #include "actors/league/task_replies.hpp"
 #include "actors/league/team_manager/team_limits.hpp"
-#include "actors/runtime/entities/event_checks.hpp"
 #include "messages/league/privacy/removed_person.hpp"
 #include "messages/league/values.hpp"
+#include "messages/runtime/event_checks.hpp"
 
 #include <algorithm>
 #include <map>

@@ -2,7 +2,7 @@
 
 #include "actors/league/team_manager/team_index.hpp"
 #include "actors/league/team_manager/team_limits.hpp"
-#include "actors/runtime/entities/event_checks.hpp"
+#include "messages/runtime/event_checks.hpp"
 
 #include <algorithm>
 #include <set>

@@ -1,7 +1,7 @@
 #include "actors/runtime/subscriptions/subscription_list.hpp"
 
-#include "actors/runtime/entities/event_checks.hpp"
 #include "actors/runtime/subscriptions/webhook_rules.hpp"
+#include "messages/runtime/event_checks.hpp"
 #include "messages/runtime/feeds.hpp"
 #include "messages/runtime/text.hpp"
 

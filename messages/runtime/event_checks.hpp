@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <stdexcept>
 
-namespace touchline::actors {
+namespace touchline {
 
 /// The item that an event refers to by its key.
 template <class Items, class Key, class KeyOf>
@@ -24,4 +24,4 @@ inline int size_in_event(std::size_t size, std::size_t limit) {
   return static_cast<int>(size);
 }
 
-} // namespace touchline::actors
+} // namespace touchline
