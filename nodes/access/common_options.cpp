@@ -1,5 +1,6 @@
 #include "nodes/access/common_options.hpp"
 
+#include "nodes/configuration/secret_text.hpp"
 #include "nodes/security/authentication.hpp"
 #include "text/program_name.hpp"
 
@@ -16,10 +17,12 @@ tl::expected<std::string, std::string> find_token(const std::string& file) {
     return token ? std::string{token} : std::string{};
   }
   std::ifstream in{file, std::ios::binary};
-  std::string token(max_credential_bytes + 2, '\0');
+  // Room for UTF-16 with a byte-order mark and a line ending.
+  std::string token(2 * (max_credential_bytes + 4), '\0');
   if (!in || !in.read(token.data(), static_cast<std::streamsize>(token.size())).eof())
     return tl::unexpected{"The token file " + file + " cannot be read or is too long."};
   token.resize(static_cast<size_t>(in.gcount()));
+  token = decode_secret(token).value_or(token);
   token.erase(token.find_last_not_of(" \r\n") + 1);
   return token.empty()
            ? tl::expected<std::string, std::string>{tl::unexpect,

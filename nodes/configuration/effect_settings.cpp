@@ -2,7 +2,7 @@
 
 #include "messages/runtime/text.hpp"
 #include "nodes/application/installed_application.hpp"
-#include "text/text_encoding.hpp"
+#include "nodes/configuration/secret_text.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -34,17 +34,11 @@ void replace_each(std::string& text, std::string_view part, std::string_view rep
     text.replace(at, part.size(), replacement);
 }
 
-/// UTF-8 bypasses `read_text`, whose normalisation could change a password.
-setting_value decode_setting(std::string bytes) {
-  constexpr std::string_view utf8_mark = "\xef\xbb\xbf";
-  if (!count_code_points(bytes) || bytes.find('\0') != std::string::npos) {
-    auto read = read_text(bytes);
-    if (!read || read->is_guessed)
-      return tl::unexpected<std::string>{"is not Unicode text. Save it as UTF-8"};
-    bytes = std::move(read->text);
-  }
-  if (bytes.starts_with(utf8_mark))
-    bytes.erase(0, utf8_mark.size());
+setting_value decode_setting(std::string content) {
+  auto text = decode_secret(std::move(content));
+  if (!text)
+    return tl::unexpected<std::string>{"is not Unicode text. Save it as UTF-8"};
+  auto bytes = std::move(*text);
   replace_each(bytes, "\r\n", "\n");
   bytes.erase(bytes.find_last_not_of("\r\n") + 1);
   if (bytes.empty())

@@ -1,5 +1,6 @@
 #include "nodes/security/password_input.hpp"
 
+#include "nodes/configuration/secret_text.hpp"
 #include "nodes/security/password.hpp"
 
 #include <array>
@@ -104,6 +105,15 @@ tl::expected<std::string, std::string> read_silently(const std::string& prompt) 
   return read_line([&signals] { return signals.wait_for_input(); });
 }
 
+/// Nobody could type these as part of a password in a browser.
+std::string without_file_marks(std::string line) {
+  if (line.starts_with(utf8_byte_order_mark))
+    line.erase(0, utf8_byte_order_mark.size());
+  if (line.ends_with('\r'))
+    line.pop_back();
+  return line;
+}
+
 } // namespace
 
 bool input_is_terminal() {
@@ -112,7 +122,7 @@ bool input_is_terminal() {
 
 tl::expected<std::string, std::string> read_password(const std::string& prompt) {
   if (!input_is_terminal())
-    return read_line([] { return true; });
+    return read_line([] { return true; }).map(without_file_marks);
   auto line = read_silently(prompt);
   if (interrupted_by != 0)
     static_cast<void>(std::raise(interrupted_by));

@@ -1,5 +1,6 @@
 #include "nodes/shell/shell.hpp"
 
+#include "nodes/configuration/secret_text.hpp"
 #include "nodes/security/password_input.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/gateway_family.hpp"
@@ -125,6 +126,15 @@ int run_commands(shell& commands, const shell_request& request) {
   return status;
 }
 
+/// Removes a byte-order mark. False for UTF-16, and for lines that end with only a carriage return,
+/// where a comment would hide the rest of the script.
+bool tidy_script_line(std::string& line) {
+  if (line.starts_with(nodes::utf8_byte_order_mark))
+    line.erase(0, nodes::utf8_byte_order_mark.size());
+  return !line.starts_with("\xff\xfe") && !line.starts_with("\xfe\xff")
+         && line.find_first_not_of(" \t\r", line.find('\r')) == std::string::npos;
+}
+
 /// The lines of standard input, byte by byte: `login` reads a password between them.
 int run_script(shell& commands, const shell_request& request) {
   auto status = succeeded;
@@ -143,7 +153,12 @@ int run_script(shell& commands, const shell_request& request) {
       continue;
     }
     ++number;
-    if (!commands.run_line(line, "line " + std::to_string(number) + ": "))
+    const auto where = "line " + std::to_string(number) + ": ";
+    if (!tidy_script_line(line))
+      return nodes::fail(where
+                         + "The script cannot be split into lines. Save it as UTF-8 with Unix or "
+                           "Windows line endings.");
+    if (!commands.run_line(line, where))
       status = failed;
     line.clear();
     if (commands.interrupted())

@@ -5,6 +5,9 @@
 #include "nodes/records/message_fields.hpp"
 #include "server/imports/import_options.hpp"
 #include "server/imports/season_files.hpp"
+#include "text/text_encoding.hpp"
+
+#include <nlohmann/json.hpp>
 
 #include <charconv>
 #include <filesystem>
@@ -14,6 +17,20 @@
 namespace touchline::nodes {
 
 namespace {
+
+/// The JSON of a rules file, without comments. The error is a sentence.
+tl::expected<std::string, std::string> json_of_rules(const std::string& bytes) try {
+  const auto read = touchline::read_text(bytes);
+  // Writing JSON is recursive.
+  const auto is_shallow = [](int depth, auto, const auto&) {
+    constexpr int max_rules_depth = 32;
+    return depth < max_rules_depth;
+  };
+  return nlohmann::json::parse(read ? read->text : bytes, is_shallow, true, true).dump();
+} catch (const nlohmann::json::exception& error) {
+  const std::string text = error.what();
+  return tl::unexpected{"It has a " + text.substr(text.find(' ') + 1) + '.'};
+}
 
 /// The largest file of rules, in bytes.
 constexpr std::uintmax_t max_rules_bytes = 1 << 20;
@@ -39,7 +56,8 @@ void add_topic(CLI::App& command, const import_option& option, import_choice& ch
     [about = option.about, &choice](const std::string& text) {
       if (about != league::topic::profile || text.find_first_of("./") == std::string::npos)
         return add_option_value(about, text, choice);
-      choice.reading.profile = read_season_bytes(text).value_or("");
+      const auto read = touchline::read_text(read_season_bytes(text).value_or(""));
+      choice.reading.profile = read ? read->text : "";
       return choice.reading.profile.empty()
                ? std::optional<std::string>{"needs the name of a profile, or a file with one"}
                : std::nullopt;
@@ -125,8 +143,10 @@ bool parse_rules(league_arguments& args) {
     return false;
   }
   const std::string text{std::istreambuf_iterator<char>{in}, {}};
-  auto made = make_message(*catalogue_data::find("season.update"),
-                           {"league=a", "season=a", "rules=" + text});
+  auto made = json_of_rules(text).and_then([](const std::string& rules) {
+    return make_message(*catalogue_data::find("season.update"),
+                        {"league=a", "season=a", "rules=" + rules});
+  });
   if (!made) {
     fail(chosen
          + " must contain rules as JSON, such as {\"rule_set\": \"standard\", \"relegated\": 1}. "

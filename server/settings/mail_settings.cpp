@@ -3,6 +3,7 @@
 #include "messages/runtime/mail_address.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/configuration/cluster_configuration.hpp"
+#include "nodes/configuration/secret_text.hpp"
 #include "nodes/configuration/settings_section.hpp"
 
 #include <algorithm>
@@ -120,12 +121,13 @@ std::optional<mail_settings> read_mail(settings_file& file) {
 }
 
 std::optional<std::string> read_mail_password(const std::filesystem::path& file) {
-  std::ifstream in{file};
-  std::string out;
-  if (!std::getline(in, out))
-    return std::nullopt;
-  if (out.ends_with('\r'))
-    out.pop_back();
+  constexpr std::streamsize max_password_file_bytes = 65'536;
+  std::ifstream in{file, std::ios::binary};
+  std::string out(max_password_file_bytes, '\0');
+  out.resize(static_cast<size_t>(in.read(out.data(), max_password_file_bytes).gcount()));
+  // A password in an older encoding is sent as it is.
+  out = decode_secret(out).value_or(out);
+  out.resize(std::min(out.size(), out.find_first_of("\r\n")));
   return out.empty() ? std::nullopt : std::optional{out};
 }
 

@@ -1,4 +1,5 @@
 // Splits pasted text into lines, and decides what each line is: a heading, a team or neither.
+import { splitCells } from '../signed_in/separated_cells.js';
 import { ageGroupOf, comparable, isTeamSuffix } from '../signed_in/team_names.js';
 import { texts } from './texts/setup.js';
 
@@ -67,14 +68,33 @@ function stacked(rows) {
   return [...rows.slice(0, first), ...titles.flatMap((x, i) => (x ? [[''], ...column(i)] : []))];
 }
 
+/** Commas and semicolons also occur in typed lists, so they separate cells only if column titles show it. */
+function tableOf(lines) {
+  const unquoted = cell => /^\s*"(.*)"\s*$/u.exec(cell)?.[1].replaceAll('""', '"') ?? cell;
+  const cellsOf = (line, separator) => splitCells(line, separator).map(x => unquoted(x).replace(/\s+/gu, ' ').trim());
+  const areTitles = cells => cells.length > 1 && columnsOf(cells);
+  const separator = ['\t', ';', ','].find(x => lines.some(line => areTitles(cellsOf(line, x)))) ?? '\t';
+  return lines.filter(x => !/^sep=.$/u.test(x)).map(x => cellsOf(x, separator));
+}
+
+/** The first row, if it has one value and the columns' titles follow it. */
+function titleRowOf(table) {
+  const [first, second] = table.filter(x => x.some(Boolean));
+  return second?.length > 1 && columnsOf(second) && !columnsOf(first) && first.filter(Boolean).length === 1
+    ? first
+    : null;
+}
+
 /** @returns {Row[]} */
 function rowsOf(text) {
-  const cellsOf = line => line.split('\t').map(x => x.replace(/\s+/gu, ' ').trim());
   const lines = text.replace(/[\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/gu, '').split(/\r\n|[\r\n\u2028]/u);
   /** @type {ReturnType<typeof columnsOf>} */
   let columns = null;
   let division = '';
-  return stacked(lines.map(cellsOf)).flatMap(cells => {
+  const table = stacked(tableOf(lines));
+  const title = titleRowOf(table);
+  return table.flatMap(cells => {
+    if (cells === title) return [{ text: cells.find(Boolean), isTitle: true }];
     const titles = columnsOf(cells);
     if (titles) {
       columns = cells.length > 1 ? titles : null;

@@ -1,5 +1,6 @@
 // Reads a squad that was pasted from a spreadsheet or a message: one player a line, with an optional
 // shirt number, position and date of birth. A line that is not fully understood gets a problem.
+import { splitCells } from '../signed_in/separated_cells.js';
 import { texts } from './texts/squads.js';
 
 /**
@@ -15,6 +16,7 @@ import { texts } from './texts/squads.js';
 
 export const highestShirtNumber = 99;
 const longestName = 100;
+const mostTitleLines = 4;
 
 const positionWords = {
   GK: 'gk|goal ?keepers?|keepers?|goalies?|tw|torwart|torh[uü]ter(?:in)?',
@@ -68,17 +70,7 @@ function birthDate({ a, b, d, m, y }, isMonthFirst, today) {
 
 const tidy = text => text.replace(/\s+/gu, ' ').replace(/^[ "]+|[ "]+$/gu, '');
 
-/** A comma or semicolon between double quotes separates nothing. */
-function cellsOf(line, separator) {
-  const cells = [''];
-  let isQuoted = false;
-  for (const character of line) {
-    if (character === '"' && separator !== '\t') isQuoted = !isQuoted;
-    if (!isQuoted && separator.includes(character)) cells.push('');
-    else cells[cells.length - 1] += character;
-  }
-  return cells.map(tidy);
-}
+const cellsOf = (line, separators) => splitCells(line, separators).map(tidy);
 
 /** The columns that a line names, if it is a row of headings. */
 function headingsOf(line) {
@@ -89,6 +81,13 @@ function headingsOf(line) {
   return kinds.includes('name') || kinds.includes('last') ? { separator, kinds, ignored } : null;
 }
 
+/** Below a title, only a line that names several columns counts as the headings. -1 if there are none. */
+const headingsIndex = lines =>
+  lines
+    .slice(0, mostTitleLines + 1)
+    .findIndex((x, i) => (headingsOf(x)?.kinds.filter(Boolean).length ?? 0) > (i ? 1 : 0));
+
+const total = /^(?:(?:grand )?totals?|summe|gesamt)$/iu;
 const shirtNumber = /^(?:#|no\.? ?)?(\d+)[.):]?$/iu;
 const captain = /^(?:v?c|capt\.?|(?:vice[ -])?captain)$/iu;
 
@@ -105,7 +104,10 @@ function partsByColumn(line, { separator, kinds }) {
   const cell = kind => cells[kinds.indexOf(kind)] ?? '';
   parts.names = [tidy([cell('first') || cell('name'), cell('last')].join(' '))].filter(Boolean);
   parts.unknown = cells.slice(kinds.length).filter(Boolean);
-  if (shirtNumber.test(cell('number'))) parts.numbers.push(cell('number'));
+  const number = cell('number')
+    .normalize('NFKC')
+    .replace(/[.,]00?$/u, '');
+  if (shirtNumber.test(number)) parts.numbers.push(number);
   else if (cell('number')) parts.unknown.push(cell('number'));
   if (positionOf(cell('position'))) parts.positions.push(cell('position'));
   else if (cell('position')) parts.unknown.push(cell('position'));
@@ -163,10 +165,20 @@ function problemOf(parts, born) {
   const [unknown] = [...parts.unknown, ...extra];
   if (!name) return problems.noName;
   if (unknown) return problems.unknown(unknown);
-  if (!/^\p{L}[\p{L}\p{M} .,'’"-]*$/u.test(name) || name.length > longestName) return problems.notAName(name);
+  if (!/^\p{L}[\p{L}\p{M} .,'’"-]*$/u.test(name) || name.length > longestName || total.test(name))
+    return problems.notAName(name);
   if (parts.date && !born) return problems.date;
   const number = Number(shirtNumber.exec(parts.numbers[0] ?? '1')?.[1]);
   return number >= 1 && number <= highestShirtNumber ? '' : problems.number(highestShirtNumber);
+}
+
+/**
+ * A line above the headings is listed, so that the user sees that it is left out.
+ * @returns {PastedPlayer}
+ */
+function titleLine(line) {
+  const name = tidy(line);
+  return { line, name, number: 0, position: '', born: '', problem: texts.problems.notAName(name), isDuplicate: false };
 }
 
 const comparable = name =>
@@ -217,10 +229,11 @@ function fitIntoSquad(players, squad) {
  */
 export function readSquad(text, { squad, today, isMonthFirst }) {
   const lines = text.split(/\r\n?|\n/u).filter(x => /[^\s,;|]/u.test(x));
-  const headings = headingsOf(lines[0] ?? '');
+  const start = headingsIndex(lines);
+  const headings = headingsOf(lines[start] ?? '');
   const entries = [];
   let section = '';
-  for (const line of lines.slice(headings ? 1 : 0)) {
+  for (const line of lines.slice(start + 1)) {
     const title = positionOf(tidy(line).replace(/:$/u, ''));
     if (title) section = title;
     else entries.push({ line, section });
@@ -248,7 +261,7 @@ export function readSquad(text, { squad, today, isMonthFirst }) {
   });
   fitIntoSquad(players, squad);
   return {
-    players,
+    players: [...lines.slice(0, Math.max(start, 0)).map(titleLine), ...players],
     isOrderUnclear: !isSettled && numeric.some(x => Number(x.a) !== Number(x.b)),
     ignored: headings?.ignored ?? []
   };

@@ -95,3 +95,14 @@ test('German column titles and positions are understood', () => {
   );
   assert.deepEqual(lines('9 Uwe Berg, Stürmer\nBenjamin Sturm'), ['9|Uwe Berg|FW', '1|Benjamin Sturm']);
 });
+
+test("a spreadsheet's title, headings and total are not registered as players", () => {
+  const { players } = read('Ash Rovers squad\n\nSurname\tFirst name\tNo\nSmith\tJo\t7\nTotal\t\t7');
+  assert.deepEqual(players.filter(x => !x.problem).map(summary), ['7|Jo Smith']);
+  assert.deepEqual(players.filter(x => x.problem).map(x => x.name), ['Ash Rovers squad', 'Total']);
+  assert.equal(lines('Jo Smith\nPlayers\nAl Jones')[0], '1|Jo Smith');
+});
+
+test('a column of shirt numbers may have decimal places or full-width digits', () => {
+  assert.deepEqual(lines('Name;No\nJo Smith;7.0\nAl Jones;10,00\nDi Ray;９'), ['7|Jo Smith', '10|Al Jones', '9|Di Ray']);
+});

@@ -239,3 +239,16 @@ test('a changed path keeps tiers in order, and must fit the divisions', () => {
   ]);
   assert.match(pathProblems([one, second, third], () => 3).join(), /^Two has 3 teams, but .* 4\./u);
 });
+
+test('CSV with column headings is read like a spreadsheet', () => {
+  for (const text of [
+    'Team,Ground\nAsh,"The Rec, Ash"\nBay,\n,\n',
+    'sep=;\nGROUND;TEAM\nThe Rec, Ash;Ash\n;Bay',
+    '"Team", "Ground", "Notes"\n"Ash", "The Rec, Ash", "New"\n"Bay", "", ""'
+  ])
+    assert.equal(shown(readTeams(text, {})), ': Ash@The Rec, Ash, Bay');
+});
+
+test('a title above the column headings is not a team', () => {
+  assert.equal(shown(readTeams('Vale Alliance\t\n\nTeam\tGround\nAsh\tThe Rec\nBay\t', {})), 'Vale Alliance: Ash@The Rec, Bay');
+});

@@ -4,3 +4,5 @@ touchline_tests(league_command_tests
   LINKS touchline_installed_league touchline_real_cluster
   NEEDS touchline
   TIMEOUT 600)
+
+touchline_node_test(saved_files_test saved_files_test.mjs LABELS cluster)
