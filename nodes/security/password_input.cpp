@@ -105,7 +105,8 @@ tl::expected<std::string, std::string> read_silently(const std::string& prompt) 
   return read_line([&signals] { return signals.wait_for_input(); });
 }
 
-/// Nobody could type these as part of a password in a browser.
+} // namespace
+
 std::string without_file_marks(std::string line) {
   if (line.starts_with(utf8_byte_order_mark))
     line.erase(0, utf8_byte_order_mark.size());
@@ -114,15 +115,13 @@ std::string without_file_marks(std::string line) {
   return line;
 }
 
-} // namespace
-
 bool input_is_terminal() {
   return ::isatty(STDIN_FILENO) == 1;
 }
 
 tl::expected<std::string, std::string> read_password(const std::string& prompt) {
   if (!input_is_terminal())
-    return read_line([] { return true; }).map(without_file_marks);
+    return read_line([] { return true; });
   auto line = read_silently(prompt);
   if (interrupted_by != 0)
     static_cast<void>(std::raise(interrupted_by));
@@ -130,7 +129,7 @@ tl::expected<std::string, std::string> read_password(const std::string& prompt) 
 }
 
 tl::expected<std::string, std::string> read_new_password(const std::string& prompt) {
-  auto password = read_password(prompt);
+  auto password = read_password(prompt).map(without_file_marks);
   if (!password)
     return password;
   if (auto wrong = check_password(*password))
@@ -144,7 +143,7 @@ tl::expected<std::string, std::string> read_new_password(const std::string& prom
 }
 
 std::string read_sign_in_code() {
-  return read_password("Authenticator or recovery code: ").value_or("");
+  return read_password("Authenticator or recovery code: ").map(without_file_marks).value_or("");
 }
 
 } // namespace touchline::nodes

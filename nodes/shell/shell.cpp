@@ -215,7 +215,8 @@ tl::expected<void, std::string> log_in(session& with, const shell_request& reque
   auto password = nodes::read_password("Password for " + request.user + ": ");
   if (!password)
     return tl::unexpected{password.error()};
-  return with.log_in(request.user, *password);
+  return nodes::try_password(
+    *password, [&](const std::string& text) { return with.log_in(request.user, text); });
 }
 
 } // namespace

@@ -28,7 +28,8 @@ result login(session& with, const invocation& how) {
   auto password = nodes::read_password("Password for " + how.argument(0) + ": ");
   if (!password)
     return tl::unexpected{password.error()};
-  if (auto done = with.log_in(how.argument(0), *password); !done)
+  const auto log_in = [&](const std::string& text) { return with.log_in(how.argument(0), text); };
+  if (auto done = nodes::try_password(*password, log_in); !done)
     return tl::unexpected{done.error()};
   return sentence("Signed in as " + with.account() + " for 15 minutes.",
                   {{"account", with.account()}});

@@ -190,8 +190,10 @@ int log_in(const common_options& options, const account_request& request) {
   if (!password)
     return fail(password.error());
   return with_session(options, {}, [&](league_session& session) {
-    auto token = session.door().log_in(request.account, *password,
-                                       int64_t{request.minutes} * 60'000, read_sign_in_code);
+    auto token = try_password(*password, [&](const std::string& text) {
+      return session.door().log_in(request.account, text, int64_t{request.minutes} * 60'000,
+                                   read_sign_in_code);
+    });
     if (!token)
       return fail(token.error().text);
     return request.token_file.empty() ? print(*token) : write_token(request.token_file, *token);
@@ -206,7 +208,9 @@ int change_password(const common_options& options, const account_request& reques
   if (!new_password)
     return fail(new_password.error());
   return with_session(options, {}, [&](league_session& session) {
-    auto done = session.door().set_password(request.account, *password, *new_password);
+    auto done = try_password(*password, [&](const std::string& text) {
+      return session.door().set_password(request.account, text, *new_password);
+    });
     return done ? 0 : fail(done.error().text);
   });
 }

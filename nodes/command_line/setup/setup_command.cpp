@@ -150,7 +150,7 @@ int set_up(setup_arguments args) {
     return set_up_page(request.config_file, args.page);
   if (!args.join.empty()) {
     auto member = parse_host_port(args.join);
-    auto code = member ? read_password("Join code from the first server: ")
+    auto code = member ? read_password("Join code from the first server: ").map(without_file_marks)
                        : tl::expected<std::string, std::string>{tl::unexpect, member.error()};
     auto made = code ? join_server(request, *member, *code)
                      : tl::expected<made_server, std::string>{tl::unexpect, code.error()};

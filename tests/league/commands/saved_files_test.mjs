@@ -9,8 +9,9 @@ import { startServer } from '../../support/league/town_league.mjs';
 import { FaultyServer, program, run } from '../alerts/faulty_server.mjs';
 
 let front;
+let server;
 
-before(async () => ({ front } = await startServer('saved-files', RealNode)));
+before(async () => ({ front, server } = await startServer('saved-files', RealNode)));
 after(() => front.stop());
 
 const encodings = ['utf8', 'utf16le'];
@@ -30,6 +31,26 @@ function preview(option, content) {
 test('a piped password does not include the byte-order mark or the line ending', async () => {
   const { status, errors } = await front.run(fromWindows(password + '\n'), 'account', 'login', 'op');
   assert.equal(status, 0, errors);
+});
+
+test('a password that 0.3.0 stored with those marks still works from the same file', async () => {
+  const { invitation_code } = await server.must('op', 'POST', '/v1/accounts', {
+    account: 'script',
+    name: 'Script',
+    role: 'OPERATOR'
+  });
+  await server.must(undefined, 'POST', '/v1/accounts/script/activation', {
+    invitation: invitation_code,
+    password: `\ufeff${password}\r`
+  });
+  for (const words of [
+    ['account', 'login', 'script'],
+    ['shell', '--user', 'script', '-c', 'whoami']
+  ]) {
+    const { status, errors } = await front.run(fromWindows(password + '\n'), ...words);
+    assert.equal(status, 0, errors);
+  }
+  assert.equal((await front.run(fromWindows('another password\n'), 'account', 'login', 'script')).status, 1);
 });
 
 test('a token file may be UTF-8 or UTF-16', async () => {
