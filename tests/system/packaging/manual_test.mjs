@@ -380,6 +380,10 @@ step('the cluster is restored, as a whole and in part', async () => {
   // Copying the signing key is optional. This restore goes without it, and the change of partitions keeps it.
   type('backup', 'Restore', /./, { block: 2 });
   server.run('sudo -u touchline cmp /var/lib/touchline/node-1{,.old}/identity.key');
+  // A replacement machine has only a saved copy of the key.
+  server.run('sudo mv /var/lib/touchline/node-1/identity.key . && sudo chown admin: identity.key');
+  type('backup', 'Restore', /./, { block: 3 });
+  server.run('sudo -u touchline cmp /var/lib/touchline/node-1{,.old}/identity.key');
   server.run('sudo rm -r /var/lib/touchline/node-1');
   assert.match(type('backup', 'Restore', /./, { fill }), /The consistency check passed[^]*into copy/);
   startOthers();
