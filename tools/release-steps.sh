@@ -10,7 +10,7 @@ for seed in 1 2 3; do
   part linearizability "$build && tools/linearizability.mjs --seed $seed --rounds 40"
 done
 # Each part starts at a random seed, so the parts differ only in their comments.
-for number in 1 2 3 4 5; do
+for number in {1..20}; do
   part leagues "$build && tools/random-leagues.mjs --seeds 10 # part $number"
 done
 part upgrade-0.2.0 "$build && old=\$(tools/build-release 2c41290) && tools/upgrade-trial \"\$old\""
@@ -21,9 +21,10 @@ part artefacts 'tools/release-trial bytes'
 for ((first = 1; first <= 10000; first += 100)); do
   part seeds "$build && build/touchline simulate-cluster --first-seed $first --seeds 100"
 done
-for target in request peer season settings bank; do
+for target in $(tools/fuzz --list); do
   part fuzz "tools/fuzz $target 600"
 done
+part soak "$build && tools/soak.mjs"
 part conda tools/conda-trial
 part asan 'tools/sanitize asan'
 part tsan 'tools/sanitize tsan'

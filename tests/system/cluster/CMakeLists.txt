@@ -17,4 +17,4 @@ target_link_libraries(touchline_next PRIVATE touchline_whole_server touchline_al
 target_include_directories(touchline_next PRIVATE ${PROJECT_SOURCE_DIR})
 touchline_only_tests(touchline_next)
 
-touchline_node_test(ledger_test ledger_test.mjs LABELS cluster)
+touchline_node_test(cluster_ledger_test ledger_test.mjs LABELS cluster)
