@@ -64,8 +64,9 @@ void print_cluster(const configuration& config) {
   const auto& cluster = *config.cluster;
   std::cout << "Cluster " << cluster.name << ": " << with_noun(cluster.nodes.size(), "node") << ", "
             << with_noun(config.runtime.partitions, "partition") << ", "
-            << with_noun(cluster.replicas, "replica") << " of each, " << protection(cluster)
-            << ".\n";
+            << with_noun(cluster.replicas, "replica") << " of each"
+            << (cluster.replicas > cluster.nodes.size() ? " once enough nodes have joined" : "")
+            << ", " << protection(cluster) << ".\n";
   for (auto& node : cluster.nodes) {
     std::cout << "  " << node.name() << "  " << node.address();
     auto separator = "  ";

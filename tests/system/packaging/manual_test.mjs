@@ -107,7 +107,7 @@ step('setup makes a server, and its operator needs no options for TLS', async ()
   server.run(`sudo touchline season replay ${season} ${config}`);
   addTeam('first');
 
-  assert.match(type('install', 'Set up a server'), /^ +1 +league.example.org:7401 +active[^]*adds up/m);
+  assert.match(type('install', 'Set up a server'), /once enough nodes have joined[^]*^ +1 +league.example.org:7401 +active[^]*adds up/m);
   assert.match(server.run('sudo cat events.jsonl'), /Manchester City/);
   assert.match(server.try('touchline nodes').text, /The user admin cannot read .* with sudo/);
 });
