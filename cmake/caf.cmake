@@ -13,7 +13,7 @@ unset(CAF_DIR CACHE)
 set(caf_sanitizer)
 if(TOUCHLINE_SANITIZE MATCHES "thread")
   set(caf_sanitizer thread)
-elseif(TOUCHLINE_SANITIZE MATCHES "address" AND NOT TOUCHLINE_FUZZ)
+elseif(TOUCHLINE_SANITIZE MATCHES "address")
   set(caf_sanitizer address)
 endif()
 

@@ -1,8 +1,7 @@
 # Chooses the compilers, unless CXX or CMAKE_CXX_COMPILER names one. Read before project().
 #
-# Clang keeps the templates of a precompiled header instantiated, where GCC instantiates them again for each source. The
-# sanitizer presets take GCC, which brings their libraries along.
-if(NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX} AND NOT TOUCHLINE_SANITIZE)
+# Clang keeps the templates of a precompiled header instantiated, where GCC instantiates them again for each source.
+if(NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
   find_program(TOUCHLINE_CLANG clang++-19)
   if(TOUCHLINE_CLANG)
     set(CMAKE_CXX_COMPILER ${TOUCHLINE_CLANG} CACHE FILEPATH "The C++ compiler")

@@ -8,8 +8,12 @@
 # within a batch, and that an edit compiles its whole batch: keep each one below 30 seconds (tools/build-times).
 
 # The levels reuse headers that were precompiled at -O2, which other compilers refuse. These optimise everything.
-if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG AND CMAKE_BUILD_TYPE STREQUAL Release)
-  set(touchline_warm_options -O1 -mllvm -inline-threshold=25 -mllvm -inlinehint-threshold=25 -Xclang -disable-lifetime-markers)
+if(CMAKE_CXX_COMPILER STREQUAL TOUCHLINE_CLANG AND (CMAKE_BUILD_TYPE STREQUAL Release OR TOUCHLINE_SANITIZE))
+  set(touchline_warm_options -O1 -mllvm -inline-threshold=25 -mllvm -inlinehint-threshold=25)
+  # The address sanitizer needs the markers to find a use after the end of a scope.
+  if(NOT TOUCHLINE_SANITIZE)
+    list(APPEND touchline_warm_options -Xclang -disable-lifetime-markers)
+  endif()
   set(touchline_cold_options -O0 -Xclang -fno-validate-pch)
 endif()
 

@@ -16,6 +16,7 @@ set(TOUCHLINE_SANITIZE "" CACHE STRING "Sanitizers to build with, as -fsanitize=
 if(TOUCHLINE_SANITIZE)
   add_compile_options(-fsanitize=${TOUCHLINE_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
   add_link_options(-fsanitize=${TOUCHLINE_SANITIZE})
+  add_compile_definitions(TOUCHLINE_SANITIZED)
 endif()
 # With GCC's macro, protobuf's headers give map fields another layout than Debian's library has, and reflection on a map crashes.
 # libstdc++ derives its own macro from that one.
@@ -60,11 +61,10 @@ function(touchline_protos name)
   target_include_directories(touchline_${name} SYSTEM PUBLIC $<BUILD_INTERFACE:${touchline_generated}>)
   target_include_directories(touchline_${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>)
   target_link_libraries(touchline_${name} PUBLIC protobuf::libprotobuf)
-  # Clang takes minutes to instrument the largest of them.
-  if(TOUCHLINE_FUZZ)
-    target_compile_options(touchline_${name} PRIVATE -fno-sanitize=all)
-  else()
-    touchline_precompiled(touchline_${name} protobuf)
+  touchline_precompiled(touchline_${name} protobuf)
+  # Clang takes minutes to add these checks to the largest of them. Their memory accesses are still checked.
+  if(TOUCHLINE_SANITIZE)
+    target_compile_options(touchline_${name} PRIVATE -fno-sanitize=undefined $<$<BOOL:${TOUCHLINE_FUZZ}>:-fno-sanitize=fuzzer-no-link>)
   endif()
 endfunction()
 

@@ -21,7 +21,8 @@ part artefacts 'tools/release-trial bytes'
 for ((first = 1; first <= 10000; first += 100)); do
   part seeds "$build && build/touchline simulate-cluster --first-seed $first --seeds 100"
 done
-for target in $(tools/fuzz --list); do
+fuzz_targets=$(tools/fuzz --list)
+for target in $fuzz_targets; do
   part fuzz "tools/fuzz $target 600"
 done
 part soak "$build && tools/soak.mjs"

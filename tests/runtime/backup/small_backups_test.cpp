@@ -60,7 +60,7 @@ int64_t status_of_process(const std::string& field) {
 }
 
 bool has_own_allocator() {
-#if defined(__SANITIZE_ADDRESS__) || defined(_GLIBCXX_TSAN)
+#ifdef TOUCHLINE_SANITIZED
   return false;
 #else
   return true;
