@@ -8,13 +8,19 @@
 
 namespace touchline {
 
-/// The item that an event refers to by its key.
+/// Where the item is that an event refers to by its key.
 template <class Items, class Key, class KeyOf>
-auto& item_of_event(Items& items, const Key& key, KeyOf key_of) {
+auto position_of_event(Items& items, const Key& key, KeyOf key_of) {
   const auto at = std::ranges::find(items, key, key_of);
   if (at == items.end())
     throw std::out_of_range{"The event refers to something that does not exist."};
-  return *at;
+  return at;
+}
+
+/// The item that an event refers to by its key.
+template <class Items, class Key, class KeyOf>
+auto& item_of_event(Items& items, const Key& key, KeyOf key_of) {
+  return *position_of_event(items, key, key_of);
 }
 
 /// A size or index from an event, before a list is extended to it.

@@ -63,7 +63,7 @@ public:
                                                            + x.last_error));
     const auto retry = [self, id, &x] {
       const auto delay_ms = std::clamp<int64_t>(x.until_ms - now_ms(), 0, query_retry_ms);
-      self->delayed_send(self, std::chrono::milliseconds{delay_ms}, id);
+      self->delayed_anon_send(self, std::chrono::milliseconds{delay_ms}, id);
     };
     self->request(relay_, left, cluster::peer_request{x.request})
       .then(

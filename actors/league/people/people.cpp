@@ -2,6 +2,7 @@
 
 #include "messages/league/pyramid.hpp"
 #include "messages/runtime/account_name.hpp"
+#include "messages/runtime/event_checks.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -229,7 +230,7 @@ void people_register::apply(state& now, const event& change) {
       *different.Add() = change.distinguished();
       break;
     case event::kDistinctionForgotten:
-      different.erase(std::ranges::find_if(different, [&change](const DifferentPeople& x) {
+      different.erase(position_of_event(different, true, [&change](const DifferentPeople& x) {
         return is_same_pair(x, change.distinction_forgotten());
       }));
       break;

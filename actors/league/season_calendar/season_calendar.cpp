@@ -125,7 +125,7 @@ void season_calendar::apply(state& now, const event& fact) {
       break;
     }
     case event::kFinished:
-      operations.erase(std::ranges::find(operations, fact.finished(), &ScheduleOperation::number));
+      operations.erase(position_of_event(operations, fact.finished(), &ScheduleOperation::number));
       break;
     case event::EVENT_NOT_SET:
       break;

@@ -4,6 +4,7 @@
 #include "actors/league/squad_checks.hpp"
 #include "messages/league/field_names.hpp"
 #include "messages/league/privacy/shown_people.hpp"
+#include "messages/runtime/event_checks.hpp"
 #include "messages/runtime/seen_revision.hpp"
 #include "messages/runtime/text.hpp"
 
@@ -267,7 +268,7 @@ void site::apply(state& now, const event& fact) {
       break;
     case event::kShown: {
       auto& all = *now.mutable_hidden();
-      all.erase(std::ranges::find(all, fact.shown(), &HiddenPerson::person));
+      all.erase(position_of_event(all, fact.shown(), &HiddenPerson::person));
       break;
     }
     case event::kStruck:
@@ -283,7 +284,7 @@ void site::apply(state& now, const event& fact) {
       break;
     case event::kNoticeRemoved: {
       auto& all = *now.mutable_notices();
-      all.erase(std::ranges::find(all, fact.notice_removed(), &StoredNotice::notice));
+      all.erase(position_of_event(all, fact.notice_removed(), &StoredNotice::notice));
       break;
     }
     case event::kLegalChanged:

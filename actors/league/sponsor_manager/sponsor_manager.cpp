@@ -742,7 +742,7 @@ void sponsor_manager::apply(state& now, const event& fact) {
     case event::kRemoved: {
       auto& all = *now.mutable_deals();
       all.erase(
-        std::ranges::find(all, fact.removed(), [](auto& x) { return x.details().sponsor(); }));
+        position_of_event(all, fact.removed(), [](auto& x) { return x.details().sponsor(); }));
       break;
     }
     case event::kUpdated: {

@@ -140,7 +140,7 @@ void subscription_list::apply(state& all, const event& change) {
   } else if (change.has_webhook()) {
     apply_webhook_event(item_of_event(list, change.name(), &Subscription::name), change.webhook());
   } else if (change.deleted()) {
-    list.erase(std::ranges::find(list, change.name(), &Subscription::name));
+    list.erase(position_of_event(list, change.name(), &Subscription::name));
   }
 }
 

@@ -108,9 +108,10 @@ private:
 caf::behavior watch(caf::io::broker* self, const watch_options& options,
                     const std::shared_ptr<const far_ends>& ends) {
   auto state = std::make_shared<watch_state>(options, self->clock().now());
-  self->scheduled_send(self, state->next_look(self->clock().now()), caf::tick_atom_v);
+  // A tick that stays in the mailbox at the end must not keep its sender alive.
+  self->scheduled_anon_send(self, state->next_look(self->clock().now()), caf::tick_atom_v);
   return {[self, state, ends](caf::tick_atom) {
-    self->scheduled_send(self, state->next_look(self->clock().now()), caf::tick_atom_v);
+    self->scheduled_anon_send(self, state->next_look(self->clock().now()), caf::tick_atom_v);
     if (auto* all = connections_of(self->system()))
       state->look(*all, self->context(), self->clock().now(), *ends);
   }};

@@ -167,7 +167,7 @@ private:
     if (ticking_ || sender_.under_way() == 0)
       return;
     ticking_ = true;
-    self_->delayed_send(self_, std::chrono::milliseconds{options_.retry_ms}, caf::tick_atom_v);
+    self_->delayed_anon_send(self_, std::chrono::milliseconds{options_.retry_ms}, caf::tick_atom_v);
   }
 
   void finish(const actors::sent_message& x, const answer& with) {

@@ -111,12 +111,14 @@ backup {\nfolder = "backups"\nevery = ${backupSeconds}s\nkeep = 5\n}\n`
 
   /** A visitor who follows live events and then goes away. */
   async abandonStream() {
-    const leaving = new AbortController();
     const headers = { authorization: `Bearer ${this.cluster.token}` };
-    const reply = await fetch(`${this.cluster.base(1)}/v1/events`, { headers, signal: leaving.signal });
-    assert.ok([200, 503, 504].includes(reply.status), `live events: ${reply.status}`);
-    await pause(2000);
-    leaving.abort();
+    const follow = async () => {
+      const reply = await fetch(`${this.cluster.base(1)}/v1/events`, { headers });
+      await pause(2000);
+      await reply.body.cancel();
+      return reply.ok;
+    };
+    await eventually(follow, 'live events', 120000);
   }
 
   /** Imports a league, kills and restarts a node, deletes the league and compacts. Node 1 keeps running, so that a leak shows. */
