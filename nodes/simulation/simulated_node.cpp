@@ -399,6 +399,9 @@ void simulated_node::crash(uint32_t loss_permille) {
 
 void simulated_node::bury() {
   life_->runtime.reset();
+  // The replicas and their table own each other.
+  for (const auto& [partition, replica] : life_->replicas->all())
+    life_->replicas->set(partition, nullptr);
   life_.reset();
 }
 
