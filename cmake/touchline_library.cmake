@@ -61,10 +61,14 @@ function(touchline_protos name)
   target_include_directories(touchline_${name} SYSTEM PUBLIC $<BUILD_INTERFACE:${touchline_generated}>)
   target_include_directories(touchline_${name} PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>)
   target_link_libraries(touchline_${name} PUBLIC protobuf::libprotobuf)
-  touchline_precompiled(touchline_${name} protobuf)
-  # Clang takes minutes to add these checks to the largest of them. Their memory accesses are still checked.
-  if(TOUCHLINE_SANITIZE)
-    target_compile_options(touchline_${name} PRIVATE -fno-sanitize=undefined $<$<BOOL:${TOUCHLINE_FUZZ}>:-fno-sanitize=fuzzer-no-link>)
+  # Clang takes minutes to instrument the largest of them. The other presets still check their memory accesses.
+  if(TOUCHLINE_FUZZ)
+    target_compile_options(touchline_${name} PRIVATE -fno-sanitize=all)
+  else()
+    touchline_precompiled(touchline_${name} protobuf)
+    if(TOUCHLINE_SANITIZE)
+      target_compile_options(touchline_${name} PRIVATE -fno-sanitize=undefined)
+    endif()
   endif()
 endfunction()
 
