@@ -1,5 +1,7 @@
 #include "text/text_encoding.hpp"
 
+#include "text/byte_order_mark.hpp"
+
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -37,7 +39,7 @@ struct byte_order_mark {
 // UTF-32 first: its mark begins with that of UTF-16.
 constexpr std::array<byte_order_mark, 5> marks{{{{"\xff\xfe\0\0", 4}, "UTF-32LE"},
                                                 {{"\0\0\xfe\xff", 4}, "UTF-32BE"},
-                                                {"\xef\xbb\xbf", "UTF-8"},
+                                                {utf8_byte_order_mark, "UTF-8"},
                                                 {"\xff\xfe", "UTF-16LE"},
                                                 {"\xfe\xff", "UTF-16BE"}}};
 
@@ -207,9 +209,8 @@ void unify_line_ends(std::string& text) {
 }
 
 plain_text finished(std::string text, std::string encoding, bool is_guessed) {
-  constexpr std::string_view mark = "\xef\xbb\xbf";
-  if (text.starts_with(mark))
-    text.erase(0, mark.size());
+  if (text.starts_with(utf8_byte_order_mark))
+    text.erase(0, utf8_byte_order_mark.size());
   unify_line_ends(text);
   return plain_text{std::move(text), std::move(encoding), is_guessed};
 }

@@ -15,6 +15,7 @@
 #include "league/timetable/season_calendar.hpp"
 #include "league/timetable/spoken_dates.hpp"
 #include "league/timetable/wish_lines.hpp"
+#include "text/byte_order_mark.hpp"
 
 namespace touchline::timetable {
 
@@ -63,9 +64,8 @@ public:
   season_wishes read(std::string_view text, const known_grounds& grounds) {
     if (text.size() > most_wish_bytes)
       throw refusal{"the rules are longer than " + std::to_string(most_wish_bytes) + " bytes"};
-    constexpr auto mark = "\xef\xbb\xbf"sv;
-    if (text.starts_with(mark))
-      text.remove_prefix(mark.size());
+    if (text.starts_with(utf8_byte_order_mark))
+      text.remove_prefix(utf8_byte_order_mark.size());
     std::uint32_t number = 0;
     while (!text.empty()) {
       const auto end = std::min(text.find('\n'), text.size());

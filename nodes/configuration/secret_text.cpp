@@ -1,6 +1,7 @@
 #include "nodes/configuration/secret_text.hpp"
 
 #include "messages/runtime/text.hpp"
+#include "text/byte_order_mark.hpp"
 #include "text/text_encoding.hpp"
 
 namespace touchline::nodes {

@@ -2,6 +2,7 @@
 
 #include "nodes/configuration/secret_text.hpp"
 #include "nodes/security/password.hpp"
+#include "text/byte_order_mark.hpp"
 
 #include <array>
 #include <cerrno>

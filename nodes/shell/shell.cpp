@@ -1,12 +1,12 @@
 #include "nodes/shell/shell.hpp"
 
-#include "nodes/configuration/secret_text.hpp"
 #include "nodes/security/password_input.hpp"
 #include "nodes/shell/command_families.hpp"
 #include "nodes/shell/gateway_family.hpp"
 #include "nodes/shell/line_editor.hpp"
 #include "nodes/shell/session.hpp"
 #include "nodes/shell/terminal.hpp"
+#include "text/byte_order_mark.hpp"
 #include "text/program_name.hpp"
 
 #include <iostream>
@@ -129,8 +129,8 @@ int run_commands(shell& commands, const shell_request& request) {
 /// Removes a byte-order mark. False for UTF-16, and for lines that end with only a carriage return,
 /// where a comment would hide the rest of the script.
 bool tidy_script_line(std::string& line) {
-  if (line.starts_with(nodes::utf8_byte_order_mark))
-    line.erase(0, nodes::utf8_byte_order_mark.size());
+  if (line.starts_with(utf8_byte_order_mark))
+    line.erase(0, utf8_byte_order_mark.size());
   return !line.starts_with("\xff\xfe") && !line.starts_with("\xfe\xff")
          && line.find_first_not_of(" \t\r", line.find('\r')) == std::string::npos;
 }

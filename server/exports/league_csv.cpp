@@ -2,6 +2,7 @@
 
 #include "nodes/configuration/output_format.hpp"
 #include "server/exports/people_sheet.hpp"
+#include "text/byte_order_mark.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -43,10 +44,9 @@ std::string csv_of(const std::vector<league::sheet_column>& columns,
 std::string csv_for(sheet x, const std::optional<league::csv_style>& style) {
   if (!style)
     return csv_of(x.columns, x.rows);
-  // Without the mark Excel takes the text for one in the encoding of the machine.
-  constexpr const char* mark = "\xef\xbb\xbf";
   auto shown = for_people(std::move(x), style->language);
-  return mark + csv_of(shown.columns, shown.rows, *style);
+  // Without the mark Excel takes the text for one in the encoding of the machine.
+  return std::string{utf8_byte_order_mark} + csv_of(shown.columns, shown.rows, *style);
 }
 
 } // namespace
