@@ -208,13 +208,12 @@ void read_replicas(settings_section& from, cluster_configuration& out) {
     return;
   auto text = std::to_string(out.replicas);
   if (hosts == 0)
-    from.refuse("nodes", "has no node with the role \"" + data_role()
-                           + "\", so no node can hold partitions");
+    from.refuse("nodes", R"(has no node with the role "data", so no node can hold partitions)");
   // Three may be wanted before there are so many: the others join later.
   else if (!out.peers && hosts < int64_t{out.replicas} && out.replicas > default_replicas)
     from.refuse("replicas", "is " + text + ", but the cluster has only "
-                              + counted(static_cast<uint64_t>(hosts), "node") + " with the role \""
-                              + data_role() + '"');
+                              + counted(static_cast<uint64_t>(hosts), "node")
+                              + R"( with the role "data")");
   else if (out.replicas % 2 == 0)
     from.warn("replicas", "is " + text
                             + ", an even number, which tolerates no more node failures than "

@@ -1,9 +1,7 @@
 #include "nodes/configuration/zone_settings.hpp"
 
 #include "messages/runtime/text.hpp"
-#include "nodes/application/installed_application.hpp"
 #include "nodes/configuration/nearest_name.hpp"
-#include "nodes/configuration/program_extension.hpp"
 #include "text/counted.hpp"
 
 #include <algorithm>
@@ -26,8 +24,8 @@ void check_leader_zone(settings_section& from, const std::string& zone, const zo
     if (!name.empty())
       names.insert(name);
   const auto nearest = nearest_name(zone, names);
-  const auto text = "is \"" + zone + "\", but this file has no node with the role \""
-                    + extension<program_extension>().data_role() + "\" in that zone; "
+  const auto text = "is \"" + zone
+                    + "\", but this file has no node with the role \"data\" in that zone; "
                     + (nearest ? "the closest match is \"" + *nearest + '"'
                                : "set a node's zone to it, or remove leader-zone");
   if (may_be_partial)

@@ -170,7 +170,7 @@ BOOST_AUTO_TEST_CASE(a_data_directory_may_be_the_same_on_different_machines) {
 
 BOOST_AUTO_TEST_CASE(replicas_must_have_nodes_and_should_be_odd) {
   says(with_settings("  replicas = 5\n"),
-       {"20: cluster.replicas is 5, but the cluster has only 3 nodes with the role \"league\"."});
+       {"20: cluster.replicas is 5, but the cluster has only 3 nodes with the role \"data\"."});
   says(with_settings("  replicas = 2\n"),
        {"W20: cluster.replicas is 2, an even number, which tolerates no more node failures than "
         "1."});
@@ -495,7 +495,7 @@ BOOST_AUTO_TEST_CASE(a_cluster_or_a_node_does_not_start_from_a_file_with_mistake
   write_file(file, with_settings("  replicas = 5\n"));
   auto refused
     = "touchline: In the configuration " + file
-      + ":20: cluster.replicas is 5, but the cluster has only 3 nodes with the role \"league\".\n";
+      + ":20: cluster.replicas is 5, but the cluster has only 3 nodes with the role \"data\".\n";
   auto cluster = run(folder, {"cluster", "--config", file});
   BOOST_TEST(cluster.status == 1);
   BOOST_TEST(cluster.err == refused);

@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_name_is_the_only_error_that_it_causes) {
 BOOST_AUTO_TEST_CASE(the_leader_zone_must_have_a_node_unless_the_file_is_for_one_server) {
   const std::vector<std::string> zones{"london", "leeds", "york"};
   const std::string error = "cluster.leader-zone is \"londn\", but this file has no node with the "
-                            "role \"league\" in that zone; the closest match is \"london\".";
+                            "role \"data\" in that zone; the closest match is \"london\".";
   BOOST_TEST(findings(zones, R"(leader-zone = "londn")") == error);
   BOOST_TEST(findings(zones, R"(leader-zone = "londn")", "touchline {\n node = \"node-1\"\n}\n")
              == "Warning: " + error);
