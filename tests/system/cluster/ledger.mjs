@@ -68,3 +68,6 @@ export const finesIn = (events, league) =>
 
 /** The data of CloudEvents, without the repeats that delivery at least once allows. */
 export const withoutRepeats = events => [...new Map(events.map(x => [x.id, x.data])).values()];
+
+/** The events in the output of `export`. */
+export const eventsIn = text => text.trim().split('\n').map(x => JSON.parse(x));

@@ -1,16 +1,16 @@
 // Three encrypted nodes go through kills, compaction, an erasure, a clock jump and a league's restore, while a writer, a
 // subscriber, a webhook and scheduled backups carry on. Everything is then compared with the acknowledged commands.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
 import { ShiftedClock, year } from '../../support/cluster/shifted_clock.mjs';
 import { tracesIn } from '../../support/storage/file_traces.mjs';
-import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
+import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { Receiver, startLeague } from '../../support/front/webhook_receiver.mjs';
-import { finesIn, Ledger, withoutRepeats } from './ledger.mjs';
+import { BackedUpCluster } from './backed_up_cluster.mjs';
+import { eventsIn, finesIn, Ledger, withoutRepeats } from './ledger.mjs';
 
 const erased = 'Zofia Quillfeather';
 const kept = 'Marta Longbarrow';
@@ -18,19 +18,15 @@ const filter = { message: 'team.fine,entity.delete' };
 
 const receiver = await new Receiver().start();
 let clock;
-const cluster = new RealCluster({
+const cluster = new BackedUpCluster({
   name: 'ledger',
   front: `webhooks {\nhosts = ["${receiver.host}"]\ntimeout = 2s\n}\nlimits { requests-per-second = 100000 }`,
-  edit: text =>
-    `${text.replace('partitions = 6', 'partitions = 6\nencryption {\nkey-file = "storage.key"\n}')}
-backup {\nfolder = "backups"\nevery = 3s\nexpire-after-days = 90\n}\n`,
+  backup: 'every = 3s\nexpire-after-days = 90',
   environmentOf: id => (id === 2 ? clock.env : {})
 });
 const ledger = new Ledger(cluster);
 const inFolder = name => path.join(cluster.folder, name);
 const run = (...words) => cluster.run('', ...words);
-const runAlone = (...words) => execFileSync(cluster.program, words, { cwd: cluster.folder, encoding: 'utf8', maxBuffer: 2 ** 26 });
-const eventsIn = text => text.trim().split('\n').map(x => JSON.parse(x));
 const consumers = { subscriber: () => ledger.pulled, webhook: () => receiver.calls.map(x => x.event) };
 
 let writer;
@@ -61,15 +57,10 @@ async function consumersHave(league) {
   }
 }
 
-function backupCount() {
-  const logs = [1, 2, 3].map(id => readFileSync(inFolder(`node-${id}.log`), 'utf8')).join('');
-  return logs.match(/backup \d+ has \d+ new records/g)?.length ?? 0;
-}
-
 /** The second of two further backups has begun after this call. */
 async function scheduledBackup() {
-  const wanted = backupCount() + 2;
-  await eventually(() => backupCount() >= wanted, 'scheduled backups', 90000);
+  const wanted = cluster.backupCount() + 2;
+  await eventually(() => cluster.backupCount() >= wanted, 'scheduled backups', 90000);
 }
 
 function assertMatchesLedger(exported) {
@@ -83,10 +74,8 @@ function assertMatchesLedger(exported) {
 before(
   async () => {
     clock = new ShiftedClock(cluster.folder);
-    mkdirSync(inFolder('backups'));
     mkdirSync(inFolder('by-hand'));
-    runAlone('key', 'create', 'storage.key');
-    await cluster.start(3);
+    await cluster.start();
     cluster.token = (await startLeague(cluster.base(1), await cluster.firstCode())).tokens.op;
     const squad = [erased, kept].map((name, i) => ({ name, shirt_number: i + 1 }));
     for (const league of ['town', 'park', 'grace'])
@@ -171,8 +160,6 @@ test('the scheduled backups restore the same data', async () => {
   ledger.isPulling = false;
   await subscriber;
   await Promise.all([...cluster.nodes.values()].map(node => node.kill('SIGKILL') && once(node, 'exit')));
-  runAlone('backup', 'verify', 'backups');
-  runAlone('restore', 'backups', '--data-dir', 'restored');
-  assertMatchesLedger(runAlone('export', '-', '--data-dir', 'restored'));
+  assertMatchesLedger(cluster.restoreAndExport());
   assert.deepEqual(tracesIn(inFolder('restored'), [erased]), []);
 });

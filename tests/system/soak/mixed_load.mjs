@@ -1,13 +1,13 @@
 // Three encrypted nodes under a steady mix of work, and a comparison of their data with what they acknowledged.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { eventually, longTokenMs, pause, RealCluster } from '../../support/cluster/real_cluster.mjs';
+import { eventually, longTokenMs, pause } from '../../support/cluster/real_cluster.mjs';
 import { Receiver, startLeague } from '../../support/front/webhook_receiver.mjs';
 import { password } from '../../support/league/privacy_league.mjs';
-import { finesIn, Ledger, withoutRepeats } from '../cluster/ledger.mjs';
+import { BackedUpCluster } from '../cluster/backed_up_cluster.mjs';
+import { eventsIn, finesIn, Ledger, withoutRepeats } from '../cluster/ledger.mjs';
 import { resourcesOf } from './resources.mjs';
 
 const season = JSON.parse(readFileSync(new URL('../../../data/2022-23/en.1.json', import.meta.url), 'utf8'));
@@ -23,18 +23,14 @@ export class MixedLoad {
   /** @param {number} backupSeconds The time between scheduled backups. */
   async start(backupSeconds) {
     this.receiver = await new Receiver().start();
-    const cluster = new RealCluster({
+    const cluster = new BackedUpCluster({
       name: 'soak',
       front: `public-reads = true\nwebhooks { hosts = ["${this.receiver.host}"] }\nlimits { requests-per-second = 100000 }`,
-      edit: text =>
-        `${text.replace('partitions = 6', 'partitions = 6\nencryption { key-file = "storage.key" }')}
-backup {\nfolder = "backups"\nevery = ${backupSeconds}s\nkeep = 5\n}\n`
+      backup: `every = ${backupSeconds}s\nkeep = 5`
     });
     this.cluster = cluster;
     this.ledger = new Ledger(cluster);
-    mkdirSync(path.join(cluster.folder, 'backups'));
-    this.runAlone('key', 'create', 'storage.key');
-    await cluster.start(3);
+    await cluster.start();
     await cluster.untilFormed();
     cluster.token = (await startLeague(cluster.base(1), await cluster.firstCode())).tokens.op;
     await this.createLeagues();
@@ -54,14 +50,6 @@ backup {\nfolder = "backups"\nevery = ${backupSeconds}s\nkeep = 5\n}\n`
   post = (target, body) => this.ledger.request('POST', target, body);
 
   importSeason = league => this.post(`/v1/imports?file=2022-23/en.1.json&into=${league}.1`, season);
-
-  runAlone(...words) {
-    return execFileSync(this.cluster.program, words, {
-      cwd: this.cluster.folder,
-      encoding: 'utf8',
-      maxBuffer: 2 ** 29
-    });
-  }
 
   async createLeagues() {
     for (const league of finedLeagues) await this.post(`/v1/leagues/${league}.1/teams`, { team: 'ash', name: 'Ash' });
@@ -167,19 +155,11 @@ backup {\nfolder = "backups"\nevery = ${backupSeconds}s\nkeep = 5\n}\n`
   }
 
   hasEveryCommand(exported, where) {
-    const events = exported
-      .trim()
-      .split('\n')
-      .map(x => JSON.parse(x));
+    const events = eventsIn(exported);
     const count = message => events.filter(x => x.message === message).length;
     this.hasEveryFine(events, where);
     assert.equal(count('transfer.sign'), this.counts.transfers, `transfers in ${where}`);
     assert.equal(count('result.correct'), this.counts.corrections, `corrections in ${where}`);
-  }
-
-  backupCount() {
-    const logs = [1, 2, 3].map(id => readFileSync(path.join(this.cluster.folder, `node-${id}.log`), 'utf8'));
-    return logs.join('').match(/backup \d+ has \d+ new records/gu)?.length ?? 0;
   }
 
   /** Ends the load. The cluster, both consumers and the scheduled backups must have every acknowledged command once. */
@@ -188,7 +168,7 @@ backup {\nfolder = "backups"\nevery = ${backupSeconds}s\nkeep = 5\n}\n`
     this.isRunning = false;
     await Promise.all(this.clients);
     // The second of two further backups has begun after the last command.
-    const lastBackup = this.backupCount() + 2;
+    const lastBackup = cluster.backupCount() + 2;
     const consumers = {
       'the subscriber': () => ledger.pulled,
       'the webhook': () => this.receiver.calls.map(x => x.event)
@@ -201,11 +181,9 @@ backup {\nfolder = "backups"\nevery = ${backupSeconds}s\nkeep = 5\n}\n`
     await this.subscriber;
     this.hasEveryCommand(await cluster.run('', 'export', '-'), 'the cluster');
     await cluster.run('', 'audit');
-    await eventually(() => this.backupCount() >= lastBackup, 'scheduled backups', 240000);
+    await eventually(() => cluster.backupCount() >= lastBackup, 'scheduled backups', 240000);
     await Promise.all([1, 2, 3].map(id => this.kill(id)));
-    this.runAlone('backup', 'verify', 'backups');
-    this.runAlone('restore', 'backups', '--data-dir', 'restored');
-    this.hasEveryCommand(this.runAlone('export', '-', '--data-dir', 'restored'), 'the backups');
+    this.hasEveryCommand(cluster.restoreAndExport(), 'the backups');
   }
 
   async stop() {
