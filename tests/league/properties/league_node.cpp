@@ -4,6 +4,7 @@
 #include "tests/league/properties/league_model.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace touchline::testing {
 
@@ -85,9 +86,12 @@ void league_node::post(const std::string& id) {
 
 void league_node::send_twins(const std::vector<std::string>& ids) {
   twin_ = node_.another_client();
+  unanswered_twins_ = {ids.begin(), ids.end()};
   for (auto& id : ids)
-    twin_->post(id, sent_.at(id).number, sent_.at(id).body,
-                [this, id](const answer& reply) { take(id, reply); });
+    twin_->post(id, sent_.at(id).number, sent_.at(id).body, [this, id](const answer& reply) {
+      unanswered_twins_.erase(id);
+      take(id, reply);
+    });
 }
 
 void league_node::send_again(const std::string& id) {
@@ -147,6 +151,10 @@ void league_node::disturb(disturbance what, int patience, int where) {
 }
 
 void league_node::restart() {
+  // A refusal is not stored, so the second caller's attempt may have succeeded.
+  for (auto& id : std::exchange(unanswered_twins_, {}))
+    if (auto& x = sent_.at(id); !x.recorded)
+      x.outcome.reset();
   twin_.reset();
   node_.restart();
   for (auto& [id, x] : sent_)

@@ -114,6 +114,7 @@ private:
   breakage breakage_;
   test_node node_;
   std::unique_ptr<actors::client> twin_;
+  std::set<std::string> unanswered_twins_;
   std::map<std::string, sent_command> sent_;
   std::set<std::string> dropped_;
   uint64_t reads_ = 0;

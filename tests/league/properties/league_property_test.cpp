@@ -51,3 +51,15 @@ BOOST_AUTO_TEST_CASE(what_was_set_aside_does_not_undo_what_came_after_it) {
       BOOST_CHECK_NO_THROW(play({set_aside, later, closed_or_not}));
     }
 }
+
+// The first caller's correction is refused. The second caller's comes after the result and is
+// stored, but the restart may lose its answer.
+BOOST_AUTO_TEST_CASE(a_refused_command_can_succeed_for_a_second_caller_before_a_restart) {
+  spdlog::set_level(spdlog::level::off);
+  step x;
+  x.commands = {{.what = verb::correct_result, .shirt = 2}, {.what = verb::record_result}};
+  x.twice = true;
+  x.meanwhile = disturbance::restart;
+  for (x.patience = 0; x.patience < 4; ++x.patience)
+    BOOST_CHECK_NO_THROW(play({x}));
+}

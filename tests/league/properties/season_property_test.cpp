@@ -347,7 +347,7 @@ private:
     say(message);
     const auto members = model_.ranked();
     auto can_be = !model_.is_complete && std::ranges::all_of(members, [this](auto& team) {
-      return model_.has_played(team);
+      return model_.results() > 0 && model_.has_played(team);
     });
     model_.is_closed = true;
     for (auto& match : model_.matches)
@@ -476,4 +476,14 @@ RC_BOOST_PROP(a_season_is_what_was_decided_about_it, ()) {
   ruled_season season;
   for (auto& x : rulings)
     season.play(x);
+}
+
+// Every team has played, but only against a team whose results no longer count.
+BOOST_AUTO_TEST_CASE(a_season_cannot_be_closed_without_a_result_that_counts) {
+  ruled_season season;
+  season.play({.what = verb::play, .match = 1});
+  season.play({.what = verb::play, .match = 2});
+  season.play({.what = verb::play, .match = 3});
+  season.play({.what = verb::leave, .team = 0, .home = 1});
+  BOOST_CHECK_NO_THROW(season.play({.what = verb::close}));
 }
