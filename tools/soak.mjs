@@ -56,7 +56,7 @@ async function soak() {
   for (let minute = 0; minute < minutes; minute += roundMinutes)
     await Promise.race([load.failure, Promise.all([load.round(downMs), watchRound(minute + roundMinutes)])]);
   await load.verify();
-  const counts = Object.entries({ ...load.counts, backups: load.backupCount() });
+  const counts = Object.entries({ ...load.counts, backups: load.cluster.backupCount() });
   console.log(`Nothing was lost in ${counts.map(([name, count]) => `${count} ${name}`).join(', ')}.`);
   const growth = [...samples].flatMap(([id, taken]) =>
     growthIn(taken).map(x => `On node ${id}, ${x.resource} grew from ${x.before.toFixed(0)} to ${x.after.toFixed(0)}.`)
