@@ -10,6 +10,7 @@
 #include <chrono>
 #include <future>
 #include <random>
+#include <stdexcept>
 
 using namespace touchline::testing;
 using nlohmann::json;
@@ -100,7 +101,8 @@ void check_table(const json& table, const season_model& model) {
   }
 }
 
-/// What came of each of them, and the season after all.
+/// The answer to each decision, then the fixture list and the table. It runs on a second thread, so
+/// it must not use Boost.Test's macros.
 std::vector<std::string> play(const real_cluster& cluster, uint32_t seed) {
   std::vector<std::string> out;
   int sent = 0;
@@ -127,12 +129,13 @@ std::vector<std::string> play(const real_cluster& cluster, uint32_t seed) {
   const auto model = model_of(list);
   out.push_back(list.dump());
   // The table hears of it a moment later.
-  BOOST_TEST(eventually([&] {
+  const bool has_all_results = eventually([&] {
     auto table = json::parse(cluster.ask(send({"leaguetable.get"})).out, nullptr, false);
     return table.is_object() && table.value("results", 0U) == model.results();
-  }));
+  });
+  if (!has_all_results)
+    throw std::runtime_error{"the table does not have every result"};
   out.push_back(cluster.ask(send({"leaguetable.get"})).out);
-  check_table(json::parse(out.back()), model);
   return out;
 }
 
@@ -142,6 +145,7 @@ BOOST_AUTO_TEST_CASE(decisions_on_three_nodes_that_are_killed_are_those_on_one) 
   real_cluster one{{.nodes = 1, .replicas = 1}};
   one.start_all();
   const auto expected = play(one, 5);
+  check_table(json::parse(expected.back()), model_of(json::parse(expected[expected.size() - 2])));
   real_cluster three;
   three.start_all();
   auto played = std::async(std::launch::async, [&three] { return play(three, 5); });
