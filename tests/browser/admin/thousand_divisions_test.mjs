@@ -2,12 +2,14 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
+import { isSanitized } from '../../support/build_settings.mjs';
 import { password } from '../../support/league/privacy_league.mjs';
 import { startServer } from '../../support/league/town_league.mjs';
 import { metricOf, postImport } from '../../support/league/import_requests.mjs';
 import { pictures, RealBrowser, sizes } from '../../support/browser/real_browser.mjs';
 
-const count = Number(process.env.TOUCHLINE_DIVISIONS ?? 1000);
+// A sanitized server cannot roll over 1,000 divisions before the page's requests time out.
+const count = Number(process.env.TOUCHLINE_DIVISIONS ?? (isSanitized ? 100 : 1000));
 const season = '2024-25';
 const whole = `/v1/pyramids/fa/seasons/${season}`;
 const browser = new RealBrowser();

@@ -3,7 +3,11 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
 
-const cluster = new RealCluster({ name: 'cup-forecast' });
+// Under a sanitizer, the largest cup takes longer than the default limit.
+const cluster = new RealCluster({
+  name: 'cup-forecast',
+  front: 'public-reads = true\nlimits { answer = 120s }'
+});
 const season = '2026-27';
 const refs = keys => keys.map(team => ({ team, name: team.toUpperCase() }));
 const numbered = count => Array.from({ length: count }, (_, i) => `t${i + 1}`);

@@ -4,7 +4,8 @@ import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs
 import os from 'node:os';
 import path from 'node:path';
 import { after, test } from 'node:test';
-import { Project, attempt, cached, skip, source, succeed } from './project.mjs';
+import { cached } from '../../support/build_settings.mjs';
+import { Project, attempt, skip, source, succeed } from './project.mjs';
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'touchline-fetch-'));
 after(() => rmSync(folder, { recursive: true, force: true }));

@@ -7,7 +7,8 @@ import { after, before, describe, test } from 'node:test';
 import { freePorts } from '../../support/free_ports.mjs';
 import { Installed } from '../packaging/installed.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
-import { Project, attempt, cached, skip, source, succeed, useCompilerCache } from './project.mjs';
+import { cached } from '../../support/build_settings.mjs';
+import { Project, attempt, skip, source, succeed, useCompilerCache } from './project.mjs';
 
 const inProto = [
   ['a duplicate number', 'number: 1001', 'number: 1000', /counter.proto:\d+: error: Get has the same number 1000 as demo.Add/],

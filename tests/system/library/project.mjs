@@ -3,17 +3,12 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { isSanitized } from '../../support/build_settings.mjs';
 
 export const source = process.env.TOUCHLINE_SOURCE_DIR;
 
-/** The value of a variable in the cache of the build that is tested. */
-export const cached = name =>
-  readFileSync(path.join(process.env.TOUCHLINE_BINARY_DIR, 'CMakeCache.txt'), 'utf8').match(
-    new RegExp(`^${name}:\\w+=(.*)$`, 'm')
-  )[1];
-
 /** A sanitized runtime only links into a program with the same sanitizers. */
-export const skip = cached('TOUCHLINE_SANITIZE') !== '' && 'the build is sanitized';
+export const skip = isSanitized && 'the build is sanitized';
 
 /** Runs a program, and returns its exit status and everything that it printed. */
 export function attempt(program, words, options = {}) {
