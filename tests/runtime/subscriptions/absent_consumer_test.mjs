@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import http from 'node:http';
 import { after, before, test } from 'node:test';
+import { isSanitized } from '../../support/build_settings.mjs';
 import { eventually, pause, RealCluster } from '../../support/cluster/real_cluster.mjs';
 
-const total = Number(process.env.TOUCHLINE_EVENTS ?? 100000);
+const total = Number(process.env.TOUCHLINE_EVENTS ?? (isSanitized ? 10000 : 100000));
 const teams = Array.from({ length: 50 }, (_, i) => `t${i}`);
 const finesOfEach = total / teams.length;
 const password = 'a whole sentence';
