@@ -94,7 +94,9 @@ RC_BOOST_PROP(shares_add_up_to_the_amount_and_follow_the_position, ()) {
     auto exact = static_cast<long double>(amount) * (teams - i) / parts;
     RC_ASSERT(static_cast<long double>(share) > exact - 1);
     RC_ASSERT(static_cast<long double>(share) < exact + 1 + 1e-3L);
-    RC_ASSERT(i == 0 || share <= shares[static_cast<size_t>(i) - 1]);
+    // RC_ASSERT would evaluate both sides of ||.
+    if (i > 0)
+      RC_ASSERT(share <= shares[static_cast<size_t>(i) - 1]);
   }
   RC_ASSERT(sum == amount);
 }
