@@ -1,12 +1,13 @@
 // The forecast of a cup, from a real node.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { isSanitized } from '../../support/build_settings.mjs';
 import { eventually, RealCluster } from '../../support/cluster/real_cluster.mjs';
 
 // Under a sanitizer, the largest cup takes longer than the default limit.
 const cluster = new RealCluster({
   name: 'cup-forecast',
-  front: 'public-reads = true\nlimits { answer = 120s }'
+  front: `public-reads = true\n${isSanitized ? 'limits { answer = 120s }' : ''}`
 });
 const season = '2026-27';
 const refs = keys => keys.map(team => ({ team, name: team.toUpperCase() }));
