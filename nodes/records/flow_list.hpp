@@ -60,8 +60,8 @@ struct flow_page {
   std::optional<flow_cursor> next;
 };
 
-/// Counts all flows and lists one page. The cost does not depend on the number of archived records.
-/// The list of completed flows ends at the first one whose id has expired.
+/// Counts all flows and lists one page. Archived records are read only for the listed flows and for
+/// late answers. The list of completed flows ends at the first one whose id has expired.
 storage::result<flow_page> list_flows(const storage::store& from, const flow_request& what,
                                       int64_t now_ms);
 

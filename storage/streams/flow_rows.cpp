@@ -12,6 +12,9 @@ namespace touchline::storage {
 
 namespace {
 
+/// The time in the key of a row of deferred commands.
+constexpr std::uint64_t unanswered_key_ms = std::numeric_limits<std::int64_t>::max();
+
 /// The records of a block that one block row lists.
 class block_row {
 public:
@@ -50,15 +53,14 @@ public:
   /// Lists the block's deferred commands that it does not answer itself. The time in this row's key
   /// is fixed, so that the key differs from that of the set-aside records and is always known.
   void write_unanswered(write_batch& batch, unanswered_commands commands) {
-    constexpr std::uint64_t key_ms = std::numeric_limits<std::int64_t>::max();
     records_.clear();
     for (const auto& [id, x] : commands.take())
       records_.emplace_back(x.first, x.second - first_);
     std::ranges::sort(records_, std::greater{});
     if (records_.empty())
-      batch.erase_row(table::index, key(key_ms));
+      batch.erase_row(table::index, key(unanswered_key_ms));
     else
-      put(batch, key_ms);
+      put(batch, unanswered_key_ms);
   }
 
 private:
@@ -142,6 +144,11 @@ std::vector<dated_record> read_block_row(std::string_view key, std::string_view 
                    first + take_varint(payload).value_or(0)});
   }
   return out;
+}
+
+bool is_unanswered_row(std::string_view key) noexcept {
+  return key.size() > block_row_head_bytes
+         && ~read_big_endian(key.substr(1, position_bytes)) == unanswered_key_ms;
 }
 
 void flow_row_writer::add(std::string_view address, const record_block& block, std::uint64_t first,

@@ -34,6 +34,9 @@ void add_count_row(std::string_view payload, record_counts& counts);
 /// The records in a block row, newest first.
 std::vector<dated_record> read_block_row(std::string_view key, std::string_view payload);
 
+/// Whether a row with the tag of set-aside records lists deferred commands.
+bool is_unanswered_row(std::string_view key) noexcept;
+
 /// Keeps these rows up to date during one step of archiving.
 class flow_row_writer {
 public:

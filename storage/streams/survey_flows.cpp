@@ -5,7 +5,9 @@
 #include "storage/streams/record_facts.hpp"
 #include "storage/streams/unanswered_commands.hpp"
 
+#include <algorithm>
 #include <utility>
+#include <vector>
 
 namespace touchline::storage {
 
@@ -28,7 +30,9 @@ public:
       out.counts = *before;
       auto after = add_unarchived(out).and_then([this] { return archived_counts(); });
       if (after && (*after == *before || attempt == max_survey_attempts))
-        return add_archived(out).map([&out] { return std::move(out); });
+        return add_archived_beginnings(out)
+          .and_then([&] { return add_archived_set_aside(out, query.set_aside); })
+          .map([&out] { return std::move(out); });
       before = std::move(after);
     }
     return tl::unexpected{std::move(before.error())};
@@ -76,7 +80,7 @@ private:
     return reader_.visit_rows(table::streams, {}, add).map(end_stream);
   }
 
-  result<void> add_archived(flow_survey& out) const {
+  result<void> add_archived_beginnings(flow_survey& out) const {
     const auto add_beginnings = [&](std::string_view key, std::string_view payload) {
       if (!includes(owner_of_index_row(key)))
         return true;
@@ -88,15 +92,46 @@ private:
           break;
       return !is_last;
     };
-    const auto add_set_aside = [&](std::string_view key, std::string_view payload) {
-      if (includes(owner_of_index_row(key)))
-        for (auto& x : read_block_row(key, payload))
+    return reader_.visit_rows(table::index, std::string(1, beginnings_row_tag), add_beginnings);
+  }
+
+  result<void> add_archived_set_aside(flow_survey& out, std::size_t max_deferring_blocks) const {
+    // Records are read after the visit, which has the store's read transaction.
+    std::vector<record_range> deferring;
+    const auto add = [&](std::string_view key, std::string_view payload) {
+      if (!includes(owner_of_index_row(key)))
+        return true;
+      auto records = read_block_row(key, payload);
+      if (records.empty() || !is_unanswered_row(key)) {
+        for (auto& x : records)
           out.add_set_aside(std::move(x));
+      } else if (deferring.size() < max_deferring_blocks) {
+        const auto [first, last] = std::ranges::minmax(records, {}, &dated_record::position);
+        deferring.push_back({first.address, first.position, last.position});
+      } else {
+        out.has_more_set_aside = true;
+      }
       return !out.has_more_set_aside;
     };
-    return reader_.visit_rows(table::index, std::string(1, beginnings_row_tag), add_beginnings)
-      .and_then([&] {
-        return reader_.visit_rows(table::index, std::string(1, set_aside_row_tag), add_set_aside);
+    auto done = reader_.visit_rows(table::index, std::string(1, set_aside_row_tag), add);
+    for (auto x = deferring.begin(); done && !out.has_more_set_aside && x != deferring.end(); ++x)
+      done = add_unanswered(*x, out);
+    return done;
+  }
+
+  /// Adds the deferred commands in `range` that the records after it do not answer.
+  result<void> add_unanswered(const record_range& range, flow_survey& out) const {
+    unanswered_commands unanswered;
+    const auto add = [&](std::uint64_t position, std::string_view record) {
+      auto facts = facts_of(record);
+      facts.is_deferred = facts.is_deferred && position <= range.last;
+      unanswered.add(facts, position);
+      return position < range.last || !unanswered.empty();
+    };
+    return reader_.read_range(range.address, range.first, range.last + max_records_to_answer, add)
+      .map([&] {
+        for (const auto& [id, x] : unanswered.take())
+          out.add_set_aside({x.first, range.address, x.second});
       });
   }
 

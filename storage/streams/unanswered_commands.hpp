@@ -25,6 +25,8 @@ public:
       open_.clear();
   }
 
+  bool empty() const noexcept { return open_.empty(); }
+
   /// By command id.
   std::map<std::string, place> take() { return std::exchange(open_, {}); }
 

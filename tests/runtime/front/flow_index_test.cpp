@@ -11,6 +11,7 @@
 #include "nodes/records/state_replay.hpp"
 #include "storage/streams/memory_store.hpp"
 #include "storage/streams/overlaid_store.hpp"
+#include "storage/streams/survey_flows.hpp"
 #include "tests/support/actors/transfer_league.hpp"
 #include "tests/support/storage/archived_records.hpp"
 
@@ -127,6 +128,28 @@ struct flow_store {
       add("flow-" + std::to_string(i), 1'000 + i / 3, i % 7);
   }
 
+  /// A command whose answer is deferred, or the record that gives that answer.
+  void add_transfer_step(int number, bool is_answer) {
+    const std::string address = "transfer-manager/l0";
+    const auto id = "transfer-" + std::to_string(number);
+    Record x;
+    x.set_handled_ms(2'000 + number);
+    auto& cause = *x.mutable_cause();
+    cause.set_message(number_of<TeamUpdate>);
+    cause.set_correlation(id);
+    cause.set_time_ms(2'000 + number);
+    if (is_answer) {
+      cause.set_causation(id);
+      x.add_late_answer()->set_id(id);
+    } else {
+      cause.set_id(id);
+      x.set_deferred(true);
+    }
+    storage::write_batch batch;
+    batch.put_command(address, id, last[address] + 1);
+    append(address, x, std::move(batch));
+  }
+
   void end_entity(const std::string& address) {
     Record x;
     x.set_ends_entity(true);
@@ -215,6 +238,39 @@ BOOST_AUTO_TEST_CASE(ten_times_the_records_cost_no_more_reads) {
   const auto after = costs();
   BOOST_TEST(after.first <= before.first * 3 / 2);
   BOOST_TEST(after.second <= before.second * 3 / 2);
+}
+
+BOOST_AUTO_TEST_CASE(a_command_that_a_later_block_answers_is_not_surveyed_as_unanswered) {
+  flow_store x;
+  for (int i = 0; i < 200; ++i)
+    x.add_transfer_step(i, false);
+  for (int i = 2; i < 200; ++i)
+    x.add_transfer_step(i, true);
+  x.archive();
+  // This answer is not archived.
+  x.add_transfer_step(0, true);
+  const auto survey = value_of(storage::survey_flows(x.store, {.set_aside = 50}));
+  BOOST_TEST(!survey.has_more_set_aside);
+  BOOST_TEST_REQUIRE(survey.set_aside().size() == 1U);
+  BOOST_TEST(survey.set_aside().begin()->position == 2U);
+  check_all_states(x.remote, 120);
+  BOOST_TEST(check_pages(x.store, "", 10) == std::vector<std::string>{"transfer-1"},
+             boost::test_tools::per_element());
+  BOOST_TEST(value_of(storage::survey_flows(x.store, {.set_aside = 1})).has_more_set_aside);
+}
+
+BOOST_AUTO_TEST_CASE(an_answer_beyond_the_records_that_a_survey_reads_completes_its_flow) {
+  flow_store x;
+  x.add_transfer_step(0, false);
+  for (int i = 1; i <= static_cast<int>(storage::max_records_to_answer); ++i) {
+    x.add_transfer_step(i, false);
+    x.add_transfer_step(i, true);
+  }
+  x.add_transfer_step(0, true);
+  x.archive();
+  BOOST_TEST(value_of(storage::survey_flows(x.store, {.set_aside = 1'000})).set_aside().size()
+             == 1U);
+  BOOST_TEST(check_pages(x.store, "", 10).empty());
 }
 
 BOOST_AUTO_TEST_CASE(one_flow_does_not_read_the_outboxes_and_dead_letters_of_others) {
