@@ -110,7 +110,7 @@ std::optional<partial_day> numeric_day(std::string_view word) {
       return std::nullopt;
     std::swap(numbers[0], numbers[2]);
   }
-  if (numbers[1] < 1 || numbers[1] > 12)
+  if (numbers[1] < 1 || numbers[1] > 12 || numbers[2] > 9999)
     return std::nullopt;
   found.day_of_month = numbers[0];
   found.month_place = numbers[1] - 1;

@@ -321,11 +321,10 @@ std::optional<double> plain_number(std::string_view text) {
 } // namespace
 
 std::optional<calendar_date> valid_date(int year, int month, int day) noexcept {
-  using namespace std::chrono;
-  const year_month_day date{std::chrono::year{year},
-                            std::chrono::month{static_cast<unsigned>(std::max(month, 0))},
-                            std::chrono::day{static_cast<unsigned>(std::max(day, 0))}};
-  if (!date.ok() || year < earliest_year || year > latest_year)
+  // std::chrono keeps only the lowest byte of a month or day, so it would take 262 for 6.
+  if (year < earliest_year || year > latest_year || month < 1 || month > 12 || day < 1 || day > 31)
+    return std::nullopt;
+  if (!(std::chrono::year{year} / month / day).ok())
     return std::nullopt;
   return calendar_date{year, month, day};
 }

@@ -77,6 +77,11 @@ BOOST_AUTO_TEST_CASE(what_is_no_day_is_none) {
     BOOST_TEST(day(text) == "none", text << " is " << day(text));
 }
 
+BOOST_AUTO_TEST_CASE(a_day_or_month_above_255_is_not_a_date) {
+  for (const auto* text : {"2026-09-262", "2026-265-05", "13/265/2026", "September 262 2026"})
+    BOOST_TEST(day(text) == "none", text << " is " << day(text));
+}
+
 BOOST_AUTO_TEST_CASE(times_are_read_however_they_are_written) {
   for (const auto* text : {"15:00", "15.00", "15h00", "15:00:00", "3 pm", "3:00 PM", "15 Uhr",
                            "1500", "0.625", "15:00 UTC+3"})

@@ -90,6 +90,8 @@ BOOST_AUTO_TEST_CASE(days_are_read_as_people_write_them) {
     days_of("Sunday 5 September 2026")
     == texts{
       "\"sunday 5 september 2026\" has the wrong weekday. That date is Sat 5 September 2026"});
+  // std::chrono::year would keep the lowest 16 bits, which are 2026.
+  BOOST_TEST(days_of("5.9.67562").at(0).starts_with("\"5.9.67562\" is not a valid date"));
   BOOST_TEST(days_of("31 September") == texts{"\"31 september\" is not a valid date"});
   BOOST_TEST(
     days_of("soon")
