@@ -25,6 +25,9 @@ bool is_host_name(std::string_view host) {
 
 /// An address may name the interface that it belongs to: fe80::1%eth0.
 bool is_ipv6(std::string_view host) {
+  // inet_pton would ignore everything after a null byte.
+  if (host.find('\0') != std::string_view::npos)
+    return false;
   auto percent = host.find('%');
   if (percent != std::string_view::npos && !is_host_name(host.substr(percent + 1)))
     return false;
