@@ -212,10 +212,14 @@ BOOST_AUTO_TEST_CASE(what_is_done_to_an_actor_is_seen_and_audited) {
     auto found = run_json("actors " + address);
     return found["actors"][0];
   };
+  auto activate = [&] {
+    asked({"team.get", "league=" + league, "team=" + address.substr(address.rfind('/') + 1)});
+  };
+  // On a slow machine, the team has been idle for long enough to leave memory.
+  activate();
   run_json("passivate " + address);
   BOOST_TEST(eventually([&] { return row()["passive"] == true; }));
-  // A read brings it back.
-  asked({"team.get", "league=" + league, "team=" + address.substr(address.rfind('/') + 1)});
+  activate();
   BOOST_TEST(eventually([&] { return row()["passive"] == false; }));
   BOOST_TEST(refusal_of("restart " + address).find("Add --yes") != std::string::npos);
   run_json("restart " + address + " --yes");
