@@ -70,9 +70,16 @@ cluster_options with_short_logs() {
   return result;
 }
 
+// Under a sanitizer, running every seed can exceed the test's time limit.
+#ifdef TOUCHLINE_SANITIZED
+constexpr uint64_t seed_step = 10;
+#else
+constexpr uint64_t seed_step = 1;
+#endif
+
 void run_seeds(uint64_t first, uint64_t last, uint32_t nodes) {
   spdlog::set_level(spdlog::level::off);
-  for (auto seed = first; seed <= last; ++seed)
+  for (auto seed = first; seed <= last; seed += seed_step)
     for (auto& problem : run_seed(league_scenario(), seed, nodes).problems)
       BOOST_ERROR("touchline simulate-cluster --nodes " << nodes << " --seeds 1 --first-seed "
                                                         << seed << ": " << problem);
