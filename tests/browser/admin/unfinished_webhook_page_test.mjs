@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 import { enter, Secretary, sees, tap } from '../../support/browser/secretary.mjs';
+import { eventually } from '../../support/cluster/real_cluster.mjs';
 import { Receiver } from '../../support/front/webhook_receiver.mjs';
 import { unpack } from '../../support/league/stored_files.mjs';
 
@@ -15,7 +16,8 @@ test('a webhook can be added before the upgrade is finished, and gets a choice o
   const settings = path.join(site.front.folder, 'server.conf');
   writeFileSync(settings, `front {\nwebhooks {\nhosts = ["${receiver.host}"]\n}\n}\n`);
   await Promise.all([site.front.start('--config', settings), site.browser.start()]);
-  assert.match(site.front.said, /features of version 0\.4\.0 are not enabled yet/u);
+  // The server can be ready before it logs this.
+  await eventually(() => site.front.said.includes('features of version 0.4.0 are not enabled yet'), 'the warning');
   const account = 'millbrook/secretary';
   const { token } = await site.api('POST', '/v1/tokens', { user: account, password: 'millbrook demo' });
   const page = await site.phone('/league/millbrook.1/2026-27/settings/webhooks', { holder: { account, token } });
