@@ -5,6 +5,10 @@
 namespace touchline::nodes {
 
 background_thread::~background_thread() {
+  stop();
+}
+
+void background_thread::stop() {
   {
     const std::lock_guard lock{mutex_};
     is_stopping_ = true;
@@ -16,6 +20,8 @@ background_thread::~background_thread() {
 
 void background_thread::run(std::function<void()> job) {
   const std::lock_guard lock{mutex_};
+  if (is_stopping_)
+    return;
   jobs_.push_back(std::move(job));
   if (!thread_.joinable())
     thread_ = std::thread{[this] { work(); }};

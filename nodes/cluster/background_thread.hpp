@@ -16,8 +16,10 @@ public:
   background_thread(const background_thread&) = delete;
   background_thread& operator=(const background_thread&) = delete;
 
-  /// Waits for the job that is running, and drops the others.
   ~background_thread();
+
+  /// Waits for the job that is running. No other job runs afterwards, even if it is added later.
+  void stop();
 
   /// Thread safe. The first job starts the thread.
   void run(std::function<void()> job);

@@ -739,6 +739,9 @@ cluster_node::~cluster_node() {
     leave_handlers_running();
     return;
   }
+  // Its jobs read from the runtime, whose partitions can add jobs until it is destroyed.
+  if (background_)
+    background_->stop();
   runtime_.reset();
   background_.reset();
   if (writer_)

@@ -3,6 +3,7 @@
 #include <lmdb.h>
 
 #include "actors/league/team_manager/team_manager.pb.h"
+#include "actors/runtime/local_messages.hpp"
 #include "messages/league/clubs/sponsors.hpp"
 #include "messages/league/clubs/teams.hpp"
 #include "messages/league/clubs/transfers.hpp"
@@ -378,6 +379,25 @@ BOOST_AUTO_TEST_CASE(more_entities_than_the_limit_do_not_stay_in_memory) {
   BOOST_TEST(node.settle());
   BOOST_TEST(eventually([&node] { return node.runtime().active_entities() <= 32; }));
   BOOST_TEST(node.read<TeamDetails>(team_get("team", "league-7")).name() == "Team");
+}
+
+// The scan runs on another thread. The sanitizers report it if the scan outlives the runtime.
+BOOST_AUTO_TEST_CASE(a_node_can_stop_while_it_scans_for_snapshots) {
+  auto options = test_node::quick_options();
+  options.partitions = 1;
+  options.tick_ms = 1;
+  test_node node{options};
+  for (int i = 0; i < 1'000; ++i)
+    node.client().post(std::to_string(i), team_create("Team", "league-" + std::to_string(i)),
+                       [](const answer&) {});
+  node.client().finish();
+  for (int delay_ms = 0; delay_ms < 10; ++delay_ms) {
+    BOOST_TEST(node.read<TeamDetails>(team_get("team", "league-999")).name() == "Team");
+    caf::anon_send(node.runtime().routes().at(0),
+                   actors::rebuild_request{.order = 1, .target = "team", .may_start = true});
+    std::this_thread::sleep_for(std::chrono::milliseconds{delay_ms});
+    node.restart();
+  }
 }
 
 BOOST_AUTO_TEST_CASE(snapshots_bound_what_an_entity_replays) {
