@@ -205,9 +205,12 @@ struct line_editor::state {
     return CC_REDISPLAY;
   }
 
-  void bind(const char* key, const char* name, unsigned char (*function)(EditLine*, int)) const {
-    ::el_set(editor, EL_ADDFN, name, name, function);
-    ::el_set(editor, EL_BIND, key, name, nullptr);
+  /// libedit keeps the pointer `name`, so it must be a literal. The narrow el_set() would make
+  /// copies and never free them.
+  void bind(const wchar_t* key, const wchar_t* name,
+            unsigned char (*function)(EditLine*, int)) const {
+    ::el_wset(editor, EL_ADDFN, name, name, function);
+    ::el_wset(editor, EL_BIND, key, name, nullptr);
   }
 };
 
@@ -230,10 +233,10 @@ line_editor::line_editor(editor_callbacks callbacks, history_file history, bool 
   ::el_set(x.editor, EL_PROMPT_ESC, &state::prompt_of, invisible);
   ::el_set(x.editor, EL_RPROMPT_ESC, &state::hint_of, invisible);
   ::el_set(x.editor, EL_GETCFN, &state::read_character);
-  x.bind("^I", "touchline-complete", &state::on_tab);
-  x.bind(" ", "touchline-space", &state::on_space);
-  x.bind("^C", "touchline-interrupt", &state::on_interrupt);
-  x.bind("^Z", "touchline-suspend", &state::on_suspend);
+  x.bind(L"^I", L"touchline-complete", &state::on_tab);
+  x.bind(L" ", L"touchline-space", &state::on_space);
+  x.bind(L"^C", L"touchline-interrupt", &state::on_interrupt);
+  x.bind(L"^Z", L"touchline-suspend", &state::on_suspend);
   ::el_set(x.editor, EL_BIND, "^R", "em-inc-search-prev", nullptr);
   ::el_set(x.editor, EL_BIND, "^W", "ed-delete-prev-word", nullptr);
   // While a line is edited the keys themselves arrive, not signals.
