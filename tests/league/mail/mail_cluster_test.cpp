@@ -70,6 +70,14 @@ bool has_metric(const served_cluster& x, const std::string& sample) {
   });
 }
 
+/// How often each message ID has arrived.
+std::map<std::string, int> arrivals(const mail_server& server) {
+  std::map<std::string, int> times;
+  for (auto& letter : server.letters())
+    ++times[letter["headers"]["message-id"].get<std::string>()];
+  return times;
+}
+
 std::string club(int i) {
   return "club-" + std::to_string(i);
 }
@@ -124,17 +132,16 @@ BOOST_AUTO_TEST_CASE(the_mail_of_a_weekend_arrives_once_although_nodes_are_kille
                              {{"teams", json::array({match["home"], match["away"]})}}));
     }
     is_over
-      = eventually([&] { return server.letters().size() >= expected; }, std::chrono::seconds{240});
+      = eventually([&] { return arrivals(server).size() >= expected; }, std::chrono::seconds{240});
     is_over = true;
   }};
   const auto kills = kill_at_random(x.cluster, seed, [&is_over] { return !is_over; });
   league.join();
   for (const auto& reply : replies)
     BOOST_TEST(reply.status == 200, reply.body);
-  std::map<std::string, int> times;
+  const auto times = arrivals(server);
   std::set<std::string> contents;
   for (auto& letter : server.letters()) {
-    ++times[letter["headers"]["message-id"].get<std::string>()];
     contents.insert(letter["to"].get<std::string>() + ' '
                     + letter["headers"]["subject"].get<std::string>());
   }
@@ -142,7 +149,7 @@ BOOST_AUTO_TEST_CASE(the_mail_of_a_weekend_arrives_once_although_nodes_are_kille
   BOOST_TEST(contents.size() == expected);
   // Only the answer that a node had not recorded when it died is lost with it.
   int again = 0;
-  for (auto& [id, count] : times)
+  for (const auto& [id, count] : times)
     again += count - 1;
   BOOST_TEST_MESSAGE(kills << " nodes were killed, " << again << " letters came twice");
   BOOST_TEST(kills > 0);
