@@ -355,6 +355,8 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_restored_is_said_in_one_sentence) {
   };
   at("yesterday", "--at needs a UTC time");
   at("2026-02-30 12:00", "--at needs a UTC time");
+  at("2001-01-01 12:00:", "--at needs a UTC time");
+  at("2001-01-01 12:00:07.25+01:00", "no records at or before 2001-01-01 11:00:07.250 UTC");
   at("9999-01-01 12:00", "cannot be restored to 9999-01-01 12:00");
   at("2001-01-01T12:00Z", "no records at or before 2001-01-01 12:00:00.000 UTC");
   league.refuses({"recover", copy, "--into", league.folder / "new", "--yes"},
