@@ -1033,7 +1033,13 @@ void replica_actor::wait_for_content(caf::response_promise promise) {
     promise.deliver(led_elsewhere(partition_));
     return;
   }
-  if (applied_ >= core_->commit_index()) {
+  auto committed = core_->commit_index();
+  // An entry on the only voter's disk is committed. Other threads can read it from the log before
+  // the writer's notice arrives here.
+  if (committed < core_->last_index() && core_->members().voters() == 1)
+    if (const auto kept = kept_entries(*environment_->store, partition_))
+      committed = std::max(committed, kept->last);
+  if (applied_ >= committed) {
     promise.deliver(refusal{OK, {}});
     return;
   }
@@ -1042,7 +1048,7 @@ void replica_actor::wait_for_content(caf::response_promise promise) {
                                           + ". Retry in a few seconds."});
     return;
   }
-  readers_.push_back({core_->commit_index(), std::move(promise)});
+  readers_.push_back({committed, std::move(promise)});
   write_content_now();
 }
 
