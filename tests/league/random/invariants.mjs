@@ -67,7 +67,8 @@ async function publicViewFaults({ client, competitions, matches, path, season, s
   addresses.push(`/league/${key}/${season}/fixtures?all=1`);
   const replies = await Promise.all(addresses.map(x => client.call('GET', x, undefined, visitor)));
   const [list, ...views] = replies;
-  const refused = replies.filter(x => !x.ok).map(x => x.line);
+  // A season without dates has no calendar. If a match does have a date, viewFaults reports its missing event.
+  const refused = replies.filter(x => !x.ok && x.json?.phrase?.code !== 'export.no-fixtures').map(x => x.line);
   return refused.length > 0 ? refused : viewFaults(list.json, ...views.map(x => x.text)).map(x => `${key}: ${x}`);
 }
 

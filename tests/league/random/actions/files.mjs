@@ -98,6 +98,8 @@ async function importOwnExport(league) {
 
 async function copyToNewLeague(league) {
   const { key, file, bytes } = await anyExport(league);
+  // A new season needs a date, for which the import would ask.
+  if (!league.matches(key).some(x => x.date)) return false;
   const copyKey = keyOf(league.newName('copy')) + key.slice(key.indexOf('.'));
   const reply = await league.client.call('POST', importPath(league, copyKey, file), bytes);
   league.expect(exportCanBeCopied, unless(reply.ok, `${key} ${file}: ${reply.text}`));
