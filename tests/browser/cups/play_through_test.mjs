@@ -72,8 +72,11 @@ async function tap(label, within = page.locator('main')) {
 const sees = text => page.locator('main').getByText(text).first().waitFor();
 const roundCard = stage => page.locator('.cup-round').nth(stage - 1);
 const openCup = () => page.goto(`${cluster.base(gateway)}/league/valley.101/now/cups/manage`);
+/** Until a new draw has loaded, another week is shown, in which the teams may meet in the league. */
 const rowOf = tie =>
-  page.locator('.entry', { hasText: tie.home.name }).filter({ hasText: tie.away.name }).last();
+  page
+    .locator('.division-bar:text-is("Valley Cup") + ul .entry', { hasText: tie.home.name })
+    .filter({ hasText: tie.away.name });
 
 async function confirmDraw() {
   await page.getByRole('button', { name: /^Confirm draw/u }).waitFor();
