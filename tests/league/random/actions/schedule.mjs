@@ -30,15 +30,18 @@ const everyMatch = league => league.competitions.flatMap(key => league.matches(k
 const clashesOf = (league, { key, number }) =>
   league.now.clashes.filter(x => x.matches.some(y => y.league === key && y.number === number));
 
+/** A league match gives way to a cup match of one of its teams, if the proposal moves that to its date. */
+function givesWay(match, proposal) {
+  const ties = (proposal?.matches ?? []).filter(x => x.league === cup).map(x => x.after);
+  return match.key !== cup && ties.some(x => x.date === match.date && teamsOf(x).some(y => involves(match, y)));
+}
+
 /** Applies the proposed dates, and returns the proposal, or nothing if it has no changes. */
 async function rearrange(league) {
   const plan = await league.client.call('POST', league.seasonPath('/rearrangement'), { start: `${league.year}-09-01` });
   if (!plan.ok || plan.json.matches.length === 0) return undefined;
-  // A league match gives way to a cup match of one of its teams.
-  const cupDates = plan.json.matches.filter(x => x.league === cup).map(x => x.after);
-  const givesWay = x => x.key !== cup && cupDates.some(y => y.date === x.date && teamsOf(y).some(z => involves(x, z)));
   const settled = everyMatch(league).filter(
-    x => x.state === 'SCHEDULED' && x.date && clashesOf(league, x).length === 0 && !givesWay(x)
+    x => x.state === 'SCHEDULED' && x.date && clashesOf(league, x).length === 0 && !givesWay(x, plan.json)
   );
   if (!(await league.sendValid('POST', league.seasonPath('/changes'), plan.json.change)).ok) return undefined;
   const slotOf = x => only(x, slotFields);
@@ -67,7 +70,8 @@ async function closePitch(league) {
   const ground = { closed_pitches: [{ pitch, dates: { start: date } }] };
   if (!(await league.sendValid('PATCH', `${leaguePath}/grounds/${rec}`, { ground })).ok) return false;
   const plan = await rearrange(league);
-  if (hasFreePitch) await league.check(pitchChangesFirst, () => differences(date, league.match(key, number).date));
+  if (hasFreePitch && !givesWay(match, plan))
+    await league.check(pitchChangesFirst, () => differences(date, league.match(key, number).date));
   // The proposal lists the matches for which it found no date.
   if (!plan?.problems.length)
     await league.check(closedPitchIsFree, () =>
