@@ -486,7 +486,7 @@ describe('cups', () => {
     for (const number of [3, 4]) await record(cup, { number }, 1, 0);
     const bracket = await secretary(cup.page + '/table');
     await read(bracket, 'Final positions');
-    assert.deepEqual((await bracket.locator('.cup-positions li').allTextContents()).sort(), teams.toSorted());
+    assert.deepEqual((await bracket.locator('.cup-positions li').allTextContents()).sort(), [...teams].sort());
   });
 
   it('a cup can be finished after the next season has started, and keeps its key there', async () => {

@@ -42,7 +42,7 @@ test('two teams are grouped into a club', async () => {
   await press(page, 'Save');
   await sees(page, 'Station Sports Club saved.');
   const club = (await season()).clubs.find(x => x.name === 'Station Sports Club');
-  assert.deepEqual(club.teams.toSorted(), ['post-office', 'railway-athletic']);
+  assert.deepEqual([...club.teams].sort(), ['post-office', 'railway-athletic']);
 });
 
 test('a team moves to another division, and its new matches get dates', async () => {

@@ -60,7 +60,7 @@ async function contentOf(league, number) {
   for (const [name] of matches.flat()) tried.add(name);
   const { moved, withdrawn, ending, split, groups } = rules;
   // A spreadsheet lists adjustments by team.
-  const adjustments = rules.adjustments.toSorted((a, b) => a.team.localeCompare(b.team));
+  const adjustments = [...rules.adjustments].sort((a, b) => a.team.localeCompare(b.team));
   return { matches: matches.map(x => x.join(' ')).sort(), moved, withdrawn, adjustments, ending, split, groups };
 }
 

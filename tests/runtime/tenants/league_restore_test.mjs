@@ -35,7 +35,8 @@ after(() => cluster.stop());
 test('nothing changes without confirmation', async () => {
   const present = await table();
   await assert.rejects(cluster.run('', ...restore), /download town FILE[^]*Nothing was changed/);
-  await assert.rejects(cluster.run('', ...restore.with(3, 'nowhere'), '--yes'), /no records/);
+  const unknownLeague = restore.map(word => (word === 'town.1' ? 'nowhere' : word));
+  await assert.rejects(cluster.run('', ...unknownLeague, '--yes'), /no records/);
   assert.deepEqual(await table(), present);
 });
 
