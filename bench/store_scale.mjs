@@ -26,11 +26,11 @@ async function timed(job) {
 
 /** Times `job` over and over, until `promise` has settled. */
 async function timesDuring(promise, job) {
-  let isOver = false;
-  const ended = promise.finally(() => (isOver = true));
+  const state = { isOver: false };
+  const ended = promise.finally(() => (state.isOver = true));
   const times = [];
   do times.push(await timed(job));
-  while (!isOver);
+  while (!state.isOver);
   await ended;
   return times;
 }

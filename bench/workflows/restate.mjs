@@ -1,4 +1,5 @@
 // One Restate server and its service.
+import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -36,7 +37,7 @@ ${address(ingress)}
       () => post(admin, '/deployments', { uri: `http://127.0.0.1:${service}` }).catch(() => false),
       'Restate registers the service'
     );
-    await eventually(() => run(crypto.randomUUID(), 0).catch(() => false), 'Restate runs a workflow');
+    await eventually(() => run(randomUUID(), 0).catch(() => false), 'Restate runs a workflow');
     this.loads = { Restate: closedLoop(run) };
     this.description = `Restate ${installed(`${server}/package.json`).version}: one node, six partitions, otherwise default settings. Each step is synced to disk, without replication. ctx.run steps run in one Node.js service over HTTP/2.`;
   }

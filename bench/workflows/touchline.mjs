@@ -1,5 +1,6 @@
 // Three nodes of the application in steps.cpp.
 import { execFile } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
 import { longTokenMs } from '../../tests/support/cluster/real_cluster.mjs';
 import { RestartableCluster } from '../../tests/support/cluster/restartable_cluster.mjs';
@@ -25,7 +26,7 @@ export class Touchline extends RestartableCluster {
   async open() {
     await this.start(3);
     await this.completePartitions();
-    const password = crypto.randomUUID();
+    const password = randomUUID();
     const [invitation] = /[^\s"]+:\d+:[^\s"]+/u.exec(this.operate('account', 'create', 'op', '--role', 'operator'));
     await post(this.fronts[0], '/v1/accounts/op/activation', { invitation, password });
     const { token } = await post(this.fronts[0], '/v1/tokens', { user: 'op', password, lifetime_ms: longTokenMs });

@@ -1,4 +1,4 @@
-// The rules with which tools/check lints the page and the tests: faults, and the size of the page's code.
+// The rules with which tools/check lints the page, tests, tools and benchmarks: faults, and the size of the page's code.
 import js from '@eslint/js';
 import globals from 'globals';
 
@@ -34,9 +34,13 @@ export default [
     }
   },
   {
-    files: ['tests/**/*.mjs', 'tools/**/*.mjs'],
+    files: ['bench/**/*.mjs', 'tests/**/*.mjs', 'tools/**/*.mjs'],
     // Some of their functions are run by the browser.
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
-    rules: { ...faults, 'no-restricted-properties': ['error', ...newerThanNode18] }
+    rules: {
+      ...faults,
+      'no-restricted-globals': ['error', { name: 'crypto', message: 'In Node.js 18, import it from node:crypto.' }],
+      'no-restricted-properties': ['error', ...newerThanNode18]
+    }
   }
 ];
