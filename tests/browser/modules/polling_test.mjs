@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
+import { load } from './prepared_page.mjs';
 
 test('live events do not stop the polling of other paths', async t => {
   Object.assign(globalThis, { document: new EventTarget(), addEventListener() {}, dispatchEvent() {} });
-  const data = await import('../../../web/components/data.js');
+  const data = await load('components/data.js');
   const requests = [];
   const timers = new Set();
   let now = 1;

@@ -153,7 +153,7 @@ test("a result of an undated cup match takes today's date in the league's time z
     const teams = ['ash', 'birch'].map(team => ({ team, name: nameOf(team) }));
     const cup = { league_name: 'Cup', teams, format: { draw: 'SEEDED_BRACKET' }, rules: { time_zone } };
     await league.send('POST', league.path(101, '/cup'), cup);
-    const today = () => new Date().toLocaleDateString('en-CA', { timeZone: time_zone });
+    const today = () => new Date().toLocaleDateString('sv', { timeZone: time_zone });
     const earlier = today();
     await league.send('POST', league.path(101, '/results'), { number: 1, score: { home: 1, away: 0 } });
     assert.ok([earlier, today()].includes((await league.matches(101))[0].date), time_zone);

@@ -45,7 +45,10 @@ test('a default Express route reads a webhook that is sent as plain JSON', async
     response.sendStatus(204);
   });
   const server = app.listen(expressPort, '127.0.0.1');
-  t.after(() => server.close().closeAllConnections());
+  t.after(() => {
+    server.close();
+    server.closeAllConnections();
+  });
   await once(server, 'listening');
   const url = name => `http://127.0.0.1:${expressPort}/${name}`;
   assert.equal((await create('plain', { url: url('plain'), content_type: 'application/json' })).content_type, 'application/json');

@@ -57,7 +57,10 @@ export class PushService {
       response.writeHead(...(device.responses.shift() ?? [201])).end();
     });
     await once(server.listen(0, '127.0.0.1'), 'listening');
-    t.after(() => server.close().closeAllConnections());
+    t.after(() => {
+      server.close();
+      server.closeAllConnections();
+    });
     service.host = `127.0.0.1:${server.address().port}`;
     service.origin = `http://${service.host}`;
     return service;

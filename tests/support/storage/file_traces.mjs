@@ -101,8 +101,9 @@ export function tracesInBytes(bytes, words, name = 'bytes') {
  * @returns {string[]}
  */
 export function tracesIn(folder, words) {
+  // Without `withFileTypes`, Node.js 18 takes a socket for a folder.
   const paths = statSync(folder).isDirectory()
-    ? readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name))
+    ? readdirSync(folder, { recursive: true, withFileTypes: true }).map((entry) => join(entry.parentPath, entry.name))
     : [folder];
   return paths
     .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile())

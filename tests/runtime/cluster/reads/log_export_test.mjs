@@ -30,7 +30,10 @@ async function startCollector(t) {
     response.writeHead(collector.status).end('{}');
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  t.after(() => server.close().closeAllConnections());
+  t.after(() => {
+    server.close();
+    server.closeAllConnections();
+  });
   collector.settings = logs => `tracing {
     endpoint = "http://127.0.0.1:${server.address().port}"
     ratio = 0
