@@ -28,6 +28,18 @@ std::optional<rearrangement> rearrange_cup_matches(league_plan plan, open_matche
   return rearrange(plan, open.cup, today, earliest);
 }
 
+/// Puts each moved cup match on a pitch that no league match has booked, if there is one.
+void prefer_free_pitches(const league_plan& plan, rearrangement& cups) {
+  match_diary diary{plan};
+  for (const auto& [number, moved] : cups.moved)
+    diary.replace(number, moved);
+  for (auto& [number, moved] : cups.moved)
+    if (const auto pitch = diary.free_pitch(number, moved); pitch != none) {
+      moved.pitch = pitch;
+      diary.replace(number, moved);
+    }
+}
+
 /// The yielding matches that need a team, a pitch or a referee that a placed match has taken.
 std::vector<open_match> displaced_matches(const league_plan& plan, const open_matches& open) {
   const match_diary with{plan};
@@ -89,9 +101,10 @@ std::optional<rearrangement> rearrange_cups_first(league_plan plan, open_matches
     return std::ranges::count(with_league, x.number, &open_match::number) > 0;
   });
   open.league.insert(open.league.begin(), with_league.begin(), with_league.end());
-  const auto cups = rearrange_cup_matches(plan, open, today, earliest);
+  auto cups = rearrange_cup_matches(plan, open, today, earliest);
   if (!cups)
     return std::nullopt;
+  prefer_free_pitches(plan, *cups);
   for (const auto& [number, moved] : cups->moved) {
     plan.matches[number] = moved;
     open.placed.push_back(number);

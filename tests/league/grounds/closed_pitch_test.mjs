@@ -98,6 +98,24 @@ test('a cup tie does not take an open pitch from a league match, unless the cup 
   }
 });
 
+test('a postponed cup tie takes the pitch of a league match only if no other is free', async () => {
+  for (const [taken, expected] of [
+    [
+      [one, two],
+      ['1 10:30 Pitch 1', '1 10:30 Pitch 2', '1 10:30 Pitch 3']
+    ],
+    [pitches, ['2 10:30 Pitch 1', '1 10:30 Pitch 2', '1 10:30 Pitch 3', '1 10:30 Pitch 1']]
+  ]) {
+    const league = await makeLeague(taken.map(pitch => [1, pitch]));
+    await addCup(league, one);
+    await api('POST', `${league.season}/changes`, {
+      divisions: [{ league: `${league.key}.101`, matches: [{ number: 1, postpone: true }] }],
+      close: [{ start: sunday(0) }]
+    });
+    assert.deepEqual(await rearrange(league), expected);
+  }
+});
+
 test('a removed pitch loses its matches and its closures', async () => {
   const league = await makeLeague([
     [0, three],
