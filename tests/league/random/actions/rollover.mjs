@@ -61,12 +61,20 @@ async function planRollover(league) {
   return { plan, placements };
 }
 
-async function checkPromotions(league, teams) {
-  const { now } = league;
+/** The teams that were barred when the play-offs were drawn, and stay passed over although they no longer are. */
+function barredAtDraw(plan) {
+  const phrases = plan.issues.map(x => JSON.parse(x.phrase)).filter(x => x.code === 'rollover.bar-lifted');
+  return plannedTeams(plan)
+    .filter(x => phrases.some(y => y.parameters.team === x.name))
+    .map(x => x.from_team);
+}
+
+async function checkPromotions(league, plan) {
+  const [{ now }, teams, passedOver] = [league, plannedTeams(plan), barredAtDraw(plan)];
   const planned = indexed(teams, 'from_team', x => x.to_league);
   const check = (name, candidates, to_league) => {
     const isBarred = x => now.settings.separate_club_teams && sharesDivision(now, teams, { from_team: x, to_league });
-    const best = candidates.find(x => x in planned && !isBarred(x));
+    const best = candidates.find(x => x in planned && !isBarred(x) && !passedOver.includes(x));
     if (best) league.expect(name, unless(planned[best] === to_league, `${best} go to ${planned[best]}`));
   };
   for (const path of now.paths) {
@@ -90,7 +98,7 @@ async function checkPlan(league, plan, placements) {
       teams.filter(x => sharesDivision(now, teams, x)).map(x => `${x.team} in ${x.to_league}`)
     );
   const isByTable = placements.every(x => !x.team) && plan.issues.every(x => x.kind === 'PROMOTION_PASSED_ON');
-  if (isByTable) await checkPromotions(league, teams);
+  if (isByTable) await checkPromotions(league, plan);
 }
 
 async function checkNewSeason(league, teams, old, suspended) {
