@@ -30,10 +30,11 @@ const everyMatch = league => league.competitions.flatMap(key => league.matches(k
 const clashesOf = (league, { key, number }) =>
   league.now.clashes.filter(x => x.matches.some(y => y.league === key && y.number === number));
 
-/** A league match gives way to a cup match of one of its teams, if the proposal moves that to its date. */
+/** A league match gives way to a cup match that needs its team or a pitch, if the proposal moves that to its date. */
 function givesWay(match, proposal) {
   const ties = (proposal?.matches ?? []).filter(x => x.league === cup).map(x => x.after);
-  return match.key !== cup && ties.some(x => x.date === match.date && teamsOf(x).some(y => involves(match, y)));
+  const competes = tie => (tie.pitch && match.pitch) || teamsOf(tie).some(x => involves(match, x));
+  return match.key !== cup && ties.some(x => x.date === match.date && competes(x));
 }
 
 /** Applies the proposed dates, and returns the proposal, or nothing if it has no changes. */
