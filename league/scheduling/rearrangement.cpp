@@ -171,6 +171,17 @@ private:
            + (std::ranges::count(x.cup->league_dates, day) > 0 ? days_for_displacing : 0);
   }
 
+  /// Whether a date is after the earlier legs and rounds, and before the new dates of later ones.
+  [[nodiscard]] bool keeps_order(const cup_window& window, date day) const {
+    const auto is_before = [&](index number) { return diary_.matches()[number].day < day; };
+    const auto is_after = [&](index number) {
+      const auto& other = diary_.matches()[number].day;
+      return !other || other == plan_.matches[number].day || other > day;
+    };
+    return day > window.after && std::ranges::all_of(window.earlier, is_before)
+           && std::ranges::all_of(window.later, is_after);
+  }
+
   /// A team that keeps the date free for a cup, if this is a league match; otherwise `none`.
   [[nodiscard]] index kept_free_by(const mover& x, date day) const {
     const auto& now = plan_.matches[x.number];
@@ -184,7 +195,7 @@ private:
   [[nodiscard]] std::optional<std::int64_t> cost_of_date(const mover& x, date day) const {
     const auto& now = plan_.matches[x.number];
     if (!plan_.is_open(day) || day == x.postponed_from || (x.must_move && day == now.day)
-        || (x.follows_season && day < old_date(x)) || (x.cup && day <= x.cup->after))
+        || (x.follows_season && day < old_date(x)) || (x.cup && !keeps_order(*x.cup, day)))
       return std::nullopt;
     // Clubs would rather play later than earlier.
     const auto later = (day - old_date(x)).count();

@@ -19,6 +19,9 @@ struct cup_window {
   std::optional<date> before;
   /// Dates on which it would displace a league match.
   std::vector<date> league_dates;
+  /// The matches of earlier and of later legs or rounds that may get new dates too.
+  std::vector<index> earlier{};
+  std::vector<index> later{};
 };
 
 /// A match without a result, which may be moved.

@@ -109,19 +109,23 @@ dates_by_team possible_match_dates(const FixtureList& cup) {
   return std::move(finder).take();
 }
 
-cup_match_window window_of(const FixtureList& cup, const Fixture& match) {
-  cup_match_window out;
+bool comes_before(const Fixture& one, const Fixture& other) {
   const auto plays
-    = [&match](const std::string& x) { return x == match.home() || x == match.away(); };
+    = [&other](const std::string& x) { return x == other.home() || x == other.away(); };
   const auto place = [](const Fixture& x) {
     return std::pair{x.stage(), is_knockout(x) ? x.leg() : 0};
   };
+  return place(one) < place(other) && (plays(one.home()) || plays(one.away()));
+}
+
+cup_match_window window_of(const FixtureList& cup, const Fixture& match) {
+  cup_match_window out;
   for (const auto& x : cup.fixtures()) {
-    if (!takes_place(x) || (!plays(x.home()) && !plays(x.away())))
+    if (!takes_place(x))
       continue;
-    if (place(x) < place(match))
+    if (comes_before(x, match))
       out.after = std::max(out.after, x.date());
-    else if (place(x) > place(match))
+    else if (comes_before(match, x))
       keep_earlier(out.before, x.date());
   }
   // Stages start at 1, so this is the index of the next round.

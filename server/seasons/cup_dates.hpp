@@ -21,6 +21,9 @@ std::vector<DateRange> reserved_cup_dates(const LeagueSeason& season);
 /// that does not exist yet.
 std::map<std::string, std::set<std::string>> possible_match_dates(const FixtureList& cup);
 
+/// Whether a team plays in both matches of a cup, and `one` is its earlier leg or round.
+bool comes_before(const Fixture& one, const Fixture& other);
+
 /// The dates between which a cup match should be played to keep the cup in order. Both are
 /// excluded, and empty if there is no limit.
 struct cup_match_window {

@@ -43,6 +43,17 @@ scheduling::open_match open_match_of(const planned_league& planned, scheduling::
   return out;
 }
 
+/// Tells each cup match which of the others come before it and after it.
+void link_in_order(const planned_league& planned, std::vector<scheduling::open_match>& ties) {
+  for (auto& x : ties)
+    for (auto& y : ties)
+      if (x.cup && y.cup && &planned.division_of(x.number) == &planned.division_of(y.number)
+          && comes_before(planned.fixture_of(x.number), planned.fixture_of(y.number))) {
+        x.cup->later.push_back(y.number);
+        y.cup->earlier.push_back(x.number);
+      }
+}
+
 std::optional<refusal> check_named_match(const planned_league& planned, scheduling::index number,
                                          bool is_changed) {
   const auto& list = planned.division_of(number).list();
@@ -115,6 +126,7 @@ tl::expected<scheduling::open_matches, refusal> open_matches_of(
     else if (wants_all || !entry.division().cup())
       (wants_all ? own : out.yielding).push_back(open_match_of(planned, number, false));
   }
+  link_in_order(planned, out.cup);
   return out;
 }
 

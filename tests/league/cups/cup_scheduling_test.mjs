@@ -102,6 +102,22 @@ test('a postponed tie is played before the next round', async () => {
   assert.deepEqual(movesOf(found), [`ash:cove ${sunday(6)}`, `ash:visitors ${sunday(1)}`]);
 });
 
+test('two legs that both need a date are played in their order', async () => {
+  const town = await new TownLeague(server, 'legs').create();
+  const rounds = [{ rules: { format: 'TWO_LEGS' }, dates: [sunday(8), sunday(9)], time: '14:00' }];
+  await town.createCup('ash visitors', [], { format: { rounds } });
+  await town.draw('ash:visitors');
+  // The first leg cannot be played until two weeks after the best date for the second.
+  const ground = { name: 'Ash Lane', teams: ['ash'], closed: [{ start: sunday(0), end: sunday(11) }] };
+  await town.send('POST', '/v1/pyramids/legs/grounds', ground);
+  const matches = [1, 2].map(number => ({ league: 'legs.101', number }));
+  for (const { number } of matches) await town.send('PATCH', `${town.cup}/fixtures/${number}`, { postponed: true });
+  assert.deepEqual(movesOf(await rearrange(town, { matches })), [
+    `ash:visitors ${sunday(12)}`,
+    `visitors:ash ${sunday(13)}`
+  ]);
+});
+
 test('cup dates are used for a league match once both teams are out', async () => {
   const town = await new TownLeague(server, 'out').create();
   await town.send('PUT', `${town.season}/calendar`, {
