@@ -176,6 +176,22 @@ decided<event> split_division(const state& now, const standings& table, decision
   return result;
 }
 
+std::optional<refusal> check_returning_teams(const state& now, const SeasonRules& rules) {
+  if (rules.groups().empty())
+    return std::nullopt;
+  for (const auto& x : now.teams()) {
+    const auto has_team
+      = [&x](const auto& group) { return std::ranges::count(group.teams(), x.team()) > 0; };
+    if (is_expelled(now.rules(), x.team()) && !is_expelled(rules, x.team())
+        && std::ranges::none_of(rules.groups(), has_team))
+      return refusal{CONFLICT, phrase("season.team-left-out-of-groups",
+                                      "{team} cannot return, because {division} was divided into "
+                                      "sections or groups without them.",
+                                      {{"team", x.name()}, {"division", now.league_name()}})};
+  }
+  return std::nullopt;
+}
+
 bool copies_sections(const state& now, const SeasonUpdate& message) {
   const auto is_creating
     = [](const SeasonImport& x) { return !x.has_rules_before() && !x.has_rules_after(); };

@@ -5,6 +5,8 @@
 #include "messages/league/competitions/seasons.hpp"
 #include "touchline/entity.hpp"
 
+#include <optional>
+
 namespace touchline::actors {
 
 /// Forms the sections from `table`, halves points if the rules say so, and adds each section's
@@ -13,6 +15,10 @@ namespace touchline::actors {
 decided<FixtureManagerEvent> split_division(
   const FixtureManagerState& now, const google::protobuf::RepeatedPtrField<Standing>& table,
   decision<FixtureManagerEvent> result);
+
+/// Refuses `rules` that bring back a team which had left when the sections or groups were formed.
+std::optional<refusal> check_returning_teams(const FixtureManagerState& now,
+                                             const SeasonRules& rules);
 
 /// Whether an update gives the sections of an export to the season that an import is creating.
 bool copies_sections(const FixtureManagerState& now, const SeasonUpdate& message);

@@ -213,6 +213,8 @@ decided<event> go_on(const state& now, decision<event> result, bool is_confirmed
     tell_season(now, next, result);
     return follow_bracket(now, next, std::move(result), consent_of(is_confirmed));
   }
+  if (auto wrong = check_returning_teams(now, next.rules()))
+    return tl::unexpected{*wrong};
   record_consequences(next, matches_for_departures(now, next), result);
   const auto is_split_added = awaits_split(next.rules()) && !now.rules().has_split();
   if (now.completed() && now.decidable() && next.completed()

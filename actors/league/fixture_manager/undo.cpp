@@ -3,6 +3,7 @@
 #include "actors/league/fixture_manager/undo.hpp"
 
 #include "actors/league/cups/cup_model.hpp"
+#include "actors/league/fixture_manager/division_split.hpp"
 #include "actors/league/fixture_manager/fixture_manager.hpp"
 #include "actors/league/fixture_manager/imported_rules.hpp"
 #include "actors/league/fixture_manager/match_moves.hpp"
@@ -483,6 +484,8 @@ std::optional<refusal> check_restore(const state& season, const SeasonRestore& m
   const auto rules = rules_without_cancelled(season, message);
   if (!rules)
     return rules.error();
+  if (auto wrong = check_returning_teams(season, *rules))
+    return wrong;
   std::set<uint32_t> numbers;
   for (const auto& match : message.matches()) {
     if (!numbers.insert(match.fixture().number()).second)

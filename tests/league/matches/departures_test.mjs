@@ -119,6 +119,19 @@ test('a withdrawn team loses its matches after a split by walkover', async () =>
   await settles(async () => states((await league.matches(1)).slice(6)), ['AWARDED', 'SCHEDULED'], 'the split');
 });
 
+test('a team cannot return to a division that has split without it', async () => {
+  const league = await create(['ash birch cedar elm fir gorse'], { rules: { meetings: 1, split: { sizes: [2, 4] } } });
+  await league.withdraw(1, 'elm');
+  await league.send('PATCH', league.path(1), { rules: { expelled: ['fir'] } });
+  await league.playOut(1);
+  await settles(async () => (await league.matches(1)).some(x => x.round.startsWith('Top half')), true, 'the split');
+
+  assert.match((await league.entry('TEAM_WITHDRAWN')).obstacle, /Elm cannot return/u);
+  const refused = await league.ask('PATCH', league.path(1), { rules: { expelled: [] } });
+  assert.deepEqual([refused.status, JSON.parse(refused.text).phrase?.code], [409, 'season.team-left-out-of-groups']);
+  assert.equal((await league.send('GET', league.path(1, '/table'))).rows.length, 4);
+});
+
 test('a team lists the matches of its present division only, with play-offs', async () => {
   const league = await create(['ash birch cedar damson', 'elm fir gorse'], {
     promotion: { up: 1, play_offs: 2, down: 2 }
