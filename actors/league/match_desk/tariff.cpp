@@ -125,6 +125,11 @@ bool has_conceded(const Fixture& match, const std::string& team) {
              || (team == match.away() && award != TO_AWAY));
 }
 
+/// Whether a match has a result that counts, or an undo has changed the award of a struck-out one.
+bool can_get_walkover_fine(const Fixture& before, const Fixture& after) {
+  return after.has_score() || (has_any_result(before) && award_of(before) != award_of(after));
+}
+
 /// A result was not late if the match turns out not to have been played by that date.
 bool has_cause(const TeamFine& fine, const Fixture& match) {
   if (fine.cause().offence() == FineCause::WALKOVER)
@@ -216,7 +221,8 @@ void apply_tariff(const MatchDeskState& before, const MatchDeskState& after, con
       else
         result.send(refund_of(fine));
     // A desk that is only now learning its season would fine old walkovers.
-    if (before.known() && rules.walkover_fine().minor_units() != 0 && fixture.has_score())
+    if (before.known() && rules.walkover_fine().minor_units() != 0
+        && can_get_walkover_fine(was.fixture(), fixture))
       for (const auto& [team, opponents] :
            {std::pair{fixture.home(), fixture.away()}, std::pair{fixture.away(), fixture.home()}})
         if (has_conceded(fixture, team)

@@ -47,6 +47,21 @@ test('a walkover is fined, and undoing it reverses the fine once', async t => {
   await x.audit({ mustRun: site.command.bind(site) });
 });
 
+test('a walkover that is restored while its result is struck out is fined again', async t => {
+  const { x } = await leagueWith(t, tariff);
+  await x.award(1);
+  await x.owes({ Bay: 25 });
+  await x.send('PUT', `${x.at(1)}/results`, { number: 1, score: { home: 1, away: 0 } });
+  await x.post('withdrawals', { team: 'ash', results_stand: false });
+  await x.owes({});
+  for (const kind of ['RESULT_CORRECTED', 'TEAM_WITHDRAWN']) {
+    const [{ undo }] = (await x.get(`${x.season}/history?kinds=${kind}`)).entries;
+    await x.send(undo.method, undo.path, JSON.parse(undo.body));
+  }
+  assert.equal((await x.matches(1))[0].score.award, 'TO_HOME');
+  await x.owes({ Bay: 25 });
+});
+
 test('proposed fines are issued or dismissed, and go with their causes', async t => {
   const { site, x } = await leagueWith(t, { ...tariff, propose_fines: true });
   const proposed = async () => (await x.get(x.money)).proposed;
