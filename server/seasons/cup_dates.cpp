@@ -2,6 +2,7 @@
 
 #include "actors/league/calendar.hpp"
 #include "actors/league/cups/cup_model.hpp"
+#include "actors/league/league_values.hpp"
 #include "messages/league/matches/match_rules.hpp"
 #include "server/seasons/clashes.hpp"
 
