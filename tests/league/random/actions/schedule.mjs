@@ -30,10 +30,16 @@ const everyMatch = league => league.competitions.flatMap(key => league.matches(k
 const clashesOf = (league, { key, number }) =>
   league.now.clashes.filter(x => x.matches.some(y => y.league === key && y.number === number));
 
-/** A league match gives way to a cup match that needs its team or a pitch, if the proposal moves that to its date. */
+/**
+ * A league match gives way to a cup match that the proposal moves to its date, if that needs its team or the last pitch.
+ * A match that only changes pitch shows that there was another.
+ */
 function givesWay(match, proposal) {
-  const ties = (proposal?.matches ?? []).filter(x => x.league === cup).map(x => x.after);
-  const competes = tie => (tie.pitch && match.pitch) || teamsOf(tie).some(x => involves(match, x));
+  const moves = proposal?.matches ?? [];
+  const ties = moves.filter(x => x.league === cup).map(x => x.after);
+  const { date, time } = moves.find(x => x.league === match.key && x.after.number === match.number)?.after ?? match;
+  const hasLostSlot = date !== match.date || time !== match.time;
+  const competes = tie => (tie.pitch && match.pitch && hasLostSlot) || teamsOf(tie).some(x => involves(match, x));
   return match.key !== cup && ties.some(x => x.date === match.date && competes(x));
 }
 
