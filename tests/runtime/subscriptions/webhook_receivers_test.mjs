@@ -7,6 +7,7 @@ import { ClockCluster } from '../../support/cluster/clock_cluster.mjs';
 import { day, hour, minute, year } from '../../support/cluster/shifted_clock.mjs';
 import { freePorts } from '../../support/free_ports.mjs';
 import { eventually } from '../../support/cluster/real_cluster.mjs';
+import { closeServer } from '../../support/front/close_server.mjs';
 import { filter, Receiver } from '../../support/front/webhook_receiver.mjs';
 
 const { default: express } = await fetched('express');
@@ -45,10 +46,7 @@ test('a default Express route reads a webhook that is sent as plain JSON', async
     response.sendStatus(204);
   });
   const server = app.listen(expressPort, '127.0.0.1');
-  t.after(() => {
-    server.close();
-    server.closeAllConnections();
-  });
+  t.after(() => closeServer(server));
   await once(server, 'listening');
   const url = name => `http://127.0.0.1:${expressPort}/${name}`;
   assert.equal((await create('plain', { url: url('plain'), content_type: 'application/json' })).content_type, 'application/json');

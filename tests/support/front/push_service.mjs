@@ -8,6 +8,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { eventually } from '../cluster/real_cluster.mjs';
+import { closeServer } from './close_server.mjs';
 
 const fetched = createRequire(path.join(process.env.TOUCHLINE_BINARY_DIR, 'page-test', 'package.json'));
 const bytesOf = text => Buffer.from(text, 'base64url');
@@ -57,10 +58,7 @@ export class PushService {
       response.writeHead(...(device.responses.shift() ?? [201])).end();
     });
     await once(server.listen(0, '127.0.0.1'), 'listening');
-    t.after(() => {
-      server.close();
-      server.closeAllConnections();
-    });
+    t.after(() => closeServer(server));
     service.host = `127.0.0.1:${server.address().port}`;
     service.origin = `http://${service.host}`;
     return service;

@@ -2,6 +2,7 @@
 import http from 'node:http';
 import https from 'node:https';
 import { buffer } from 'node:stream/consumers';
+import { closeServer } from './close_server.mjs';
 import { password, Server } from '../league/privacy_league.mjs';
 import { freePorts } from '../free_ports.mjs';
 import { eventually } from '../cluster/real_cluster.mjs';
@@ -47,8 +48,7 @@ export class Receiver {
   }
 
   stop() {
-    this.server.close();
-    this.server.closeAllConnections();
+    closeServer(this.server);
   }
 }
 

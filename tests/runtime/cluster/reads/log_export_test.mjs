@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import path from 'node:path';
 import { test } from 'node:test';
 import { eventually } from '../../../support/cluster/real_cluster.mjs';
+import { closeServer } from '../../../support/front/close_server.mjs';
 import { RealFront } from '../../../support/front/real_front.mjs';
 import { FaultyCluster } from './faulty_cluster.mjs';
 
@@ -30,10 +31,7 @@ async function startCollector(t) {
     response.writeHead(collector.status).end('{}');
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  t.after(() => {
-    server.close();
-    server.closeAllConnections();
-  });
+  t.after(() => closeServer(server));
   collector.settings = logs => `tracing {
     endpoint = "http://127.0.0.1:${server.address().port}"
     ratio = 0
