@@ -51,7 +51,7 @@ application league_application() {
   application app{"touchline", league_messages()};
   app.version(TOUCHLINE_VERSION);
   app.revision(1, "0.1.0", 1).revision(2, "0.2.0", 2).revision(3, "0.3.0", 3);
-  app.revision(4, "0.4.0", 4);
+  app.revision(4, "0.4.0", 4).revision(5, "0.5.0", 5);
 
   app.entity<actors::team_manager>();
   app.entity<actors::team>();

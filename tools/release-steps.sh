@@ -15,6 +15,7 @@ for number in {1..20}; do
 done
 part upgrade-0.2.0 "$build && old=\$(tools/build-release 2c41290) && tools/upgrade-trial \"\$old\""
 part upgrade-0.3.0 "$build && old=\$(tools/build-release 6b91ff90) && tools/upgrade-trial \"\$old\""
+part upgrade-0.4.0 "$build && old=\$(tools/build-release 89018977) && tools/upgrade-trial \"\$old\""
 part kubernetes "$build && tools/kubernetes-trial"
 part artefacts "$build && tools/release-trial hosts"
 part artefacts 'tools/release-trial bytes'

@@ -23,7 +23,7 @@ class Message;
 namespace touchline {
 
 /// The newest revision of the runtime's own messages and records.
-inline constexpr uint32_t current_runtime_revision = 4;
+inline constexpr uint32_t current_runtime_revision = 5;
 
 /// The revision of everything that declares no `since`.
 inline constexpr uint32_t first_revision = 1;
