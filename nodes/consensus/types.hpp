@@ -125,10 +125,12 @@ log_history history_of(const stored_state& stored);
 stored_state newborn_group(std::vector<server> members);
 
 /// A message for another member, encoded. Losing, repeating, delaying and reordering it is
-/// harmless.
+/// harmless, but entries that are overtaken are sent again.
 struct outgoing {
   server_id to = 0;
   std::string bytes;
+  /// It does not depend on earlier messages, so it need not wait behind them.
+  bool may_overtake = false;
 };
 
 /// This replica must take the state of another member: its log ends too early.
@@ -195,6 +197,8 @@ struct core_options {
   uint32_t install_timeout_ms = 30'000;
   /// Entries sent to one member and not acknowledged.
   uint32_t max_inflight_entries = 32;
+  /// The same in bytes, which one entry may exceed. A slow member gets less; see `member_flow`.
+  size_t max_inflight_bytes = size_t{4} << 20;
   /// Bytes of entries in one message; at least one entry goes, however large.
   size_t max_message_bytes = size_t{2} << 20;
   /// Bytes of durable entries that are kept in memory for slow members; older ones are read back.

@@ -19,6 +19,8 @@ struct replica_options {
   size_t max_entry_bytes = size_t{1} << 20;
   /// Entries that the leader proposes before the first of them is committed.
   size_t pipeline = 2;
+  /// Bytes of entries that one node has not acknowledged, for all partitions together.
+  size_t node_inflight_bytes = size_t{16} << 20;
   /// The log is cut when it has more entries, or bytes, than this ...
   uint64_t max_log_entries = 8'192;
   size_t max_log_bytes = size_t{32} << 20;
