@@ -62,6 +62,9 @@ struct query_pool {
   uint32_t threads = 8;
   /// While so many wait, another one is refused with OVERLOADED.
   uint32_t max_waiting = 4'096;
+  /// A query that has run for this long is answered with DEADLINE_EXCEEDED, and its function is
+  /// asked to stop. See `query_context::stop`.
+  std::chrono::milliseconds timeout = std::chrono::seconds{20};
 };
 
 /// Defined in touchline/view.hpp.

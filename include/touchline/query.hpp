@@ -3,6 +3,8 @@
 
 #include "touchline/view.hpp"
 
+#include <stop_token>
+
 namespace touchline {
 
 /// What a query's function returns.
@@ -34,6 +36,10 @@ public:
 
   /// The node's time, in milliseconds since 1970.
   virtual int64_t now_ms() const = 0;
+
+  /// Set at the pool's `timeout`. From then on, `ask` and the views refuse, and the result is
+  /// discarded. Nothing else interrupts the function, so check this in long loops.
+  virtual std::stop_token stop() const { return {}; }
 
 protected:
   virtual tl::expected<void, refusal> ask_entity(uint32_t number,
