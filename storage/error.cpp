@@ -24,6 +24,8 @@ std::string_view to_string(error_code code) noexcept {
       return "out_of_order";
     case error_code::invalid:
       return "invalid";
+    case error_code::files_lost:
+      return "files_lost";
   }
   return "unknown";
 }

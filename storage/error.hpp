@@ -37,7 +37,15 @@ enum class error_code : std::uint8_t {
   /// ours:
   /// a programming error of the caller.
   invalid,
+  /// The open files are no longer those in the data directory, so the next start would not find
+  /// what is written. Nothing was written; commits succeed again if the files are moved back.
+  files_lost,
 };
+
+/// Whether writing may succeed again without a restart. Reading goes on meanwhile.
+constexpr bool pauses_writing(error_code code) noexcept {
+  return code == error_code::disk_full || code == error_code::files_lost;
+}
 
 /// Returns the name of `code` as logs and machines read it, for example "disk_full".
 std::string_view to_string(error_code code) noexcept;

@@ -114,14 +114,18 @@ public:
   // -- writing ----------------------------------------------------------------
 
   /// Writes all `batches` in one transaction, which is on disk (synced) when the call returns
-  /// without an error. After an error nothing of it is written. `disk_full` and the errors that
-  /// blame one batch leave the store usable; all others are fatal for writing.
+  /// without an error. After an error nothing of it is written. The errors of `pauses_writing`
+  /// and those that blame one batch leave the store usable; all others are fatal for writing.
   virtual result<void> commit(std::span<const write_batch> batches) = 0;
 
   /// Like `commit`, for batches that satisfy `write_batch::fits_journal`, but with one sync of one
   /// write. False if the store keeps no journal, or it has no room: then they have to be committed.
   /// Fails with `io_error`, which is fatal for writing.
   virtual result<bool> journal(std::span<const write_batch* const> /*batches*/) { return false; }
+
+  /// The error with which every write would be refused now, as far as that is known without
+  /// writing. Thread safe, and does not wait for a commit.
+  virtual result<void> check_writable() const { return {}; }
 
   // -- reading ----------------------------------------------------------------
 

@@ -83,6 +83,10 @@ public:
     return {};
   }
 
+  /// For an effect that is not safe to repeat: whether a restore holds only its pending calls,
+  /// instead of pausing it.
+  virtual bool holds_only_pending_calls(uint32_t /*effect*/) const { return false; }
+
   /// Whether entities of a kind decide who may see the others. They are loaded first, because views
   /// follow the store whether or not a tenant is locked.
   virtual bool guards_privacy(std::string_view /*kind*/) const { return false; }

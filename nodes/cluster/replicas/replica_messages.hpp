@@ -62,9 +62,10 @@ struct round_overdue {};
 /// The disk may have room again.
 struct try_again {};
 
-/// The disk failed another replica of the node.
+/// The disk failed another replica of the node, or the store refuses all writes.
 struct disk_failure {
   std::string why;
+  storage::error_code code = storage::error_code::io_error;
 };
 
 /// The process of a node has ended, or its connection.
@@ -143,6 +144,10 @@ struct replica_news {
   uint64_t purged = 0;
   /// The nodes of its committed voters, when it leads.
   std::vector<uint32_t> voters = {};
+  /// It will take part again if the data files are moved back.
+  bool files_lost = false;
+  /// The nodes of its committed voters, while it is paused for a full disk or lost files.
+  std::vector<uint32_t> paused_voters = {};
 };
 
 } // namespace touchline::cluster
