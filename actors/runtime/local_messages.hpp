@@ -41,6 +41,14 @@ enum class outcome_kind : uint8_t {
   out_of_order,
 };
 
+/// When an entity wants to hear again of a deadline that it could not handle yet. 0 is never.
+struct deadline_hold {
+  /// By the time that ordinary timers follow. It is also the deadline that the entity is then told.
+  int64_t plausible_ms = 0;
+  /// By the time that has certainly been reached.
+  int64_t earliest_ms = 0;
+};
+
 /// The outcome of one message, from the entity's actor to its partition.
 struct entity_outcome {
   uint64_t slot = 0;
@@ -63,6 +71,7 @@ struct entity_outcome {
   std::optional<int64_t> deadline_ms;
   /// Null unless it concerns the entity's effects.
   std::shared_ptr<effect_changes> effects;
+  std::optional<deadline_hold> hold = {};
 };
 
 /// Sent when an entity's actor ends because of a failure.

@@ -52,6 +52,8 @@ struct runtime_options {
   storage::archive_options archive = {};
   /// How long a node runs before it trusts a new time, at most; see node_clock.hpp.
   int64_t clock_trust_delay_ms = int64_t{24} * 60 * 60'000;
+  /// The longest outage after which ordinary timers follow the clock at once.
+  int64_t plausible_outage_ms = int64_t{30} * 24 * 60 * 60'000;
 };
 
 } // namespace touchline::actors

@@ -54,6 +54,7 @@ struct timer_fired {
 struct timer_change {
   std::string name;
   int64_t due_ms = 0;
+  bool is_irreversible = false;
 };
 
 /// Calls that one entity may wait for at a time, and calls that it may have deferred.
@@ -151,10 +152,19 @@ struct decision {
   }
 
   /// Starts a timer that fires at `due_ms`, in milliseconds since 1970, or soon after. It replaces
-  /// a timer of the same name, and survives restarts, failover and restores. A clock that is in
-  /// doubt does not make it fire early, and `time_ms` plus a delay runs for that delay.
+  /// a timer of the same name, and survives restarts, failover and restores. After an outage it
+  /// fires at once if it is overdue. A clock that jumps does not make it fire early, and `time_ms`
+  /// plus a delay runs for that delay.
   decision& start_timer(std::string name, int64_t due_ms) {
     timers.push_back({std::move(name), std::max(due_ms, int64_t{1})});
+    return *this;
+  }
+
+  /// The same for a step that cannot be undone. After an outage it waits until the clock is
+  /// trusted. A timer whose handler deletes its entity does so without being marked.
+  decision& start_irreversible_timer(std::string name, int64_t due_ms) {
+    start_timer(std::move(name), due_ms);
+    timers.back().is_irreversible = true;
     return *this;
   }
 

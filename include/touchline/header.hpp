@@ -61,9 +61,15 @@ struct header {
   /// If the sending entity waits for a reply, its number for the call. The handler then also gets
   /// an `id`, with which it can answer later.
   uint64_t call = 0;
+  /// For a timer: when its partition last got a leader. A timer that was due earlier is late
+  /// because of an outage or a failover. Neither sent nor stored.
+  int64_t resumed_ms = 0;
 
   /// The time that has certainly been reached. Compare with it before a step that cannot be undone.
   int64_t earliest_ms() const noexcept { return time_ms - doubt.ahead_ms; }
+
+  /// The time that ordinary timers follow: `earliest_ms()` plus any plausible outage.
+  int64_t plausible_ms() const noexcept { return earliest_ms() + doubt.outage_ms; }
 
   /// The time that has certainly not been passed. Start a grace period from it.
   int64_t latest_ms() const noexcept { return time_ms + doubt.behind_ms; }

@@ -1,8 +1,8 @@
 // The rule for time, for a clock that can be wrong. All times are milliseconds since 1970.
 //
-// A node doubts its clock after a jump, and keeps serving. Work that cannot be undone waits for a
-// time that has certainly been reached. After the clock is corrected, a stored time can lie in the
-// future, and must not be waited for. See docs/operator/clock.md.
+// A node doubts its clock after a jump or an outage, and keeps serving. Work that cannot be undone
+// waits for a time that has certainly been reached. After the clock is corrected, a stored time can
+// lie in the future, and must not be waited for. See docs/operator/clock.md.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +12,12 @@ namespace touchline {
 /// Clocks that differ by no more than this agree.
 inline constexpr int64_t clock_tolerance_ms = 60'000;
 
-/// How far a clock may be from the true time. Both are 0 while it is trusted.
+/// How far a clock may be from the true time. All are 0 while it is trusted.
 struct clock_doubt {
   int64_t ahead_ms = 0;
   int64_t behind_ms = 0;
+  /// The part of `ahead_ms` that a plausible outage explains.
+  int64_t outage_ms = 0;
 
   constexpr bool is_doubted() const noexcept { return ahead_ms != 0 || behind_ms != 0; }
 };

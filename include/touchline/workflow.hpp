@@ -101,10 +101,13 @@ public:
     context_.send(outgoing(std::move(message)));
   }
 
-  task<> sleep(std::chrono::milliseconds time) {
-    return detail::polled_task<void>([step = context_.wait(0, time)] {
-      return *step ? std::optional{std::monostate{}} : std::nullopt;
-    });
+  /// After an outage, an overdue sleep ends at once.
+  task<> sleep(std::chrono::milliseconds time) { return end_of(context_.wait(0, time)); }
+
+  /// A sleep before a step that cannot be undone. After an outage it waits until the clock is
+  /// trusted. It can replace `sleep` in running workflows, whose started sleeps stay as they are.
+  task<> irreversible_sleep(std::chrono::milliseconds time) {
+    return end_of(context_.wait_irreversibly(time));
   }
 
   /// Takes the oldest signal of this type, which may have arrived earlier.
@@ -224,6 +227,12 @@ private:
   template <class Message>
   static outgoing_message outgoing(Message message) {
     return {number_of<Message>, std::make_shared<const Message>(std::move(message))};
+  }
+
+  static task<> end_of(actors::step_result sleep) {
+    return detail::polled_task<void>([step = std::move(sleep)] {
+      return *step ? std::optional{std::monostate{}} : std::nullopt;
+    });
   }
 
   template <size_t... Index, class... T>

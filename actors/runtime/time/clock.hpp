@@ -15,6 +15,9 @@ struct clock_reading {
   /// The time that has certainly been reached.
   int64_t earliest_ms() const noexcept { return now_ms - doubt.ahead_ms; }
 
+  /// The time that ordinary timers follow.
+  int64_t plausible_ms() const noexcept { return earliest_ms() + doubt.outage_ms; }
+
   /// The time that has certainly not been passed.
   int64_t latest_ms() const noexcept { return now_ms + doubt.behind_ms; }
 };
@@ -39,6 +42,9 @@ public:
 
   /// How wrong the time in a message's header may be. `is_new`: the message has just been stamped.
   virtual clock_doubt doubt_about(int64_t /*time_ms*/, bool /*is_new*/) const { return {}; }
+
+  /// The time of a new command that its sender has dated `sent_ms`. Only a node's clock changes it.
+  virtual int64_t command_time_ms(int64_t sent_ms) const { return sent_ms; }
 };
 
 /// The system's own clocks.

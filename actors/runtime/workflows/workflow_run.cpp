@@ -242,7 +242,8 @@ void workflow_run::update_timers() {
     auto& [step, timer] = *at;
     const auto is_needed = is_running() && !timer.result.expired();
     if (is_needed == (timer.due_ms != 0))
-      out_.timers.push_back({std::to_string(step), std::exchange(timer.due_ms, 0)});
+      out_.timers.push_back(
+        {std::to_string(step), std::exchange(timer.due_ms, 0), is_needed && timer.is_irreversible});
     at = is_needed ? std::next(at) : timers_.erase(at);
   }
 }
@@ -332,6 +333,13 @@ step_result workflow_run::wait(uint32_t signal, std::chrono::milliseconds timeou
     = add_step(signal != 0 ? WorkflowStep::SIGNAL : WorkflowStep::SLEEP, signal, nullptr);
   if (const auto delay_ms = finite_delay_ms(timeout))
     timers_.emplace(step, step_timer{result, std::max<int64_t>(now_ms_ + *delay_ms, 1)});
+  return result;
+}
+
+step_result workflow_run::wait_irreversibly(std::chrono::milliseconds time) {
+  auto result = wait(0, time);
+  if (!timers_.empty() && timers_.rbegin()->second.result.lock() == result)
+    timers_.rbegin()->second.is_irreversible = true;
   return result;
 }
 

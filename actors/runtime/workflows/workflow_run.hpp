@@ -58,6 +58,7 @@ public:
                    std::optional<std::chrono::milliseconds> timeout) override;
   void send(outgoing_message message) override;
   step_result wait(uint32_t signal, std::chrono::milliseconds timeout) override;
+  step_result wait_irreversibly(std::chrono::milliseconds time) override;
   std::optional<workflow_request> take_signal(uint32_t number) override;
   void answer(size_t request, refusal outcome, const google::protobuf::Message* reply) override;
   void compensate(outgoing_message message) override;
@@ -90,6 +91,7 @@ private:
     std::weak_ptr<step_result::element_type> result;
     /// 0 once the timer has been started.
     int64_t due_ms = 0;
+    bool is_irreversible = false;
   };
 
   /// A message whose sender waits.

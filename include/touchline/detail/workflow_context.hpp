@@ -49,6 +49,7 @@ public:
   virtual void send(outgoing_message message) = 0;
   /// `signal` is 0 for a sleep.
   virtual step_result wait(uint32_t signal, std::chrono::milliseconds timeout) = 0;
+  virtual step_result wait_irreversibly(std::chrono::milliseconds time) = 0;
   virtual std::optional<workflow_request> take_signal(uint32_t number) = 0;
   /// `reply` is null for a refusal.
   virtual void answer(size_t request, refusal outcome, const google::protobuf::Message* reply) = 0;
