@@ -41,12 +41,22 @@ public:
     auto at = peers_.find(node);
     return at == peers_.end() ? nullptr : at->second;
   }
-  void set(uint32_t node, caf::actor peer) {
+  void set(uint32_t node, caf::actor peer, bool is_relayed = false) {
     std::lock_guard guard{mutex_};
+    if (peer && is_relayed)
+      relayed_.insert(node);
+    else
+      relayed_.erase(node);
     if (peer)
       peers_[node] = std::move(peer);
     else
       peers_.erase(node);
+  }
+
+  /// Whether the connection to a node goes through a third node.
+  bool is_relayed(uint32_t node) const {
+    std::lock_guard guard{mutex_};
+    return relayed_.contains(node);
   }
 
   /// Whether leadership is not for a node: it is about to end, or its disk is slow.
@@ -65,6 +75,7 @@ public:
 private:
   mutable std::mutex mutex_;
   std::map<uint32_t, caf::actor> peers_;
+  std::set<uint32_t> relayed_;
   std::set<uint32_t> leaving_;
 };
 

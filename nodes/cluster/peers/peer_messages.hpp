@@ -25,6 +25,8 @@ struct peer_identity {
   uint32_t partitions = 0;
   /// Of that cluster; 0 for none.
   uint64_t birth = 0;
+  /// The node that relays the connection; 0 for a direct one.
+  uint32_t via = 0;
 
   /// "node 2", or "a client".
   std::string name() const { return node == 0 ? "a client" : "node " + std::to_string(node); }
@@ -46,6 +48,17 @@ struct peer_request {
 /// To a connection: tell the other end.
 struct news_output {
   std::string bytes;
+};
+
+/// To a connection: pass this call to the other end. Answered with `wire_welcome`.
+struct relay_output {
+  wire_relay call;
+};
+
+/// From a connection to its owner: the other end has passed this call. Answered with
+/// `wire_welcome`.
+struct relay_input {
+  wire_relay call;
 };
 
 /// To a connection to a node: the two know that their data directories are in order, and what their
@@ -102,6 +115,8 @@ CAF_BEGIN_TYPE_ID_BLOCK(touchline_peer, first_custom_type_id + 340)
   CAF_ADD_TYPE_ID(touchline_peer, (touchline::cluster::news_input))
   CAF_ADD_TYPE_ID(touchline_peer, (touchline::cluster::serve_request))
   CAF_ADD_TYPE_ID(touchline_peer, (touchline::cluster::admit_replicas))
+  CAF_ADD_TYPE_ID(touchline_peer, (touchline::cluster::relay_output))
+  CAF_ADD_TYPE_ID(touchline_peer, (touchline::cluster::relay_input))
 CAF_END_TYPE_ID_BLOCK(touchline_peer)
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::consensus_output)
@@ -115,3 +130,5 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::peer_down)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::news_input)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::serve_request)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::admit_replicas)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::relay_output)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(touchline::cluster::relay_input)

@@ -69,6 +69,19 @@ bool inspect(Inspector& f, wire_welcome& x) {
                             f.field("connection", x.connection));
 }
 
+/// Opens a connection through a third node. The caller sends it to that node, which passes it on to
+/// node `to`, each over an existing connection. Only for nodes whose `News` has `links`. Answered
+/// with `wire_welcome`.
+struct wire_relay {
+  uint32_t to = 0;
+  wire_hello hello;
+};
+
+template <class Inspector>
+bool inspect(Inspector& f, wire_relay& x) {
+  return f.object(x).fields(f.field("to", x.to), f.field("hello", x.hello));
+}
+
 /// A message of the catalogue on its way to an entity: from outside, or from another entity.
 struct wire_message {
   header head;
@@ -164,4 +177,5 @@ CAF_BEGIN_TYPE_ID_BLOCK(touchline_cluster, first_custom_type_id + 50)
   CAF_ADD_TYPE_ID(touchline_cluster, (touchline::cluster::wire_batch))
   CAF_ADD_TYPE_ID(touchline_cluster, (touchline::cluster::wire_receipt))
   CAF_ADD_TYPE_ID(touchline_cluster, (touchline::cluster::wire_piece))
+  CAF_ADD_TYPE_ID(touchline_cluster, (touchline::cluster::wire_relay))
 CAF_END_TYPE_ID_BLOCK(touchline_cluster)
