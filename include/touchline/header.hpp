@@ -64,6 +64,8 @@ struct header {
   /// For a timer: when its partition last got a leader. A timer that was due earlier is late
   /// because of an outage or a failover. Neither sent nor stored.
   int64_t resumed_ms = 0;
+  /// As `revision`, for the runtime's own entities.
+  uint32_t runtime_revision = UINT32_MAX;
 
   /// The time that has certainly been reached. Compare with it before a step that cannot be undone.
   int64_t earliest_ms() const noexcept { return time_ms - doubt.ahead_ms; }

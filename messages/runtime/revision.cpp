@@ -23,18 +23,15 @@ std::vector<detail::application_revision>& revisions() {
   return installed;
 }
 
-/// The revision of the application for a `since` in `file`.
-uint32_t revision_for(uint32_t declared, const google::protobuf::FileDescriptor& file) {
+/// The revisions for a `since` in `file`.
+revision_pair revisions_for(uint32_t since, const google::protobuf::FileDescriptor& file) {
   constexpr std::array<std::string_view, 3> of_runtime{"touchline/", "messages/runtime/",
                                                        "actors/runtime/"};
-  if (declared <= first_revision)
-    return first_revision;
-  if (std::ranges::none_of(of_runtime, [&](auto path) { return file.name().starts_with(path); }))
-    return declared;
-  auto revision = first_revision;
-  while (revision <= current_revision() && runtime_revision_of(revision) < declared)
-    ++revision;
-  return revision;
+  if (since <= first_revision)
+    return {first_revision, first_revision};
+  if (std::ranges::any_of(of_runtime, [&](auto path) { return file.name().starts_with(path); }))
+    return {first_revision, since};
+  return {since, first_revision};
 }
 
 /// Major, minor and patch number; 0 for those that are missing.
@@ -48,21 +45,21 @@ std::array<uint32_t, 3> version_numbers(std::string_view version) {
   return numbers;
 }
 
-/// The first enum value in a field that is newer than `revision`; empty when there is none.
-std::string newer_value(uint32_t revision, const Message& owner, const FieldDescriptor& field) {
+/// The first enum value in a field that is newer than `known`; empty when there is none.
+std::string newer_value(revision_pair known, const Message& owner, const FieldDescriptor& field) {
   const auto& access = *owner.GetReflection();
   const auto count = field.is_repeated() ? access.FieldSize(owner, &field) : 1;
   for (int i = 0; i < count; ++i) {
     const auto* value = field.is_repeated() ? access.GetRepeatedEnum(owner, &field, i)
                                             : access.GetEnum(owner, &field);
-    if (added_in(*value) > revision)
+    if (!known.includes(added_in(*value)))
       return "the value " + std::string{value->name()};
   }
   return {};
 }
 
-/// The first field or enum value in use that is newer than `revision`; empty when there is none.
-std::string newer_part(uint32_t revision, const Message& message) {
+/// The first field or enum value in use that is newer than `known`; empty when there is none.
+std::string newer_part(revision_pair known, const Message& message) {
   std::vector<const Message*> parts{&message};
   std::vector<const FieldDescriptor*> fields;
   while (!parts.empty()) {
@@ -71,11 +68,11 @@ std::string newer_part(uint32_t revision, const Message& message) {
     const auto& access = *part.GetReflection();
     access.ListFields(part, &fields);
     for (const auto* field : fields) {
-      if (added_in(*field) > revision) {
+      if (!known.includes(added_in(*field))) {
         if (!field->options().GetExtension(ignorable))
           return "the field " + std::string{field->name()};
       } else if (field->enum_type()) {
-        if (auto value = newer_value(revision, part, *field); !value.empty())
+        if (auto value = newer_value(known, part, *field); !value.empty())
           return value;
       } else if (field->message_type() && field->is_repeated()) {
         for (int i = 0; i < access.FieldSize(part, field); ++i)
@@ -91,6 +88,9 @@ std::string newer_part(uint32_t revision, const Message& message) {
 } // namespace
 
 void install_revisions(std::vector<detail::application_revision> all) {
+  // A later version is never built with an earlier Touchline release.
+  for (size_t i = 1; i < all.size(); ++i)
+    all[i].runtime_revision = std::max(all[i].runtime_revision, all[i - 1].runtime_revision);
   revisions() = std::move(all);
 }
 
@@ -98,17 +98,20 @@ uint32_t current_revision() {
   return static_cast<uint32_t>(revisions().size());
 }
 
-uint32_t runtime_revision_of(uint32_t revision) {
-  const auto declared = declared_runtime_revision_of(revision);
-  return revision >= current_revision() && declared >= touchline_0_3
-           ? std::max(declared, current_runtime_revision)
-           : declared;
+revision_pair current_revisions() {
+  return {current_revision(), current_runtime_revision};
 }
 
-uint32_t declared_runtime_revision_of(uint32_t revision) {
-  return revisions()
-    .at(std::clamp(revision, first_revision, current_revision()) - first_revision)
-    .runtime_revision;
+revision_pair declared_revisions(uint32_t revision) {
+  const auto known = std::clamp(revision, first_revision, current_revision());
+  return {revision, revisions().at(known - first_revision).runtime_revision};
+}
+
+uint32_t first_revision_with(revision_pair needed) {
+  auto revision = first_revision;
+  while (revision <= current_revision() && !declared_revisions(revision).includes(needed))
+    ++revision;
+  return revision;
 }
 
 uint32_t revision_of_version(std::string_view version) {
@@ -122,34 +125,33 @@ std::string version_of_revision(uint32_t revision) {
   return revisions().at(revision - first_revision).first_version;
 }
 
-uint32_t added_in(const google::protobuf::Descriptor& message) {
-  return revision_for(message.options().GetExtension(catalogue).since(), *message.file());
+revision_pair added_in(const google::protobuf::Descriptor& message) {
+  return revisions_for(message.options().GetExtension(catalogue).since(), *message.file());
 }
 
-uint32_t added_in(const FieldDescriptor& field) {
-  return revision_for(field.options().GetExtension(since), *field.file());
+revision_pair added_in(const FieldDescriptor& field) {
+  return revisions_for(field.options().GetExtension(since), *field.file());
 }
 
-uint32_t added_in(const google::protobuf::EnumValueDescriptor& value) {
-  return revision_for(value.options().GetExtension(value_since), *value.file());
+revision_pair added_in(const google::protobuf::EnumValueDescriptor& value) {
+  return revisions_for(value.options().GetExtension(value_since), *value.file());
 }
 
-std::string unknown_at(uint32_t revision, const Message& message) {
-  if (revision >= current_revision())
+std::string unknown_at(revision_pair known, const Message& message) {
+  if (known.includes(current_revisions()))
     return {};
   const auto& type = *message.GetDescriptor();
   const auto& name = type.options().GetExtension(catalogue).name();
-  if (added_in(type) > revision)
+  if (!known.includes(added_in(type)))
     return name;
-  auto part = newer_part(revision, message);
+  auto part = newer_part(known, message);
   return part.empty() || name.empty() ? part : part + " of " + name;
 }
 
-std::string unknown_effect_at(uint32_t revision, const Message& effect) {
+std::string unknown_effect_at(revision_pair known, const Message& effect) {
   // Touchline 0.2 fills its new fields in the effects of old commands too, and 0.1 can skip them.
-  const bool skips_next
-    = runtime_revision_of(revision) == 1 && added_in(*effect.GetDescriptor()) <= revision;
-  return unknown_at(skips_next ? revision + 1 : revision, effect);
+  const bool skips_next = known.runtime == 1 && known.includes(added_in(*effect.GetDescriptor()));
+  return unknown_at(skips_next ? declared_revisions(known.application + 1) : known, effect);
 }
 
 refusal needs_finished_upgrade(std::string_view what) {

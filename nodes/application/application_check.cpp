@@ -52,10 +52,11 @@ mistake check_revisions(const detail::application_parts& app) {
   if (revision_of_version(app.version) != current_revision())
     return fmt::format("The version {} is older than the last revision, which began with {}.",
                        app.version, app.revisions.back().first_version);
-  if (runtime_revision_of(current_revision()) != current_runtime_revision)
-    return fmt::format("This Touchline release has runtime revision {0}. Raise the application's "
-                       "version and declare .revision({1}, VERSION, {0}).",
-                       current_runtime_revision, expected);
+  if (const auto declared = declared_revisions(current_revision()).runtime;
+      declared > current_runtime_revision)
+    return fmt::format("A revision names the runtime revision {}, but this Touchline release has "
+                       "only {}. Leave out the third argument of .revision().",
+                       declared, current_runtime_revision);
   return std::nullopt;
 }
 
@@ -66,12 +67,12 @@ uint32_t newest_in(const Descriptor& root) {
   for (std::vector<const Descriptor*> open{&root}; !open.empty();) {
     const auto& type = *open.back();
     open.pop_back();
-    newest = std::max(newest, added_in(type));
+    newest = std::max(newest, added_in(type).application);
     for (int i = 0; i < type.field_count(); ++i) {
       const auto& field = *type.field(i);
-      newest = std::max(newest, added_in(field));
+      newest = std::max(newest, added_in(field).application);
       for (int k = 0; field.enum_type() && k < field.enum_type()->value_count(); ++k)
-        newest = std::max(newest, added_in(*field.enum_type()->value(k)));
+        newest = std::max(newest, added_in(*field.enum_type()->value(k)).application);
       if (field.message_type() && seen.insert(field.message_type()).second)
         open.push_back(field.message_type());
     }

@@ -14,6 +14,7 @@
 #include "nodes/cluster/admin/query_answer.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "storage/streams/record_facts.hpp"
@@ -444,7 +445,8 @@ private:
 
 /// Until the upgrade is finished, release 0.2.0 must be able to restore new backups.
 std::uint32_t layout_for(const cluster::ClusterMap& map) {
-  return cluster::has_archive(cluster::revision_in_use(map)) ? backup_layout : first_backup_layout;
+  return cluster::has_archive(cluster::finished_revision(map)) ? backup_layout
+                                                               : first_backup_layout;
 }
 
 /// What the next backup of a folder says of itself.

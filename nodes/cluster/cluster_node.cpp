@@ -15,6 +15,7 @@
 #include "nodes/cluster/health/stall_watch.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/membership/mistaken_aside.hpp"
 #include "nodes/cluster/membership/node_actor.hpp"
 #include "nodes/cluster/membership/schema.hpp"
@@ -252,8 +253,7 @@ tl::expected<void, refusal> cluster_node::open(const cluster_node_setup& setup) 
   // Of a process that was killed.
   remove_node_door(data_directory_);
   self_->set_id(known ? known->id : lone_id);
-  self_->set_version(program_version());
-  self_->set_messages(catalogue_data::messages().back().number);
+  cluster::describe_program(*self_);
   self_->set_hosts(!known || known->hosts_partitions);
   if (self_->hosts())
     roles_.push_back(data_role());
@@ -349,7 +349,7 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   cluster::ClusterMap map;
   if (!*stored || !map.ParseFromString((*stored)->bytes))
     return {};
-  if (map.revision() > current_revision())
+  if (!current_revisions().includes({map.revision(), map.runtime_revision()}))
     return tl::unexpected<refusal>{
       {CONFLICT, "The data directory " + data_directory_.string()
                    + " has been used by a version newer than " + self_->version()
@@ -367,9 +367,8 @@ tl::expected<void, refusal> cluster_node::adopt(const cluster_node_setup& setup)
   map.set_replicas(setup.config.cluster->replicas);
   map.set_version(map.version() + 1);
   // Alone, it may have used more than the map says.
-  const auto revision = cluster::standalone_revision(map);
-  cluster::use_revision_of(map, *self_);
-  map.set_revision(revision);
+  map.set_revision(cluster::standalone_revision(map));
+  map.set_messages(self_->messages());
   *map.mutable_node(0) = *self_;
   map.set_leader_zone(self_->leader_zone());
   storage::write_batch batch;
@@ -891,7 +890,9 @@ void cluster_node::describe(cluster::NodeStatus& out) const {
   out.set_memory_bytes(static_cast<uint64_t>(resident_mib()) << 20);
   out.set_load_permille(load_.permille());
   out.set_key_id(store_->key_id());
-  out.set_directory_revision(cluster::directory_revision(*store_).value_or(0));
+  const auto needed = cluster::directory_revisions(*store_).value_or(revision_pair{});
+  out.set_directory_revision(needed.application);
+  out.set_directory_runtime_revision(needed.runtime);
   for (auto& role : roles_)
     out.add_role(role);
   if (auto facts = store_->statistics())

@@ -33,14 +33,14 @@ struct scanned_type {
 
 /// The cache is bounded by the application's types.
 const scanned_type& scanned_type_of(const google::protobuf::Descriptor& type) {
-  constexpr uint32_t revision_of_first_ids = 3;
+  constexpr revision_pair with_first_ids{3, touchline_0_3};
   thread_local std::unordered_map<const google::protobuf::Descriptor*, scanned_type> known;
   const auto [at, is_new] = known.try_emplace(&type);
   auto& out = at->second;
   for (int i = 0; is_new && i < type.field_count(); ++i) {
     const auto& field = *type.field(i);
     const auto is_text = field.cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_STRING;
-    out.is_numbered = out.is_numbered || (is_text && added_in(field) <= revision_of_first_ids);
+    out.is_numbered = out.is_numbered || (is_text && with_first_ids.includes(added_in(field)));
     const auto kind = is_text ? personal_class(field) : UNCLASSIFIED;
     const auto number = static_cast<size_t>(field.number());
     if (number > highest_scanned_field || kind == EMBEDDED_MESSAGE)

@@ -1,7 +1,7 @@
 #include "nodes/reports/cluster_reports.hpp"
 
-#include "messages/runtime/revision.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "text/program_name.hpp"
 
 #include <fmt/format.h>
@@ -118,11 +118,13 @@ report nodes_report(nodes::cluster_access& access, const std::vector<cluster::No
   out.csv = to_csv(*out.table);
   add_node_details(*out.table, found);
   out.after = nodes::zone_notes(found, map);
-  if (const auto revision = cluster::revision_in_use(map);
-      map.version() > 0 && revision < current_revision())
-    out.after += fmt::format("The features of version {} are not enabled yet. Once all nodes are "
-                             "upgraded, run \"{} upgrade finish\".\n",
-                             version_of_revision(revision + 1), program_name());
+  auto in_use = cluster::revisions_in_use(map);
+  in_use.application = cluster::finished_revision(map);
+  if (const auto features = cluster::features_awaiting_upgrade(in_use);
+      features && map.version() > 0)
+    out.after += fmt::format("The {} are not enabled yet. Once all nodes are upgraded, run \"{} "
+                             "upgrade finish\".\n",
+                             *features, program_name());
   return out;
 }
 

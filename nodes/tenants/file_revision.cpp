@@ -4,14 +4,13 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/codec.hpp"
 #include "messages/runtime/revision.hpp"
-#include "nodes/cluster/membership/cluster_map.hpp"
 
 #include <algorithm>
 
 namespace touchline::nodes {
 
 uint32_t oldest_file_revision() {
-  return cluster::standalone_revision({});
+  return first_revision_with({first_revision, touchline_0_3});
 }
 
 uint32_t revision_with_record(uint32_t revision, std::string_view address, const Record& record) {
@@ -19,7 +18,8 @@ uint32_t revision_with_record(uint32_t revision, std::string_view address, const
   if (!kind || revision >= current_revision())
     return current_revision();
   const auto raise_for = [&revision](const google::protobuf::Message* part) {
-    while (revision < current_revision() && (!part || !unknown_at(revision, *part).empty()))
+    while (revision < current_revision()
+           && (!part || !unknown_at(declared_revisions(revision), *part).empty()))
       ++revision;
   };
   raise_for(&record);
@@ -29,7 +29,8 @@ uint32_t revision_with_record(uint32_t revision, std::string_view address, const
   for (const auto& message : record.outgoing())
     raise_for(parse_message(message.message(), message.body()).get());
   if (const auto* cause = catalogue_data::find(record.cause().message()))
-    revision = std::max(revision, added_in(*cause->descriptor));
+    revision
+      = std::clamp(first_revision_with(added_in(*cause->descriptor)), revision, current_revision());
   return revision;
 }
 

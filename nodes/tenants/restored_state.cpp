@@ -6,7 +6,6 @@
 #include "actors/runtime/subscriptions/replacements.hpp"
 #include "actors/runtime/subscriptions/subscription_list.hpp"
 #include "messages/runtime/catalogue.hpp"
-#include "messages/runtime/revision.hpp"
 #include "nodes/application/installed_application.hpp"
 #include "nodes/backup/restore/entity_rebuild.hpp"
 #include "nodes/erasure/stored_tenant.hpp"
@@ -29,8 +28,6 @@ using amendment_list = tl::expected<std::vector<restore_amendment>, std::string>
 
 /// Only the cluster's record is announced, because every feed has it.
 amendment_list amendments_of_feeds(const storage::store& from, const restore_circumstances& how) {
-  if (added_in(*TenantReplaced::descriptor()) > current_revision())
-    return {};
   const auto prefix = feed_address({});
   const auto addresses = addresses_with(from, prefix);
   const auto last_base = read_position_base(from);

@@ -7,6 +7,7 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/erasure/erasure_job.hpp"
 #include "server/commands/mention_lines.hpp"
 #include "server/commands/person_commands.hpp"
@@ -75,7 +76,8 @@ tl::expected<bool, refusal> can_edit_stored_texts(const common_options& options,
                                                   const storage::store& store) {
   const auto archive = store.meta(storage::archive_row);
   if (archive)
-    return !*archive || has_runtime_0_4(cluster::directory_revision(store).value_or(0));
+    return !*archive
+           || has_runtime_0_4(cluster::directory_revisions(store).value_or(revision_pair{}));
   return open_existing(options).and_then([](auto x) { return people::can_edit_texts(*x); });
 }
 
@@ -129,7 +131,7 @@ tl::expected<void, refusal> finish_upgrade_for_erasure(league_access& access) {
   const auto reply = ask_node(access, question);
   if (!reply)
     return tl::unexpected{reply.error()};
-  if (cluster::has_archive(cluster::revision_in_use(reply->map()))
+  if (cluster::has_archive(cluster::finished_revision(reply->map()))
       || !reply->map().cluster().empty())
     return {};
   std::cout << "Erasure needs the new store format, so the upgrade of this data directory is being "

@@ -7,6 +7,7 @@
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/node_request.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/erasure/erasure_job.hpp"
 #include "nodes/erasure/stored_erasures.hpp"
 #include "nodes/records/stored_state.hpp"
@@ -48,7 +49,7 @@ tl::expected<uint32_t, refusal> revision_for_erasure(nodes::league_access& acces
   cluster::Request question;
   question.set_map(true);
   return nodes::ask_node(access, question).map([](const auto& reply) {
-    return cluster::revision_in_use(reply.map());
+    return cluster::finished_revision(reply.map());
   });
 }
 
@@ -123,7 +124,7 @@ tl::expected<nodes::person_survey, refusal> survey(const storage::store& from,
 }
 
 tl::expected<bool, refusal> can_edit_texts(nodes::league_access& access) {
-  return revision_for_erasure(access).map(has_runtime_0_4);
+  return revision_for_erasure(access).map(declared_revisions).map(has_runtime_0_4);
 }
 
 tl::expected<mention_list, refusal> planned_mentions(const storage::store& from,

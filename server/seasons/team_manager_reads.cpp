@@ -3,6 +3,7 @@
 #include "actors/league/team_manager/team_room.hpp"
 #include "nodes/access/membership_report.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/front/client/written_records.hpp"
 #include "nodes/records/stored_state.hpp"
 #include "server/seasons/schedule_phrases.hpp"
@@ -25,8 +26,8 @@ tl::expected<actors::TeamManagerState, refusal> stored_team_manager(league_acces
 tl::expected<uint32_t, refusal> revision_of_cluster(league_access& access) {
   auto* connected = dynamic_cast<cluster_access*>(&access);
   if (!connected)
-    return access.routes().revision();
-  return read_map(*connected).map(cluster::revision_in_use);
+    return access.routes().revisions().application;
+  return read_map(*connected).map(cluster::finished_revision);
 }
 
 } // namespace

@@ -206,7 +206,7 @@ std::optional<refusal> entity_actor::check_calls(const encoded_decision& decided
   }
   // A call or a result proves that the upgrade is finished, even if this node has not heard yet.
   if ((opened > 0 || (kind_.workflow && !decided.events.empty())) && !caller_ && !result_
-      && !has_runtime_0_4(environment_->routes->revision()))
+      && !has_runtime_0_4(environment_->routes->revisions()))
     return needs_finished_upgrade("calls, effects and workflows");
   if (opened > 0 && calls_.open().size() + opened > max_open_calls + (result_ ? 1 : 0))
     return refusal{TOO_LARGE, fmt::format("An entity can wait for at most {} calls and effects. "

@@ -110,7 +110,7 @@ void effect_dispatcher::advance() {
 /// Nothing starts before the first answer, because a restore may have paused it. Later, a partition
 /// without a leader must not stop the effects of all others, so the last answer stays in force.
 bool effect_dispatcher::check_pauses() {
-  if (!has_runtime_0_4(around_.node->routes->revision()))
+  if (!has_runtime_0_4(around_.node->routes->revisions()))
     return true;
   const auto& time = *around_.node->time;
   const auto age_ms = checked_ms_ ? time.steady_ms() - *checked_ms_ : pause_check_ms;

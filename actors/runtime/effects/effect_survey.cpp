@@ -88,7 +88,7 @@ void effect_dispatcher::take_question(const effects_question& question,
   const auto job = std::make_shared<survey>(
     survey{question.content, std::move(promise), page_of(question.content)});
   // Leaders that run the previous release could not read the question.
-  if (!has_runtime_0_4(around_.node->routes->revision()))
+  if (!has_runtime_0_4(around_.node->routes->revisions()))
     return job->reply(needs_finished_upgrade("the list of effects"));
   const auto effects = effects_named(job->page.effect());
   if (!effects)

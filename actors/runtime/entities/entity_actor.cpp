@@ -223,7 +223,8 @@ void entity_actor::handle(const header& head, uint32_t number,
 
 tl::expected<encoded_decision, refusal> entity_actor::decide_cached(
   const header& head, uint32_t number, const google::protobuf::Message& body) {
-  read_key key{number, stable_bytes(body), position_, environment_->routes->revision()};
+  read_key key{number, stable_bytes(body), position_,
+               environment_->routes->revisions().application};
   if (const auto* reply = cached_.find(key)) {
     environment_->metrics->cached_reads->inc();
     encoded_decision repeated;
@@ -303,11 +304,11 @@ tl::expected<encoded_decision, refusal> entity_actor::decide(
       return fired ? entity_->fire(with, {*fired}) : entity_->decide(with, number, body);
     });
   };
-  const auto revision = environment_->routes->revision();
+  const auto in_use = environment_->routes->revisions();
   const auto handle_at_revision = [&](const header& with) {
-    return revision < current_revision()
-             ? decide_at_revision(*entity_, revision, with, number, body, handle)
-             : handle(with);
+    return in_use.includes(current_revisions())
+             ? handle(with)
+             : decide_at_revision(*entity_, in_use, with, number, body, handle);
   };
   auto decided = doubt.is_doubted() ? decide_with_doubt(head, doubt, handle_at_revision)
                                     : handle_at_revision(head);
@@ -409,7 +410,7 @@ bool entity_actor::is_known(const header& head, uint32_t number,
   // The sender knows that the upgrade is finished. Its message comes again when this node does too.
   const auto is_early
     = (head.call != 0 || kind_.workflow
-       || number == number_of<EntityReply>)&&!has_runtime_0_4(environment_->routes->revision());
+       || number == number_of<EntityReply>)&&!has_runtime_0_4(environment_->routes->revisions());
   const auto is_duplicate = has_handled(head.from, head.sequence);
   if (is_duplicate.value_or(false))
     respond(outcome_kind::duplicate, {{}, OK, {}, {}, position_, true});
@@ -519,7 +520,7 @@ void entity_actor::record(const header& head, uint32_t number,
     auto& timer
       = *x.mutable_timer(x.timer_size() - static_cast<int>(decided.timers.size() - index));
     // Release 0.3.0 would report the fields about a doubted time as unreadable.
-    if (!has_runtime_0_4(environment_->routes->revision())) {
+    if (!has_runtime_0_4(environment_->routes->revisions())) {
       timer.set_due_ms(delay.latest_due_ms);
       continue;
     }
@@ -675,7 +676,7 @@ void entity_actor::commit(const header& head, Record x, entity_outcome outcome) 
   timers_.apply(x);
   const auto now = environment_->time->read();
   x.set_handled_ms(now.now_ms);
-  if (now.doubt.is_doubted() && has_runtime_0_4(environment_->routes->revision())) {
+  if (now.doubt.is_doubted() && has_runtime_0_4(environment_->routes->revisions())) {
     x.set_ahead_ms(now.doubt.ahead_ms);
     x.set_behind_ms(now.doubt.behind_ms);
   }

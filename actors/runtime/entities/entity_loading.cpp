@@ -87,7 +87,7 @@ tl::expected<void, refusal> entity_actor::end_load() {
 /// Release 0.3.0 would use the new snapshot after a rollback, so it waits for the next record.
 void entity_actor::report_rebuild() {
   entity_snapshot out{slot_, incarnation_, {}, true};
-  const auto may_write = must_rebuild_ || has_runtime_0_4(environment_->routes->revision());
+  const auto may_write = must_rebuild_ || has_runtime_0_4(environment_->routes->revisions());
   if (may_write && !ending_ && position_ > 0) {
     snapshot_position_ = 0;
     if (const auto bytes = take_snapshot())

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/runtime/entities/entity.hpp"
+#include "messages/runtime/revision_pair.hpp"
 
 namespace touchline::actors {
 
@@ -11,7 +12,7 @@ using decider = std::function<tl::expected<encoded_decision, refusal>(const head
 /// Lets an entity decide while the cluster uses a revision older than this program's. Refuses a
 /// command that a node of that revision would misread, and a decision with such an event or
 /// message. Reads record nothing and always pass.
-tl::expected<encoded_decision, refusal> decide_at_revision(const entity& x, uint32_t revision,
+tl::expected<encoded_decision, refusal> decide_at_revision(const entity& x, revision_pair in_use,
                                                            header head, uint32_t number,
                                                            const google::protobuf::Message& body,
                                                            const decider& decide);

@@ -673,7 +673,7 @@ decided<event> identity::decide(const state& now, const TokenIssue& message, con
   auto& open = *fact.mutable_granted();
   open.set_token(message.token());
   open.set_issued_ms(head.time_ms);
-  if (has_runtime_0_4(head.revision))
+  if (head.runtime_revision >= touchline_0_4)
     open.set_ahead_ms(head.doubt.ahead_ms);
   open.set_from(head.by.from);
   open.set_expires_ms(

@@ -353,7 +353,7 @@ void partition_actor::finish(entity_outcome& outcome) {
   entry.effects = std::move(outcome.effects);
   entry.dropped_call = std::move(message.dropped_call);
   const auto is_dropped = outcome.kind == outcome_kind::dropped
-                          && (head.call != 0 || has_runtime_0_4(environment_.routes->revision()));
+                          && (head.call != 0 || has_runtime_0_4(environment_.routes->revisions()));
   entry.is_dropped_call = is_dropped && head.call != 0;
   if (!entry.from_outside)
     entry.acknowledge = acknowledgement{

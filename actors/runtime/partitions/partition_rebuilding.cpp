@@ -29,7 +29,7 @@ sweep_source partition_actor::sweep_from() const {
 void partition_actor::tick_sweeps() {
   rebuild_budget_ = max_rebuilds_per_tick;
   if (!has_begun_sweep_ && now_ms() - started_ms_ >= sweep_delay_ms
-      && has_runtime_0_4(environment_.routes->revision())) {
+      && has_runtime_0_4(environment_.routes->revisions())) {
     has_begun_sweep_ = true;
     if (!is_swept(sweep_from()))
       sweeps_.emplace_back();

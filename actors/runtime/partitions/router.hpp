@@ -2,6 +2,7 @@
 #pragma once
 
 #include "actors/runtime/partitions/placement.hpp"
+#include "messages/runtime/revision_pair.hpp"
 
 #include <caf/actor.hpp>
 
@@ -48,9 +49,9 @@ public:
     exchange(elsewhere_, index, std::move(handle));
   }
 
-  /// The revision that the cluster uses; older than this program's until an upgrade is finished.
-  uint32_t revision() const noexcept { return revision_.load(); }
-  void set_revision(uint32_t x) noexcept { revision_.store(x); }
+  /// The revisions that the cluster uses; older than this program's until an upgrade is finished.
+  revision_pair revisions() const noexcept { return revisions_.load(); }
+  void set_revisions(revision_pair x) noexcept { revisions_.store(x); }
 
   /// Whether a node of the cluster runs another version of the program than this one.
   bool has_mixed_versions() const noexcept { return has_mixed_versions_.load(); }
@@ -92,7 +93,7 @@ private:
   std::vector<caf::actor> handles_;
   std::vector<caf::actor> elsewhere_;
   std::atomic<uint64_t> version_ = 0;
-  std::atomic<uint32_t> revision_ = UINT32_MAX;
+  std::atomic<revision_pair> revisions_{{UINT32_MAX, UINT32_MAX}};
   std::atomic<bool> has_mixed_versions_ = false;
   std::atomic<bool> uses_archive_ = false;
   std::atomic<bool> is_suspended_ = false;

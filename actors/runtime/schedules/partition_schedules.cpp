@@ -17,11 +17,12 @@ void partition_actor::update_schedules() {
   constexpr int64_t interval_ms = int64_t{60} * 60'000;
   const auto& routes = *environment_.routes;
   const auto& entities = *environment_.entities;
-  if (failed_ || routes.index_of(schedules_address) != index_ || !has_runtime_0_4(routes.revision())
-      || !entities.kinds->find(kind_of(schedules_address)))
+  if (failed_ || routes.index_of(schedules_address) != index_
+      || !has_runtime_0_4(routes.revisions()) || !entities.kinds->find(kind_of(schedules_address)))
     return;
   const auto now = entities.time->read();
-  const auto is_upgrading = routes.revision() < current_revision() || routes.has_mixed_versions();
+  const auto is_upgrading
+    = routes.revisions().application < current_revision() || routes.has_mixed_versions();
   if (is_upgrading == was_upgrading_
       && !is_due_or_misdated(schedules_due_ms_, now.latest_ms(), interval_ms))
     return;

@@ -8,6 +8,7 @@
 #include "nodes/backup/restore/tenant_rules.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/founded_directory.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "storage/data_directory.hpp"
 #include "storage/private_files.hpp"
 

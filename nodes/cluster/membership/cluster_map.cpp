@@ -2,6 +2,7 @@
 
 #include "messages/runtime/revision.hpp"
 #include "nodes/cluster/health/troubles.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/membership/zone_placement.hpp"
 
 #include <fmt/format.h>
@@ -172,12 +173,6 @@ void remember_removed(ClusterMap& map, const Node& node) {
   removed.Add(consensus::server_id_of(node.id(), node.incarnation()));
 }
 
-/// The revision that the map's fields `messages` and `upgraded` stand for: the application's first
-/// with runtime revision 2, which introduced them.
-uint32_t revision_of_legacy_fields() {
-  return runtime_revision_of(first_revision) >= 2 ? first_revision : first_revision + 1;
-}
-
 /// Why `removed` must stay in the cluster, given the map without it; nothing if it can go.
 std::optional<refusal> check_majorities(const ClusterMap& map, uint32_t removed,
                                         const std::function<bool(const Node&)>& is_there) {
@@ -220,7 +215,7 @@ ClusterMap newborn_map(std::string cluster, uint32_t replicas, uint32_t partitio
   map.set_cluster(std::move(cluster));
   map.set_replicas(replicas);
   map.set_identity_key(std::move(identity_key));
-  use_revision_of(map, first);
+  use_revisions_of(map, first);
   *map.add_node() = std::move(first);
   for (uint32_t i = 0; i < partitions; ++i)
     map.add_placement();
@@ -259,6 +254,10 @@ tl::expected<ClusterMap, refusal> with_node(ClusterMap map, const Node& node, bo
     changed.set_state(state);
     if (changed.SerializeAsString() == known->SerializeAsString())
       return map;
+    // The entry that is replaced may be the only sign of what the directory has used.
+    if (const auto used = standalone_revision(map);
+        map.cluster().empty() && used > finished_revision(map))
+      map.set_standalone_revision(std::max(map.standalone_revision(), used));
     *known = changed;
   }
   map.set_version(map.version() + 1);
@@ -350,66 +349,15 @@ void place(ClusterMap& map) {
 }
 
 bool can_use_zones(const ClusterMap& map) {
-  constexpr uint32_t revision_with_zones = 3;
-  return runtime_revision_of(revision_in_use(map)) >= revision_with_zones;
+  return declared_revisions(finished_revision(map)).runtime >= touchline_0_3;
 }
 
 zone_layout zones_in_use(const ClusterMap& map) {
   return can_use_zones(map) ? declared_zones(map) : zone_layout{};
 }
 
-void use_revision_of(ClusterMap& map, const Node& node) {
-  map.set_revision(revision_of_version(node.version()));
-  map.set_messages(node.messages());
-}
-
-uint32_t required_revision(const ClusterMap& map) {
-  return std::max(map.revision(), map.upgraded() ? revision_of_legacy_fields() : first_revision);
-}
-
-bool has_archive(uint32_t revision) {
-  constexpr uint32_t revision_with_archive = 3;
-  return runtime_revision_of(revision) >= revision_with_archive;
-}
-
-uint32_t revision_in_use(const ClusterMap& map) {
-  auto revision
-    = std::max(map.revision(), map.messages() > 0 ? revision_of_legacy_fields() : first_revision);
-  for (const auto& node : map.node())
-    revision = std::min(revision, revision_of_version(node.version()));
-  return revision;
-}
-
-bool needs_directory_revision(uint32_t revision) {
-  constexpr uint32_t revision_with_format_9 = 4;
-  return declared_runtime_revision_of(revision) >= revision_with_format_9;
-}
-
-uint32_t standalone_revision(const ClusterMap& map) {
-  auto revision = revision_in_use(map);
-  while (revision < current_revision() && !needs_directory_revision(revision + 1))
-    ++revision;
-  return revision;
-}
-
-tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const Node& newest) {
-  const auto revision = revision_of_version(newest.version());
-  for (const auto& node : map.node())
-    if (revision_of_version(node.version()) < revision)
-      return tl::unexpected<refusal>{
-        {CONFLICT, "Node " + std::to_string(node.id()) + " runs version " + node.version()
-                     + ". Upgrade it to " + newest.version() + " first, or remove it."}};
-  if (map.revision() >= revision)
-    return map;
-  use_revision_of(map, newest);
-  map.set_upgraded(true);
-  map.set_version(map.version() + 1);
-  place(map);
-  return map;
-}
-
 tl::expected<ClusterMap, refusal> with_purge(ClusterMap map, uint64_t key, int64_t now_ms) {
-  if (!has_archive(revision_in_use(map)))
+  if (!has_archive(finished_revision(map)))
     return tl::unexpected{needs_finished_upgrade("erasure")};
   if (map.has_purge() && map.purge().key() == key)
     return map;

@@ -59,29 +59,6 @@ bool can_use_zones(const ClusterMap& map);
 /// The zones by which replicas are placed.
 zone_layout zones_in_use(const ClusterMap& map);
 
-/// Switches the cluster to the revision of a node's version.
-void use_revision_of(ClusterMap& map, const Node& node);
-
-/// The revision below which nodes are rejected.
-uint32_t required_revision(const ClusterMap& map);
-
-/// The revision that is switched on and that all nodes know.
-uint32_t revision_in_use(const ClusterMap& map);
-
-/// Whether a revision has store format 7 and backup layout 2, which release 0.2.0 cannot read.
-bool has_archive(uint32_t revision);
-
-/// Whether a revision has store format 9, which release 0.3.0 refuses.
-bool needs_directory_revision(uint32_t revision);
-
-/// The revision that a standalone directory uses. Revisions without store format 9 need no finished
-/// upgrade there.
-uint32_t standalone_revision(const ClusterMap& map);
-
-/// The map with the revision of `newest` switched on. CONFLICT while a node has an older one;
-/// unchanged when it was done before.
-tl::expected<ClusterMap, refusal> with_finished_upgrade(ClusterMap map, const Node& newest);
-
 /// The servers that should be members of a partition's group, the leader first.
 std::vector<consensus::server_id> servers_of(const ClusterMap& map, uint32_t partition);
 

@@ -9,7 +9,9 @@
 #include "nodes/telemetry/program_version.hpp"
 #include "storage/encryption/directory_key.hpp"
 
-#include <charconv>
+#include <fmt/format.h>
+
+#include <sstream>
 #include <string>
 #include <utility>
 
@@ -50,8 +52,9 @@ storage::result<void> check_owner(const storage::store& store, const std::filesy
 
 storage::result<void> check_directory_revision(const storage::store& store,
                                                const std::filesystem::path& path) {
-  return directory_revision(store).and_then([&path](uint32_t revision) -> storage::result<void> {
-    if (revision <= current_revision())
+  return directory_revisions(store).and_then([&path](
+                                               revision_pair needed) -> storage::result<void> {
+    if (current_revisions().includes(needed))
       return {};
     return tl::unexpected<storage::storage_error>{
       {storage::error_code::incompatible,
@@ -130,21 +133,28 @@ void put_directory_owner(storage::write_batch& batch) {
   batch.put_meta(application_row, nodes::installed_application().name);
 }
 
-storage::result<std::uint32_t> directory_revision(const storage::store& store) {
+// Release 0.4.0 takes the row's first number for the application's revision, and ignores the rest.
+// From runtime revision 5 on, that number is one that no program has, and the real ones follow.
+storage::result<revision_pair> directory_revisions(const storage::store& store) {
   return store.meta(storage::revision_row).map([](const std::optional<std::string>& row) {
-    std::uint32_t revision = 0;
-    if (row)
-      std::from_chars(row->data(), row->data() + row->size(), revision);
-    return revision;
+    if (!row)
+      return revision_pair{};
+    std::istringstream numbers{*row};
+    revision_pair out{0, touchline_0_4};
+    if (numbers >> out.application && out.application == UINT32_MAX)
+      numbers >> out.application >> out.runtime;
+    return out;
   });
 }
 
-void put_directory_revision(storage::write_batch& batch, std::uint32_t revision) {
-  if (needs_directory_revision(revision))
-    batch.put_meta(storage::revision_row, std::to_string(revision));
+void put_directory_revisions(storage::write_batch& batch, revision_pair needed) {
+  batch.put_meta(storage::revision_row,
+                 needed.runtime > touchline_0_4
+                   ? fmt::format("{} {} {}", UINT32_MAX, needed.application, needed.runtime)
+                   : std::to_string(needed.application));
 }
 
-std::string stored_schema(const storage::store& store) {
+ClusterMap stored_map(const storage::store& store) {
   ClusterMap seen;
   ClusterMap own;
   if (!seen.ParseFromString(store.meta(map_row).value_or(std::nullopt).value_or("")))
@@ -152,8 +162,8 @@ std::string stored_schema(const storage::store& store) {
   const auto replicated = store.read_snapshot(map_address).value_or(std::nullopt);
   return replicated && replicated->position > seen.version()
              && own.ParseFromString(replicated->bytes)
-           ? own.schema()
-           : seen.schema();
+           ? own
+           : seen;
 }
 
 } // namespace touchline::cluster

@@ -2,6 +2,8 @@
 // program must neither read nor change another one's directory, or one of a newer revision.
 #pragma once
 
+#include "messages/runtime/revision_pair.hpp"
+#include "nodes/cluster/cluster.pb.h"
 #include "storage/lmdb/lmdb_store.hpp"
 
 #include <cstdint>
@@ -32,14 +34,14 @@ storage::result<void> check_directory_owner(const std::filesystem::path& directo
 /// Adds the row that names this process's application as the directory's owner.
 void put_directory_owner(storage::write_batch& batch);
 
-/// The revision that a program must know to open the directory; 0 if the directory names none.
-storage::result<std::uint32_t> directory_revision(const storage::store& store);
+/// The revisions that a program must know to open the directory; 0 if the directory names none.
+storage::result<revision_pair> directory_revisions(const storage::store& store);
 
-/// Adds the row that makes programs without `revision` refuse the directory. It adds nothing unless
-/// `needs_directory_revision(revision)`.
-void put_directory_revision(storage::write_batch& batch, std::uint32_t revision);
+/// Adds the row that makes programs without `needed` refuse the directory. With it the store gets
+/// format 9, so `needed` must have runtime revision 4.
+void put_directory_revisions(storage::write_batch& batch, revision_pair needed);
 
-/// The schema of the newest cluster map that a directory has; empty for none.
-std::string stored_schema(const storage::store& store);
+/// The newest cluster map that a directory has; empty for none.
+ClusterMap stored_map(const storage::store& store);
 
 } // namespace touchline::cluster

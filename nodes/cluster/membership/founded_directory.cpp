@@ -1,12 +1,11 @@
 #include "nodes/cluster/membership/founded_directory.hpp"
 
-#include "messages/runtime/catalogue.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/directory_rows.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/membership/schema.hpp"
 #include "nodes/cluster/replicas/replica_state.hpp"
-#include "nodes/telemetry/program_version.hpp"
 
 #include <random>
 #include <string>
@@ -21,14 +20,13 @@ storage::result<void> found_directory(storage::store& store, std::uint32_t node,
   self.set_id(node);
   self.set_incarnation(chance() | 1U);
   self.set_hosts(true);
-  self.set_version(nodes::program_version());
-  self.set_messages(catalogue_data::messages().back().number);
+  describe_program(self);
   const auto server = consensus::server_id_of(node, self.incarnation());
   auto map = newborn_map({}, 1, partitions, self, key.bytes());
   update_schema(map);
   storage::write_batch batch;
   put_directory_owner(batch);
-  put_directory_revision(batch, revision_in_use(map));
+  put_directory_revisions(batch, revisions_in_use(map));
   batch.put_meta(node_row, std::to_string(node) + '/' + std::to_string(self.incarnation()));
   batch.put_meta(partitions_row, std::to_string(partitions));
   batch.put_snapshot(map_address, map.version(), map.SerializeAsString());

@@ -38,6 +38,8 @@ private:
     peer_identity who;
     caf::actor connection;
     uint64_t map_version = 0;
+    /// 0 until its gossip arrives.
+    uint32_t runtime_revision = 0;
     /// Whether it belongs to a cluster already, when it is a node.
     bool in_cluster = false;
     int64_t told_ms = 0;
@@ -93,7 +95,7 @@ private:
   void peer_came(const peer_up& x);
   void let_in(const caf::actor& connection);
   void settle_rivalries();
-  void turn_away(known_peer& peer);
+  void turn_away(known_peer& peer, const std::string& why);
   void peer_went(const peer_down& x);
   void admit_replicas_of(const known_peer& peer);
 

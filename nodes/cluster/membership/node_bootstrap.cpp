@@ -19,7 +19,8 @@ bool same_node(const Node* known, const Node& self) {
   return known && known->incarnation() == self.incarnation() && known->host() == self.host()
          && known->port() == self.port() && known->hosts() == self.hosts()
          && known->version() == self.version() && known->messages() == self.messages()
-         && known->zone() == self.zone() && known->leader_zone() == self.leader_zone();
+         && known->runtime_revision() == self.runtime_revision() && known->zone() == self.zone()
+         && known->leader_zone() == self.leader_zone();
 }
 
 } // namespace

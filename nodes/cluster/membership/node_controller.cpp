@@ -2,6 +2,7 @@
 #include "nodes/cluster/membership/node_actor.hpp"
 
 #include "nodes/cluster/admin/failed_reply.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/membership/schema.hpp"
 
 #include <algorithm>
@@ -31,7 +32,12 @@ caf::result<Reply> node_actor::to_controller(const Request& x) {
   if (is_controller()) {
     // A node that has just started may not have put its own version into the map yet.
     if (const auto& self = environment_->self; x.has_finish_upgrade())
-      return change_map(with_node(map_, self, false).and_then([&self](ClusterMap map) {
+      return change_map(with_node(map_, self, false).and_then([&](ClusterMap map) {
+        // Release 0.4.0 leaves a node's entry as it is after a rollback to the same version.
+        for (auto& node : *map.mutable_node())
+          for (const auto& peer : peers_)
+            if (peer.who.node == node.id() && peer.runtime_revision != 0)
+              node.set_runtime_revision(peer.runtime_revision);
         return with_finished_upgrade(std::move(map), self);
       }));
     if (x.has_purge())

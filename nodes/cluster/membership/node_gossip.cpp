@@ -2,6 +2,7 @@
 #include "nodes/cluster/membership/node_actor.hpp"
 
 #include "nodes/cluster/health/clock_watch.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -19,6 +20,12 @@ void node_actor::take_news(const news_input& x) {
     split_.note_duplicate(now_ms());
   if (x.news.has_twin() || !x.news.turned_away().empty())
     return;
+  // The first gossip of a connection may be empty.
+  if (x.news.time_ms() != 0)
+    peer->runtime_revision = runtime_revision_of(x.news);
+  if (peer->runtime_revision != 0 && peer->runtime_revision < map_.runtime_revision())
+    return turn_away(*peer, "it was built with an older Touchline release, but the cluster has "
+                            "finished upgrading; install the new build on it");
   handlers_.hear(x.news);
   peer->map_version = x.news.map_version();
   peer->in_cluster = peer->in_cluster || x.news.map_version() > 0;
@@ -41,6 +48,7 @@ void node_actor::take_news(const news_input& x) {
 News node_actor::news_for(const known_peer& peer) const {
   News news;
   news.set_map_version(map_.version());
+  news.set_runtime_revision(environment_->self.runtime_revision());
   news.set_leaving(environment_->peers->leaving(environment_->self.id()));
   for (uint32_t i = 0; i < leaders_.size(); ++i)
     if (leaders_[i].node != 0) {

@@ -4,6 +4,7 @@
 #include "messages/runtime/revision.hpp"
 #include "messages/runtime/text.hpp"
 #include "nodes/application/application_name.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/peers/shown_certificate.hpp"
 #include "nodes/cluster/peers/wire_version.hpp"
 #include "text/program_name.hpp"
@@ -174,16 +175,16 @@ void node_actor::settle_rivalries() {
       warning.set_has_twin(true);
       warning.set_map_version(map_.version());
       send(rival->connection, news_output{warning.SerializeAsString()});
-      turn_away(peer);
+      turn_away(peer, "node " + std::to_string(peer.who.node)
+                        + " is already running in another process, with this data directory or a "
+                          "copy of it; stop one of the two");
     }
   }
 }
 
-void node_actor::turn_away(known_peer& peer) {
+void node_actor::turn_away(known_peer& peer, const std::string& why) {
   News news;
-  news.set_turned_away("node " + std::to_string(peer.who.node)
-                       + " is already running in another process, with this data directory or a "
-                         "copy of it; stop one of the two");
+  news.set_turned_away(why);
   spdlog::error("{} was rejected: {}", peer.who.name(), news.turned_away());
   send(peer.connection, news_output{news.SerializeAsString()});
   peer.since_ms = now_ms();

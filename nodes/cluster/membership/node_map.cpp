@@ -2,6 +2,7 @@
 #include "nodes/cluster/membership/node_actor.hpp"
 
 #include "messages/runtime/revision.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "storage/lmdb/lmdb_store.hpp"
 
 #include "nodes/cluster/membership/directory_owner.hpp"
@@ -54,7 +55,7 @@ void node_actor::take_map(ClusterMap map) {
   former_peers_.record(map_, environment_->self.id());
   environment_->connections->birth = map_.birth();
   environment_->identity_key = map_.identity_key();
-  const auto revision = revision_in_use(map_);
+  const auto revision = finished_revision(map_);
   storage::write_batch batch;
   batch.put_meta(map_row, map_.SerializeAsString());
   // Until the upgrade is finished, release 0.2.0 must be able to take the data directory back.
@@ -65,18 +66,20 @@ void node_actor::take_map(ClusterMap map) {
     environment_->runtime->routes().set_uses_archive(true);
   }
   // Older programs must refuse the directory before it holds anything that they would misread.
-  const auto locks_out = needs_directory_revision(revision)
-                         && revision > directory_revision(*environment_->store).value_or(0);
+  const auto in_use = revisions_in_use(map_);
+  const revision_pair needed{revision, in_use.runtime};
+  const auto locks_out
+    = has_runtime_0_4(needed)
+      && !directory_revisions(*environment_->store).value_or(revision_pair{}).includes(needed);
   if (locks_out)
-    put_directory_revision(batch, revision);
+    put_directory_revisions(batch, needed);
   environment_->replicas_of->writer->submit(
     std::move(batch), 0, locks_out ? storage::urgency::now : storage::urgency::later);
   environment_->runtime->routes().set_has_mixed_versions(
     !environment_->alone && std::ranges::any_of(map_.node(), [this](const Node& x) {
       return x.version() != environment_->self.version();
     }));
-  environment_->runtime->routes().set_revision(environment_->alone ? standalone_revision(map_)
-                                                                   : revision);
+  environment_->runtime->routes().set_revisions(in_use);
   act_by_map();
   answer_wishes();
   spread_news(true);

@@ -4,9 +4,11 @@
 #include "messages/runtime/catalogue.hpp"
 #include "messages/runtime/revision.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/telemetry/program_version.hpp"
 #include "storage/archive/compression.hpp"
 #include "storage/limits.hpp"
+#include "touchline/options.pb.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -30,7 +32,7 @@ constexpr std::size_t max_named_changes = 5;
 
 class schema_builder {
 public:
-  explicit schema_builder(uint32_t revision) : revision_{revision} {}
+  explicit schema_builder(revision_pair in_use) : in_use_{in_use} {}
 
   void add_root_field(const std::string& root, uint32_t number, const std::string& name,
                       const google::protobuf::Descriptor& type) {
@@ -69,7 +71,7 @@ private:
   void add_fields(const google::protobuf::Descriptor& type) {
     for (int i = 0; i < type.field_count(); ++i) {
       const auto& field = *type.field(i);
-      if (added_in(field) > revision_)
+      if (!in_use_.includes(added_in(field)))
         continue;
       auto& out
         = add_field(type.full_name(), field.number(), field.name(),
@@ -90,11 +92,11 @@ private:
     for (int i = 0; i < type.value_count(); ++i)
       // An alias has the number of an earlier value.
       if (const auto& value = *type.value(i);
-          added_in(value) <= revision_ && type.FindValueByNumber(value.number()) == &value)
+          in_use_.includes(added_in(value)) && type.FindValueByNumber(value.number()) == &value)
         add_field(type.full_name(), value.number(), value.name(), {});
   }
 
-  uint32_t revision_;
+  revision_pair in_use_;
   std::map<std::string, SchemaType> types_;
   std::vector<const google::protobuf::Descriptor*> pending_;
 };
@@ -116,6 +118,17 @@ const SchemaField* find_schema_field(const SchemaType& type, const Matches& matc
 
 const SchemaField* field_numbered(const SchemaType& type, int number) {
   return find_schema_field(type, [number](const auto& x) { return x.number() == number; });
+}
+
+std::string subject_of(const SchemaType& type, const SchemaField& field) {
+  return type.name() == messages_root ? "the message " + field.name()
+                                      : type.name() + '.' + field.name();
+}
+
+bool is_ignorable(const SchemaType& type, const SchemaField& field) {
+  const auto* pool = google::protobuf::DescriptorPool::generated_pool();
+  const auto* found = pool->FindFieldByName(type.name() + '.' + field.name());
+  return found != nullptr && found->options().GetExtension(ignorable);
 }
 
 /// Follows the fields from the roots, because a type may be renamed without harm.
@@ -155,8 +168,7 @@ private:
       return add_pair(field.inner(), same_number->inner());
     if (before.name().starts_with(root_type_mark) && before.name() != messages_root)
       return;
-    const auto subject = before.name() == messages_root ? "the message " + field.name()
-                                                        : before.name() + '.' + field.name();
+    const auto subject = subject_of(before, field);
     const auto* same_name
       = find_schema_field(now, [&field](const auto& x) { return x.name() == field.name(); });
     // A name may pass to a new field if the old one stays under another name.
@@ -191,7 +203,7 @@ private:
 };
 
 const Schema& whole_own_schema() {
-  static const auto own = schema_at(current_revision());
+  static const auto own = schema_at(current_revisions());
   return own;
 }
 
@@ -210,8 +222,8 @@ Schema unpack_schema(std::string_view stored) {
 
 } // namespace
 
-Schema schema_at(uint32_t revision) {
-  schema_builder out{revision};
+Schema schema_at(revision_pair in_use) {
+  schema_builder out{in_use};
   for (const auto& kind : actors::installed_kinds().all()) {
     const auto example = kind.create();
     const auto root = root_type_mark + ("entity " + kind.name);
@@ -220,13 +232,48 @@ Schema schema_at(uint32_t revision) {
       out.add_root_field(root, 2, "event", *event->GetDescriptor());
   }
   for (const auto& info : catalogue_data::messages()) {
-    if (added_in(*info.descriptor) > revision)
+    if (!in_use.includes(added_in(*info.descriptor)))
       continue;
     out.add_root_field(std::string{messages_root}, info.number, info.name, *info.descriptor);
     if (info.reply_descriptor)
       out.add_root_field("#replies", info.number, {}, *info.reply_descriptor);
   }
   return out.take();
+}
+
+uint32_t runtime_revision_of_schema(std::string_view stored) {
+  const auto schema = unpack_schema(stored);
+  const auto messages = std::ranges::find(schema.type(), messages_root, &SchemaType::name);
+  auto newest = first_revision;
+  if (messages != schema.type().end())
+    for (const auto& message : messages->field())
+      if (const auto* info = catalogue_data::find(static_cast<uint32_t>(message.number())))
+        newest = std::max(newest, added_in(*info->descriptor).runtime);
+  return newest;
+}
+
+refused_parts parts_refused_at(revision_pair in_use, std::string_view stored) {
+  const auto usable = schema_at(in_use);
+  const auto before = unpack_schema(stored);
+  const auto all_types = index_types(whole_own_schema());
+  const auto earlier_types = index_types(before);
+  refused_parts out;
+  // A type that is not usable at all is reached only through a part that is listed.
+  for (const auto& type : usable.type()) {
+    if (type.name().starts_with(root_type_mark) && type.name() != messages_root)
+      continue;
+    const auto earlier = earlier_types.find(type.name());
+    for (const auto& field : all_types.at(type.name())->field()) {
+      if (field_numbered(type, field.number()) != nullptr || is_ignorable(type, field))
+        continue;
+      const auto* was = earlier == earlier_types.end()
+                          ? nullptr
+                          : field_numbered(*earlier->second, field.number());
+      (was != nullptr && !was->is_removed() ? out.existing : out.added)
+        .push_back(subject_of(type, field));
+    }
+  }
+  return out;
 }
 
 schema_changes compare_schemas(const Schema& stored, const Schema& own) {
@@ -269,12 +316,12 @@ bool update_schema(ClusterMap& map) {
   if (!std::ranges::all_of(map.node(),
                            [](const Node& x) { return x.version() == nodes::program_version(); }))
     return false;
-  const auto revision = map.cluster().empty() ? standalone_revision(map) : revision_in_use(map);
-  if (revision >= current_revision() && is_own_schema(map.schema()))
+  const auto in_use = revisions_in_use(map);
+  const auto has_everything = in_use.includes(current_revisions());
+  if (has_everything && is_own_schema(map.schema()))
     return false;
   const auto stored = unpack_schema(map.schema());
-  const auto merged = merge_schemas(stored, revision >= current_revision() ? whole_own_schema()
-                                                                           : schema_at(revision))
+  const auto merged = merge_schemas(stored, has_everything ? whole_own_schema() : schema_at(in_use))
                         .SerializeAsString();
   if (merged == stored.SerializeAsString())
     return false;

@@ -3,6 +3,7 @@
 // docs/adr/0096-snapshot-versions.md.
 #pragma once
 
+#include "messages/runtime/revision_pair.hpp"
 #include "nodes/cluster/cluster.pb.h"
 
 #include <cstdint>
@@ -20,8 +21,11 @@ struct schema_changes {
   std::vector<std::string> notable;
 };
 
-/// The types of this program, with the fields that a revision has.
-Schema schema_at(uint32_t revision);
+/// The types of this program, with the fields that `in_use` has.
+Schema schema_at(revision_pair in_use);
+
+/// The newest runtime revision whose messages `ClusterMap.schema` has, or once had.
+uint32_t runtime_revision_of_schema(std::string_view stored);
 
 schema_changes compare_schemas(const Schema& stored, const Schema& own);
 
@@ -32,6 +36,15 @@ Schema merge_schemas(const Schema& stored, Schema own);
 /// Compares this program with `ClusterMap.schema`. Releases before 0.4.0 leave that empty, which
 /// differs from nothing.
 schema_changes compare_with_stored_schema(std::string_view stored);
+
+/// The messages, fields and enum values of this program that are refused while a cluster uses
+/// `in_use`, each as "the message bank.deposit" or "bank.Deposit.memo".
+struct refused_parts {
+  /// `stored`, which is `ClusterMap.schema`, has them, so they work before the upgrade.
+  std::vector<std::string> existing;
+  std::vector<std::string> added;
+};
+refused_parts parts_refused_at(revision_pair in_use, std::string_view stored);
 
 /// The refusal of a program with breaking changes. `holder` is "the cluster" or a backup.
 std::string breaking_changes_text(const schema_changes& changes, std::string_view holder);

@@ -8,9 +8,11 @@
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/application_name.hpp"
 #include "nodes/cluster/admin/failed_reply.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/peers/shown_certificate.hpp"
 #include "nodes/cluster/peers/wire_origin.hpp"
 #include "nodes/cluster/peers/wire_version.hpp"
+#include "nodes/telemetry/program_version.hpp"
 
 #include <caf/send.hpp>
 
@@ -48,6 +50,17 @@ void pass_on(const caf::actor& to, const caf::strong_actor_ptr& from, caf::messa
              caf::execution_unit* host) {
   caf::actor_cast<caf::abstract_actor*>(to)->enqueue(
     caf::make_mailbox_element(from, caf::make_message_id(), {}, std::move(content)), host);
+}
+
+/// The handshake has only a version. The cluster has admitted nobody without the runtime revision
+/// that it uses, but only a node's own router knows that one.
+revision_pair revisions_before_gossip(const peer_identity& who, const actors::router* routes) {
+  if (who.version == nodes::program_version())
+    return current_revisions();
+  auto out = declared_revisions(revision_of_version(who.version));
+  if (routes != nullptr && routes->revisions().runtime <= current_runtime_revision)
+    out.runtime = std::max(out.runtime, routes->revisions().runtime);
+  return out;
 }
 
 } // namespace
@@ -212,6 +225,7 @@ void peer_actor::begin(caf::actor remote) {
     return;
   }
   monitor(remote_);
+  revisions_ = revisions_before_gossip(who_, environment_->routes);
   environment_->ends->add(id(), remote_, who_.node != 0);
   active_ = true;
   is_called_ = !gateway_;
@@ -301,13 +315,13 @@ void peer_actor::forward(const caf::message& content) {
     refuse(from, head, {UNAVAILABLE, "There is no connection to " + who_.name() + " yet."});
     return;
   }
-  const auto revision = revision_of_version(who_.version);
+  const auto revision = revisions_.application;
   // Commands are always linearizable, also on older nodes.
   const auto is_linearizable
     = head.is_linearizable && catalogue_data::find(number)->mode == message_mode::read;
   if (auto why = is_linearizable && !confirms_reads(revision)
                    ? "does not support linearizable reads"
-                   : unfit_for_revision(revision, *body_of_message(content), head.from_outside());
+                   : unfit_for_revision(revisions_, *body_of_message(content), head.from_outside());
       !why.empty()) {
     refuse(from, head,
            {UNSUPPORTED,
@@ -440,6 +454,9 @@ void peer_actor::take_news(const std::string& bytes) {
   news_input input{who_, {}};
   if (!input.news.ParseFromString(bytes))
     return;
+  if (input.news.time_ms() != 0)
+    revisions_.runtime = std::max(declared_revisions(revisions_.application).runtime,
+                                  runtime_revision_of(input.news));
   // The end that called is listening from here on.
   if (bytes.starts_with(takes_pieces) && !std::exchange(takes_pieces_, true) && is_called_)
     tell({});

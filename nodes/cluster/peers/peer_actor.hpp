@@ -10,6 +10,7 @@
 #include "actors/runtime/partitions/router.hpp"
 #include "actors/runtime/time/clock.hpp"
 #include "messages/runtime/catalogue.hpp"
+#include "messages/runtime/revision_pair.hpp"
 #include "nodes/cluster/peers/far_ends.hpp"
 #include "nodes/cluster/peers/passed_commands.hpp"
 #include "nodes/cluster/peers/peer_messages.hpp"
@@ -155,6 +156,8 @@ private:
   std::shared_ptr<const peer_environment> environment_;
   const peer_options& options_;
   peer_identity who_;
+  /// What the other end understands.
+  revision_pair revisions_;
   wire_hello hello_;
   caf::actor gateway_;
   std::string host_;

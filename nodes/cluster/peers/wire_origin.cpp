@@ -52,7 +52,7 @@ uint64_t take_number(int field, google::protobuf::Message& body) {
 } // namespace
 
 bool carries_origin(uint32_t revision) {
-  return runtime_revision_of(revision) > 1;
+  return declared_revisions(revision).runtime > 1;
 }
 
 void add_origin(const origin& by, std::string& body) {
@@ -89,7 +89,7 @@ origin take_origin(google::protobuf::Message& body) {
 }
 
 bool confirms_reads(uint32_t revision) {
-  return runtime_revision_of(revision) >= touchline_0_3;
+  return declared_revisions(revision).runtime >= touchline_0_3;
 }
 
 void add_linearizable(std::string& body) {
@@ -108,15 +108,14 @@ uint64_t take_call(google::protobuf::Message& body) {
   return take_number(call_field, body);
 }
 
-std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,
+std::string unfit_for_revision(revision_pair known, const google::protobuf::Message& body,
                                bool is_command) {
-  if (revision >= current_revision())
+  if (known.includes(current_revisions()))
     return {};
-  if (auto unknown = is_command ? unknown_at(revision, body) : unknown_effect_at(revision, body);
+  if (auto unknown = is_command ? unknown_at(known, body) : unknown_effect_at(known, body);
       !unknown.empty())
     return "does not support " + unknown;
-  const auto* update
-    = runtime_revision_of(revision) == 1 ? dynamic_cast<const AccountUpdate*>(&body) : nullptr;
+  const auto* update = known.runtime == 1 ? dynamic_cast<const AccountUpdate*>(&body) : nullptr;
   return update && !update->has_suspended()
            ? "would lift the account's suspension unless the message sets `suspended`"
            : "";

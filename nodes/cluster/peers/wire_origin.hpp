@@ -4,6 +4,7 @@
 #pragma once
 
 #include "messages/runtime/header.hpp"
+#include "messages/runtime/revision_pair.hpp"
 
 #include <cstdint>
 #include <string>
@@ -40,9 +41,9 @@ bool take_linearizable(google::protobuf::Message& body);
 void add_call(uint64_t call, std::string& body);
 uint64_t take_call(google::protobuf::Message& body);
 
-/// Why a node of `revision` must not get this message, as the words that follow "The older version
+/// Why a node of `known` must not get this message, as the words that follow "The older version
 /// on node 2 "; empty when it may.
-std::string unfit_for_revision(uint32_t revision, const google::protobuf::Message& body,
+std::string unfit_for_revision(revision_pair known, const google::protobuf::Message& body,
                                bool is_command);
 
 } // namespace touchline::cluster

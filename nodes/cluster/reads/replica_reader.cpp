@@ -307,9 +307,11 @@ tl::expected<ReplicaAnswer, refusal> replica_reader::read(uint32_t partition,
     return tl::unexpected{refusal{UNAVAILABLE, "The leader runs another version."}};
   header head;
   head.time_ms = environment_->time->now_ms();
-  if (const auto revision = environment_->runtime->routes().revision();
-      revision < current_revision())
-    head.revision = revision;
+  if (const auto in_use = environment_->runtime->routes().revisions();
+      !in_use.includes(current_revisions())) {
+    head.revision = in_use.application;
+    head.runtime_revision = in_use.runtime;
+  }
   auto out = copies_.read(question, std::move(head), content_version);
   if (out && out->position() < question.min_position())
     return tl::unexpected{refusal{UNAVAILABLE, "The replica has not reached the position."}};

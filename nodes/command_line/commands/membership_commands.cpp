@@ -7,10 +7,10 @@
 #include "nodes/access/open_access.hpp"
 #include "nodes/cluster/health/troubles.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/command_line/commands/printed_report.hpp"
 #include "nodes/command_line/standard_output.hpp"
 #include "nodes/reports/cluster_reports.hpp"
-#include "nodes/telemetry/program_version.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -35,22 +35,34 @@ tl::expected<std::unique_ptr<cluster_access>, std::string> connect(const common_
   return std::move(*access);
 }
 
+/// Of the reachable nodes, or of the standalone directory.
+std::vector<cluster::NodeStatus> statuses_through(league_access& access) {
+  if (auto* connected = dynamic_cast<cluster_access*>(&access))
+    return read_statuses(*connected);
+  cluster::Request question;
+  question.set_status(true);
+  if (const auto reply = ask_node(access, question))
+    return {reply->status()};
+  return {};
+}
+
 /// The reachable nodes whose data directories an older version could still open.
 std::vector<uint32_t> nodes_open_to_rollback(league_access& access) {
-  std::vector<cluster::NodeStatus> statuses;
-  if (auto* connected = dynamic_cast<cluster_access*>(&access)) {
-    statuses = read_statuses(*connected);
-  } else {
-    cluster::Request question;
-    question.set_status(true);
-    if (const auto reply = ask_node(access, question))
-      statuses.push_back(reply->status());
-  }
   std::vector<uint32_t> out;
-  for (const auto& x : statuses)
-    if (x.directory_revision() < current_revision())
+  for (const auto& x : statuses_through(access))
+    if (const revision_pair needed{x.directory_revision(), x.directory_runtime_revision()};
+        !needed.includes(current_revisions()))
       out.push_back(x.node().id());
   return out;
+}
+
+/// Release 0.4.0 leaves a node's entry in the map as it is after a rollback to the same version.
+cluster::ClusterMap with_running_programs(cluster::ClusterMap map, league_access& access) {
+  for (const auto& status : statuses_through(access))
+    for (auto& node : *map.mutable_node())
+      if (node.id() == status.node().id() && status.node().runtime_revision() == 0)
+        node.clear_runtime_revision();
+  return map;
 }
 
 /// Each node writes the new revision to its data directory a moment after it is committed. Until
@@ -59,7 +71,7 @@ int confirm_finished_upgrade(league_access& access, const std::string& result) {
   constexpr std::chrono::seconds timeout{20};
   constexpr std::chrono::milliseconds interval{20};
   const auto deadline = std::chrono::steady_clock::now() + timeout;
-  while (cluster::needs_directory_revision(current_revision())) {
+  while (true) {
     const auto waiting = nodes_open_to_rollback(access);
     if (waiting.empty())
       break;
@@ -145,8 +157,9 @@ int finish_upgrade(const common_options& options) {
   // A controller of an older version would finish its own upgrade and report success.
   const auto is_standalone = before->map().cluster().empty();
   cluster::Node newest;
-  newest.set_version(program_version());
-  if (auto finished = cluster::with_finished_upgrade(before->map(), newest);
+  cluster::describe_program(newest);
+  if (auto finished
+      = cluster::with_finished_upgrade(with_running_programs(before->map(), **access), newest);
       !finished && !is_standalone)
     return fail(finished.error().text);
   cluster::Request wish;
@@ -160,7 +173,8 @@ int finish_upgrade(const common_options& options) {
   const auto after = ask_node(**access, question);
   if (!after)
     return fail(after.error().text);
-  if (cluster::revision_in_use(after->map()) < current_revision())
+  if (cluster::finished_revision(after->map()) < current_revision()
+      || after->map().runtime_revision() < current_runtime_revision)
     return fail("The server runs an older version. Restart it with version " + newest.version()
                 + " first.");
   return confirm_finished_upgrade(

@@ -112,7 +112,7 @@ rehearsed rehearse_directory(common_options options, std::optional<connection> r
   const auto store = open_records(options, expected_reads::all_records);
   if (!store)
     return tl::unexpected{store.error() + why_not_copied};
-  auto schema = copy ? cluster::stored_schema(**store) : schema_of_running(options);
+  auto schema = copy ? cluster::stored_map(**store).schema() : schema_of_running(options);
   if (!schema)
     return tl::unexpected{schema.error()};
   const replay_watch watch{options.config.runtime, copy ? copy->path() : ""};

@@ -1,8 +1,8 @@
 #include "nodes/command_line/serving/single_server.hpp"
 
-#include "messages/runtime/revision.hpp"
 #include "nodes/access/embedded_access.hpp"
 #include "nodes/cluster/admin/gateway_link.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/command_line/serving/key_wait.hpp"
 #include "nodes/command_line/serving/node_tasks.hpp"
 #include "nodes/front/front.hpp"
@@ -53,10 +53,10 @@ void warn_of_unfinished_upgrade(const actors::router& routes, const configuratio
                  "and nothing can be deleted; once you no longer need to roll back, run \"{} "
                  "upgrade finish --data-dir {}\"",
                  program_name(), config.data_directory.string());
-  else if (const auto revision = routes.revision(); revision < current_revision())
-    spdlog::warn("the features of version {} are not enabled yet; once you no longer need to roll "
+  else if (const auto features = cluster::features_awaiting_upgrade(routes.revisions()))
+    spdlog::warn("the {} are not enabled yet; once you no longer need to roll "
                  "back, run \"{} upgrade finish --data-dir {}\"",
-                 version_of_revision(revision + 1), program_name(), config.data_directory.string());
+                 *features, program_name(), config.data_directory.string());
 }
 
 } // namespace

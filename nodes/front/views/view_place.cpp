@@ -18,7 +18,7 @@ view_place::view_place(const storage::store& node, const storage::lmdb_options& 
 }
 
 bool view_place::may_keep() const {
-  return !cluster::needs_directory_revision(current_revision())
+  return !has_runtime_0_4(declared_revisions(current_revision()))
          || node_.meta(storage::revision_row).value_or(std::nullopt).has_value();
 }
 

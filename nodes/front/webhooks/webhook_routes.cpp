@@ -4,6 +4,7 @@
 #include "messages/runtime/revision.hpp"
 #include "nodes/access/node_request.hpp"
 #include "nodes/cluster/membership/cluster_map.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/front/api/json_schema.hpp"
 #include "nodes/front/http/common_phrases.hpp"
 #include "nodes/front/http/json_response.hpp"
@@ -46,7 +47,7 @@ nlohmann::json usable_content_types(nodes::league_access& access) {
   question.set_map(true);
   const auto reply = nodes::ask_node(access, question);
   auto out = nlohmann::json::array({cloud_event_content_type});
-  if (!reply || added_in(field) <= cluster::revision_in_use(reply->map()))
+  if (!reply || cluster::revisions_in_use(reply->map()).includes(added_in(field)))
     out.push_back(plain_json_content_type);
   return out;
 }

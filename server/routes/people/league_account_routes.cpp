@@ -107,7 +107,7 @@ void add_league_account_routes(route_list& routes, league_services& services) {
     const auto& router = base.around.routes ? *base.around.routes : base.access.routes();
     return answer_links(
       x.request, x.path.field("link"), *x.holder,
-      {base.key, *base.client_for(x.sender()), services.published, router.revision()});
+      {base.key, *base.client_for(x.sender()), services.published, router.revisions().application});
   });
   routes.add(
     {"POST", "/v1/links", "link.create", permission::signed_in, links,

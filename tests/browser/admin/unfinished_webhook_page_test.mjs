@@ -17,7 +17,7 @@ test('a webhook can be added before the upgrade is finished, and gets a choice o
   writeFileSync(settings, `front {\nwebhooks {\nhosts = ["${receiver.host}"]\n}\n}\n`);
   await Promise.all([site.front.start('--config', settings), site.browser.start()]);
   // The server can be ready before it logs this.
-  await eventually(() => site.front.said.includes('features of version 0.5.0 are not enabled yet'), 'the warning');
+  await eventually(() => site.front.said.includes('features of version 0.4.0 are not enabled yet'), 'the warning');
   const account = 'millbrook/secretary';
   const { token } = await site.api('POST', '/v1/tokens', { user: account, password: 'millbrook demo' });
   const page = await site.phone('/league/millbrook.1/2026-27/settings/webhooks', { holder: { account, token } });

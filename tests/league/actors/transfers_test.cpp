@@ -8,6 +8,7 @@
 #include "messages/league/clubs/transfers.hpp"
 #include "messages/runtime/access_policy.hpp"
 #include "messages/runtime/payload.hpp"
+#include "messages/runtime/revision.hpp"
 #include "messages/runtime/workflows.hpp"
 #include "tests/support/actors/transfer_league.hpp"
 
@@ -270,7 +271,7 @@ void stop_before_each_step(uint32_t revision) {
       stumbling_block block;
       test_node node{patient_options(), block.seam()};
       found(node);
-      node.runtime().routes().set_revision(revision);
+      node.runtime().routes().set_revisions(declared_revisions(revision));
       block.put(number, nth);
       send_until_stumbling(node, "t1", buy("elm", "ash", "ann"), block);
       node.stop();
@@ -409,7 +410,7 @@ BOOST_AUTO_TEST_CASE(a_workflow_waits_for_a_node_that_has_not_heard_that_the_upg
   test_node node{patient_options(), [&lagging](const header&, uint32_t number) {
                    if (auto* routes
                        = number == number_of<TransferStart> ? lagging.exchange(nullptr) : nullptr) {
-                     routes->set_revision(3);
+                     routes->set_revisions(declared_revisions(3));
                      throw std::runtime_error{"handle the start again"};
                    }
                  }};
@@ -420,7 +421,7 @@ BOOST_AUTO_TEST_CASE(a_workflow_waits_for_a_node_that_has_not_heard_that_the_upg
     [&runtime, so_far = runtime.metrics().redeliveries->value()](const std::stop_token& stop) {
       for (; !stop.stop_requested(); std::this_thread::sleep_for(std::chrono::milliseconds{5}))
         if (runtime.metrics().redeliveries->value() > so_far + 1)
-          runtime.routes().set_revision(4);
+          runtime.routes().set_revisions(declared_revisions(4));
     }};
   BOOST_TEST(TransferState_Name(details_in(node.ask("t1", buy("elm", "ash", "ann"))).state())
              == "COMPLETED");
@@ -431,7 +432,7 @@ BOOST_AUTO_TEST_CASE(a_workflow_causes_the_same_answers_and_events_as_revision_3
   const auto trade = [](uint32_t revision) {
     test_node node;
     found(node);
-    node.runtime().routes().set_revision(revision);
+    node.runtime().routes().set_revisions(declared_revisions(revision));
     // The two teams pay in either order.
     std::multiset<std::string> seen;
     const auto ask = [&](const std::string& id, auto message) {

@@ -157,7 +157,7 @@ BOOST_AUTO_TEST_CASE(interrupted_work_is_completed_while_an_upgrade_from_0_3_0_i
   BOOST_TEST(server.letters().size() == 2U);
   BOOST_TEST(eventually([&] { return x.ask<DeletionGet>(league).stage() == NO_DELETION; }));
   BOOST_TEST(x.attempt<AccountGet>("account: 'millbrook/secretary'").code == NOT_FOUND);
-  BOOST_TEST(x.node->runtime().routes().revision() == 3U);
+  BOOST_TEST(x.node->runtime().routes().revisions().application == 3U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

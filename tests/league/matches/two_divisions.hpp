@@ -207,7 +207,8 @@ private:
       return;
     }
     for (const auto& event : made->events) {
-      BOOST_TEST_REQUIRE((revision == UINT32_MAX || unknown_effect_at(revision, event).empty()));
+      BOOST_TEST_REQUIRE(
+        (revision == UINT32_MAX || unknown_effect_at(declared_revisions(revision), event).empty()));
       Entity::apply(state, event);
     }
     if (head.from_outside())

@@ -272,7 +272,8 @@ private:
     auto& receiver = entity_at(head.to);
     for (const auto& x : made->events)
       if (revision != UINT32_MAX)
-        BOOST_TEST(unknown_effect_at(revision, *receiver.event_message(x)) == "");
+        BOOST_TEST(unknown_effect_at(declared_revisions(revision), *receiver.event_message(x))
+                   == "");
     receiver.apply_decided();
     if (!made->deferred)
       answers_[head.id] = {made->refused.value_or(refusal{OK, {}}), made->reply};
@@ -295,7 +296,7 @@ private:
 
   void post(const header& cause, const outgoing_message& message) {
     if (revision != UINT32_MAX)
-      BOOST_TEST(unknown_effect_at(revision, *message.body) == "");
+      BOOST_TEST(unknown_effect_at(declared_revisions(revision), *message.body) == "");
     const auto& info = *catalogue_data::find(message.number);
     for (const auto& to : catalogue_data::addresses_of(info, *message.body)) {
       header head;

@@ -69,7 +69,7 @@ public:
     header head;
     head.time_ms = now_ms;
     head.by.from = from;
-    head.revision = revision;
+    head.revision = head.runtime_revision = revision;
     auto decided = identity::decide(state_, message, head);
     if (!decided)
       return said(decided.error());

@@ -41,7 +41,7 @@ std::string label_of(const Part& part) {
 
 void add_enum(schema& out, const pb::EnumDescriptor& type) {
   for (int i = 0; i < type.value_count(); ++i)
-    out[type.full_name()][label_of(*type.value(i))] = added_in(*type.value(i));
+    out[type.full_name()][label_of(*type.value(i))] = first_revision_with(added_in(*type.value(i)));
 }
 
 void add_message(schema& out, const pb::Descriptor& type) {
@@ -49,9 +49,10 @@ void add_message(schema& out, const pb::Descriptor& type) {
     return;
   auto& parts = out[type.full_name()];
   if (type.options().HasExtension(catalogue))
-    parts['#' + label_of(type.options().GetExtension(catalogue))] = added_in(type);
+    parts['#' + label_of(type.options().GetExtension(catalogue))]
+      = first_revision_with(added_in(type));
   for (int i = 0; i < type.field_count(); ++i)
-    parts[label_of(*type.field(i))] = added_in(*type.field(i));
+    parts[label_of(*type.field(i))] = first_revision_with(added_in(*type.field(i)));
   for (int i = 0; i < type.nested_type_count(); ++i)
     add_message(out, *type.nested_type(i));
   for (int i = 0; i < type.enum_type_count(); ++i)
@@ -163,30 +164,32 @@ BOOST_AUTO_TEST_CASE(a_version_has_the_revision_of_the_newest_release_that_it_re
   BOOST_TEST(revision_of_version("0.2.11") == 2U);
   BOOST_TEST(revision_of_version("0.3.0") == 3U);
   BOOST_TEST(revision_of_version("0.4.0") == 4U);
+  BOOST_TEST(revision_of_version("0.5.0") == 5U);
   BOOST_TEST(revision_of_version("10.0.0") == current_revision());
   BOOST_TEST(revision_of_version("") == first_revision);
 }
 
 BOOST_AUTO_TEST_CASE(each_revision_misreads_only_what_came_after_it) {
-  BOOST_TEST(unknown_at(1, AccountUnlock{}) == "account.unlock");
-  BOOST_TEST(unknown_at(2, AccountUnlock{}) == "");
-  BOOST_TEST(unknown_at(2, TextStrike{}) == "text.strike");
-  BOOST_TEST(unknown_at(3, TextStrike{}) == "");
+  BOOST_TEST(unknown_at(declared_revisions(1), AccountUnlock{}) == "account.unlock");
+  BOOST_TEST(unknown_at(declared_revisions(2), AccountUnlock{}) == "");
+  BOOST_TEST(unknown_at(declared_revisions(2), TextStrike{}) == "text.strike");
+  BOOST_TEST(unknown_at(declared_revisions(3), TextStrike{}) == "");
   FixtureListGenerate list;
   list.mutable_rules()->set_simulation_model(2);
-  BOOST_TEST(unknown_at(1, list) == "", "an ignorable field was refused");
+  BOOST_TEST(unknown_at(declared_revisions(1), list) == "", "an ignorable field was refused");
   list.set_create_only(true);
-  BOOST_TEST(unknown_at(2, list) == "the field create_only of fixturelist.generate");
+  BOOST_TEST(unknown_at(declared_revisions(2), list)
+             == "the field create_only of fixturelist.generate");
   actors::TeamManagerEvent event;
   event.mutable_season_removed();
-  BOOST_TEST(unknown_effect_at(1, event) == "");
+  BOOST_TEST(unknown_effect_at(declared_revisions(1), event) == "");
   event.mutable_reserved();
-  BOOST_TEST(unknown_effect_at(2, event) == "the field reserved");
+  BOOST_TEST(unknown_effect_at(declared_revisions(2), event) == "the field reserved");
 }
 
 BOOST_AUTO_TEST_CASE(a_cluster_at_the_previous_revision_records_nothing_newer) {
   test_node node;
-  node.runtime().routes().set_revision(2);
+  node.runtime().routes().set_revisions(declared_revisions(2));
   BOOST_TEST(node.ask("old", team_create("Ash")).ok());
   TextStrike strike;
   strike.set_league("en.1");
@@ -194,7 +197,7 @@ BOOST_AUTO_TEST_CASE(a_cluster_at_the_previous_revision_records_nothing_newer) {
   const auto refused = node.ask("new", strike);
   BOOST_TEST(refused.code == UNSUPPORTED);
   BOOST_TEST(refused.text.find("touchline upgrade finish") != std::string::npos, refused.text);
-  node.runtime().routes().set_revision(3);
+  node.runtime().routes().set_revisions(declared_revisions(3));
   const auto taken = node.ask("new", strike);
   BOOST_TEST(taken.ok(), taken.text);
   BOOST_TEST(!taken.repeated);
@@ -211,7 +214,7 @@ BOOST_AUTO_TEST_CASE(a_newer_event_is_refused_whatever_message_causes_it) {
   const auto decide = [&](uint32_t revision) {
     const auto site = kinds.find("site")->create();
     return actors::decide_at_revision(
-      *site, revision, head, number_of<TextStrike>, strike,
+      *site, declared_revisions(revision), head, number_of<TextStrike>, strike,
       [&](const header& with) { return site->decide(with, number_of<TextStrike>, strike); });
   };
   BOOST_TEST(decide(3).has_value());

@@ -6,6 +6,7 @@
 
 #include "messages/runtime/revision.hpp"
 #include "nodes/application/installed_application.hpp"
+#include "nodes/cluster/membership/map_revisions.hpp"
 #include "nodes/cluster/peers/wire_origin.hpp"
 
 #include <algorithm>
@@ -183,11 +184,11 @@ BOOST_AUTO_TEST_CASE(a_new_revision_waits_for_the_last_node_and_for_the_operator
       BOOST_TEST_REQUIRE(!early.has_value());
       BOOST_TEST(early.error().text.starts_with("Node " + std::to_string(id)));
       map = *with_node(std::move(map), upgraded, false);
-      BOOST_TEST(revision_in_use(map) == before);
+      BOOST_TEST(finished_revision(map) == before);
       BOOST_TEST(required_revision(map) <= before);
     }
     map = with_finished_upgrade(map, upgraded).value();
-    BOOST_TEST(revision_in_use(map) == 3U);
+    BOOST_TEST(finished_revision(map) == 3U);
     BOOST_TEST(required_revision(map) == 3U);
     BOOST_TEST(with_finished_upgrade(map, upgraded)->version() == map.version());
   }
@@ -209,7 +210,7 @@ BOOST_AUTO_TEST_CASE(a_new_cluster_uses_its_founders_revision_and_rejects_older_
   auto founder = node_of(1);
   founder.set_version("0.3.0");
   const auto map = newborn_map("trial", 3, partitions, founder, "key");
-  BOOST_TEST(revision_in_use(map) == 3U);
+  BOOST_TEST(finished_revision(map) == 3U);
   BOOST_TEST(required_revision(map) == 3U);
 }
 
@@ -241,13 +242,13 @@ BOOST_FIXTURE_TEST_CASE(another_applications_first_upgrade_is_gated_until_it_is_
   for (const auto* version : {"0.1.0", "0.2.0", "0.1.0", "0.2.0"})
     for (const uint32_t id : {2U, 1U}) {
       map = with_node(std::move(map), running(id, version), false).value();
-      BOOST_TEST(revision_in_use(map) == 1U);
+      BOOST_TEST(finished_revision(map) == 1U);
       BOOST_TEST(required_revision(map) == 1U);
     }
   const auto mixed = with_node(map, running(2, "0.1.0"), false).value();
   BOOST_TEST(!with_finished_upgrade(mixed, running(1, "0.2.0")).has_value());
   map = with_finished_upgrade(map, running(1, "0.2.0")).value();
-  BOOST_TEST(revision_in_use(map) == 2U);
+  BOOST_TEST(finished_revision(map) == 2U);
   BOOST_TEST(required_revision(map) == 2U);
 }
 

@@ -84,8 +84,10 @@ BOOST_AUTO_TEST_CASE(the_number_of_a_removed_field_cannot_be_used_again) {
 }
 
 BOOST_AUTO_TEST_CASE(the_league_fits_the_schema_of_each_of_its_revisions) {
-  const auto own = touchline::cluster::schema_at(touchline::current_revision());
+  const auto own = touchline::cluster::schema_at(touchline::current_revisions());
   for (uint32_t revision = 1; revision <= touchline::current_revision(); ++revision)
-    BOOST_TEST(changes_between(touchline::cluster::schema_at(revision), own).empty());
-  BOOST_TEST(!changes_between(own, touchline::cluster::schema_at(1)).empty());
+    BOOST_TEST(
+      changes_between(touchline::cluster::schema_at(touchline::declared_revisions(revision)), own)
+        .empty());
+  BOOST_TEST(!changes_between(own, touchline::cluster::schema_at({1, 1})).empty());
 }

@@ -6,6 +6,7 @@
 #include "actors/runtime/runtime.hpp"
 #include "messages/league/matches/fixtures.hpp"
 #include "messages/runtime/accounts.hpp"
+#include "messages/runtime/revision.hpp"
 #include "nodes/cluster/peers/network.hpp"
 #include "nodes/cluster/peers/wire.hpp"
 #include "nodes/cluster/peers/wire_origin.hpp"
@@ -63,7 +64,8 @@ BOOST_FIXTURE_TEST_CASE(nodes_of_the_first_release_say_the_same_in_the_same_byte
 }
 
 BOOST_AUTO_TEST_CASE(a_node_of_the_first_release_gets_nothing_that_it_would_misread) {
-  auto why = [](const auto& message) { return unfit_for_revision(1, message, true); };
+  auto why
+    = [](const auto& message) { return unfit_for_revision(declared_revisions(1), message, true); };
   AccountUpdate update;
   update.set_account("ada");
   BOOST_TEST(why(update).find("suspension") != std::string::npos);
@@ -84,13 +86,13 @@ BOOST_AUTO_TEST_CASE(a_node_of_the_first_release_gets_nothing_that_it_would_misr
 }
 
 BOOST_AUTO_TEST_CASE(a_node_of_the_second_release_gets_nothing_that_it_would_misread) {
-  BOOST_TEST(unfit_for_revision(2, AccountUpdate{}, true).empty());
-  BOOST_TEST(unfit_for_revision(2, AccountUnlock{}, true).empty());
+  BOOST_TEST(unfit_for_revision(declared_revisions(2), AccountUpdate{}, true).empty());
+  BOOST_TEST(unfit_for_revision(declared_revisions(2), AccountUnlock{}, true).empty());
   FixtureListGenerate list;
   list.set_create_only(true);
-  BOOST_TEST(unfit_for_revision(2, list, true)
+  BOOST_TEST(unfit_for_revision(declared_revisions(2), list, true)
              == "does not support the field create_only of fixturelist.generate");
-  BOOST_TEST(unfit_for_revision(3, list, true).empty());
+  BOOST_TEST(unfit_for_revision(declared_revisions(3), list, true).empty());
 }
 
 BOOST_FIXTURE_TEST_CASE(a_greeting_arrives_with_every_field, fixture) {
