@@ -60,8 +60,9 @@ void add_upgrade_command(CLI::App& app, arguments& args, chosen_command& chosen)
   check->footer(
     "Checks the configuration, the certificates and the fields of the .proto files, and "
     "replays every event of every entity, without changing them. It lists the entities "
-    "whose state would change. The exit status is 1 if this version cannot use the "
-    "data; changed states alone do not count.");
+    "whose state would change, and what is refused until the upgrade is finished. The exit "
+    "status is 1 if this version cannot use the data, or would refuse something that works now; "
+    "changed states alone do not count.");
   add_common(*check, args);
   const auto how = std::make_shared<rehearsal_options>();
   auto* backups = check->add_option("--backup", how->backups,
@@ -73,7 +74,7 @@ void add_upgrade_command(CLI::App& app, arguments& args, chosen_command& chosen)
     ->add_option("--previous", how->previous,
                  "Compare the states with those that this program computes from the backups")
     ->needs(backups);
-  check->add_flag("--all", how->lists_all, "List every affected entity, not only the first 20");
+  check->add_flag("--all", how->lists_all, "List every affected entity and every addition");
   check->callback(
     [&args, &chosen, how] { chosen = [&args, how] { return check_upgrade(args, *how); }; });
   auto* finish

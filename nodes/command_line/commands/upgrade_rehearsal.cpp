@@ -1,5 +1,6 @@
 #include "nodes/command_line/commands/upgrade_rehearsal.hpp"
 
+#include "messages/runtime/revision.hpp"
 #include "nodes/access/connect_access.hpp"
 #include "nodes/access/open_access.hpp"
 #include "nodes/access/periodic_thread.hpp"
@@ -8,6 +9,7 @@
 #include "nodes/cluster/membership/directory_owner.hpp"
 #include "nodes/cluster/membership/schema.hpp"
 #include "nodes/command_line/commands.hpp"
+#include "nodes/command_line/commands/upgrade_refusals.hpp"
 #include "nodes/configuration/program_extension.hpp"
 #include "nodes/records/directory_copy.hpp"
 #include "nodes/records/reading_check.hpp"
@@ -25,6 +27,7 @@
 #include <cstdlib>
 #include <iostream>
 #include <limits>
+#include <span>
 
 namespace touchline::nodes {
 
@@ -32,8 +35,8 @@ namespace {
 
 struct rehearsal {
   reading_check found;
-  /// See `ClusterMap.schema`.
-  std::string schema;
+  /// Has the schema and the revisions of the data.
+  cluster::ClusterMap map;
   /// What would let more states be compared.
   std::string advice;
 };
@@ -70,14 +73,14 @@ reading_check empty_check(const rehearsal_options& how) {
 
 // -- a data directory or a cluster ----------------------------------------------------------------
 
-tl::expected<std::string, std::string> schema_of_running(common_options options) {
+tl::expected<cluster::ClusterMap, std::string> map_of_running(common_options options) {
   if (!options.connect)
     options.connect = find_door(options.config);
   cluster::Request question;
   question.set_map(true);
   return connect_for_command(options)
     .and_then([&](const auto& access) { return access->ask(question); })
-    .map([](const cluster::Reply& reply) { return reply.map().schema(); })
+    .map([](const cluster::Reply& reply) { return reply.map(); })
     .map_error([](const refusal& why) { return why.text.text(); });
 }
 
@@ -112,12 +115,12 @@ rehearsed rehearse_directory(common_options options, std::optional<connection> r
   const auto store = open_records(options, expected_reads::all_records);
   if (!store)
     return tl::unexpected{store.error() + why_not_copied};
-  auto schema = copy ? cluster::stored_map(**store).schema() : schema_of_running(options);
-  if (!schema)
-    return tl::unexpected{schema.error()};
+  auto map = copy ? cluster::stored_map(**store) : map_of_running(options);
+  if (!map)
+    return tl::unexpected{map.error()};
   const replay_watch watch{options.config.runtime, copy ? copy->path() : ""};
   return check_reading(**store, empty_check(how)).map([&](reading_check found) {
-    return rehearsal{std::move(found), std::move(*schema),
+    return rehearsal{std::move(found), std::move(*map),
                      "Run `snapshot` in the shell first, or use --backup with --previous."};
   });
 }
@@ -157,6 +160,15 @@ tl::expected<reading_check, std::string> compare_with_previous(const rehearsal_o
     });
 }
 
+/// Backups hold no map. Their cluster has used at most the revision of the version that made them.
+cluster::ClusterMap map_of_backups(const std::vector<stored_backup>& all) {
+  cluster::ClusterMap map;
+  map.set_schema(schema_of(all));
+  map.set_revision(revision_of_version(all.back().head.version()));
+  map.set_runtime_revision(current_runtime_revision);
+  return map;
+}
+
 rehearsed rehearse_backups(const common_options& options, const rehearsal_options& how) {
   optional_key key;
   if (!how.key_file.empty()) {
@@ -174,7 +186,7 @@ rehearsed rehearse_backups(const common_options& options, const rehearsal_option
   if (all.empty())
     return tl::unexpected{"There are no backups in " + how.backups + '.'};
   const auto with_schema = [&all](reading_check found) {
-    return rehearsal{std::move(found), schema_of(all),
+    return rehearsal{std::move(found), map_of_backups(all),
                      "Backups hold no states. Add --previous with the program that made them."};
   };
   if (!how.previous.empty())
@@ -222,6 +234,26 @@ bool print_fields(const std::string& schema) {
   return changes.breaking.empty();
 }
 
+/// False if the upgrade would stop something that works now.
+bool print_refusals(const rehearsal& result, bool lists_all) {
+  constexpr size_t usually_listed = 5;
+  const auto found = find_upgrade_refusals(result.map, result.found.workflows);
+  std::cout << "During the upgrade: "
+            << (found.faults.empty() ? "everything that works now keeps working"
+                                     : counted(found.faults.size(), "problem"))
+            << ".\n";
+  for (const auto& fault : found.faults)
+    std::cout << "  " << fault << '\n';
+  if (const auto& all = found.additions; !all.empty()) {
+    std::cout << "Refused until `upgrade finish`: " << counted(all.size(), "addition") << ".\n";
+    const auto listed = lists_all ? all.size() : std::min(all.size(), usually_listed);
+    for (const auto& addition : std::span{all}.first(listed))
+      std::cout << "  " << addition << '\n';
+    print_unlisted(all.size(), listed);
+  }
+  return found.faults.empty();
+}
+
 void print_states(const rehearsal& result) {
   const auto& x = result.found;
   std::cout << "States: " << x.compared << " compared, " << x.changed << " would change.\n";
@@ -253,9 +285,10 @@ std::optional<bool> rehearse_upgrade(common_options options, std::optional<conne
     return std::nullopt;
   }
   print_records(result->found);
-  const auto has_same_fields = print_fields(result->schema);
+  const auto has_same_fields = print_fields(result->map.schema());
+  const auto keeps_working = print_refusals(*result, how.lists_all);
   print_states(*result);
-  return has_same_fields && result->found.unreadable == 0;
+  return has_same_fields && keeps_working && result->found.unreadable == 0;
 }
 
 int print_upgrade_verdict(bool is_fine) {
