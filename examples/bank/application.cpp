@@ -74,7 +74,7 @@ StartTransfer monthly_rent() {
 application bank_application() {
   return application{"bank", bank_messages()}
     .version("1.1.1")
-    .revision(2, "1.1.0", touchline_0_4)
+    .revision(2, "1.1.0")
     .entity<account>()
     .entity<transfer>()
     .view(payments, "transfer", payments_of)

@@ -266,9 +266,9 @@ public:
 
   /// Declares that `first_version` introduced what the .proto files mark with `since: number`. A
   /// cluster uses a revision only after `upgrade finish`, so an upgrade can be rolled back.
-  /// Revision 1 needs no declaration. `runtime_revision` is that of the Touchline release which
-  /// `first_version` was built with. If the last revision names an earlier release, the additions
-  /// of this release are used at once, without waiting for `upgrade finish`.
+  /// Revision 1 needs no declaration. Leave out `runtime_revision`, because the cluster records
+  /// which features of the runtime it uses. If given, it promises that `first_version` was built
+  /// with at least that Touchline release.
   application& revision(uint32_t number, std::string first_version,
                         uint32_t runtime_revision = touchline_0_3) {
     parts_.revisions.push_back({number, std::move(first_version), runtime_revision});

@@ -9,6 +9,7 @@
 #include "messages/runtime/error.hpp"
 #include "messages/runtime/revision_pair.hpp"
 #include "touchline/application.hpp"
+#include "touchline/header.hpp"
 
 #include <cstdint>
 #include <string>
@@ -62,6 +63,11 @@ std::string version_of_revision(uint32_t revision);
 revision_pair added_in(const google::protobuf::Descriptor& message);
 revision_pair added_in(const google::protobuf::FieldDescriptor& field);
 revision_pair added_in(const google::protobuf::EnumValueDescriptor& value);
+
+/// Whether a decision of one of the runtime's own entities may use what `added` added.
+inline bool allows(const header& head, revision_pair added) {
+  return revision_pair{head.revision, head.runtime_revision}.includes(added);
+}
 
 /// The first thing in a message that a node of `known` would misread, at any depth:
 /// "fixture.update", or "the field abandoned of result.create". Empty when there is none.

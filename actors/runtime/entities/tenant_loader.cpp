@@ -15,7 +15,7 @@ decided<TenantLocks> tenant_loader::decide(const state& locks, const TenantLock&
   if (!head.allows(message.file_revision()))
     return tl::unexpected{needs_finished_upgrade("loading this file")};
   const auto announces
-    = head.to == first_loader_address && head.allows(added_in(*TenantReplaced::descriptor()));
+    = head.to == first_loader_address && allows(head, added_in(*TenantReplaced::descriptor()));
   decision<event> result;
   event after;
   for (const auto& lock : locks.locks())

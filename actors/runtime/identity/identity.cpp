@@ -283,7 +283,7 @@ decided<event> record_and_index(const IdentityState& now, const std::string& acc
   auto links = email_index_changes(account, now.rights().mail(), rights.mail());
   auto result = record_and_show(now, account, std::move(fact));
   // Changes during an upgrade are indexed afterwards, with the accounts of the earlier release.
-  if (head.allows(added_in(*EmailIndexLink::descriptor())))
+  if (allows(head, added_in(*EmailIndexLink::descriptor())))
     for (auto& link : links)
       result->send(std::move(link));
   return result;

@@ -54,7 +54,7 @@ void forget_webhook_failures(WebhookStatus& status) {
 void begin_webhook_wait(WebhookStatus& status, const header& head) {
   const auto& field
     = *WebhookStatus::descriptor()->FindFieldByNumber(WebhookStatus::kWaitBeganMsFieldNumber);
-  if (added_in(field).runtime <= head.runtime_revision)
+  if (allows(head, added_in(field)))
     status.set_wait_began_ms(head.time_ms);
 }
 

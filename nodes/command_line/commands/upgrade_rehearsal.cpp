@@ -286,8 +286,8 @@ std::optional<bool> rehearse_upgrade(common_options options, std::optional<conne
   }
   print_records(result->found);
   const auto has_same_fields = print_fields(result->map.schema());
-  const auto keeps_working = print_refusals(*result, how.lists_all);
   print_states(*result);
+  const auto keeps_working = print_refusals(*result, how.lists_all);
   return has_same_fields && keeps_working && result->found.unreadable == 0;
 }
 
