@@ -40,7 +40,6 @@ struct sent_message {
   int64_t deadline_ms() const noexcept { return since_ms + patience_ms; }
 
   // The sender's own.
-  int64_t last_sent_ms = 0;
   int64_t send_again_ms = 0;
   /// Why it was refused last.
   std::string refusal;
