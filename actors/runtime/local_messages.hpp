@@ -41,9 +41,9 @@ enum class outcome_kind : uint8_t {
   out_of_order,
 };
 
-/// When an entity wants to hear again of a deadline that it could not handle yet. 0 is never.
+/// When an entity that could not handle its deadline yet wants to be told again. 0 is never.
 struct deadline_hold {
-  /// By the time that ordinary timers follow. It is also the deadline that the entity is then told.
+  /// By the time that ordinary timers follow.
   int64_t plausible_ms = 0;
   /// By the time that has certainly been reached.
   int64_t earliest_ms = 0;

@@ -105,7 +105,7 @@ public:
   task<> sleep(std::chrono::milliseconds time) { return end_of(context_.wait(0, time)); }
 
   /// A sleep before a step that cannot be undone. After an outage it waits until the clock is
-  /// trusted. It can replace `sleep` in running workflows, whose started sleeps stay as they are.
+  /// trusted. It can replace `sleep` in running workflows.
   task<> irreversible_sleep(std::chrono::milliseconds time) {
     return end_of(context_.wait_irreversibly(time));
   }
