@@ -43,6 +43,10 @@ struct sent_message {
   int64_t send_again_ms = 0;
   /// Why it was refused last.
   std::string refusal;
+  /// It has been sent, and not answered since.
+  bool is_out = false;
+  /// The outcome of an earlier attempt is unknown, so it ends with DEADLINE_EXCEEDED at the latest.
+  bool is_in_doubt = false;
   /// The partition that it was sent to; one that ended took it along.
   caf::actor sent_to;
 };

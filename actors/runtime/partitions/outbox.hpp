@@ -84,6 +84,10 @@ public:
   /// doubles.
   std::vector<delivery> take_overdue(int64_t now_ms);
 
+  /// A route has changed, so messages may have been lost. Those that are not acknowledged within
+  /// `within_ms` become overdue.
+  void hasten(int64_t now_ms, int64_t within_ms);
+
   /// The flows of messages whose deadline is before `time_ms` (milliseconds since 1970), each
   /// message once.
   std::vector<overdue_flow> take_newly_overdue(int64_t time_ms, int64_t now_ms);

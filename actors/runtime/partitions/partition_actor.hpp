@@ -383,6 +383,8 @@ private:
   /// Batches that the log had no room for.
   std::deque<std::pair<uint64_t, storage::write_batch>> backlog_;
   outbox outbox_;
+  /// Of the routes at the last upkeep.
+  uint64_t routes_version_ = 0;
   letter_deadlines letters_;
   deferred_callers<caller> deferred_;
   deferred_callers<held_answer> held_;

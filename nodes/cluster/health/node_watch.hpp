@@ -50,6 +50,8 @@ struct seen_cluster {
   std::map<std::string, std::string> failing_jobs = {};
   /// See handler_watch.
   std::vector<Trouble> handlers = {};
+  /// See link_map.
+  std::vector<Trouble> broken_links = {};
   /// Nothing if it is not measured.
   std::optional<disk_space> space = {};
 };

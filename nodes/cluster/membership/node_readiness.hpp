@@ -1,7 +1,9 @@
 // Whether a node does its share in the cluster, so that the next one may be restarted.
 #pragma once
 
+#include <cstdint>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -21,9 +23,21 @@ public:
     why_unready_ = std::move(why_unready);
   }
 
+  /// A partition whose leader this node has not reached for longer than an election takes.
+  std::optional<uint32_t> unrouted_partition() const {
+    const std::scoped_lock guard{mutex_};
+    return unrouted_partition_;
+  }
+
+  void set_unrouted_partition(std::optional<uint32_t> partition) {
+    const std::scoped_lock guard{mutex_};
+    unrouted_partition_ = partition;
+  }
+
 private:
   mutable std::mutex mutex_;
   std::string why_unready_ = "This node is starting.";
+  std::optional<uint32_t> unrouted_partition_;
 };
 
 } // namespace touchline::cluster

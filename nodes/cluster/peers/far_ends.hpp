@@ -24,6 +24,9 @@ public:
   /// Whether that process is a node of the cluster, and no mere program.
   bool is_node(const caf::node_id& process) const;
 
+  /// Whether that process has completed a handshake.
+  bool is_known(const caf::node_id& process) const;
+
   /// A node that stalls tells all other ends to give their connections up.
   void set_stalled(bool stalled);
   bool is_stalled() const { return stalled_; }
